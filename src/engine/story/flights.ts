@@ -1,25 +1,8 @@
-import type { ApiRequest } from '../client/messages.ts';
 import type { MessageView } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import { viewMessage } from '../observing/labels.ts';
-
-/** What carries a story on: writes, what watchers hear of them, and calls on nodes; not their answers, and not what only reads. */
-const CARRIES: ReadonlySet<string> = new Set([
-  'apply',
-  'raw',
-  'etcdctl',
-  'txn',
-  'watchEvents',
-  'runPodSandbox',
-  'cniAdd',
-  'pullImage',
-  'createContainer',
-  'startContainer',
-  'stopContainer',
-  'iptablesRestore',
-  'raft',
-]);
+import { typeOf } from '../observing/message-types/index.ts';
 
 /** Longer than any way from one thing that is told to the next. */
 const MAX_HOPS = 60;
@@ -51,5 +34,4 @@ export class Flights {
 
 export const isFlight = ({ from, to, periodic }: Message): boolean => from !== to && !periodic;
 
-const carries = ({ body }: Message): boolean =>
-  CARRIES.has(body.type) || (body.type === 'apiRequest' && (body as ApiRequest).method !== 'GET');
+const carries = ({ body }: Message): boolean => typeOf(body).carries?.(body) ?? false;

@@ -7,7 +7,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../kernel/types.ts';
 import type { IptablesRestore } from '../machine/messages.ts';
 import type { RuleChange } from '../network/packet-filter.ts';
-import { splitPath } from '../observing/labels.ts';
+import { splitPath } from '../observing/path.ts';
 import type { ContainerdState } from '../runtime/state.ts';
 import type { Happening, What } from './happening.ts';
 import { keyOf } from './scene.ts';

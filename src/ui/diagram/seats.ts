@@ -1,3 +1,4 @@
+import { COMPONENTS } from '../shared/components.ts';
 import { mirror } from '../store/mirror.ts';
 import { type Rect, rect } from './geometry.ts';
 import type { Measures } from './layout/measures.ts';
@@ -18,8 +19,7 @@ interface Kept {
 const kept = new Map<string, Kept>();
 
 /** Pods of kube-system that another part of the diagram stands for: the control plane's, and the agents of each node. */
-const SHOWN_ELSEWHERE =
-  /^Pod\/kube-system\/(etcd|kube-apiserver|kube-scheduler|kube-controller-manager|kube-proxy|kindnet)-/;
+const SHOWN_ELSEWHERE = Object.values(COMPONENTS).flatMap(({ pod }) => (pod ? [`Pod/kube-system/${pod}-`] : []));
 
 /** Who sits where on a node: the same list until pods come or go. */
 function slotsOf(node: string): Slots {
@@ -28,7 +28,7 @@ function slotsOf(node: string): Slots {
   if (before?.keys === keys) return before.slots;
   const slots = assignSlots(
     before?.slots ?? [],
-    keys.filter((key) => !SHOWN_ELSEWHERE.test(key)),
+    keys.filter((key) => !SHOWN_ELSEWHERE.some((start) => key.startsWith(start))),
   );
   kept.set(node, { keys, slots });
   return slots;

@@ -5,6 +5,7 @@ import type { Pod } from '../../engine/api/generated/types.ts';
 import type { MessageView } from '../../engine/door.ts';
 import type { Beat } from '../../engine/story/beat.ts';
 import { beatText } from '../../words/index.ts';
+import { COMPONENTS } from '../shared/components.ts';
 import { componentOf } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
 import { hasNextBeat, hasPreviousBeat, type StoryState, story } from '../store/story.ts';
@@ -114,8 +115,6 @@ export function useRole(part: string): Role | undefined {
   return useSyncExternalStore(subscribe, () => roles.get(part));
 }
 
-const ON_NODES = new Set(['kubelet', 'containerd', 'cni', 'kindnet', 'kube-proxy', 'machine', 'coredns']);
-
 /** The parts of a beat: who acts, whom they talk with, and what it is about. A pod's node is concerned with it. */
 export function rolesIn(beat: Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages'>): Map<string, Role> {
   const { actors, parts, objects, messages } = beat;
@@ -126,7 +125,7 @@ export function rolesIn(beat: Pick<Beat, 'actors' | 'parts' | 'objects' | 'messa
   const isNode = (part: string): boolean => part.startsWith('node/');
   for (const address of actors) for (const part of partsFor(address)) if (!isNode(part)) found.set(part, 'acts');
   for (const address of parts) {
-    const isOnNode = ON_NODES.has(componentOf(address));
+    const isOnNode = COMPONENTS[componentOf(address)]?.isOfNode;
     for (const part of partsFor(address)) if (isOnNode || !isNode(part)) concern(part);
   }
   for (const { actor } of messages) if (actor !== undefined) found.set(controllerPart(actor), 'acts');

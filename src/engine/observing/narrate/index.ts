@@ -9,9 +9,10 @@ import type { IptablesRestore } from '../../machine/messages.ts';
 import type { RuleChange } from '../../network/packet-filter.ts';
 
 import { isLight } from '../light-body.ts';
+import { meaningOf } from '../message-types/index.ts';
+import { isClosed } from '../message-types/processes.ts';
 import { splitPath } from '../path.ts';
 import { type Past, type Told, tellEtcd, tellMembership } from './etcd.ts';
-import { isClosed, meaningOf } from './messages.ts';
 import { placed, speakerAt, speakerOf } from './speakers.ts';
 import { narrateWrite } from './writes.ts';
 

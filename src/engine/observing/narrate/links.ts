@@ -2,7 +2,7 @@ import type { Fact, Speaker, Timer } from '../../../words/facts.ts';
 import { type FaultAct, factOfAct } from '../../faults/acts.ts';
 import type { Body, Message, TimerBody } from '../../kernel/types.ts';
 import { factOfUsers, type UsersAct } from '../../users/acts.ts';
-import { isKnown, meaningOf } from './messages.ts';
+import { meaningOf, typeOf } from '../message-types/index.ts';
 import { speakerAt } from './speakers.ts';
 
 /** What any message at all means, also one to oneself: for the links of a chain of causes that no caption tells of. */
@@ -19,7 +19,9 @@ export function explain(message: Message): Fact {
     case 'timer':
       return timed(body, speakerAt(from));
     default:
-      return from === to && !isKnown(body) ? { say: 'work-continues', who: speakerAt(from) } : meaningOf(message);
+      return from === to && typeOf(body).means === undefined
+        ? { say: 'work-continues', who: speakerAt(from) }
+        : meaningOf(message);
   }
 }
 

@@ -3,7 +3,7 @@ import { storageKey } from '../../api/storage-keys.ts';
 import type { ApiRequest, ApiResponse } from '../../client/messages.ts';
 import type { Message } from '../../kernel/types.ts';
 import { kindNamed, storageKeyOf } from '../../kinds/index.ts';
-import { splitPath } from '../../observing/labels.ts';
+import { splitPath } from '../../observing/path.ts';
 import { Acknowledged } from './etcd-calls.ts';
 import type { History } from './history.ts';
 import { fail } from './violation.ts';

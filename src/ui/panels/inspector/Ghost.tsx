@@ -1,8 +1,9 @@
+import { COMPONENTS } from '../../shared/components.ts';
 import { componentName } from '../../shared/hues.ts';
 import styles from './panels.module.css';
 import { Head, Lead, Section } from './parts.tsx';
 import { TEXT } from './text.ts';
-import { COMPONENTS, GHOSTS } from './what-is.ts';
+import { GHOSTS } from './what-is.ts';
 
 /** A part that this cluster does not have: what it would do, and why it is not there. */
 export function Ghost({ component }: { readonly component: string }) {

@@ -1,4 +1,5 @@
 import { Badge } from '../../shared/Badge.tsx';
+import { COMPONENTS } from '../../shared/components.ts';
 import { Icon } from '../../shared/icons.tsx';
 import { bytesText } from '../../shared/quantity.ts';
 import { useMachine } from '../../store/selectors.ts';
@@ -7,7 +8,6 @@ import { cpuText } from './numbers.ts';
 import styles from './panels.module.css';
 import { ComponentLink, Facts, Head, Lead, Section } from './parts.tsx';
 import { TEXT } from './text.ts';
-import { COMPONENTS } from './what-is.ts';
 
 /** A computer that has no Node object. */
 export function MachinePanel({ name }: { readonly name: string }) {

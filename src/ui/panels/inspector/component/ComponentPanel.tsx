@@ -1,5 +1,6 @@
 import type { ComponentView } from '../../../../engine/door.ts';
 import { Badge } from '../../../shared/Badge.tsx';
+import { COMPONENTS } from '../../../shared/components.ts';
 import { componentName } from '../../../shared/hues.ts';
 import { Icon } from '../../../shared/icons.tsx';
 import { componentOf, hostOf } from '../../../store/keys.ts';
@@ -11,7 +12,6 @@ import { Facts, Head, Lead, Note, ObjectLink, Section } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import { useSlowComponent, useSlowMirror } from '../use-slow.ts';
 import { Why } from '../Why.tsx';
-import { COMPONENTS } from '../what-is.ts';
 import { Cni, Containerd, CoreDns, Kindnet, MachineProcess } from './agents.tsx';
 import { ApiServer } from './api-server.tsx';
 import { ControllerManager } from './controller-manager.tsx';
@@ -54,7 +54,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
         component={component}
         badge={<State process={process} />}
       >
-        {about !== undefined && (
+        {about?.does !== undefined && (
           <Lead>
             {about.does} {about.doesNot}
           </Lead>
@@ -96,15 +96,8 @@ function State({ process }: { readonly process: ComponentView | undefined }) {
 }
 
 /** Static pods run most of the control plane: the pod is what the API knows of the process. */
-const PODS: Readonly<Record<string, string>> = {
-  apiserver: 'kube-apiserver',
-  etcd: 'etcd',
-  scheduler: 'kube-scheduler',
-  'controller-manager': 'kube-controller-manager',
-};
-
 function Origin({ process: { component, host, startedAt } }: { readonly process: ComponentView }) {
-  const pod = PODS[component];
+  const pod = COMPONENTS[component]?.pod;
   const key = `Pod/kube-system/${pod}-${host}`;
   return (
     <Section title={TEXT.process}>
