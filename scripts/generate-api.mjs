@@ -3,11 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { KINDS } from '../src/engine/kinds/index';
+import { API_SERVICE_SCHEMAS } from './apiservice-schemas.mjs';
 
 const RECORD = 'src/engine/testdata/golden/openapi-schemas-v1.35.json';
 const OUT = 'src/engine/api/generated';
 
-const schemas = JSON.parse(readFileSync(resolve(RECORD), 'utf8'));
+const schemas = { ...JSON.parse(readFileSync(resolve(RECORD), 'utf8')), ...API_SERVICE_SCHEMAS };
 
 /** Bodies that are sent to a modelled resource without being stored. */
 const REQUEST_BODIES = ['core.v1.Binding', 'policy.v1.Eviction', 'autoscaling.v1.Scale', 'meta.v1.DeleteOptions'];
@@ -15,6 +16,7 @@ const REQUEST_BODIES = ['core.v1.Binding', 'policy.v1.Eviction', 'autoscaling.v1
 /** Schemas whose short name another one has. */
 const OTHER_NAMES = {
   'core.v1.EndpointPort': 'EndpointsPort',
+  'storage.v1.TokenRequest': 'DriverTokenRequest',
   'events.v1.Event': 'EventsEvent',
   'events.v1.EventSeries': 'EventsEventSeries',
   'apiextensions.v1.ServiceReference': 'ConversionServiceReference',
@@ -91,7 +93,7 @@ const ODD_NUMBERS = {
 /** Booleans that are not pointers, by field name. */
 const PLAIN_BOOLEANS = new Set(
   `paused readOnly stdin stdinOnce tty chapAuthDiscovery chapAuthSession unschedulable hostIPC hostNetwork hostPID
-  sslEnabled publishNotReadyAddresses globalDefault`.split(/\s+/),
+  sslEnabled insecureSkipTLSVerify publishNotReadyAddresses globalDefault`.split(/\s+/),
 );
 
 /** Times that are stored as null while they are not set. */

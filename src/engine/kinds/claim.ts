@@ -23,11 +23,7 @@ export function validateClaimSpec(errors: Errors, at: string, spec: PersistentVo
   const modes: readonly string[] = spec.accessModes ?? [];
   if (modes.length === 0) required(errors, `${at}.accessModes`, 'at least 1 access mode is required');
   validateLabelSelector(errors, `${at}.selector`, spec.selector);
-  for (const mode of modes)
-    if (!ACCESS_MODES.includes(mode)) unsupported(errors, `${at}.accessModes`, mode, ACCESS_MODES);
-  const known = modes.filter((mode) => ACCESS_MODES.includes(mode));
-  if (known.includes('ReadWriteOncePod') && known.some((mode) => mode !== 'ReadWriteOncePod'))
-    forbidden(errors, `${at}.accessModes`, 'may not use ReadWriteOncePod with other access modes');
+  validateAccessModes(errors, `${at}.accessModes`, modes);
   const storage = spec.resources?.requests?.storage;
   if (storage === undefined) required(errors, `${at}.resources[storage]`);
   else if (quantityNanos(storage) <= 0n)
@@ -39,6 +35,14 @@ export function validateClaimSpec(errors: Errors, at: string, spec: PersistentVo
       unsupported(errors, `${at}.volumeMode`, spec.volumeMode, VOLUME_MODES);
     if (name === 'storageClassName') validateSources(errors, at, spec);
   }
+}
+
+/** Only known modes, and ReadWriteOncePod only alone. */
+export function validateAccessModes(errors: Errors, at: string, modes: readonly string[]): void {
+  for (const mode of modes) if (!ACCESS_MODES.includes(mode)) unsupported(errors, at, mode, ACCESS_MODES);
+  const known = modes.filter((mode) => ACCESS_MODES.includes(mode));
+  if (known.includes('ReadWriteOncePod') && known.some((mode) => mode !== 'ReadWriteOncePod'))
+    forbidden(errors, at, 'may not use ReadWriteOncePod with other access modes');
 }
 
 /** What a new volume is filled with. Source: the same file (validateDataSource, validateDataSourceRef) */

@@ -27,6 +27,8 @@ const ADDED_LATER: Record<string, string[]> = {
     'spec.initContainers[].volumeMounts[kube-api-access]',
   ],
   Node: ['spec.taints'],
+  PersistentVolumeClaim: ['metadata.finalizers'],
+  PersistentVolume: ['metadata.finalizers', 'status.lastPhaseTransitionTime'],
   Service: [
     'spec.clusterIP',
     'spec.clusterIPs',

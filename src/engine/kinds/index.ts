@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../api/object.ts';
 import { storageKey } from '../api/storage-keys.ts';
+import { apiService } from './apiservice.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
 import { daemonSet } from './daemonset.ts';
@@ -27,6 +28,10 @@ import { runtimeClass } from './runtimeclass.ts';
 import { secret } from './secret.ts';
 import { service } from './service/index.ts';
 import { serviceAccount } from './serviceaccount.ts';
+import { csiDriver } from './storage/csidriver.ts';
+import { persistentVolume } from './storage/persistentvolume.ts';
+import { persistentVolumeClaim } from './storage/persistentvolumeclaim.ts';
+import { volumeAttachment } from './storage/volumeattachment.ts';
 import { storageClass } from './storageclass.ts';
 
 /** Every kind that the API server serves, by the name of its collections, in the order of discovery. */
@@ -36,12 +41,15 @@ export const kinds = {
   limitranges: limitRange,
   namespaces: namespace,
   nodes: node,
+  persistentvolumeclaims: persistentVolumeClaim,
+  persistentvolumes: persistentVolume,
   pods: pod,
   podtemplates: podTemplate,
   resourcequotas: resourceQuota,
   secrets: secret,
   serviceaccounts: serviceAccount,
   services: service,
+  apiservices: apiService,
   controllerrevisions: controllerRevision,
   daemonsets: daemonSet,
   deployments: deployment,
@@ -54,7 +62,9 @@ export const kinds = {
   clusterroles: clusterRole,
   rolebindings: roleBinding,
   roles: role,
+  csidrivers: csiDriver,
   storageclasses: storageClass,
+  volumeattachments: volumeAttachment,
   priorityclasses: priorityClass,
   leases: lease,
   runtimeclasses: runtimeClass,
@@ -71,11 +81,13 @@ export type KindName = (typeof kinds)[Plural] extends infer Each
 
 export const KINDS: readonly Kind[] = Object.values(kinds) as readonly unknown[] as readonly Kind[];
 
+const FIRST_GROUPS = ['', 'apiregistration.k8s.io', 'apps'];
+
 /** Also those that only answer; in the order of discovery. */
 export const SERVED_KINDS: readonly Kind[] = [
-  ...KINDS.filter(({ group }) => group === '' || group === 'apps'),
+  ...KINDS.filter(({ group }) => FIRST_GROUPS.includes(group)),
   ...REVIEWS,
-  ...KINDS.filter(({ group }) => group !== '' && group !== 'apps'),
+  ...KINDS.filter(({ group }) => !FIRST_GROUPS.includes(group)),
 ];
 
 const byName = new Map(KINDS.map((kind) => [kind.kind, kind]));

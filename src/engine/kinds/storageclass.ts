@@ -13,6 +13,7 @@ import {
   tooLong,
   unsupported,
 } from '../api/validation/field.ts';
+import { isDefaultClass } from '../api/volumes.ts';
 import { created } from './columns.ts';
 import { kind } from './kind.ts';
 import { OLD_NODE_LABELS, oldWords } from './node-labels.ts';
@@ -33,7 +34,7 @@ export const storageClass = kind<StorageClass>('storage.k8s.io/v1', 'StorageClas
   columns: {
     names: 'Name,Provisioner,ReclaimPolicy,VolumeBindingMode,AllowVolumeExpansion,Age',
     cells: (given, now) => [
-      isDefault(given) ? `${given.metadata.name} (default)` : given.metadata.name,
+      isDefaultClass(given) ? `${given.metadata.name} (default)` : given.metadata.name,
       given.provisioner,
       given.reclaimPolicy ?? 'Delete',
       given.volumeBindingMode ?? 'Immediate',
@@ -43,15 +44,6 @@ export const storageClass = kind<StorageClass>('storage.k8s.io/v1', 'StorageClas
   },
 });
 
-/** Claims that name no class get this one. */
-function isDefault({ metadata: { annotations } }: StorageClass): boolean {
-  return DEFAULT_MARKS.some((mark) => annotations?.[mark] === 'true');
-}
-
-const DEFAULT_MARKS = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 const MODES = ['Immediate', 'WaitForFirstConsumer'];
 const MAX_PARAMETERS = 512;
 const MAX_PARAMETER_BYTES = 262_144;

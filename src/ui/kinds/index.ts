@@ -1,8 +1,10 @@
 import type { KindName } from '../../engine/kinds/index.ts';
+import { apiService } from './apiservice.ts';
 import { clusterRole } from './clusterrole.ts';
 import { clusterRoleBinding } from './clusterrolebinding.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
+import { csiDriver } from './csidriver.ts';
 import { daemonSet } from './daemonset.tsx';
 import { deployment } from './deployment.tsx';
 import { endpointSlice } from './endpointslice.tsx';
@@ -15,6 +17,8 @@ import { limitRange } from './limitrange.ts';
 import { namespace } from './namespace.ts';
 import { networkPolicy } from './networkpolicy.ts';
 import { node } from './node.tsx';
+import { persistentVolume } from './persistentvolume.ts';
+import { persistentVolumeClaim } from './persistentvolumeclaim.ts';
 import { pod } from './pod.tsx';
 import { podDisruptionBudget } from './poddisruptionbudget.ts';
 import { podTemplate } from './podtemplate.ts';
@@ -28,6 +32,7 @@ import { secret } from './secret.ts';
 import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
 import { storageClass } from './storageclass.ts';
+import { volumeAttachment } from './volumeattachment.ts';
 
 /** Every kind that the API server serves, in the order of lists: first what people look for. */
 const KINDS: Readonly<Record<KindName, KindPage>> = {
@@ -39,12 +44,16 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   EndpointSlice: endpointSlice,
   Ingress: ingress,
   NetworkPolicy: networkPolicy,
+  PersistentVolumeClaim: persistentVolumeClaim,
+  PersistentVolume: persistentVolume,
   Node: node,
   ConfigMap: configMap,
   Namespace: namespace,
+  APIService: apiService,
   ClusterRole: clusterRole,
   ClusterRoleBinding: clusterRoleBinding,
   ControllerRevision: controllerRevision,
+  CSIDriver: csiDriver,
   Event: event,
   IngressClass: ingressClass,
   Lease: lease,
@@ -59,6 +68,7 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   Secret: secret,
   ServiceAccount: serviceAccount,
   StorageClass: storageClass,
+  VolumeAttachment: volumeAttachment,
 };
 
 const OTHER: KindPage = { about: 'An object: a record in etcd that everyone reaches through the API server.' };

@@ -11,6 +11,7 @@ import { podSecurity } from './pod-security.ts';
 import { priority } from './priority.ts';
 import { runtimeClass } from './runtime-class.ts';
 import { serviceAccount } from './service-account.ts';
+import { defaultStorageClass, persistentVolumeClaimResize, storageObjectInUseProtection } from './storage.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 
 /**
@@ -25,12 +26,14 @@ const MUTATING: readonly Plugin[] = [
   taintNodesByCondition,
   priority,
   defaultTolerationSeconds,
+  defaultStorageClass,
+  storageObjectInUseProtection,
   runtimeClass,
   defaultIngressClass,
 ];
 
 /** Plugins that look at the object as it would be stored; ResourceQuota comes after them, with the write. */
-const VALIDATING: readonly Plugin[] = [limitRangerChecks, podSecurity];
+const VALIDATING: readonly Plugin[] = [limitRangerChecks, podSecurity, persistentVolumeClaimResize];
 
 /** Runs every mutating plugin on an object that is created or replaced. */
 export function admit(

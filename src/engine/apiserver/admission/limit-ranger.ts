@@ -2,6 +2,7 @@ import type {
   Container,
   LimitRange,
   LimitRangeItem,
+  PersistentVolumeClaim,
   Pod,
   PodSpec,
   ResourceRequirements,
@@ -24,7 +25,7 @@ type Amounts = Readonly<Record<string, string>>;
  */
 export const limitRangerDefaults: Plugin = (handling, verb, object) => {
   const ranges = rangesFor(handling, verb, object);
-  if (ranges.length === 0) return { object };
+  if (ranges.length === 0 || object.kind !== 'Pod') return { object };
   let pod = object as Pod;
   for (const range of ranges) pod = withDefaults(pod, range.spec?.limits ?? []);
   return { object: pod };
@@ -36,7 +37,10 @@ export const limitRangerChecks: Plugin = (handling, verb, object) => {
   if (ranges.length === 0) return { object };
   const problems: string[] = [];
   for (const range of ranges) {
-    for (const item of range.spec?.limits ?? []) check((object as Pod).spec, item, problems);
+    for (const item of range.spec?.limits ?? []) {
+      if (object.kind === 'Pod') check((object as Pod).spec, item, problems);
+      else if (item.type === object.kind) checkClaim(object as PersistentVolumeClaim, item, problems);
+    }
   }
   if (problems.length === 0) return { object };
   const text = problems.length === 1 ? (problems[0] as string) : `[${problems.join(', ')}]`;
@@ -46,7 +50,11 @@ export const limitRangerChecks: Plugin = (handling, verb, object) => {
 const NONE: readonly LimitRange[] = [];
 
 function rangesFor({ info, state }: Handling, verb: Verb, object: KubernetesObject): readonly LimitRange[] {
-  if (object.kind !== 'Pod' || info.subresource !== '' || verb !== 'create') return NONE;
+  const isLimited =
+    object.kind === 'Pod'
+      ? verb === 'create'
+      : object.kind === 'PersistentVolumeClaim' && !object.metadata.deletionTimestamp;
+  if (!isLimited || info.subresource !== '') return NONE;
   return state.objects.by('collection', `${RANGES}${info.namespace}/`) as LimitRange[];
 }
 
@@ -117,6 +125,13 @@ function check(spec: PodSpec, item: LimitRangeItem, problems: string[]): void {
     };
     checkAmounts(total, item, 'Pod', problems);
   }
+}
+
+/** Of a claim only the request counts, also against the maximum. */
+function checkClaim({ kind, spec }: PersistentVolumeClaim, { min, max }: LimitRangeItem, problems: string[]): void {
+  const { requests } = spec.resources ?? {};
+  checkAmounts({ requests }, { type: kind, min }, kind, problems);
+  checkAmounts({ requests, limits: max }, { type: kind, max }, kind, problems);
 }
 
 function checkAmounts(

@@ -40,7 +40,7 @@ export function columnsOf(kind: string): readonly TableColumn[] {
   const columns = (kindNamed(kind)?.columns ?? CREATED_AT).names.split(',').map((text): TableColumn => {
     const priority = text.endsWith('*') ? 1 : 0;
     const [name = '', type] = (priority === 1 ? text.slice(0, -1) : text).split(':');
-    const isName = name === 'Name';
+    const isName = name === 'Name' || name === 'Attacher';
     return {
       name,
       type: type === undefined ? 'string' : TYPES[type as keyof typeof TYPES],

@@ -97,7 +97,7 @@ function validateWeight(errors: Errors, at: string, weight: number): void {
   if (weight <= 0 || weight > 100) invalid(errors, `${at}.weight`, weight, 'must be in the range 1-100');
 }
 
-function validateNodeTerm(errors: Errors, at: string, term: NodeSelectorTerm, hasLabelValues = true): void {
+export function validateNodeTerm(errors: Errors, at: string, term: NodeSelectorTerm, hasLabelValues = true): void {
   for (const [index, { key, operator, values }] of (term.matchExpressions ?? []).entries()) {
     const path = `${at}.matchExpressions[${index}]`;
     const count = values?.length ?? 0;

@@ -16,7 +16,7 @@ import { validateClaimTemplate } from '../claim.ts';
 import { validateDisk } from './disks.ts';
 import { validateDownwardItems, validateItems, validateMode, validateProjected } from './projections.ts';
 
-const HOST_PATH_TYPES = [
+export const HOST_PATH_TYPES = [
   '',
   'BlockDevice',
   'CharDevice',
