@@ -16,15 +16,18 @@ import { factOfUsers, type UsersAct } from '../users/acts.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { type App, type Scene, SERVICE_NAME } from './scene.ts';
-import type { Topic } from './topic.ts';
+import type { CommonTopic, Topic } from './topic.ts';
 import { imagesOf, statusesOf } from './written.ts';
 
 type Say = (group: Group<Topic>, scene: Scene) => BeatFact | undefined;
 
 /** What is said of a group; undefined when it comes to nothing. */
-export const factOf = (group: Group<Topic>, scene: Scene): BeatFact | undefined => FACTS[group.topic](group, scene);
+export function factOf(group: Group<Topic>, scene: Scene): BeatFact | undefined {
+  const { topic, list } = group;
+  return typeof topic === 'string' ? FACTS[topic](group, scene) : topic.fact(list as [Happening], scene);
+}
 
-const FACTS: Readonly<Record<Topic, Say>> = {
+const FACTS: Readonly<Record<CommonTopic, Say>> = {
   // --- wishes ---
   wish: ({ list }, scene) => wished(list, scene),
   service: ({ list }) => {
@@ -161,10 +164,6 @@ const FACTS: Readonly<Record<Topic, Say>> = {
   },
   crashing: ({ list }, scene) => {
     return { say: 'starts-delayed', app: appOf(list, scene).name, reason: list[0]?.detail ?? '' };
-  },
-  stuck: ({ list }, scene) => {
-    const app = appOf(list, scene);
-    return { say: 'rollout-stuck', app: app.name, ready: scene.readyPodsOf(app).length, wanted: app.wanted };
   },
   refused: ({ list }) => {
     const { key = '', detail = '' } = list[0] as Happening;

@@ -24,7 +24,6 @@ const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
   'container-restarted': 'crashed',
   'container-ended': 'crashed',
   'container-waits': 'crashing',
-  'rollout-stuck': 'stuck',
   'node-joined': 'joined',
   'node-silent': 'silent',
   'node-ready': 'back',

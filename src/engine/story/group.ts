@@ -4,7 +4,7 @@ import type { Happening } from './happening.ts';
 export const FOLLOWS_MS = 1_100;
 
 /** What belongs together: three kubelets that do the same, a list that changes and the rules that follow. */
-export interface Group<Topic extends string = string> {
+export interface Group<Topic = unknown> {
   readonly topic: Topic;
   readonly list: readonly Happening[];
   /** When the first of it happened, and the last. */
@@ -12,13 +12,13 @@ export interface Group<Topic extends string = string> {
   readonly last: number;
 }
 
-interface Open<Topic extends string> extends Group<Topic> {
+interface Open<Topic> extends Group<Topic> {
   readonly list: Happening[];
   last: number;
 }
 
 /** Puts together what happens alike at about the same time. */
-export class Gathering<Topic extends string = string> {
+export class Gathering<Topic> {
   private open: Open<Topic>[] = [];
 
   /** Whether something of that topic has just happened. */

@@ -43,6 +43,8 @@ export type What =
   | 'object-changed'
   | 'object-ending'
   | 'object-gone'
+  /** An Event was recorded for the first time; the detail is its reason. */
+  | 'event'
   // The control plane itself.
   | 'leader-chosen'
   | 'etcd-led'

@@ -10,6 +10,7 @@ import type { Happening } from './happening.ts';
 import { partsTopic } from './parts.ts';
 import { Scene, type Store } from './scene.ts';
 import { Teller } from './teller.ts';
+import { THREADS } from './threads/index.ts';
 import { gapMsOf, type Topic } from './topic.ts';
 import { Witness } from './witness.ts';
 
@@ -112,7 +113,9 @@ export class Look {
     this.scene.note(happening);
     if (this.telling === 'messages') return;
     const topicOf = this.telling === 'gist' ? gistTopic : partsTopic;
-    const topic = topicOf(happening, this.scene, this.gathering);
+    const thread = THREADS.find((one) => one.takes(happening, this.scene));
+    if (thread?.isDetail && this.telling === 'gist') return;
+    const topic = thread ?? topicOf(happening, this.scene, this.gathering);
     if (topic !== undefined) this.gathering.add(topic, happening, gapMsOf(happening, topic));
   }
 

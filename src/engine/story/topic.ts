@@ -1,8 +1,12 @@
 import { FOLLOWS_MS } from './group.ts';
 import type { Happening, What } from './happening.ts';
+import type { Thread } from './threads/thread.ts';
 
 /** What beats are about. */
-export type Topic =
+export type Topic = CommonTopic | Thread;
+
+/** What any cluster has to tell. */
+export type CommonTopic =
   | 'wish'
   | 'service'
   | 'objects'
@@ -21,7 +25,6 @@ export type Topic =
   | 'probe'
   | 'crashed'
   | 'crashing'
-  | 'stuck'
   | 'silent'
   | 'back'
   | 'unwell'
@@ -57,6 +60,7 @@ const CONTAINERS_GAP_MS = 800;
 
 /** How long after the last of a group this still belongs to it. */
 export function gapMsOf({ what }: Happening, topic: Topic): number {
+  if (typeof topic !== 'string') return topic.gapMs ?? GAP_MS;
   if (SLOW.has(what)) return FOLLOWS_MS;
   return topic === 'containers' ? CONTAINERS_GAP_MS : GAP_MS;
 }

@@ -167,9 +167,11 @@ function nodeWritten(old: Node | undefined, node: Node | undefined): Written | u
   return taints(old) === taints(node) ? undefined : { what: 'node-tainted' };
 }
 
-/** Of what is only said, and not done, the one thing that explains what follows. */
-const eventWritten = (event: Event | undefined): Written | undefined =>
-  event?.reason === 'Unhealthy' ? { what: 'probe-fails', detail: event.message } : undefined;
+/** What is only said, and not done, may explain what follows. */
+const eventWritten = (event: Event | undefined): Written =>
+  event?.reason === 'Unhealthy'
+    ? { what: 'probe-fails', detail: event.message }
+    : { what: 'event', detail: event?.reason };
 
 /** Who leads among several: only a new holder is news. */
 function leaseWritten({ before, after }: Write): Written | undefined {

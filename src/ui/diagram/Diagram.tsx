@@ -1,4 +1,5 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
+import { Wishes } from './wishes/Wishes.tsx';
 import '@xyflow/react/dist/base.css';
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useIsDrawing } from '../faults/drawing.ts';
@@ -17,7 +18,7 @@ import { Overview } from './Overview.tsx';
 import { Sentence } from './Sentence.tsx';
 import { ToldPanel } from './ToldPanel.tsx';
 import { TrailLayer } from './TrailLayer.tsx';
-import { useIsTelling, useTold } from './telling.ts';
+import { useIsTelling, useTold, useToldParts } from './telling.ts';
 import { TEXT } from './text.ts';
 import { usePartEvents } from './use-part-events.ts';
 import { usePicture } from './use-picture.ts';
@@ -89,6 +90,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
   const nodes = useMemo(() => [...flowNodes(layout)], [layout]);
   const { onMove, fit } = useViewport(layout, scale);
   const events = usePartEvents(layout);
+  const recedes = useToldParts().size > 0 || (told !== undefined && !told.isDirected);
   const isDrawing = useIsDrawing();
   const extent: CoordinateExtent = [
     [0, 0],
@@ -102,7 +104,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
         className={styles.flow}
         data-stage=""
         data-type={layout.measures.type}
-        data-telling={told === undefined ? undefined : told.isShown ? 'shown' : 'moving'}
+        data-telling={recedes ? (told?.isShown === false ? 'moving' : 'shown') : undefined}
         data-moves=""
         {...events}
       >
@@ -136,6 +138,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
             <FaultLayer layout={layout} />
             <TrailLayer layout={layout} />
             <Waiting layout={layout} />
+            <Wishes layout={layout} />
             {words !== undefined && <Sentence told={told} place={words} hasKeys={!isEmbedded} />}
           </ViewportPortal>
           <MessageLayer layout={layout} composition={composition} words={words} />

@@ -30,7 +30,7 @@ export const Sentence = memo(function Sentence({ told, place, hasKeys }: Sentenc
           <Explained text={rest} />
         </span>
       </p>
-      {told !== undefined && hasKeys && <Keys told={told} />}
+      {told !== undefined && hasKeys && !told.isDirected && <Keys told={told} />}
     </div>
   );
 });

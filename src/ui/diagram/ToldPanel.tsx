@@ -23,7 +23,7 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
           <Explained text={rest} />
         </span>
       </p>
-      {hasKeys && (
+      {hasKeys && !told.isDirected && (
         <>
           <Marks place={place} count={count} />
           <div className={styles.buttons}>

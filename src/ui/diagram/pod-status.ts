@@ -133,6 +133,8 @@ export function workloadOf(pod: Pod): string {
 /** Namespaces whose pods belong to the cluster itself. */
 const SYSTEM = new Set(['kube-system', 'kube-public', 'kube-node-lease', 'local-path-storage']);
 
+export const isSystemNamespace = (namespace: string): boolean => SYSTEM.has(namespace);
+
 export const isSystemPodKey = (key: string): boolean => SYSTEM.has(key.slice(4, key.indexOf('/', 4)));
 
 const OWNER_COLOURS = 8;
@@ -153,7 +155,12 @@ export function podColour(pod: Pod): string {
   const { namespace = '', labels } = pod.metadata;
   if (SYSTEM.has(namespace))
     return SYSTEM_HUES[labels?.component ?? labels?.['k8s-app'] ?? ''] ?? 'var(--owner-system)';
-  const workload = workloadOf(pod);
+  return workloadColour(workloadOf(pod));
+}
+
+/** The colour of the pods of what has this key; a Deployment has them through ReplicaSets. */
+export function workloadColour(key: string): string {
+  const workload = key.replace(/^Deployment/, 'ReplicaSet');
   let colour = colours.get(workload);
   if (colour === undefined) {
     colour = colours.size % OWNER_COLOURS;

@@ -6,16 +6,20 @@ import type { MessageView } from '../../engine/door.ts';
 import type { Beat } from '../../engine/story/beat.ts';
 import { beatText } from '../../words/index.ts';
 import { COMPONENTS } from '../shared/components.ts';
+import { type Direction, direction } from '../store/direction.ts';
 import { componentOf } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
 import { hasNextBeat, hasPreviousBeat, type StoryState, story } from '../store/story.ts';
 import { Topics } from '../store/topics.ts';
 import { controllerPart } from './controllers.ts';
+import { cardUnder, partsNamed } from './named-parts.ts';
 import { partsFor } from './parts.ts';
 
 /** What the diagram tells just now: one beat, and where in its story that is. */
 export interface Told {
-  readonly beat: Beat;
+  readonly beat: Omit<Beat, 'fact'>;
+  /** A lesson says it, and leads on by itself. */
+  readonly isDirected?: boolean;
   /** With what it goes on: who hears next of what this beat is about. */
   readonly next: readonly MessageView[];
   readonly lead: string;
@@ -36,10 +40,28 @@ interface TellingState {
   readonly isTelling: boolean;
 }
 
-const read = (state: StoryState): TellingState => ({ told: toldIn(state), isTelling: state.told !== undefined });
+function read(): TellingState {
+  const state = story.getState();
+  return { told: directed ?? toldIn(state), isTelling: directed !== undefined || state.told !== undefined };
+}
 
-export const telling = createStore<TellingState>(() => read(story.getState()));
-story.subscribe((state) => telling.setState(read(state)));
+let directed = toldBy(direction.getState());
+
+export const telling = createStore<TellingState>(() => ({ told: directed, isTelling: directed !== undefined }));
+story.subscribe(() => telling.setState(read()));
+direction.subscribe((wanted) => {
+  directed = toldBy(wanted);
+  telling.setState(read());
+  updateRoles();
+});
+
+/** A lesson's sentence stands like that of a beat in which nothing flies. */
+function toldBy({ says, points = [] }: Direction): Told | undefined {
+  if (says === undefined) return undefined;
+  const beat = { from: 0, to: 0, actors: points.flatMap(partsNamed), parts: [], objects: [], messages: [] };
+  const alone = { place: 1, count: 1, isShown: true, hasNext: false, hasPrevious: false };
+  return { ...alone, beat, next: [], lead: says.lead, rest: says.rest ?? '', isDirected: true };
+}
 
 function toldIn(state: StoryState): Told | undefined {
   const { story: present, told: place, beat } = state;
@@ -92,7 +114,12 @@ mirror.subscribe('bound', updateRoles);
 
 function updateRoles(): void {
   const { told } = telling.getState();
-  const now = told === undefined ? NO_ROLES : rolesIn(told.beat);
+  const now = told === undefined ? new Map<string, Role>() : rolesIn(told.beat);
+  for (const part of direction.getState().points?.flatMap(partsNamed) ?? []) {
+    const card = cardUnder(part);
+    if (card !== undefined && !now.has(card)) now.set(card, 'concerned');
+    now.set(part, 'acts');
+  }
   const changed = [...new Set([...roles.keys(), ...now.keys()])].filter((part) => roles.get(part) !== now.get(part));
   if (changed.length === 0) return;
   roles = now;
@@ -137,3 +164,6 @@ export function rolesIn(beat: Pick<Beat, 'actors' | 'parts' | 'objects' | 'messa
   }
   return found;
 }
+
+// A story may have begun before this was loaded.
+telling.setState(read());

@@ -108,7 +108,10 @@ export const TEXT = {
 
   idleLead: 'Nothing to do yet.',
   idleRest: 'Ask for something, and watch who does what.',
-  moreWaiting: (count: number) => `and ${count} more`,
+  more: (count: number) => `${count} more`,
+  askFor: (count: number) => `ask for ${count}`,
+  copiesOf: (name: string) => `Copies of ${name}`,
+  dragToScale: 'Drag for more or fewer copies, or use the arrow keys and Enter',
   previous: 'The one before',
   next: 'Next',
   placeOf: (place: number, count: number | undefined) => (count === undefined ? String(place) : `${place} of ${count}`),

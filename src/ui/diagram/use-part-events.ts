@@ -16,6 +16,7 @@ import { seatsOf } from './seats.ts';
 import { slotRect } from './slots.ts';
 import { waitingPlaces } from './waiting.ts';
 import { type Direction, neighbour } from './walk.ts';
+import { wishPlaces } from './wishes/places.ts';
 
 const ARROWS = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight']);
 
@@ -31,7 +32,7 @@ export function usePartEvents(layout: Layout): PartEvents {
   const flow = useReactFlow();
   return useMemo(() => {
     const fixed = partsOf(layout);
-    const allParts = (): readonly Part[] => [...fixed, ...podParts(layout)];
+    const allParts = (): readonly Part[] => [...fixed, ...podParts(layout), ...wishPlaces(layout).places];
 
     const show = (rect: Rect): void => {
       const { x, y } = flow.flowToScreenPosition(centre(rect));

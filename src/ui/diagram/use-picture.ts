@@ -1,4 +1,6 @@
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { direction } from '../store/direction.ts';
 import { mirror } from '../store/mirror.ts';
 import { useMirror, useView } from '../store/selectors.ts';
 import { type Composition, compose } from './composition.ts';
@@ -8,6 +10,7 @@ import { arrange, type Size } from './layout/arrange.ts';
 import { excerpt } from './layout/excerpt.ts';
 import type { Layout } from './layout/types.ts';
 import { measureText } from './measure-text.ts';
+import { cardUnder, partsNamed } from './named-parts.ts';
 import { isShownBy } from './parts.ts';
 import { isSystemPodKey } from './pod-status.ts';
 import { placeBetween } from './sentence.ts';
@@ -37,15 +40,14 @@ export function usePicture(room: Size, isPhone: boolean, says: 'all' | 'story' |
   const told = useTold();
   const isTelling = useIsTelling();
   const isIdle = useIsIdle() && !isTelling && says === 'all';
-  const parts = useToldParts();
-  const only = told !== undefined && (isPhone || room.height < EXCERPT_HEIGHT) ? parts : undefined;
+  const only = useOnly(structure, told !== undefined && (isPhone || room.height < EXCERPT_HEIGHT));
   const hasSentence = !isPhone && says !== 'nothing' && (isTelling || isIdle);
   const insides = useView(({ selection }) => selection !== null && PLANES.some((part) => isShownBy(part, selection)));
   const layout = useMemo(
     () =>
       only === undefined
         ? arrange(structure, room, { sentence: hasSentence ? 'above' : undefined, insides })
-        : excerpt(structure, room, new Set(only.keys()), hasSentence),
+        : excerpt(structure, room, only, hasSentence),
     [structure, room, hasSentence, insides, only],
   );
   const composition = useComposition(layout, told, hasSentence);
@@ -55,6 +57,19 @@ export function usePicture(room: Size, isPhone: boolean, says: 'all' | 'story' |
     () => ({ structure, layout, told, composition, words }),
     [structure, layout, told, composition, words],
   );
+}
+
+/** The parts that are drawn when not all are: those that a lesson asks for, or in a small view those of the beat. */
+function useOnly(structure: Structure, followsBeat: boolean): ReadonlySet<string> | undefined {
+  const asked = useStore(direction, ({ only }) => only);
+  const roles = useToldParts();
+  const ofBeat = followsBeat && asked === undefined && roles.size > 0 ? roles : undefined;
+  return useMemo(() => {
+    if (asked === undefined) return ofBeat && new Set(ofBeat.keys());
+    // The members of etcd are a band through their machines, which no excerpt has.
+    if (structure.etcd.length > 1 && asked.includes('etcd')) return undefined;
+    return new Set(asked.flatMap(partsNamed).map((part) => cardUnder(part) ?? part));
+  }, [asked, ofBeat, structure]);
 }
 
 const PLANES = ['etcd', 'scheduler', 'controller-manager', 'cloud', ...CONTROLLERS.map(({ part }) => part)];

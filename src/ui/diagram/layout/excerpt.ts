@@ -3,7 +3,7 @@ import type { Structure } from '../structure.ts';
 import type { Size } from './arrange.ts';
 import { nodeCard } from './card.ts';
 import { equal } from './columns.ts';
-import { type Measures, SMALL } from './measures.ts';
+import { LARGE, type Measures, SMALL } from './measures.ts';
 import { elastic, fixed, type Placed, type Row, stack } from './stack.ts';
 import type { Layout } from './types.ts';
 import { clientRect, rowRect } from './upper.ts';
@@ -13,6 +13,8 @@ import { wiresOf } from './wires.ts';
 const LEAST_COLUMN = 150;
 const MOST_COLUMNS = 4;
 const MOST_ROWS = 2;
+/** From this size on the larger type has room. */
+const ROOMY: Size = { width: 860, height: 640 };
 /** From this height on a card has room for the marks of its agents. */
 const WITH_AGENTS = 112;
 
@@ -21,7 +23,7 @@ const WITH_AGENTS = 112;
  * bottom. What has no part in it is left out, not made smaller.
  */
 export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<string>, hasSentence: boolean): Layout {
-  const measures = SMALL;
+  const measures = view.width >= ROOMY.width && view.height >= ROOMY.height ? LARGE : SMALL;
   const { margin, gap, top, client, rise, bar, service, nodeGap, gutters } = measures;
   const width = view.width - 2 * margin;
   const columns = equal(
@@ -41,7 +43,7 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
     elastic('top', { least: top, wanted: 28, most: 72 }),
     ...(hasClient ? [fixed('client', client), fixed('under client', rise)] : []),
     ...Array.from({ length: planeRows }, (_, i) => [
-      elastic(`planes ${i}`, measures.part),
+      fixed(`planes ${i}`, measures.part.wanted),
       elastic(`under planes ${i}`, { least: rise, wanted: 14, most: 22 }),
     ]).flat(),
     fixed('bar', bar),
@@ -52,6 +54,7 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
     ]).flat(),
     elastic('under', gutters.closed),
     ...(services.length > 0 ? [fixed('services', service)] : []),
+    ...(parts.has('users') ? [elastic('last', gutters.closed), fixed('users', measures.users)] : []),
     elastic('bottom', { least: top, wanted: 28, most: 72 }),
   ]);
   const place = (row: string, i: number): Rect =>
@@ -61,6 +64,7 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
   const isWorker = new Set(structure.workers);
   const cards: Record<string, Rect> = Object.fromEntries(planes.map((id, i) => [id, place('planes', i)]));
   if (hasClient) cards.kubectl = clientRect(rows, measures);
+  if (parts.has('users')) cards.users = rowRect(rows.get('users')!, whole);
   const layout = {
     width: view.width,
     height: Math.max(view.height, end.y + end.height),

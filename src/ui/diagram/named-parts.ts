@@ -1,0 +1,24 @@
+import type { Pod } from '../../engine/api/generated/types.ts';
+import { componentOf, hostOf } from '../store/keys.ts';
+import { mirror } from '../store/mirror.ts';
+import { AGENTS } from './layout/types.ts';
+
+const workers = (): readonly string[] =>
+  mirror.machineNames().filter((name) => mirror.machine(name)?.role === 'worker');
+
+const isAgent = (name: string): boolean => AGENTS.some((agent) => agent === name);
+
+/** The parts of the diagram that a name of a `Direction` stands for. */
+export function partsNamed(name: string): readonly string[] {
+  if (name === 'workers') return workers().map((node) => `node/${node}`);
+  if (name === 'services') return mirror.keysOfKind('Service');
+  if (isAgent(name)) return workers().map((node) => `${name}@${node}`);
+  return [name, ...mirror.addresses().filter((address) => componentOf(address) === name)];
+}
+
+/** The card of the node that an agent or a pod stands on. */
+export function cardUnder(part: string): string | undefined {
+  if (isAgent(componentOf(part))) return `node/${hostOf(part)}`;
+  const node = part.startsWith('Pod/') ? mirror.object<Pod>(part)?.spec?.nodeName : undefined;
+  return node === undefined ? undefined : `node/${node}`;
+}
