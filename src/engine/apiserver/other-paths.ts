@@ -1,5 +1,6 @@
 import { methodNotAllowed, unknownResource } from '../api/status.ts';
 import type { ApiRequest } from '../client/messages.ts';
+import { SERVED_KINDS } from '../kinds/index.ts';
 import {
   aggregatedDiscovery,
   apiGroup,
@@ -11,6 +12,7 @@ import {
   VERSION,
 } from './discovery.ts';
 import { negotiate } from './negotiation.ts';
+import { openApiDocument } from './openapi/documents.ts';
 import type { OtherPath } from './request-info.ts';
 
 /** Answers what is not about a resource: discovery, health, version. */
@@ -41,6 +43,7 @@ function documentAt(path: string, { accept }: ApiRequest): unknown {
     case '/openapi/v3':
       return openApiIndex();
   }
+  if (path.startsWith('/openapi/')) return openApiDocument(path, SERVED_KINDS);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
   if (root === 'api' && second === undefined) return apiResourceList(first ?? '');

@@ -13,6 +13,7 @@ import { diff } from './diff.ts';
 import { drain } from './drain.ts';
 import { edit } from './edit.ts';
 import { events } from './events.ts';
+import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
 import { apiResources, apiVersions, clusterInfo, completion, pluginList, top, version } from './info.ts';
@@ -97,6 +98,7 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   edit,
   events,
   exec,
+  explain,
   expose,
   get,
   kustomize: showKustomized,
