@@ -3,6 +3,7 @@ import type { KubernetesObject, ObjectMeta } from '../api/object.ts';
 import { fieldTypeOf } from '../api/patch/field-type.ts';
 import { toRFC3339 } from '../api/time.ts';
 import type { Compare, Operation } from '../etcd/messages.ts';
+import { sha256Hex } from '../kernel/sha256.ts';
 import type { Env } from '../kernel/types.ts';
 import { storageKeyOf } from '../kinds/index.ts';
 import { firstClusterIP } from './allocation.ts';
@@ -119,8 +120,22 @@ function serviceKubernetes(state: ApiServerState): Content {
 }
 
 function complete(content: Content, env: Env): KubernetesObject {
-  const metadata = { ...content.metadata, uid: newUid(env), creationTimestamp: toRFC3339(env.wallNow) } as ObjectMeta;
+  const metadata = {
+    ...content.metadata,
+    uid: uidOf(content, env),
+    creationTimestamp: toRFC3339(env.wallNow),
+  } as ObjectMeta;
   return trackUpdate(undefined, { ...content, metadata }, fieldTypeOf(content.kind), writer(env));
+}
+
+/** Roles whose uids are drawn by the server's dice, as those of all objects are. */
+const DRAWN =
+  /^(cluster-admin|admin|edit|view|kubeadm:cluster-admins|system:(basic-user|node|node-proxier|kube-(scheduler|controller-manager|dns)|controller:((daemon-set|deployment|disruption|endpointslice|namespace|node|node-ipam|replicaset|resourcequota|service-account|service|taint-eviction|ttl)-controller|(generic|pod)-garbage-collector|root-ca-cert-publisher)))$/;
+
+/** Other roles get theirs from their names: one draw more would rename the pods of every saved run. */
+function uidOf({ apiVersion, kind, metadata: { name = '' } }: Content, env: Env): string {
+  if (!apiVersion.startsWith(RBAC) || DRAWN.test(name)) return newUid(env);
+  return sha256Hex(`${kind}/${name}`).replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
 }
 
 function writer(env: Env): Writer {

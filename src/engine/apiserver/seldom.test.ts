@@ -43,3 +43,28 @@ test('its objects outlive the API server, and all of several servers know them',
   kind.advance(60_000);
   expect(kind.request({ method: 'GET', path: `${CLASSES}/fast` }).status).toBe(200);
 });
+
+test.each(['kind', 'ha'] as const)(
+  '%s: controllers hear of its first object, and of those from before a restart',
+  (profile) => {
+    const one = createCluster({ profile, workers: 0, addons: false });
+    const maps = '/api/v1/namespaces/default/configmaps';
+    const policies = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
+    for (const name of ['a', 'b']) {
+      const { body } = one.request({ method: 'POST', path: maps, body: { metadata: { name } } });
+      const ownerReferences = [
+        { apiVersion: 'v1', kind: 'ConfigMap', name, uid: (body as { metadata: { uid: string } }).metadata.uid },
+      ];
+      one.request({ method: 'POST', path: policies, body: { metadata: { name, ownerReferences }, spec: {} } });
+    }
+    const leftAfter = (name: string): number => {
+      one.request({ method: 'DELETE', path: `${maps}/${name}` });
+      one.advance(1000);
+      return one.list('NetworkPolicy').length;
+    };
+    expect(leftAfter('a')).toBe(1);
+    for (const target of ['apiserver', 'controller-manager']) one.inject({ kind: 'component-crash', target });
+    one.advance(90_000);
+    expect(leftAfter('b')).toBe(0);
+  },
+);

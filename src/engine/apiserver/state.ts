@@ -126,6 +126,8 @@ export interface Watcher {
   readonly table?: 'None' | 'Metadata' | 'Object';
   /** A table's columns travel with its first event only. */
   readonly columnsSent: boolean;
+  /** Prefixes of its client's dormant informers, in the order of their ids; '' for those that wait no longer. */
+  readonly dormant?: readonly string[];
 }
 
 const newObjects = defineTable<KubernetesObject>('apiserver/objects', {
@@ -150,6 +152,7 @@ export function allocationsOf({ spec }: Service): string[] {
 const newWatchers = defineTable<Watcher>('apiserver/watchers', {
   topic: (watcher) => watcher.topic,
   peer: (watcher) => watcher.peer,
+  dormant: (watcher) => watcher.dormant?.filter((prefix) => prefix !== ''),
 });
 /**
  * All that the process knows. It is changed in place; objects, changes and what waits are never changed themselves.

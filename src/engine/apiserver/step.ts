@@ -12,6 +12,7 @@ import { authorize, speakFor } from './authorization/index.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
 import { create } from './create.ts';
 import { remove, removeCollection } from './delete.ts';
+import { noteDormant, withInUse } from './dormant.ts';
 import { ask, askEtcd, bodyOf, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
 import {
   etcdFailed,
@@ -148,7 +149,9 @@ function serve(
   }
   if (verb === 'watch') {
     const opened = openWatch(state, env, from, request, info);
-    return Array.isArray(opened) ? opened : [respond(from, request, refuse(opened as Status), warnings)];
+    return Array.isArray(opened)
+      ? [...opened, ...noteDormant(state, from, request)]
+      : [respond(from, request, refuse(opened as Status), warnings)];
   }
   const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings };
   const result = handle(handling);
@@ -206,7 +209,7 @@ function carryOut(handling: Handling, result: Result): Effect[] {
   const { state, from, request, attempt, since, warnings, fresh } = handling;
   switch (result.type) {
     case 'answer':
-      return [respond(from, request, result, warnings)];
+      return [withInUse(state, request, respond(from, request, result, warnings))];
     case 'write':
       if (result.expires && !takeLease(state, handling.env))
         return [...waitForLease(state, handling), ...watchDeadline(state)];

@@ -4,6 +4,7 @@ import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../e
 import { type Effect, type Env, send } from '../kernel/types.ts';
 import { KINDS } from '../kinds/index.ts';
 import { isPolicy } from './authorization/rbac.ts';
+import { wakeDormant } from './dormant.ts';
 import { ask, askEtcd, etcdOf } from './etcd-requests.ts';
 import { remember } from './history.ts';
 import type { ApiServerState, Change } from './state.ts';
@@ -27,6 +28,7 @@ export function sharedObject(state: ApiServerState, kv: KeyValue): KubernetesObj
   return written?.metadata.resourceVersion === version ? written : withRevision(kv);
 }
 
+const SELDOM = KINDS.filter(({ isSeldom }) => isSeldom).map(({ storage }) => storage);
 const AT_START = KINDS.filter(({ isSeldom }) => !isSeldom).map(({ storage }) => storage);
 
 /** Reads resources from etcd: the server is ready when all have come. */
@@ -67,7 +69,7 @@ export function fillCache(state: ApiServerState, prefix: string, response: Range
   state.broken.set(prefix, revision + 1);
   // What was read first may be older than what is read last, until its watch has told what came between.
   if (state.phase === 'loading') state.revision = Math.min(...state.broken.values()) - 1;
-  effects.push(...watchBroken(state, [prefix]));
+  effects.push(...watchBroken(state, [prefix]), ...wakeDormant(state, prefix));
   return effects;
 }
 
@@ -78,7 +80,11 @@ export function watchBroken(state: ApiServerState, prefixes: Iterable<string>): 
   for (const prefix of prefixes) {
     const requestId = ask(state, { wait: 'cacheWatch', prefix });
     const startRevision = state.broken.get(prefix) as number;
-    effects.push(send(etcdOf(state), { type: 'watch', requestId, prefix, startRevision } as never));
+    // One watch also hears when a seldom kind gets objects: from another server, or before this one started.
+    const awaits = prefix === AT_START[0] ? SELDOM.filter((one) => !state.caches.has(one)) : undefined;
+    effects.push(
+      send(etcdOf(state), { type: 'watch', requestId, prefix, startRevision, ...(awaits && { awaits }) } as never),
+    );
   }
   return effects;
 }
@@ -91,7 +97,8 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
     return loadCache(state, prefix);
   }
   const wasBroken = state.broken.delete(prefix);
-  const effects: Effect[] = [];
+  const effects: Effect[] =
+    response.filled?.flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
   for (const event of response.events) effects.push(...applyEvent(state, env, prefix, event));
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.
@@ -138,7 +145,9 @@ function change(
   else put(state, key, object);
   const row: Change = { revision, at: env.now, key, object, old, deleted };
   remember(state, prefix, row);
-  return fanOut(state, prefix, row, env.wallNow);
+  const effects = fanOut(state, prefix, row, env.wallNow);
+  if (old === undefined) effects.push(...wakeDormant(state, prefix));
+  return effects;
 }
 
 function put(state: ApiServerState, key: string, object: KubernetesObject): void {

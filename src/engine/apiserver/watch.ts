@@ -262,7 +262,7 @@ function errorEvent(object: Status, watchId: number): never {
   return { type: 'watchEvents', reply: true, watchId, events: [{ type: 'ERROR', object }] } as never;
 }
 
-function watcherKey(peer: Address, watchId: number): string {
+export function watcherKey(peer: Address, watchId: number): string {
   return `${peer} ${watchId}`;
 }
 

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
+import { extended } from '../api/share.ts';
 import { type Effect, type Env, type Message, send, timer } from '../kernel/types.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { type Answer, type ApiRequest, type ApiResponse, PROTOBUF, type WatchEvents } from './messages.ts';
@@ -12,10 +13,10 @@ export function newInformer(spec: InformerSpec): InformerState {
   return {
     path: spec.path,
     query: spec.query ?? {},
-    phase: 'stopped',
+    phase: spec.isDormant ? 'dormant' : 'stopped',
     requestId: 0,
     resourceVersion: '0',
-    synced: false,
+    synced: spec.isDormant === true,
     failures: 0,
     objects: spec.table(),
   };
@@ -50,6 +51,7 @@ function list(client: ClientState, informer: InformerState, env: Env): Effect {
 function watch(client: ClientState, informer: InformerState): Effect {
   informer.phase = 'watching';
   informer.requestId = client.nextRequestId++;
+  for (const dormant of carriedBy(client, informer)) dormant.requestId = client.nextRequestId++;
   const query = {
     ...informer.query,
     watch: 'true',
@@ -59,8 +61,26 @@ function watch(client: ClientState, informer: InformerState): Effect {
   return send(client.server, request(client, informer, query));
 }
 
-function request(client: ClientState, { requestId, path }: InformerState, query: Record<string, string>): ApiRequest {
-  return requestOf(client, requestId, client.user, { method: 'GET', path, query, accept: PROTOBUF });
+function request(client: ClientState, informer: InformerState, query: Record<string, string>): ApiRequest {
+  const { requestId, path } = informer;
+  const asked = requestOf(client, requestId, client.user, { method: 'GET', path, query, accept: PROTOBUF });
+  const dormant = carriedBy(client, informer).map((one) => one.path);
+  return dormant.length === 0 ? asked : extended(asked, { dormant });
+}
+
+/** The dormant informers that this one tells the server of. */
+function carriedBy(client: ClientState, informer: InformerState): InformerState[] {
+  const all = Object.values(client.informers);
+  return all[0] === informer ? all.filter(({ phase }) => phase === 'dormant') : [];
+}
+
+/** Dormant informers whose kinds have objects already list them as any other, and are not synced before. */
+function listInUse(client: ClientState, env: Env, paths: readonly string[]): Effect[] {
+  const woken = Object.values(client.informers).filter(
+    ({ phase, path }) => phase === 'dormant' && paths.includes(path),
+  );
+  for (const informer of woken) informer.synced = false;
+  return woken.map((informer) => list(client, informer, env));
 }
 
 export function handleInformerMessage(client: ClientState, message: Message, env: Env): Received | undefined {
@@ -71,6 +91,7 @@ export function handleInformerMessage(client: ClientState, message: Message, env
       const found = byRequest(client, watchId);
       if (found === undefined) return undefined;
       const [name, informer] = found;
+      if (informer.phase === 'dormant') informer.phase = 'watching';
       const deltas: Delta[] = [];
       for (const event of events) {
         if (event.type === 'ERROR') return { answers: NONE, deltas, effects: retry(name, informer, true) };
@@ -89,11 +110,16 @@ export function handleInformerMessage(client: ClientState, message: Message, env
       return { answers: NONE, deltas: [], effects: [watch(client, found[1])] };
     }
     case 'apiResponse': {
-      const { requestId, status, body: content } = body as ApiResponse;
+      const { requestId, status, body: content, inUse } = body as ApiResponse;
       const found = byRequest(client, requestId);
       if (found === undefined) return { answers: NONE, deltas: [], effects: [] };
       const [name, informer] = found;
-      if (status === 200 && informer.phase === 'listing') return replace(client, name, informer, content);
+      if (status === 200 && informer.phase === 'listing') {
+        const lists = inUse === undefined ? [] : listInUse(client, env, inUse);
+        const received = replace(client, name, informer, content);
+        received.effects.push(...lists);
+        return received;
+      }
       return { answers: NONE, deltas: [], effects: retry(name, informer, status === 410 || isTooLarge(content)) };
     }
     case 'connectionRefused': {
@@ -123,7 +149,7 @@ function isTooLarge(content: unknown): boolean {
 
 /** Whether it hears of every change; what a client knows is old otherwise. */
 export const isFollowing = ({ informers }: ClientState): boolean =>
-  Object.values(informers).every(({ phase }) => phase === 'watching');
+  Object.values(informers).every(({ phase }) => phase === 'watching' || phase === 'dormant');
 
 /** The connection is gone, and every list and watch on it. */
 export function loseWatches(client: ClientState): Effect[] {

@@ -27,6 +27,8 @@ export interface ApiRequest extends Body, Call {
   readonly close?: true;
   /** The first on a new connection: what else comes after the end of the last one was still sent over that. */
   readonly dial?: true;
+  /** Of a list or watch: the collections of the client's dormant informers. Their watches have the ids after this one. */
+  readonly dormant?: readonly string[];
 }
 
 export interface ApiResponse extends Body {
@@ -37,6 +39,8 @@ export interface ApiResponse extends Body {
   /** The object, list, Table, `Status` or text. */
   readonly body: unknown;
   readonly warnings?: readonly string[];
+  /** Those of a list's `dormant` collections that have objects. */
+  readonly inUse?: readonly string[];
 }
 
 export interface WatchEvent {
@@ -52,6 +56,8 @@ export interface WatchEvents extends Body {
   /** Request id of the watch. */
   readonly watchId: number;
   readonly events: readonly WatchEvent[];
+  /** A dormant informer's watch begins with these. */
+  readonly isFirst?: true;
 }
 
 /** The server ended the watch in an orderly way (time-out): the client watches again from where it was. */

@@ -32,6 +32,11 @@ export interface InformerSpec {
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
   readonly table: () => Table<KubernetesObject>;
+  /**
+   * For all objects of a seldom kind, without a query: its store is empty and synced without a word, and the server
+   * begins its watch when there is a first object. The client's first informer has to be an ordinary one: it tells of them.
+   */
+  readonly isDormant?: boolean;
 }
 
 /** A reflector and its store: a copy of one resource, as fresh as the watch. */
@@ -39,7 +44,7 @@ export interface InformerState {
   readonly path: string;
   readonly query: Readonly<Record<string, string>>;
   /** `stopped` before `startInformers`; `waiting` for the next try after a failure. */
-  phase: 'stopped' | 'listing' | 'watching' | 'waiting';
+  phase: 'stopped' | 'dormant' | 'listing' | 'watching' | 'waiting';
   /** Request id of the list or watch under way. */
   requestId: number;
   resourceVersion: string;

@@ -79,6 +79,11 @@ export interface Controller<State extends object = object> {
   readonly backoff?: Backoff;
   /** Retries of one key before it is dropped; without it, for ever. */
   readonly maxRetries?: number;
+  /**
+   * For a controller that most clusters never need: it has no state and no timers until this is true of a change that it
+   * watches. Then it hears of all that the stores have, and starts.
+   */
+  wakesOn?(delta: Delta): boolean;
   create(): State;
   /** Called once when the caches have synced and the controller starts to lead. */
   start?(state: State, context: ControllerContext): void;

@@ -66,7 +66,12 @@ export function informersFor(names: ReadonlySet<InformerName>): Partial<Record<I
   const specs: Partial<Record<InformerName, InformerSpec>> = {};
   const others = KINDS.map(({ plural }) => plural as InformerName);
   for (const name of new Set([...(Object.keys(TABLES) as InformerName[]), ...others]))
-    if (names.has(name)) specs[name] = { path: collectionPath(kinds[name]), table: TABLES[name] ?? workloads };
+    if (names.has(name))
+      specs[name] = {
+        path: collectionPath(kinds[name]),
+        table: TABLES[name] ?? workloads,
+        isDormant: kinds[name].isSeldom === true,
+      };
   return specs;
 }
 

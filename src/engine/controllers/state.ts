@@ -7,7 +7,7 @@ import type { ClientState } from '../client/state.ts';
 import { newWorkqueue, type Workqueue } from '../client/workqueue.ts';
 import { defineSnapshotClass } from '../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
-import type { ControllerManagerConfig, Progress } from './controller.ts';
+import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
 import type { Crew } from './crew.ts';
 
 /** A sync whose calls are under way. */
@@ -75,16 +75,8 @@ export function createControllerManager(
 ): ControllerManagerState {
   const states: Record<string, ControllerState> = {};
   for (const controller of crew.controllers) {
-    if (config.disabled?.includes(controller.name)) continue;
-    states[controller.name] = {
-      queue: newWorkqueue(controller.name),
-      rounds: newRoundTable(),
-      limiter: newLimiter(controller.limits?.qps ?? QPS, controller.limits?.burst ?? BURST),
-      recorder: newRecorder(controller.eventSource ?? controller.name),
-      own: controller.create(),
-      lastSync: null,
-      syncs: 0,
-    };
+    if (controller.wakesOn || config.disabled?.includes(controller.name)) continue;
+    states[controller.name] = newControllerState(controller);
   }
   const manager = new ControllerManager({
     config,
@@ -94,4 +86,17 @@ export function createControllerManager(
     running: false,
   });
   return { manager };
+}
+
+/** A controller before its first key. */
+export function newControllerState(controller: Controller): ControllerState {
+  return {
+    queue: newWorkqueue(controller.name),
+    rounds: newRoundTable(),
+    limiter: newLimiter(controller.limits?.qps ?? QPS, controller.limits?.burst ?? BURST),
+    recorder: newRecorder(controller.eventSource ?? controller.name),
+    own: controller.create(),
+    lastSync: null,
+    syncs: 0,
+  };
 }

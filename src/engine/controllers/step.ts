@@ -14,7 +14,13 @@ import type { Body, Effect, Env, Message, Step } from '../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import type { Crew } from './crew.ts';
-import type { ControllerManager, ControllerManagerState, ControllerState, Round } from './state.ts';
+import {
+  type ControllerManager,
+  type ControllerManagerState,
+  type ControllerState,
+  newControllerState,
+  type Round,
+} from './state.ts';
 
 /** What a manager with this crew does with a message. */
 export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
@@ -25,6 +31,7 @@ export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
     if (received) {
       const turn = new Turn(crew, state, env, received.effects);
       for (const delta of received.deltas) turn.observe(delta);
+      turn.wake();
       for (const answer of received.answers) turn.takeAnswer(answer);
       if (!state.running && state.election.leading && hasSynced(state.client)) turn.run();
       turn.pump();
@@ -43,6 +50,7 @@ class Turn {
   private readonly crew: Crew;
   private readonly state: ControllerManager;
   private readonly env: Env;
+  private waking: Set<Controller> | undefined;
 
   constructor(crew: Crew, state: ControllerManager, env: Env, effects: Effect[]) {
     this.crew = crew;
@@ -81,6 +89,22 @@ class Turn {
     for (const controller of this.crew.observersOf(delta.informer)) {
       const own = this.state.controllers[controller.name];
       if (own) controller.observe(own.own, delta, this.context(controller, own));
+      else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
+    }
+  }
+
+  /** After all changes of a message, which the stores have already: nobody hears of one twice. */
+  wake(): void {
+    if (this.waking === undefined) return;
+    for (const controller of this.waking) {
+      if (this.state.config.disabled?.includes(controller.name)) continue;
+      const own = newControllerState(controller);
+      this.state.controllers[controller.name] = own;
+      const context = this.context(controller, own);
+      for (const informer of controller.watches)
+        for (const object of context.store(informer).values())
+          controller.observe(own.own, { informer, type: 'add', object }, context);
+      if (this.state.running) controller.start?.(own.own, context);
     }
   }
 

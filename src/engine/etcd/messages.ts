@@ -73,6 +73,8 @@ export interface EtcdWatchRequest extends Body {
   readonly prefix: string;
   /** First revision to send: events from here on, also past ones while they are kept. */
   readonly startRevision: number;
+  /** Other prefixes, which stand for watches of their own while they are empty: the watcher is told when they have keys. */
+  readonly awaits?: readonly string[];
 }
 
 export interface EtcdEvent {
@@ -96,6 +98,8 @@ export interface EtcdWatchResponse extends Body {
   readonly compactRevision?: number;
   /** Set when etcd has ended the watch: `etcdserver: no leader`. */
   readonly canceled?: string;
+  /** Awaited prefixes that have keys now. */
+  readonly filled?: readonly string[];
 }
 
 export interface CompactRequest extends Body {

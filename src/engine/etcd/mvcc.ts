@@ -1,5 +1,6 @@
 import { extended } from '../api/share.ts';
 import type { Address, Effect } from '../kernel/types.ts';
+import { filledOf, tellAwaiting, tellFilled } from './awaited.ts';
 import type {
   CompactRequest,
   EtcdEvent,
@@ -89,6 +90,7 @@ function commit(
     const seen = events.length === 1 ? events : events.filter(({ kv }) => kv.key.startsWith(watcher.prefix));
     if (seen.length > 0) effects.push(notify(watcher, revision, seen.length === events.length ? events : seen, origin));
   }
+  for (const { kv, prev } of events) if (prev === undefined) tellAwaiting(state, kv.key, origin, effects);
 }
 
 /** Watches whose prefix (which ends with a slash) covers the key, the widest first. */
@@ -150,10 +152,13 @@ function changesSince(store: Store, revision: number): Map<string, KeyValue | un
 /** Opens a watch at this member: what it missed first, in one message. */
 export function watch(state: EtcdState, request: EtcdWatchRequest, from: Address): Effect {
   const { requestId, prefix, startRevision } = request;
-  const watcher = { peer: from, requestId, prefix };
+  const filled = request.awaits && filledOf(state.store, request.awaits);
+  const awaits = request.awaits?.filter((one) => !filled?.includes(one));
+  const watcher = { peer: from, requestId, prefix, ...(awaits && { awaits }) };
   if (startRevision > 0 && startRevision <= state.store.compactRevision) return cancelCompacted(state, watcher);
   state.watchers.set(`${from} ${requestId}`, watcher);
-  return notify(watcher, state.store.revision, startRevision > 0 ? eventsFrom(state.store, prefix, startRevision) : []);
+  const missed = startRevision > 0 ? eventsFrom(state.store, prefix, startRevision) : [];
+  return filled?.length ? tellFilled(state, watcher, filled, missed) : notify(watcher, state.store.revision, missed);
 }
 
 function eventsFrom(store: Store, prefix: string, revision: number): EtcdEvent[] {
@@ -180,6 +185,10 @@ export function catchUp(state: EtcdState, toldUpTo: number): Effect[] {
     }
     const missed = eventsFrom(state.store, watcher.prefix, toldUpTo + 1);
     if (missed.length > 0) effects.push(notify(watcher, state.store.revision, missed));
+  }
+  for (const watcher of state.watchers.values()) {
+    const filled = filledOf(state.store, watcher.awaits ?? []);
+    if (filled.length > 0) effects.push(tellFilled(state, watcher, filled, []));
   }
   return effects;
 }

@@ -32,6 +32,7 @@ export interface Watcher {
   readonly peer: Address;
   readonly requestId: number;
   readonly prefix: string;
+  readonly awaits?: readonly string[];
 }
 
 /** What the log leads to: the same at every member that has applied as much. */
@@ -122,7 +123,10 @@ const newKeysTable = defineTable<KeyValue>('etcd/keys', {
 });
 const newLogTable = defineTable<readonly EtcdEvent[]>('etcd/log');
 const newLeaseTable = defineTable<Lease>('etcd/leases');
-const newWatcherTable = defineTable<Watcher>('etcd/watchers', { prefix: ({ prefix }) => prefix });
+const newWatcherTable = defineTable<Watcher>('etcd/watchers', {
+  prefix: ({ prefix }) => prefix,
+  awaits: ({ awaits }) => awaits,
+});
 const newWaitingTable = defineTable<Waiting>('etcd/waiting');
 
 /** An empty data directory starts at revision 1. */

@@ -54,7 +54,7 @@ interface Behaviour<Object extends KubernetesObject> {
   readonly isUncollected?: boolean;
   /**
    * Most clusters have none of it, and pay nothing for it: the API server reads it from etcd when somebody first asks, and
-   * it is uncollected.
+   * the informers of controllers are dormant until there is an object.
    */
   readonly isSeldom?: boolean;
   /** Where etcd has the objects that admission looks up for a seldom kind: they are read with it. */
@@ -107,7 +107,6 @@ export function kind<Object extends KubernetesObject>(
     categories: [],
     verbs: VERBS,
     subresources: [],
-    isUncollected: rest.isSeldom === true,
     ...rest,
     plural,
     storage: `/registry/${folder ?? plural}/`,

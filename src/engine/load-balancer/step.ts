@@ -1,5 +1,5 @@
 import { type StreamInput, sendInput } from '../client/kubelet-api.ts';
-import type { ApiBody, ApiRequest, StopWatch } from '../client/messages.ts';
+import type { ApiBody, ApiRequest, StopWatch, WatchEvents } from '../client/messages.ts';
 import {
   type Address,
   type Body,
@@ -153,6 +153,7 @@ function answer(state: LoadBalancerState, { body }: Message, id: number): Effect
   const own = id - number * SPAN;
   const isResponse = body.type === 'apiResponse';
   if (isResponse || body.type === 'watchClosed') state.watches.delete(String(id));
+  if ((body as WatchEvents).isFirst) state.watches.set(String(id), number);
   if (isResponse && connection.only !== undefined) state.connections.delete(String(number));
   return [
     send(connection.client, {

@@ -41,7 +41,9 @@ export class Watches {
   }
 
   told(message: Message): void {
-    const { watchId, events } = message.body as unknown as WatchEvents;
+    const { watchId, events, isFirst } = message.body as unknown as WatchEvents;
+    // What there is, not what happened.
+    if (isFirst) return;
     const key = `${message.to} ${watchId}`;
     let watch = this.open.get(key);
     if (watch === undefined) {
