@@ -86,7 +86,7 @@ const POINTER_NUMBERS = new Set([
 
 /** Numbers that are stored otherwise than the document lets expect. */
 const ODD_NUMBERS = {
-  'HorizontalPodAutoscalerStatus.currentReplicas': '!',
+  'HorizontalPodAutoscalerStatus.currentReplicas': '',
   'ReplicationControllerSpec.minReadySeconds': '',
 };
 
@@ -107,7 +107,12 @@ const NULL_TIMES = new Set(
 );
 
 /** Optional lists that are stored as null while they are empty. */
-const NULL_LISTS = new Set(['Role.rules', 'ClusterRole.rules', 'EndpointSlice.ports']);
+const NULL_LISTS = new Set([
+  'Role.rules',
+  'ClusterRole.rules',
+  'EndpointSlice.ports',
+  'HorizontalPodAutoscalerStatus.currentMetrics',
+]);
 
 const longName = (short) => {
   const [group] = short.split('.');

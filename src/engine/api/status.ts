@@ -183,7 +183,7 @@ export function invalidStatus(kind: string, group: string, name: string, errors:
  */
 export function fieldErrorBody(error: FieldError): string {
   let body = FIELD_ERROR_WORDS[error.type];
-  if (!WITHOUT_VALUE.has(error.type)) body += `: ${printValue(error.value)}`;
+  if (!WITHOUT_VALUE.has(error.type) && error.value !== NO_VALUE) body += `: ${printValue(error.value)}`;
   return error.detail ? `${body}: ${error.detail}` : body;
 }
 
@@ -230,3 +230,6 @@ function failure(code: number, reason: string, message: string, details?: Status
     code,
   };
 }
+
+/** For a field error whose sentence shows no value. */
+export const NO_VALUE = new Verbatim('');

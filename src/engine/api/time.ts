@@ -112,7 +112,8 @@ function daysSince1970(year: number, month: number, day: number): number {
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-function dateOf(daysFrom1970: number): { year: number; month: number; day: number } {
+/** The date of a day. */
+export function dateOf(daysFrom1970: number): { year: number; month: number; day: number } {
   const days = daysFrom1970 + 719_468;
   const era = Math.floor(days / 146_097);
   const dayOfEra = days - era * 146_097;

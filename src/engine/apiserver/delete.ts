@@ -115,9 +115,17 @@ export function removeCollection(handling: Handling): Result {
 }
 
 function readOptions(handling: Handling): DeleteOptions | Status {
-  const options = decodeOptions(handling);
+  const options = withDefaultPolicy(handling, decodeOptions(handling));
   const errors = 'status' in options ? [] : validateDeleteOptions(options);
   return errors.length > 0 ? invalidStatus('DeleteOptions', 'meta.k8s.io', '', errors) : options;
+}
+
+function withDefaultPolicy({ info, warnings }: Handling, options: DeleteOptions | Status): DeleteOptions | Status {
+  const { orphansByDefault } = info.resource;
+  if (!orphansByDefault || 'status' in options || 'propagationPolicy' in options || 'orphanDependents' in options)
+    return options;
+  if (orphansByDefault.warning) warnings.push(orphansByDefault.warning);
+  return { ...options, propagationPolicy: 'Orphan' };
 }
 
 /** DeleteOptions from the body, or from the query where there is none. */

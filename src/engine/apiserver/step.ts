@@ -125,6 +125,7 @@ function serve(
   const refused = authorize(state, user, info, request);
   if (refused !== undefined) return [respond(from, request, refuse(refused), warnings)];
   const { resource, verb } = info;
+  if (resource.deprecation) warnings.push(resource.deprecation);
   if (info.subresource === '' && !isAcceptable(request.accept)) {
     return [respond(from, request, refuse(notAcceptable(MEDIA_TYPES)), warnings)];
   }

@@ -21,6 +21,7 @@ export function handleSubresource(handling: Handling): Result {
       if (info.verb !== 'get') break;
       return get(handling);
     case 'status':
+    case 'approval':
     case 'finalize':
     case 'ephemeralcontainers':
       if (info.verb === 'get') return get(handling);

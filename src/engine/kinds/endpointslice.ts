@@ -37,8 +37,9 @@ export const endpointSlice = kind<EndpointSlice>('discovery.k8s.io/v1', 'Endpoin
 /** A list of more than this many addresses or ports ends in `+ N more...`. */
 const MAX_LISTED = 3;
 
-function listed(items: readonly string[]): string {
-  if (items.length === 0) return '<unset>';
+/** The first few, for a column. */
+export function listed(items: readonly string[], ifNone = '<unset>'): string {
+  if (items.length === 0) return ifNone;
   const shown = items.slice(0, MAX_LISTED).join(',');
   return items.length > MAX_LISTED ? `${shown} + ${items.length - MAX_LISTED} more...` : shown;
 }

@@ -1,14 +1,19 @@
 import type { KubernetesObject } from '../api/object.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { apiService } from './apiservice.ts';
+import { horizontalPodAutoscaler } from './autoscaler/index.ts';
+import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
+import { cronJob } from './cronjob.ts';
 import { daemonSet } from './daemonset.ts';
 import { deployment } from './deployment.ts';
+import { endpoints } from './endpoints.ts';
 import { endpointSlice } from './endpointslice.ts';
 import { event } from './event.ts';
 import { ingress } from './ingress.ts';
 import { ingressClass } from './ingressclass.ts';
+import { job } from './job/index.ts';
 import type { Kind } from './kind.ts';
 import { lease } from './lease.ts';
 import { limitRange } from './limitrange.ts';
@@ -20,6 +25,7 @@ import { podDisruptionBudget } from './poddisruptionbudget.ts';
 import { podTemplate } from './podtemplate.ts';
 import { priorityClass } from './priorityclass.ts';
 import { replicaSet } from './replicaset.ts';
+import { replicationController } from './replicationcontroller.ts';
 import { resourceQuota } from './resourcequota.ts';
 import { REVIEWS } from './reviews.ts';
 import { clusterRole, role } from './role.ts';
@@ -28,6 +34,7 @@ import { runtimeClass } from './runtimeclass.ts';
 import { secret } from './secret.ts';
 import { service } from './service/index.ts';
 import { serviceAccount } from './serviceaccount.ts';
+import { statefulSet } from './statefulset.ts';
 import { csiDriver } from './storage/csidriver.ts';
 import { persistentVolume } from './storage/persistentvolume.ts';
 import { persistentVolumeClaim } from './storage/persistentvolumeclaim.ts';
@@ -37,6 +44,7 @@ import { storageClass } from './storageclass.ts';
 /** Every kind that the API server serves, by the name of its collections, in the order of discovery. */
 export const kinds = {
   configmaps: configMap,
+  endpoints: endpoints,
   events: event,
   limitranges: limitRange,
   namespaces: namespace,
@@ -45,6 +53,7 @@ export const kinds = {
   persistentvolumes: persistentVolume,
   pods: pod,
   podtemplates: podTemplate,
+  replicationcontrollers: replicationController,
   resourcequotas: resourceQuota,
   secrets: secret,
   serviceaccounts: serviceAccount,
@@ -54,6 +63,11 @@ export const kinds = {
   daemonsets: daemonSet,
   deployments: deployment,
   replicasets: replicaSet,
+  statefulsets: statefulSet,
+  horizontalpodautoscalers: horizontalPodAutoscaler,
+  cronjobs: cronJob,
+  jobs: job,
+  certificatesigningrequests: certificateSigningRequest,
   ingressclasses: ingressClass,
   ingresses: ingress,
   networkpolicies: networkPolicy,

@@ -53,6 +53,8 @@ const ORDER: Record<string, string> = {
   SecretVolumeSource: 'secretName items defaultMode optional',
   SecurityContext:
     'capabilities privileged seLinuxOptions windowsOptions runAsUser runAsGroup runAsNonRoot readOnlyRootFilesystem allowPrivilegeEscalation procMount seccompProfile appArmorProfile',
+  StatefulSetUpdateStrategy: 'type rollingUpdate',
+  SuccessPolicyRule: 'succeededIndexes succeededCount',
   TCPSocketAction: 'port host',
   Taint: 'key value effect timeAdded',
   Toleration: 'key operator value effect tolerationSeconds',

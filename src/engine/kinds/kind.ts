@@ -59,6 +59,10 @@ interface Behaviour<Object extends KubernetesObject> {
   readonly isSeldom?: boolean;
   /** Where etcd has the objects that admission looks up for a seldom kind: they are read with it. */
   readonly readsAlso?: readonly string[];
+  /** A deletion that does not say otherwise leaves its pods behind. Source: DefaultGarbageCollectionPolicy of its strategy */
+  readonly orphansByDefault?: { readonly warning?: string };
+  /** The warning that every answer about it has. */
+  readonly deprecation?: string;
   /** It expires with a lease of the server's. */
   readonly isTransient?: boolean;
 }

@@ -13,7 +13,7 @@ export const replicaSet = kind<ReplicaSet>('apps/v1', 'ReplicaSet', {
   defaults: (set) => put(set, 'spec', mapField(fill(set.spec, { replicas: 1 }), 'template', defaultPodTemplate)),
   hasGeneration: true,
   templateOf: ({ spec }) => spec.template,
-  checks: workloadChecks(validate, validateStatus),
+  checks: workloadChecks<ReplicaSet>(validate, validateReplicaStatus),
   warnings: workloadWarnings,
   columns: {
     names: `Name,Desired:i,Current:i,Ready:i,Age,${WIDE}`,
@@ -45,7 +45,8 @@ const COUNTS = [
   'terminatingReplicas',
 ] as const;
 
-function validateStatus(errors: Errors, { status = { replicas: 0 } }: ReplicaSet): void {
+/** The counts of a ReplicaSet or a ReplicationController. */
+export function validateReplicaStatus(errors: Errors, { status = { replicas: 0 } }: Pick<ReplicaSet, 'status'>): void {
   for (const key of COUNTS) atLeastZero(errors, `status.${key}`, status[key]);
   validateParts(errors, status, ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'], 'status.replicas');
 }

@@ -8,7 +8,7 @@ interface Block {
 }
 
 /** Blocks of PEM in a text. Whether a certificate is a good one is for browsers to know; here it only has to begin like one. */
-function blocksOf(text: string): Block[] {
+export function blocksOf(text: string): Block[] {
   const found = [...text.matchAll(BLOCK)].map(([, type = '', body = '']) => ({
     type,
     content: body.replace(/\s/g, ''),

@@ -3,6 +3,8 @@ import type {
   DaemonSetSpec,
   Deployment,
   DeploymentSpec,
+  Job,
+  ObjectMeta,
   PodTemplateSpec,
   ReplicaSet,
   ReplicaSetSpec,
@@ -19,6 +21,11 @@ import { nameWarnings, templateWarnings } from './pod/warnings.ts';
 
 /** What kinds that make pods from a template have in common. */
 type Workload = Deployment | ReplicaSet | DaemonSet;
+
+interface WithPods {
+  readonly metadata: ObjectMeta;
+  readonly spec: { readonly template?: PodTemplateSpec };
+}
 
 /** Checks of a spec and of a status, each only when it changed. The selector says which pods are its own: it stays for life. */
 export function workloadChecks<Object extends Workload>(
@@ -51,7 +58,7 @@ const collisionsOf = ({ status = {} }: Workload): number | undefined =>
   'collisionCount' in status ? status.collisionCount : undefined;
 
 /** Warnings of the template, and of a name that pods are named after; of a change only if it makes a new generation. */
-export function workloadWarnings({ metadata, spec }: Deployment | ReplicaSet, old?: Workload): string[] {
+export function workloadWarnings({ metadata, spec }: WithPods, old?: WithPods): string[] {
   if (old !== undefined && old.metadata.generation === metadata.generation) return [];
   const ofTemplate = templateWarnings('spec.template', spec.template);
   return old === undefined ? [...nameWarnings(metadata.name), ...ofTemplate] : ofTemplate;
@@ -60,7 +67,7 @@ export function workloadWarnings({ metadata, spec }: Deployment | ReplicaSet, ol
 /** Columns that `-o wide` adds to those of a workload. */
 export const WIDE = 'Containers*,Images*,Selector*';
 
-export function wideCells({ spec }: Workload): Cell[] {
+export function wideCells({ spec }: Workload | Job): Cell[] {
   return [...containerCells(spec.template), selectorText(selectorOf(spec.selector)) || NONE];
 }
 
@@ -72,6 +79,7 @@ export function containerCells(template: PodTemplateSpec | undefined): Cell[] {
 
 interface Counts {
   replicas?: number;
+  currentReplicas?: number;
   updatedReplicas?: number;
   fullyLabeledReplicas?: number;
   readyReplicas?: number;
@@ -94,7 +102,11 @@ type WithTemplate = DeploymentSpec | ReplicaSetSpec | DaemonSetSpec;
  * The selector, and the template that it has to match.
  * Source: pkg/apis/apps/validation/validation.go (ValidateDeploymentSpec, ValidateReplicaSetSpec, ValidateDaemonSetSpec)
  */
-export function validatePods(errors: Errors, spec: WithTemplate, kind: 'ReplicaSet' | 'DaemonSet'): void {
+export function validatePods(
+  errors: Errors,
+  spec: WithTemplate,
+  kind: 'ReplicaSet' | 'DaemonSet' | 'StatefulSet',
+): void {
   const field = 'spec.selector';
   const { selector } = spec;
   const isDaemonSet = kind === 'DaemonSet';
@@ -103,15 +115,27 @@ export function validatePods(errors: Errors, spec: WithTemplate, kind: 'ReplicaS
   validateLabelSelector(errors, field, selector);
   const isSound = errors.length === before;
   if (selector !== undefined && isEmptySelector(selector))
-    invalid(errors, field, selector, `empty selector is invalid for ${isDaemonSet ? 'daemonset' : 'deployment'}`);
+    invalid(
+      errors,
+      field,
+      selector,
+      `empty selector is invalid for ${kind === 'ReplicaSet' ? 'deployment' : kind.toLowerCase()}`,
+    );
   if (isSound || isDaemonSet) validateTemplate(errors, spec, kind, isSound);
-  else invalid(errors, field, internalForm('LabelSelector', selector), 'invalid label selector');
+  else
+    invalid(
+      errors,
+      field,
+      internalForm('LabelSelector', selector),
+      kind === 'StatefulSet' ? '' : 'invalid label selector',
+    );
 }
 
-function validateTemplate(
+/** A template of pods that run for ever. */
+export function validateTemplate(
   errors: Errors,
   { selector, ...spec }: WithTemplate,
-  kind: 'ReplicaSet' | 'DaemonSet',
+  kind: string,
   isSelectorSound: boolean,
 ): void {
   const at = 'spec.template';

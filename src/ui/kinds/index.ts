@@ -1,16 +1,21 @@
 import type { KindName } from '../../engine/kinds/index.ts';
 import { apiService } from './apiservice.ts';
+import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { clusterRole } from './clusterrole.ts';
 import { clusterRoleBinding } from './clusterrolebinding.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
+import { cronJob } from './cronjob.ts';
 import { csiDriver } from './csidriver.ts';
 import { daemonSet } from './daemonset.tsx';
 import { deployment } from './deployment.tsx';
+import { endpoints } from './endpoints.ts';
 import { endpointSlice } from './endpointslice.tsx';
 import { event } from './event.ts';
+import { horizontalPodAutoscaler } from './horizontalpodautoscaler.ts';
 import { ingress } from './ingress.ts';
 import { ingressClass } from './ingressclass.ts';
+import { job } from './job.ts';
 import type { KindPage } from './kind.ts';
 import { lease } from './lease.ts';
 import { limitRange } from './limitrange.ts';
@@ -24,6 +29,7 @@ import { podDisruptionBudget } from './poddisruptionbudget.ts';
 import { podTemplate } from './podtemplate.ts';
 import { priorityClass } from './priorityclass.ts';
 import { replicaSet } from './replicaset.tsx';
+import { replicationController } from './replicationcontroller.ts';
 import { resourceQuota } from './resourcequota.ts';
 import { role } from './role.ts';
 import { roleBinding } from './rolebinding.ts';
@@ -31,6 +37,7 @@ import { runtimeClass } from './runtimeclass.ts';
 import { secret } from './secret.ts';
 import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
+import { statefulSet } from './statefulset.ts';
 import { storageClass } from './storageclass.ts';
 import { volumeAttachment } from './volumeattachment.ts';
 
@@ -38,10 +45,16 @@ import { volumeAttachment } from './volumeattachment.ts';
 const KINDS: Readonly<Record<KindName, KindPage>> = {
   Deployment: deployment,
   ReplicaSet: replicaSet,
+  StatefulSet: statefulSet,
   DaemonSet: daemonSet,
+  CronJob: cronJob,
+  Job: job,
+  ReplicationController: replicationController,
+  HorizontalPodAutoscaler: horizontalPodAutoscaler,
   Pod: pod,
   Service: service,
   EndpointSlice: endpointSlice,
+  Endpoints: endpoints,
   Ingress: ingress,
   NetworkPolicy: networkPolicy,
   PersistentVolumeClaim: persistentVolumeClaim,
@@ -49,6 +62,7 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   Node: node,
   ConfigMap: configMap,
   Namespace: namespace,
+  CertificateSigningRequest: certificateSigningRequest,
   APIService: apiService,
   ClusterRole: clusterRole,
   ClusterRoleBinding: clusterRoleBinding,

@@ -1,0 +1,6 @@
+import type { KindPage } from './kind.ts';
+
+export const certificateSigningRequest: KindPage = {
+  about:
+    'A request for a certificate. Once somebody has approved it, the signer that it names writes the certificate into its status.',
+};

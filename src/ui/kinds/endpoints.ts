@@ -1,0 +1,6 @@
+import type { KindPage } from './kind.ts';
+
+export const endpoints: KindPage = {
+  about:
+    'The addresses behind a Service, in one object: the older form of its EndpointSlices. Written by hand for a Service without a selector, it is mirrored into slices.',
+};
