@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, EnvironmentOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { lessonFiles } from './scripts/lesson-files.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
 
 /** What the pages may do; they ask for no more than the strictest server allows, but for what a sandboxed frame needs. */
@@ -72,7 +73,7 @@ function withoutCors(): Plugin {
 export default defineConfig(({ command }) => ({
   // Relative, so that the build runs under any path.
   base: './',
-  plugins: [react(), contentSecurityPolicy(), recordedFrame(), withoutCors()],
+  plugins: [react(), contentSecurityPolicy(), lessonFiles(), recordedFrame(), withoutCors()],
   // One script that also a sandboxed frame can start.
   worker: { format: 'iife' },
   build: {

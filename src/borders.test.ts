@@ -195,6 +195,11 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
   const [area = ''] = file.split('/');
   if (area === 'words') return target !== undefined && isIn(target, 'words') ? undefined : 'words know only words';
   if (area === 'engine') return whyWrongInEngine(file, specifier, target, isType);
+  if (area === 'lessons')
+    return target !== undefined && /^(lessons|engine)\//.test(target)
+      ? undefined
+      : 'lessons know no worker and no page';
+  if (target !== undefined && isIn(target, 'lessons')) return undefined;
   if (area === 'worker') {
     if (target === undefined)
       return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;

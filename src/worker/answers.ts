@@ -3,7 +3,11 @@ import { digestOf } from './digest.ts';
 import type { Query, QueryAnswers, Run } from './protocol.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
-export function answerOf(query: Query, cluster: SimulatedCluster, run: () => Run): QueryAnswers[keyof QueryAnswers] {
+export function answerOf(
+  query: Exclude<Query, { ask: 'lesson' }>,
+  cluster: SimulatedCluster,
+  run: () => Run,
+): QueryAnswers[keyof QueryAnswers] {
   switch (query.ask) {
     case 'why':
       return cluster.why(query.target);

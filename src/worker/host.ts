@@ -3,9 +3,10 @@ import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster }
 import { answerOf } from './answers.ts';
 import { digestOf } from './digest.ts';
 import { History } from './history.ts';
+import { serveLesson } from './lessons/serve.ts';
 import { Player } from './player.ts';
 import { isBefore, type Script, scriptOf } from './playhead.ts';
-import type { CompareWith, FromWorker, Run, RunRecord, ToWorker } from './protocol.ts';
+import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
 import { type Recorder, recordOf } from './recorder.ts';
 import { SideBySide } from './side-by-side.ts';
 
@@ -127,11 +128,20 @@ export class Host {
         this.post({
           type: 'answer',
           id: message.id,
-          answer: (this.cluster && answerOf(message.query, this.cluster, () => this.wholeRun())) ?? null,
+          answer: this.answer(message.query),
         });
         break;
     }
     this.keepTicking();
+  }
+
+  private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
+    const { history } = this;
+    if (history === undefined) return null;
+    if (query.ask !== 'lesson') return answerOf(query, history.cluster, () => this.wholeRun()) ?? null;
+    const reply = serveLesson(query, history, this.player);
+    this.tellHistory();
+    return reply;
   }
 
   private create(options: ClusterOptions): void {

@@ -120,6 +120,7 @@ export class Playhead {
   }
 }
 
-function refusalOf({ error, results = [] }: Outcome): string | undefined {
+/** Why an act was not done, or not all of it. */
+export function refusalOf({ error, results = [] }: Outcome): string | undefined {
   return error?.message ?? results.find(({ verb }) => verb === 'failed')?.status?.message;
 }

@@ -18,6 +18,7 @@ import type {
   Trace,
 } from '../engine/door.ts';
 import type { Beat, Telling, Told } from '../engine/story/beat.ts';
+import type { LessonCall, LessonReply } from '../lessons/results.ts';
 import type { Fact } from '../words/facts.ts';
 
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
@@ -51,6 +52,8 @@ export type Query =
   | { readonly ask: 'follow'; readonly id?: number }
   /** What a terminal has shown since so many characters. */
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
+  /** For the runner of lessons; only these may act, and move time. */
+  | ({ readonly ask: 'lesson' } & LessonCall)
   | { readonly ask: 'faultKinds' }
   | { readonly ask: 'run' }
   | { readonly ask: 'digest' };
@@ -71,6 +74,7 @@ export interface QueryAnswers {
   readonly iptables: string;
   readonly events: readonly KubernetesObject[];
   readonly logs: string;
+  readonly lesson: LessonReply | null;
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalView;
   /** What can be broken, and how, by name. */

@@ -1,0 +1,37 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Plugin } from 'vite';
+import type { Lesson } from '../src/lessons/lesson.ts';
+import { readLesson } from '../src/lessons/read.ts';
+
+const EXAMPLES = 'src/ui/examples';
+
+/** Reads a lesson file; throws with its mistakes. */
+export function lessonAt(path: string): Lesson {
+  const names = readdirSync(EXAMPLES).filter((name) => name.endsWith('.yaml'));
+  const examples = Object.fromEntries(names.map((name) => [name, readFileSync(`${EXAMPLES}/${name}`, 'utf8')]));
+  const read = readLesson(readFileSync(path, 'utf8'), examples);
+  if ('mistakes' in read) throw new Error(read.mistakes.map(({ message }) => `${path}: ${message}`).join('\n'));
+  return read.lesson;
+}
+
+/** Paths of all lessons that come with Orrery. */
+export const lessonPaths = (): string[] =>
+  readdirSync('src/lessons', { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => `src/lessons/${name.replaceAll('\\', '/')}`)
+    .sort();
+
+/** `import lesson from './x.yaml?lesson'`: read and checked by the build, so that a page needs no reader for it. */
+export function lessonFiles(): Plugin {
+  return {
+    name: 'lesson-files',
+    load: {
+      filter: { id: /\.yaml\?lesson$/ },
+      handler(id) {
+        const path = id.replace(/\?lesson$/, '');
+        this.addWatchFile(path);
+        return `export default ${JSON.stringify(lessonAt(path))};`;
+      },
+    },
+  };
+}

@@ -1,0 +1,82 @@
+import { fieldOf, formOf, type Schema, typeOf } from './schema.ts';
+import { TEXT } from './text.ts';
+
+/** What is wrong at a path such as `stops[2].until`. */
+export type Complaint = readonly [path: string, what: string];
+
+/** Everything in which a value is not as its schema says. */
+export function* complaintsOf(
+  value: unknown,
+  schema: Schema,
+  path = '',
+  name: string = TEXT.whole,
+): Generator<Complaint> {
+  const form = formOf(schema, typeOf(value));
+  if (form === undefined) {
+    yield [
+      path,
+      TEXT.type(
+        name,
+        (schema.anyOf ?? [schema]).flatMap(({ type }) => type ?? []),
+        typeOf(value),
+      ),
+    ];
+  } else if (Array.isArray(value)) {
+    const { minItems = 0, maxItems = value.length, items = {} } = form;
+    if (value.length < minItems || value.length > maxItems) yield [path, TEXT.entries(name, minItems, maxItems)];
+    else
+      for (const [i, item] of value.entries())
+        yield* complaintsOf(item, items, item === null ? path : `${path}[${i}]`, TEXT.entry(name));
+  } else if (form.type === 'object') yield* ofFields(value as object, form, path, name);
+  else {
+    const what = ofScalar(value as string | number, form, name);
+    if (what !== undefined) yield [path, what];
+  }
+}
+
+function* ofFields(value: object, form: Schema, path: string, name: string): Generator<Complaint> {
+  let hasUnknown = false;
+  for (const [key, item] of Object.entries(value)) {
+    const field = fieldOf(form, key);
+    if (field !== undefined) yield* complaintsOf(item, field, `${path}[${key}]`, `"${key}"`);
+    else if (form.additionalProperties === false) {
+      hasUnknown = true;
+      yield [`${path}[${key}]`, ofUnknown(key, name, Object.keys(form.properties ?? {}))];
+    }
+  }
+  // What is misspelt is not missing as well.
+  if (hasUnknown) return;
+  for (const key of form.required ?? [])
+    if (!(key in value)) yield [path, TEXT.missing(key, name, fieldOf(form, key)?.description)];
+  const choices = form.oneOf?.map(({ required }) => required[0]);
+  if (choices && choices.filter((key) => key in value).length !== 1) yield [path, TEXT.oneOf(name, choices)];
+}
+
+function ofUnknown(key: string, name: string, known: readonly string[]): string {
+  if (key === 'seconds') return TEXT.noSeconds;
+  const meant = known.find((field) => isNear(field.toLowerCase(), key.toLowerCase()));
+  return meant === undefined ? TEXT.unknown(key.slice(0, 60), name, known) : TEXT.misspelt(key, meant);
+}
+
+/** Whether two words are the same but for a letter that is added, left out, changed or moved. */
+function isNear(one: string, other: string): boolean {
+  if (Math.abs(one.length - other.length) > 1) return false;
+  const shortened = (word: string): string[] => [
+    word,
+    ...[...word].map((_, i) => word.slice(0, i) + word.slice(i + 1)),
+  ];
+  return shortened(one).some((word) => shortened(other).includes(word));
+}
+
+function ofScalar(value: string | number, form: Schema, name: string): string | undefined {
+  if (form.enum && !form.enum.includes(value)) return TEXT.value(value, name, form.enum);
+  if (typeof value === 'number') {
+    const { minimum = value, maximum = value, type = 'number' } = form;
+    const fits = value >= minimum && value <= maximum && (type === 'number' || Number.isInteger(value));
+    return fits ? undefined : TEXT.between(name, type, minimum, maximum);
+  }
+  if (form.maxLength !== undefined && value.length > form.maxLength) return TEXT.long(name, form.maxLength);
+  if (form.pattern && !new RegExp(form.pattern).test(value)) return TEXT.value(value, name, form.examples ?? []);
+  const tag = form.format && /<\/?[a-z][^<>]*>/i.exec(value.replace(/`[^`]*`/g, ''))?.[0];
+  return tag && TEXT.markup(tag);
+}

@@ -1,0 +1,160 @@
+/** A lesson as its file says it. What each field means stands in schema.ts and in docs/lessons.md. */
+import type { Act } from '../engine/acts/act.ts';
+import type { ClusterOptions, Fault, UsersSpec } from '../engine/door.ts';
+
+export interface Lesson {
+  readonly lesson: 1;
+  readonly title: string;
+  readonly tagline?: string;
+  readonly description?: string;
+  readonly minutes?: number;
+  readonly parts?: readonly string[];
+  readonly cluster?: ClusterOptions;
+  readonly files?: Files;
+  readonly stops: readonly Stop[];
+}
+
+export type Files = Readonly<Record<string, string>>;
+
+export interface Stop {
+  readonly name: string;
+  readonly prepare?: readonly Step[];
+  readonly let?: Readonly<Record<string, Finding>>;
+  readonly intro?: string;
+  readonly question?: Question;
+  readonly button?: string;
+  readonly do?: readonly Step[];
+  readonly until?: Conditions;
+  readonly say?: string;
+  readonly show?: readonly string[];
+  readonly look?: readonly string[];
+  readonly notes?: string;
+  readonly control?: Control;
+  readonly goal?: Goal;
+}
+
+/** A text is a command line. */
+export type Step =
+  | string
+  | { readonly apply: string }
+  | { readonly break: Fault }
+  | { readonly heal: string }
+  | { readonly users: UsersSpec | 'stop' }
+  | { readonly wait: Conditions }
+  | { readonly act: Act };
+
+export const POD_STATES = ['ready', 'unready', 'placed', 'unplaced', 'leaving', 'new', 'old'] as const;
+
+export const MEASURES = [
+  'pods',
+  'restarts',
+  'containers',
+  'objects',
+  'writes',
+  'endpoints',
+  'rules',
+  'requests',
+  'messages',
+  'running',
+  'faults',
+  'output',
+] as const;
+
+export type Measure = (typeof MEASURES)[number];
+
+/** `3`, `3..5`, `3..` or `..5`. */
+export type Range = number | string;
+
+/** Something that is counted in the cluster, and how many of it there have to be. */
+export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
+  readonly seconds?: Range;
+  readonly are?: (typeof POD_STATES)[number];
+  readonly node?: string;
+  readonly namespace?: string;
+  readonly where?: Readonly<Record<string, string | number | boolean>>;
+  readonly count?: Range;
+}
+
+/** Of a list all have to hold. */
+export type Conditions = Condition | readonly Condition[];
+
+export interface Finding extends Condition {
+  readonly take: string;
+}
+
+export interface Question {
+  readonly ask: string;
+  readonly answers: readonly Answer[];
+}
+
+export interface Answer {
+  readonly text: string;
+  readonly right?: boolean;
+  readonly misconception?: string;
+  readonly happens: Conditions;
+}
+
+export const FIGURES = ['room', 'members', 'pods', 'rules', 'requests', 'chain', 'timeline', 'terminal'] as const;
+
+export type Figure = (typeof FIGURES)[number];
+
+/** Its value is a number of the slider, or the place of a choice, from 0. */
+export interface Control {
+  readonly label: string;
+  readonly slider?: Slider;
+  readonly choices?: readonly Choice[];
+  readonly start?: number;
+  readonly asked?: number;
+  readonly do?: readonly Step[];
+  readonly seconds?: number;
+  readonly figures: readonly Figure[];
+  readonly readings?: readonly Reading[];
+}
+
+export interface Slider {
+  readonly from: number;
+  readonly to: number;
+  readonly step?: number;
+  readonly unit?: string;
+  readonly free?: number;
+}
+
+export interface Choice {
+  readonly label: string;
+  readonly cluster?: ClusterOptions;
+  readonly do?: readonly Step[];
+}
+
+export interface Reading extends Condition {
+  readonly label: string;
+}
+
+export interface Goal {
+  readonly text: string;
+  readonly seconds: number;
+  readonly also?: Conditions;
+  readonly hints: readonly { readonly text: string; readonly mark?: string }[];
+  readonly solution: readonly Step[];
+}
+
+/** What `let` has found, by name. */
+export type Names = Readonly<Record<string, string | number>>;
+
+/** The same with `$name` filled in wherever it stands; a text that is only a name becomes its value, also a number. */
+export function filled<T>(value: T, names: Names): T {
+  if (Array.isArray(value)) return value.map((item) => filled(item, names)) as T;
+  if (typeof value === 'object' && value !== null)
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, filled(item, names)])) as T;
+  if (typeof value !== 'string') return value;
+  if (value.startsWith('$') && Object.hasOwn(names, value.slice(1))) return names[value.slice(1)] as T;
+  return value.replace(/\$([a-z]\w*)/g, (all, name) => (Object.hasOwn(names, name) ? String(names[name]) : all)) as T;
+}
+
+/** The value that a control has before anybody touches it. */
+export const startOf = ({ start, slider }: Control): number => start ?? slider?.from ?? 0;
+
+/** The parts that are drawn at a stop: its own, or those of the last stop that named any; undefined for all. */
+export function shownAt({ stops }: Lesson, index: number): readonly string[] | undefined {
+  const parts = stops.slice(0, index + 1).findLast(({ show }) => show !== undefined)?.show;
+  return parts?.includes('all') ? undefined : parts;
+}

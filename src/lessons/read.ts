@@ -1,0 +1,113 @@
+import { lineOfField, parseYaml } from '../engine/api/yaml.ts';
+import { completed, FaultError } from '../engine/faults/catalogue.ts';
+import { checkOptions } from '../engine/setup/options.ts';
+import { type Complaint, complaintsOf } from './check.ts';
+import { type Control, type Files, filled, type Lesson, type Step, type Stop } from './lesson.ts';
+import { LESSON_SCHEMA, typeOf } from './schema.ts';
+import { TEXT } from './text.ts';
+
+export const MAX_LESSON_BYTES = 1_000_000;
+const MOST_MISTAKES = 12;
+
+export interface Mistake {
+  /** From 1. */
+  readonly line: number;
+  /** Where, what, and what would be right. */
+  readonly message: string;
+}
+
+export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly Mistake[] };
+
+/** Reads the text of a lesson file; those of the `examples` that it applies by name become files of its own. */
+export function readLesson(text: string, examples: Files = {}): Read {
+  if (text.length > MAX_LESSON_BYTES) return wrong(1, TEXT.tooLong(MAX_LESSON_BYTES));
+  const { documents, error } = parseYaml(text);
+  if (error !== undefined) return wrong(error.line, TEXT.notYaml(error.message));
+  const [document, second] = documents;
+  const lesson = document?.value as Lesson;
+  if (document === undefined || typeOf(lesson) !== 'object' || !(lesson.lesson ?? lesson.stops))
+    return wrong(1, TEXT.noLesson);
+  if (second !== undefined) return wrong(second.line, TEXT.at(second.line, TEXT.oneDocument));
+  const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
+  const whole = ofForm.length > 0 ? lesson : withExamples(lesson, examples);
+  const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
+  if (complaints.length === 0) return { lesson: whole };
+  const mistakes = complaints.slice(0, MOST_MISTAKES).map(([path, what]) => {
+    const line = lineOfField(document, path);
+    return { line, message: TEXT.at(line, what) };
+  });
+  return { mistakes };
+}
+
+/** The line of a lesson's text in which a field such as `stops[2].until` stands. */
+export const lineIn = (text: string, path: string): number => lineOfField({ value: null, line: 1, text }, path);
+
+const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, message }] });
+
+function withExamples(lesson: Lesson, examples: Files): Lesson {
+  const applied = lesson.stops
+    .flatMap(stepsOf)
+    .map(([, step]) => typeof step === 'object' && 'apply' in step && step.apply);
+  const used = Object.entries(examples).filter(([name]) => applied.includes(name));
+  return used.length === 0 ? lesson : { ...lesson, files: { ...Object.fromEntries(used), ...lesson.files } };
+}
+
+/** All acts of a stop, each with its path. */
+function stepsOf({ prepare, do: acts, control, goal }: Stop): (readonly [string, Step])[] {
+  const lists = {
+    prepare,
+    do: acts,
+    'control.do': control?.do,
+    'goal.solution': goal?.solution,
+    ...Object.fromEntries(control?.choices?.map((choice, i) => [`control.choices[${i}].do`, choice.do]) ?? []),
+  };
+  return Object.entries(lists).flatMap(([path, steps = []]) =>
+    steps.map((step, i) => [`${path}[${i}]`, step] as const),
+  );
+}
+
+/** What no schema can say. */
+function* ofSense({ stops, cluster = {}, files = {} }: Lesson): Generator<Complaint> {
+  try {
+    checkOptions(cluster);
+  } catch (error) {
+    yield ['cluster', `${(error as Error).message}.`];
+  }
+  for (const name of Object.keys(files)) if (!/^\w[\w.-]*$/.test(name)) yield [`files[${name}]`, TEXT.fileName(name)];
+  for (const [i, stop] of stops.entries())
+    for (const [path, what] of ofStop(stop, files)) yield [`stops[${i}].${path}`, what];
+}
+
+function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
+  const { question, control, goal } = stop;
+  if (question && question.answers.filter(({ right }) => right).length !== 1) yield ['question.answers', TEXT.oneRight];
+  if (question && control && control.asked === undefined) yield ['control', TEXT.asked];
+  if (control) yield* ofControl(control);
+  const excluded = goal ? ['do', 'until', 'control', 'question'] : control ? ['do', 'until'] : [];
+  for (const other of excluded) if (other in stop) yield [other, TEXT.alone(goal ? 'goal' : 'control', other)];
+  const value = control?.slider?.to ?? 1;
+  for (const [path, step] of stepsOf(stop)) {
+    const what = ofStep(filled(step, { value, valueMs: value * 1000 }), files);
+    if (what !== undefined) yield [path, what];
+  }
+}
+
+function* ofControl({ slider, choices = [], start, asked }: Control): Generator<Complaint> {
+  const { from, to } = slider ?? { from: 0, to: choices.length - 1 };
+  if (to <= from) yield ['control.slider', TEXT.slider];
+  for (const [name, value = from] of Object.entries({ start, asked }))
+    if (value < from || value > to || !(slider || Number.isInteger(value)))
+      yield [`control.${name}`, TEXT.between(`"${name}"`, slider ? 'number' : 'integer', from, to)];
+}
+
+function ofStep(step: Step, files: Files): string | undefined {
+  if (typeof step !== 'object') return undefined;
+  if ('apply' in step && !/:/.test(step.apply) && !Object.hasOwn(files, step.apply)) return TEXT.noFile(step.apply);
+  try {
+    if ('break' in step) completed(step.break);
+    return undefined;
+  } catch (error) {
+    if (error instanceof FaultError) return `${error.message}.`;
+    throw error;
+  }
+}

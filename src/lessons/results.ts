@@ -1,0 +1,105 @@
+/** What the runner asks of the engine about a lesson, and what it is answered. */
+import type { KubernetesObject } from '../engine/api/object.ts';
+import type { SecondTally } from '../engine/door.ts';
+import type { SchedulingDecision } from '../engine/scheduler/index.ts';
+import type { Conditions, Files, Names, Step, Stop } from './lesson.ts';
+
+/** A stop with all that it refers to. */
+export interface Cue {
+  readonly stop: Stop;
+  readonly files: Files;
+  readonly names: Names;
+}
+
+export interface PrintedLine {
+  readonly text: string;
+  readonly isCommand?: boolean;
+}
+
+/** A stop that is prepared: when, and with which names. */
+export interface Entry {
+  readonly at: number;
+  readonly names: Names;
+}
+
+/** From the acts of a stop to the moment at which it is reached, in virtual time. */
+export interface Leg {
+  readonly since: number;
+  readonly end: number;
+  readonly printed: readonly PrintedLine[];
+  /** For each answer, whether it has happened by then. */
+  readonly happened: readonly boolean[];
+}
+
+/** A copy of the cluster after a control's value was tried in it. */
+export interface Trial extends Leg {
+  readonly nodes: readonly KubernetesObject[];
+  readonly pods: readonly KubernetesObject[];
+  /** Addresses that the Services of `default` list as ready; absent without a Service. */
+  readonly listed?: readonly string[];
+  /** Where each worker's rules for these Services lead. */
+  readonly rules: readonly {
+    readonly node: string;
+    readonly isKeptUp: boolean;
+    readonly addresses: readonly string[];
+  }[];
+  readonly members: readonly { readonly host: string; readonly role: string; readonly revision: number }[];
+  /** About the pod that was made. */
+  readonly decision?: SchedulingDecision;
+  readonly requests: readonly SecondTally[];
+  /** For each reading of the control, how it began and every change of it. */
+  readonly readings: readonly (readonly Sample[])[];
+}
+
+export interface Sample {
+  readonly at: number;
+  readonly value: number;
+  readonly holds: boolean;
+}
+
+/** Why a lesson cannot go on. */
+export interface Setback {
+  readonly why: 'never' | 'refused' | 'not-found';
+  /** The field of the stop: `until`, `prepare[2]`. */
+  readonly path: string;
+  /** The condition, or what the cluster said. */
+  readonly what: string;
+  /** How many there were in the end. */
+  readonly found?: number;
+}
+
+export interface LessonCalls {
+  /** Prepares a stop. */
+  enter(cue: Cue): Entry;
+  /** Does its acts, and looks ahead for the moment at which it is reached. */
+  begin(cue: Cue): Leg;
+  /** Only does acts. */
+  act(what: { readonly cue: Cue; readonly steps: readonly Step[]; readonly isStill: boolean }): null;
+  /** Lets time pass up to then. */
+  pass(to: number): null;
+  /** Tries a value of its control. */
+  attempt(what: { readonly cue: Cue; readonly value: number }): Trial;
+  /** For how many seconds its goal has been met. */
+  streak(cue: Cue): number;
+  /** Since when something holds that did not at `after`; null when it does not. */
+  since(what: { readonly conditions: Conditions; readonly after: number }): number | null;
+}
+
+export type LessonCall = {
+  [Name in keyof LessonCalls]: { readonly call: Name; readonly with: Parameters<LessonCalls[Name]>[0] };
+}[keyof LessonCalls];
+
+export type LessonReply = { readonly result: unknown } | { readonly setback: Setback };
+
+/** A lesson cannot go on. */
+export class LessonError extends Error {
+  override name = 'LessonError';
+  readonly setback: Setback;
+
+  constructor(setback: Setback) {
+    super(
+      `${setback.path}: ${setback.why}: ${setback.what}${setback.found === undefined ? '' : ` (found ${setback.found})`}`,
+    );
+    this.setback = setback;
+  }
+}

@@ -1,0 +1,351 @@
+import { FAULT_KINDS } from '../engine/faults/catalogue.ts';
+import { FIGURES, MEASURES, POD_STATES } from './lesson.ts';
+
+/** The part of JSON Schema that lessons need. */
+export interface Schema {
+  readonly type?: 'object' | 'array' | 'string' | 'number' | 'integer' | 'boolean';
+  readonly description?: string;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
+  readonly required?: readonly string[];
+  /** Exactly one of these fields is there. */
+  readonly oneOf?: readonly { readonly required: readonly [string] }[];
+  /** Of different types. */
+  readonly anyOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly minItems?: number;
+  readonly maxItems?: number;
+  readonly enum?: readonly (string | number)[];
+  readonly examples?: readonly string[];
+  readonly pattern?: string;
+  readonly minimum?: number;
+  readonly maximum?: number;
+  readonly maxLength?: number;
+  /** `sentence`: words for the reader, which are translated. */
+  readonly format?: 'sentence';
+}
+
+type Fields = Readonly<Record<string, Schema>>;
+
+const text = (description: string): Schema => ({ type: 'string', description });
+const sentence = (description: string, maxLength = 400): Schema => ({
+  ...text(description),
+  format: 'sentence',
+  maxLength,
+});
+const choice = (description: string, values: readonly string[]): Schema => ({ ...text(description), enum: values });
+const number = (description: string, minimum = 0, maximum = 1e9): Schema => ({
+  type: 'number',
+  description,
+  minimum,
+  maximum,
+});
+const whole = (description: string, minimum: number, maximum: number): Schema => ({
+  type: 'integer',
+  description,
+  minimum,
+  maximum,
+});
+const list = (description: string, items: Schema, minItems = 1, maxItems = 200): Schema => ({
+  type: 'array',
+  description,
+  items,
+  minItems,
+  maxItems,
+});
+const map = (description: string, of: Schema | true): Schema => ({
+  type: 'object',
+  description,
+  additionalProperties: of,
+});
+const either = (description: string, ...anyOf: Schema[]): Schema => ({ description, anyOf });
+const oneOf = (names: readonly string[]): Schema => ({ oneOf: names.map((name) => ({ required: [name] })) });
+const fields = (description: string, properties: Fields, ...required: string[]): Schema => ({
+  type: 'object',
+  description,
+  properties,
+  required,
+  additionalProperties: false,
+});
+
+const range = (description: string): Schema =>
+  either(description, number(description), {
+    type: 'string',
+    pattern: '^(\\d+\\.\\.\\d*|\\.\\.\\d+|\\$\\w+)$',
+    examples: ['3', '3..5', '3..', '..5'],
+  });
+
+const COUNTED: Fields = {
+  pods: text('Pods with these labels (app=web), or of this name. Those that are leaving count only when asked for.'),
+  restarts: text('Restarts of the containers of these pods.'),
+  containers: text('Containers of these pods that really run, whatever the API says.'),
+  objects: text('Objects of a kind (Node), or one of them (Deployment/web).'),
+  writes: text('How often this object (Lease/kind-worker) was written during the stop.'),
+  endpoints: text('Ready endpoints of this Service.'),
+  rules: text('Pods that the rules for this Service lead to, on the node that has fewest.'),
+  requests: choice('Requests of users during the stop; pods: how many pods answered them.', [
+    'ended',
+    'answered',
+    'unanswered',
+    'pods',
+  ]),
+  messages: {
+    ...text('Messages from one part to another during the stop.'),
+    pattern: '^\\S+ to \\S+$',
+    examples: ['kubelet to apiserver'],
+  },
+  running: text('Running processes of this part (scheduler).'),
+  faults: choice('Faults of this kind that last.', Object.keys(FAULT_KINDS)),
+  output: text('Lines with this text that the commands of the stop have printed.'),
+  are: choice('Only pods that are so; new: made during the stop.', POD_STATES),
+  node: text('Only on this node.'),
+  namespace: text('Where to count, if not in default.'),
+  where: map(
+    'Only objects with these fields (status.phase: Running); "*" is any value.',
+    either('A value.', { type: 'string' }, { type: 'number' }, { type: 'boolean' }),
+  ),
+  count: range('How many there have to be; at least one, if it is left out.'),
+};
+
+const counted = (more: Fields = {}): Schema => ({
+  ...fields('Something that is counted.', { ...COUNTED, ...more }, ...Object.keys(more)),
+  ...oneOf(MEASURES),
+});
+const conditions = (description: string, one = counted()): Schema =>
+  either(description, one, list('All of these.', one));
+
+/** A stop never waits for seconds, but an answer may say how long it takes. */
+const OUTCOME: Schema = {
+  ...fields('Something that is counted.', { ...COUNTED, seconds: range('How long the stop took in the cluster.') }),
+  ...oneOf([...MEASURES, 'seconds']),
+};
+
+const SIDE = either(
+  'A machine, a part (scheduler, kubelet@kind-worker), a pod (default/web) or an image.',
+  { type: 'string' },
+  list('Several.', { type: 'string' }),
+);
+
+const USERS = fields(
+  'Users begin to send requests.',
+  {
+    to: text('Service/default/web, http://HOST:PORT/PATH or dns:NAME.'),
+    name: text('Their name, where there are several groups.'),
+    from: text('outside, a machine, or Pod/default/client.'),
+    via: text('The node by which they come in.'),
+    perSecond: number('Requests a second.', 0.01, 1_000),
+    times: whole('They stop after so many.', 1, 1e9),
+    keepAlive: { type: 'boolean', description: 'All requests over one connection.' },
+    waits: { type: 'boolean', description: 'They begin when the Service has somebody to answer.' },
+    host: text('The Host header.'),
+    patienceMs: number('How long they wait for an answer.', 1, 600_000),
+  },
+  'to',
+);
+
+const ACTS: Fields = {
+  apply: text('A manifest, or the name of a file.'),
+  break: {
+    ...fields(
+      'A fault, with its options.',
+      { kind: choice('What breaks.', Object.keys(FAULT_KINDS)), target: SIDE, to: SIDE },
+      'kind',
+    ),
+    additionalProperties: true,
+  },
+  heal: choice('Ends all faults, or those of one kind.', ['all', ...Object.keys(FAULT_KINDS)]),
+  users: either('Users begin to send requests, or stop.', USERS, choice('They stop.', ['stop'])),
+  act: { ...map('An act as a saved run has it.', true), required: ['act'] },
+};
+
+const stepsOf = (description: string, kinds: Fields): Schema =>
+  list(
+    description,
+    either('One act.', text('A command line.'), { ...fields('One act.', kinds), ...oneOf(Object.keys(kinds)) }),
+  );
+const acts = (description: string): Schema => stepsOf(description, ACTS);
+const steps = (description: string): Schema =>
+  stepsOf(description, { ...ACTS, wait: conditions('Goes on when this has happened.') });
+
+const CLUSTER = fields('The cluster to begin with.', {
+  seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud', 'large']),
+  controlPlanes: whole('Control-plane nodes.', 0, 7),
+  workers: whole('Worker nodes.', 0, 200),
+  etcdMembers: whole('Members of etcd.', 1, 7),
+  zones: list('Names of zones.', { type: 'string' }),
+  addons: { type: 'boolean', description: 'Whether CoreDNS, kube-proxy and kindnet run.' },
+  machines: list('Machines, one by one.', { ...map('A machine.', true), required: ['name', 'role'] }),
+  nodeResources: fields('The size of each node.', { cpu: text('"4"'), memory: text('8Gi'), pods: text('"110"') }),
+  podSubnet: text('Addresses for pods.'),
+  serviceSubnet: text('Addresses for Services.'),
+  schedulerConfig: map('A KubeSchedulerConfiguration.', true),
+  proxyConfig: map('A KubeProxyConfiguration.', true),
+  ready: { type: 'boolean', description: 'False: the cluster still has to boot.' },
+});
+
+const ANSWER: Schema = {
+  ...fields(
+    'An answer.',
+    {
+      text: sentence('What it says.', 120),
+      right: { type: 'boolean', description: 'This is the right one.' },
+      misconception: sentence('The belief behind a wrong answer: the name of a known one, or a sentence.'),
+      happens: conditions('How the cluster would be at the end of the stop if this answer were right.', OUTCOME),
+    },
+    'text',
+    'happens',
+  ),
+  ...oneOf(['right', 'misconception']),
+};
+
+const CONTROL: Schema = {
+  ...fields(
+    'Something to play with; each value is tried in a copy of the cluster.',
+    {
+      label: sentence('What it changes.', 80),
+      slider: fields(
+        'A number: $value in the acts, and $valueMs for a thousand times as much.',
+        {
+          from: number('The least.'),
+          to: number('The most.'),
+          step: number('One press of an arrow key.', 0.001),
+          unit: sentence('Stands behind the number.', 20),
+          free: number('How far it goes before the question is answered.'),
+        },
+        'from',
+        'to',
+      ),
+      choices: list(
+        'One of several.',
+        fields(
+          'A choice.',
+          {
+            label: sentence('Its name.', 60),
+            cluster: CLUSTER,
+            do: steps('What it does, before the acts of the control.'),
+          },
+          'label',
+        ),
+        2,
+        8,
+      ),
+      start: number('The value to begin with; choices count from 0.'),
+      asked: number('The value that the question is about.'),
+      do: steps('What is done with each value.'),
+      seconds: number('For how long the copy is watched afterwards; without it, until it is quiet.', 0, 900),
+      figures: list('How the copy is drawn.', choice('A figure.', FIGURES), 1, 3),
+      readings: list('What the figures chain and timeline show.', counted({ label: sentence('Its name.', 60) }), 1, 8),
+    },
+    'label',
+    'figures',
+  ),
+  ...oneOf(['slider', 'choices']),
+};
+
+const GOAL = fields(
+  'The reader has to mend the cluster.',
+  {
+    text: sentence('The goal in a few words.', 100),
+    seconds: whole('For how long all requests have to be answered.', 1, 30),
+    also: conditions('What has to hold as well.'),
+    hints: list(
+      'Where to look, the rule, the way.',
+      fields(
+        'A hint.',
+        { text: sentence('What it says.'), mark: text('The line of the terminal that has this text is marked.') },
+        'text',
+      ),
+      3,
+      3,
+    ),
+    solution: steps('Acts that reach the goal; the last hint shows them.'),
+  },
+  'text',
+  'seconds',
+  'hints',
+  'solution',
+);
+
+const PARTS = [
+  'kubectl',
+  'apiserver',
+  'etcd',
+  'controller-manager',
+  'scheduler',
+  'kubelet',
+  'containerd',
+  'cni',
+  'kube-proxy',
+  'services',
+  'dns',
+  'cloud',
+];
+const DRAWN = [...PARTS, 'workers', 'control-planes', 'users', 'all'];
+const PART: Schema = {
+  type: 'string',
+  pattern: `^(${DRAWN.join('|')}|.+[/@].+)$`,
+  examples: [...DRAWN, 'node/kind-worker', 'Service/default/web'],
+};
+
+const STOP = fields(
+  'A stop.',
+  {
+    name: sentence('Its heading.', 100),
+    prepare: steps('Done one after the other before the stop is shown.'),
+    let: map(
+      'Names for what only the run knows, to be used as $name from here on.',
+      counted({ take: text('The field of the first pod or object (spec.nodeName).') }),
+    ),
+    intro: sentence('What is said before anything happens.'),
+    question: fields(
+      'A prediction, made before anything happens.',
+      { ask: sentence('The question.'), answers: list('One is right.', ANSWER, 2, 5) },
+      'ask',
+      'answers',
+    ),
+    button: sentence('The button that begins the acts.', 60),
+    do: acts('Acts that begin together; command lines run one after the other.'),
+    until: conditions('What must have happened; without it, all that follows from the acts.'),
+    say: sentence('What is said when it has happened.'),
+    show: list('The parts that are drawn from here on.', PART),
+    look: list('The parts that are pointed at.', PART),
+    notes: sentence('For the speaker.', 4_000),
+    control: CONTROL,
+    goal: GOAL,
+  },
+  'name',
+);
+
+/** What a lesson file may say: for the reader, for the editor's completion, and as lesson.schema.json for other editors. */
+export const LESSON_SCHEMA: Schema = fields(
+  'A lesson for Orrery.',
+  {
+    lesson: { type: 'integer', description: 'The version of the format.', enum: [1] },
+    title: sentence('Its name.', 100),
+    tagline: sentence('The question that it answers.', 100),
+    description: sentence('What it is about.'),
+    minutes: number('About how long it takes.', 1, 600),
+    parts: list('The parts that it visits; the first gives it its colour.', choice('A part.', PARTS)),
+    cluster: CLUSTER,
+    files: map('Manifests by name, for apply and for kubectl -f.', { type: 'string' }),
+    stops: list('Its stops, in order.', STOP),
+  },
+  'lesson',
+  'title',
+  'stops',
+);
+
+/** The JSON type of a value that was read. */
+export const typeOf = (value: unknown): string =>
+  Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;
+
+/** Of the forms that a schema allows, the one of that type. */
+export const formOf = (schema: Schema, type: string): Schema | undefined =>
+  (schema.anyOf ?? [schema]).find((form) => (form.type === 'integer' ? 'number' : form.type) === type);
+
+/** The schema of a field; undefined where it is unknown, or anything may stand. */
+export function fieldOf({ properties = {}, additionalProperties: others }: Schema, name: string): Schema | undefined {
+  if (Object.hasOwn(properties, name)) return properties[name];
+  return typeof others === 'object' ? others : undefined;
+}

@@ -1,0 +1,12 @@
+import { readFileSync } from 'node:fs';
+import type { Lesson } from './lesson.ts';
+import { readLesson } from './read.ts';
+
+/** The lesson that the manual begins with. */
+export const EXAMPLE = /```yaml\n(.*?)```/s.exec(readFileSync('docs/lessons.md', 'utf8'))?.[1] ?? '';
+
+export function lessonOf(text: string): Lesson {
+  const read = readLesson(text);
+  if ('mistakes' in read) throw new Error(read.mistakes[0]?.message);
+  return read.lesson;
+}

@@ -1,0 +1,98 @@
+import type { EndpointSlice, Pod } from '../../engine/api/generated/types.ts';
+import type { KubernetesObject } from '../../engine/api/object.ts';
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { ContainerdState } from '../../engine/runtime/state.ts';
+import type { Condition, Range } from '../../lessons/lesson.ts';
+
+export function isWithin(value: number, range: Range = '1..'): boolean {
+  if (typeof range === 'number') return value === range;
+  const [least, most = least] = range.split('..');
+  return value >= Number(least) && (most === '' || value <= Number(most));
+}
+
+/** A field by its path; an entry of a list is named by its place, or by its type, name or key. */
+export function fieldAt(object: unknown, path: string): unknown {
+  return path.split('.').reduce((value, name) => {
+    if (Array.isArray(value) && !/^\d+$/.test(name))
+      return value.find((item) => [item?.type, item?.name, item?.key].includes(name));
+    return (value as Record<string, unknown> | undefined)?.[name];
+  }, object);
+}
+
+function hasFields(object: unknown, where: Condition['where'] = {}): boolean {
+  return Object.entries(where).every(([path, wanted]) => {
+    const value = fieldAt(object, path);
+    // YAML reads the `True` of a condition as a boolean.
+    return wanted === '*' ? value !== undefined : String(value ?? '').toLowerCase() === String(wanted).toLowerCase();
+  });
+}
+
+/** Objects by `Kind` or `Kind/name`. */
+export function objectsOf(
+  cluster: SimulatedCluster,
+  which: string,
+  { namespace = 'default', where }: Condition = {},
+): KubernetesObject[] {
+  const [kind = '', name] = which.split('/');
+  return cluster
+    .list(kind, namespace)
+    .filter((object) => (name === undefined || object.metadata.name === name) && hasFields(object, where));
+}
+
+/** Pods by labels, by name, or `all`; `old` has the uids of those that are not new. */
+export function podsOf(
+  cluster: SimulatedCluster,
+  which: string,
+  condition: Condition,
+  old?: ReadonlySet<unknown>,
+): Pod[] {
+  const { are, node } = condition;
+  const labels = which.split(',').map((pair) => pair.trim().split('='));
+  return (objectsOf(cluster, 'Pod', condition) as Pod[]).filter((pod) => {
+    const { metadata, spec } = pod;
+    const isMeant =
+      which === 'all' ||
+      which === metadata.name ||
+      labels.every(([key = '', value = null]) => metadata.labels?.[key] === value);
+    if (!isMeant || (node !== undefined && spec?.nodeName !== node)) return false;
+    if (metadata.deletionTimestamp !== undefined) return are === 'leaving';
+    const ready = fieldAt(pod, 'status.conditions.Ready.status') === 'True' ? 'ready' : 'unready';
+    return [
+      undefined,
+      ready,
+      spec?.nodeName ? 'placed' : 'unplaced',
+      old?.has(metadata.uid) === false ? 'new' : 'old',
+    ].includes(are);
+  });
+}
+
+/** How many containers of a pod its node's containerd runs. */
+export function containersOf({ kernel }: SimulatedCluster, { spec, metadata }: Pod): number {
+  const containers = kernel.state<ContainerdState>(`containerd@${spec?.nodeName}`)?.containers.values() ?? [];
+  return [...containers].filter(({ podUid, state }) => podUid === metadata.uid && state.endsWith('RUNNING')).length;
+}
+
+/** Addresses that a Service's EndpointSlices list as ready. */
+export function endpointsOf(
+  cluster: SimulatedCluster,
+  service: string,
+  { namespace = 'default', node }: Condition = {},
+): string[] {
+  return (cluster.list('EndpointSlice', namespace) as EndpointSlice[])
+    .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter(({ conditions, nodeName }) => conditions?.ready === true && (node === undefined || nodeName === node))
+    .flatMap(({ addresses }) => addresses);
+}
+
+/** Addresses that a node's rules for a Service lead to. */
+export function rulesOf(cluster: SimulatedCluster, node: string, service: string, namespace = 'default'): string[] {
+  const rules = cluster.iptablesSave(node).matchAll(/--comment "?([\w/.-]+).*--to-destination ([\d.]+)/g);
+  return [
+    ...new Set([...rules].flatMap(([, name, address = '']) => (name === `${namespace}/${service}` ? address : []))),
+  ];
+}
+
+/** The machines on which a part runs just now. */
+export const hostsOf = ({ kernel }: SimulatedCluster, part: string): string[] =>
+  [...kernel.processes.values()].filter(({ component }) => component === part).map(({ host }) => host);

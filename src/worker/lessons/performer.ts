@@ -1,0 +1,171 @@
+import {
+  type Act,
+  type Message,
+  type Outcome,
+  perform,
+  type SimulatedCluster,
+  type Take,
+} from '../../engine/cluster.ts';
+import type { Conditions, Files, Step } from '../../lessons/lesson.ts';
+import { LessonError } from '../../lessons/results.ts';
+import { refusalOf } from '../playhead.ts';
+import { TERMINAL, Watch } from './watch.ts';
+
+/** What has not happened after so much virtual time, or so many messages, is taken never to happen. */
+export const PATIENCE_MS = 900_000;
+const MOST_MESSAGES = 500_000;
+/** Conditions are looked at when an object has changed or kubectl has heard something, and otherwise this often. */
+const LOOK_EVERY_MS = 200;
+/** A cluster in which something is tried again and again is never quiet. */
+const QUIET_WITHIN_MS = 30_000;
+
+/** Where a lesson is played: the page's history, or a cluster by itself. */
+export interface Ground {
+  readonly cluster: SimulatedCluster;
+  input(act: Act, reply: (outcome: Outcome) => void): void;
+  advanceTo(target: number, stop?: (message: Message) => boolean): void;
+}
+
+/** A ground that keeps no past. */
+export function groundOf(cluster: SimulatedCluster): Ground {
+  const pending = new Map<Take, (outcome: Outcome) => void>();
+  return {
+    cluster,
+    input(act, reply) {
+      const take = perform(cluster, act);
+      if (typeof take === 'function') pending.set(take, reply);
+      else reply(take);
+    },
+    advanceTo(target, stop) {
+      cluster.advanceTo(target, stop);
+      for (const [take, reply] of pending) {
+        const outcome = take(cluster);
+        if (outcome !== undefined && pending.delete(take)) reply(outcome);
+      }
+    },
+  };
+}
+
+/** Does a lesson's acts, and waits for its conditions. Throws a `LessonError` for what is refused or never happens. */
+export class Performer {
+  readonly watch: Watch;
+  /** Called whenever conditions are looked at. */
+  onLook: (() => void) | undefined;
+  private readonly ground: Ground;
+  private readonly files: Files;
+  private underWay = 0;
+  private refusal: LessonError | undefined;
+
+  constructor(ground: Ground, files: Files) {
+    this.ground = ground;
+    this.files = files;
+    this.watch = new Watch(ground.cluster);
+  }
+
+  /** Begins all acts at this moment. */
+  together(steps: readonly Step[], path: string): void {
+    for (const [i, step] of steps.entries()) this.start(step, `${path}[${i}]`);
+  }
+
+  /** Does each act when the one before is done; `isStrict`: a command that fails is a mistake of the lesson. */
+  inTurn(steps: readonly Step[], path: string, isStrict = false): void {
+    for (const [i, step] of steps.entries()) {
+      const at = `${path}[${i}]`;
+      this.start(step, at);
+      this.until(typeof step === 'object' && 'wait' in step ? step.wait : [], at);
+      if (isStrict && typeof step === 'string' && this.ground.cluster.terminal(TERMINAL).status !== 0)
+        throw new LessonError({ why: 'refused', path: at, what: this.watch.printed.at(-1)?.text ?? step });
+    }
+  }
+
+  /** Lets time pass until the acts are done and the conditions hold. */
+  until(conditions: Conditions, path: string): void {
+    const { watch } = this;
+    if (this.pass(PATIENCE_MS, () => watch.holds(conditions) && this.isDone)) return;
+    const unmet = watch.unmet(conditions);
+    if (unmet === undefined) throw new LessonError({ why: 'never', path, what: watch.commands.join('; ') });
+    const what = JSON.stringify(unmet).replaceAll('"', '').replace(/[:,]/g, '$& ');
+    throw new LessonError({ why: 'never', path, what, found: watch.count(unmet) });
+  }
+
+  untilQuiet(): void {
+    this.pass(QUIET_WITHIN_MS, () => this.ground.cluster.settled);
+  }
+
+  /** Lets so much time pass, or less when `isThere` says so; says whether it did. */
+  pass(ms: number, isThere: () => boolean = () => false): boolean {
+    const { ground, watch } = this;
+    const { cluster } = ground;
+    let left = MOST_MESSAGES;
+    let looked = { at: 0, revision: cluster.store()?.revision };
+    const look = (): boolean => {
+      looked = { at: cluster.now, revision: cluster.store()?.revision };
+      this.onLook?.();
+      return isThere();
+    };
+    const stops = (message: Message): boolean => {
+      watch.see(message);
+      // Outcomes of acts are only taken while time stands still.
+      if (--left <= 0 || message.to.startsWith('kubectl@')) return true;
+      return (cluster.now >= looked.at + LOOK_EVERY_MS || cluster.store()?.revision !== looked.revision) && look();
+    };
+    const end = cluster.now + Math.ceil(ms * 1024) / 1024;
+    for (let target = cluster.now; ; target = end) {
+      ground.advanceTo(target, stops);
+      if (this.refusal !== undefined) throw this.refusal;
+      if (look()) return true;
+      if (cluster.now >= end || left <= 0) return false;
+    }
+  }
+
+  private get isDone(): boolean {
+    const { watch, ground, underWay } = this;
+    if (underWay > 0 || watch.commands.length === 0) return underWay === 0;
+    if (ground.cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).waitsFor !== 'command') return false;
+    return !ground.cluster.kernel.log.acts
+      .slice(-20)
+      .some(({ body, dueAt }) => body.type === 'typed' && dueAt >= ground.cluster.now);
+  }
+
+  private start(step: Step, path: string): void {
+    if (typeof step === 'string') this.watch.commands.push(step);
+    for (const act of this.actsOf(step)) {
+      this.underWay++;
+      this.ground.input(act, (outcome) => {
+        this.underWay--;
+        const what = refusalOf(outcome);
+        if (what !== undefined) this.refusal ??= new LessonError({ why: 'refused', path, what });
+      });
+      if (this.refusal !== undefined) throw this.refusal;
+    }
+  }
+
+  private actsOf(step: Step): Act[] {
+    const { files, ground } = this;
+    if (typeof step === 'string')
+      return [...filesFor(step, files), { act: 'type', terminal: TERMINAL, text: `${step.trim()}\n` }];
+    if ('apply' in step)
+      return [
+        Object.hasOwn(files, step.apply)
+          ? { act: 'apply', text: files[step.apply] ?? '', title: step.apply }
+          : { act: 'apply', text: step.apply },
+      ];
+    if ('break' in step) return [{ act: 'inject', fault: step.break }];
+    if ('users' in step) return [step.users === 'stop' ? { act: 'stopAsking' } : { act: 'ask', users: step.users }];
+    if ('heal' in step)
+      return ground.cluster.faults
+        .filter(({ fault, by }) => by === undefined && ['all', fault.kind].includes(step.heal))
+        .map(({ id }) => ({ act: 'heal', id }));
+    return 'act' in step ? [step.act] : [];
+  }
+}
+
+/** The files that a command names are put on the laptop first, at a terminal that nobody sees. */
+const filesFor = (command: string, files: Files): Act[] =>
+  Object.entries(files)
+    .filter(([name]) => command.includes(name))
+    .map(([name, text]) => ({
+      act: 'type',
+      terminal: 'lesson-files',
+      text: `cat > ${name} <<'END_OF_FILE'\n${text.trimEnd()}\nEND_OF_FILE\n`,
+    }));

@@ -1,0 +1,73 @@
+import { createCluster, loadTerminal, type SimulatedCluster } from '../../engine/cluster.ts';
+import { type Control, filled, type Goal, type Lesson, type Names, type Stop, startOf } from '../../lessons/lesson.ts';
+import { type Cue, type Leg, LessonError } from '../../lessons/results.ts';
+import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
+import { enter, play, streakOf } from './stops.ts';
+import { attempt } from './trial.ts';
+
+/** A broken cluster has to stay broken for so long when nobody helps. */
+const LEFT_ALONE_MS = 60_000;
+
+/** Hears what came of each stop, and of each value of a control. */
+export type Listener = (stop: Stop, leg: Leg, value?: number) => void;
+
+/** Lessons that begin alike begin with copies of one cluster. */
+const fresh = new Map<string, SimulatedCluster>();
+const KEPT_FRESH = 12;
+
+/** Plays a lesson without a page, and says what is wrong: a stop that never comes, an answer that is not as it says. */
+export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: Listener = () => {}): string[] {
+  loadTerminal();
+  const options = { ...lesson.cluster, seed };
+  const first = fresh.get(JSON.stringify(options)) ?? createCluster(options);
+  if (fresh.size >= KEPT_FRESH) fresh.clear();
+  fresh.set(JSON.stringify(options), first);
+  const ground = groundOf(first.fork());
+  const { files = {} } = lesson;
+  const flaws: string[] = [];
+  let names: Names = {};
+  for (const stop of lesson.stops) {
+    try {
+      names = enter(ground, { stop, files, names }).names;
+      flaws.push(...ofStop(ground, { stop, files, names }, hear).map((flaw) => `${stop.name}: ${flaw}`));
+    } catch (error) {
+      if (error instanceof LessonError) return [...flaws, `${stop.name}: ${error.message}`];
+      throw error;
+    }
+  }
+  return flaws;
+}
+
+function ofStop(ground: Ground, cue: Cue, hear: Listener): string[] {
+  const { stop } = cue;
+  const { control, goal } = stop;
+  if (goal !== undefined) return ofGoal(ground, cue, goal);
+  return (control === undefined ? [undefined] : valuesOf(control)).flatMap((value) => {
+    const leg = value === undefined ? play(ground, cue) : attempt(ground.cluster, cue, value);
+    hear(stop, leg, value);
+    return value === control?.asked ? ofAnswers(stop, leg) : [];
+  });
+}
+
+function valuesOf(control: Control): number[] {
+  const { slider, choices = [], asked = startOf(control) } = control;
+  return slider === undefined ? [...choices.keys()] : [...new Set([slider.from, asked, slider.to])];
+}
+
+const ofAnswers = ({ question }: Stop, { happened }: Leg): string[] =>
+  (question?.answers ?? []).flatMap(({ text, right = false }, i) => {
+    if (happened[i] === right) return [];
+    return right ? `the right answer "${text}" does not happen` : `the wrong answer "${text}" happens`;
+  });
+
+function ofGoal(ground: Ground, cue: Cue, goal: Goal): string[] {
+  const performer = new Performer(ground, filled(cue.files, cue.names));
+  const isMetWithin = (ms: number): boolean => {
+    for (const end = ground.cluster.now + ms; ground.cluster.now < end; performer.pass(1_000))
+      if (streakOf(ground.cluster, cue) >= goal.seconds) return true;
+    return false;
+  };
+  if (isMetWithin(LEFT_ALONE_MS)) return ['the goal is met without a move'];
+  performer.inTurn(filled(goal.solution, cue.names), 'goal.solution', true);
+  return isMetWithin(PATIENCE_MS) ? [] : ['the solution does not meet the goal'];
+}

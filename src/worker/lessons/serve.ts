@@ -1,0 +1,64 @@
+import { type Conditions, filled } from '../../lessons/lesson.ts';
+import { type LessonCall, type LessonCalls, LessonError, type LessonReply } from '../../lessons/results.ts';
+import type { History } from '../history.ts';
+import type { Player } from '../player.ts';
+import { Performer } from './performer.ts';
+import { begin, enter, streakOf } from './stops.ts';
+import { attempt } from './trial.ts';
+import { Watch } from './watch.ts';
+
+/** How exactly the moment is looked for at which a condition came true. */
+const EXACT_MS = 1_000;
+
+/** Does what the page's runner asks for. Whatever a lesson gets wrong is an answer, and the cluster lives on. */
+export function serveLesson(asked: LessonCall, history: History, player: Player): LessonReply {
+  try {
+    return { result: callsOf(history, player)[asked.call](asked.with as never) };
+  } catch (error) {
+    return {
+      setback: error instanceof LessonError ? error.setback : { why: 'refused', path: '', what: String(error) },
+    };
+  }
+}
+
+function callsOf(history: History, player: Player): LessonCalls {
+  return {
+    enter(cue) {
+      if (cue.stop.prepare !== undefined) player.story.end(history);
+      return enter(history, cue);
+    },
+    begin(cue) {
+      const leg = begin(history, cue);
+      if (cue.stop.do !== undefined || (leg.end > leg.since && player.story.isTold)) player.begin(history);
+      history.cluster.publish();
+      return leg;
+    },
+    act({ cue, steps, isStill }) {
+      new Performer(history, filled(cue.files, cue.names)).together(filled(steps, cue.names), 'do');
+      player.begin(history, isStill);
+      history.cluster.publish();
+      return null;
+    },
+    pass(to) {
+      if (to > history.cluster.now) history.advanceTo(to);
+      player.story.keepUp(history.cluster.now);
+      history.cluster.publish();
+      return null;
+    },
+    attempt: ({ cue, value }) => attempt(history.cluster, cue, value),
+    streak: (cue) => streakOf(history.cluster, cue),
+    since: ({ conditions, after }) => holdsSince(history, conditions, after),
+  };
+}
+
+function holdsSince(history: History, conditions: Conditions, after: number): number | null {
+  if (!new Watch(history.cluster).holds(conditions)) return null;
+  let [from, to] = [after, history.cluster.now];
+  while (to - from > EXACT_MS) {
+    const middle = Math.round((from + to) / 2);
+    const then = history.playheadAt(middle)?.cluster;
+    if (then !== undefined && new Watch(then).holds(conditions)) to = middle;
+    else from = middle;
+  }
+  return to;
+}

@@ -1,0 +1,95 @@
+import { Look, type SimulatedCluster } from '../../engine/cluster.ts';
+import { type Finding, filled, type Stop } from '../../lessons/lesson.ts';
+import { type Cue, type Entry, type Leg, LessonError } from '../../lessons/results.ts';
+import { fieldAt, objectsOf, podsOf } from './counting.ts';
+import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
+import { Watch } from './watch.ts';
+
+/** Acts come a moment after what was shown last, so that going back there finds them undone. */
+const APART_MS = 1;
+/** A stop ends with the beat in which its condition came true, if that is over within so long. */
+const BEAT_ENDS_WITHIN_MS = 1_500;
+/** Far enough to know whether that beat is the last, to which what is left to happen belongs. */
+const LOOK_BEYOND_MS = 7_000;
+
+/** Prepares a stop, and finds what it has names for. */
+export function enter(ground: Ground, { stop, files, names }: Cue): Entry {
+  if (stop.prepare !== undefined) {
+    const performer = new Performer(ground, filled(files, names));
+    performer.pass(APART_MS);
+    performer.inTurn(filled(stop.prepare, names), 'prepare', true);
+    const last = stop.prepare.at(-1);
+    if (!(typeof last === 'object' && 'wait' in last)) performer.untilQuiet();
+  }
+  const found = { ...names };
+  for (const [name, finding] of Object.entries(stop.let ?? {}))
+    found[name] = find(ground.cluster, name, filled(finding, found));
+  return { at: ground.cluster.now, names: found };
+}
+
+/** Of pods it takes one on the first node by which no users come in: who switches that one off still sees the others. */
+function find(cluster: SimulatedCluster, name: string, finding: Finding): string {
+  const entries = cluster.users().map(({ entry }) => entry);
+  const rank = (node = ''): string => `${entries.includes(node)} ${node}`;
+  const [first] =
+    finding.pods === undefined
+      ? objectsOf(cluster, finding.objects ?? '', finding)
+      : podsOf(cluster, finding.pods, finding).sort((a, b) =>
+          rank(a.spec?.nodeName).localeCompare(rank(b.spec?.nodeName), 'en'),
+        );
+  const value = fieldAt(first, finding.take);
+  if (value === undefined) throw new LessonError({ why: 'not-found', path: `let.${name}`, what: `$${name}` });
+  return String(value);
+}
+
+/** Plays a stop to its end. */
+export function play(ground: Ground, cue: Cue): Leg {
+  const stop = filled(cue.stop, cue.names);
+  const { cluster } = ground;
+  const performer = begun(ground, cue);
+  if (stop.do === undefined && stop.until === undefined) return legOf(performer.watch, stop);
+  const copy = cluster.fork();
+  // Writes are counted from the first look on.
+  performer.onLook = () =>
+    performer.watch.holds(stop.question?.answers.flatMap(({ happens }) => happens).filter(({ writes }) => writes));
+  performer.until(stop.until ?? [], stop.until === undefined ? 'do' : 'until');
+  const limit = cluster.now + (stop.until === undefined ? PATIENCE_MS : LOOK_BEYOND_MS);
+  const look = new Look(copy, 'gist', limit);
+  while (!look.goOn(() => false));
+  const beat = look.beats.findLast(({ from, to }) => from < cluster.now && to < cluster.now + BEAT_ENDS_WITHIN_MS);
+  const end = stop.until === undefined || (beat && beat === look.beats.at(-1)) ? look.endsAt : beat?.to;
+  performer.pass(Math.max(0, (end ?? 0) - cluster.now));
+  return legOf(performer.watch, stop);
+}
+
+/** Plays a stop in a copy; only if it ends there are its acts begun in the cluster itself. */
+export function begin(ground: Ground, cue: Cue): Leg {
+  const leg = play(groundOf(ground.cluster.fork()), cue);
+  begun(ground, cue);
+  return leg;
+}
+
+function begun(ground: Ground, { stop, files, names }: Cue): Performer {
+  if (stop.do !== undefined) ground.advanceTo(ground.cluster.now + APART_MS);
+  const performer = new Performer(ground, filled(files, names));
+  performer.together(filled(stop.do ?? [], names), 'do');
+  return performer;
+}
+
+/** What has come of a stop by now. */
+export function legOf(watch: Watch, { question }: Stop): Leg {
+  const happened = question?.answers.map(({ happens }) => watch.holds(happens)) ?? [];
+  return { since: watch.since, end: watch.cluster.now, printed: watch.printed, happened };
+}
+
+/** For how many whole seconds up to now every request was answered; 0 while the rest of the goal does not hold. */
+export function streakOf(cluster: SimulatedCluster, { stop, names }: Cue): number {
+  const groups = cluster.users();
+  if (groups.length === 0 || !new Watch(cluster).holds(filled(stop.goal?.also, names))) return 0;
+  const streaks = groups.map(({ seconds }) => {
+    const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
+    return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)
+      .length;
+  });
+  return Math.min(...streaks);
+}

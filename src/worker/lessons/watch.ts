@@ -1,0 +1,110 @@
+import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
+import { type Condition, type Conditions, MEASURES, type Measure } from '../../lessons/lesson.ts';
+import type { PrintedLine } from '../../lessons/results.ts';
+import { containersOf, endpointsOf, hostsOf, isWithin, objectsOf, podsOf, rulesOf } from './counting.ts';
+
+/** Lessons type at a terminal of their own: the reader's stays free. */
+export const TERMINAL = 'lesson';
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
+const partOf = (address: string): string => address.slice(0, address.indexOf('@'));
+
+/** Counts what conditions ask for in one cluster, from the moment at which it is made. */
+export class Watch {
+  readonly cluster: SimulatedCluster;
+  readonly since: number;
+  /** Command lines that were typed since. */
+  readonly commands: string[] = [];
+  private readonly oldPods: ReadonlySet<unknown>;
+  private readonly oldRequests: ReadonlyMap<string, number>;
+  private readonly oldText: number;
+  private readonly messages = new Map<string, number>();
+  private readonly versions = new Map<string, Set<unknown>>();
+
+  constructor(cluster: SimulatedCluster) {
+    this.cluster = cluster;
+    this.since = cluster.now;
+    this.oldPods = new Set(cluster.list('Pod').map(({ metadata }) => metadata.uid));
+    this.oldRequests = new Map(this.tallies());
+    this.oldText = cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).from;
+  }
+
+  see({ from, to }: Message): void {
+    if (from === to) return;
+    const way = `${partOf(from)} to ${partOf(to)}`;
+    this.messages.set(way, (this.messages.get(way) ?? 0) + 1);
+  }
+
+  /** The first condition that does not hold. */
+  unmet(conditions: Conditions = []): Condition | undefined {
+    return [conditions].flat().filter((one) => !isWithin(this.count(one), one.seconds ?? one.count))[0];
+  }
+
+  holds(conditions?: Conditions): boolean {
+    return this.unmet(conditions) === undefined;
+  }
+
+  count(condition: Condition): number {
+    const measure = MEASURES.find((name) => condition[name] !== undefined);
+    if (measure === undefined) return Math.round((this.cluster.now - this.since) / 1000);
+    return this.measures[measure](String(condition[measure]), condition);
+  }
+
+  /** What the terminal has shown since. */
+  get printed(): PrintedLine[] {
+    const typed = this.commands.flatMap((command) => command.trim().split('\n'));
+    const lines = this.cluster.terminal(TERMINAL, this.oldText).text.split('\n');
+    return lines.flatMap((line): PrintedLine[] => {
+      const command = typed[0] !== undefined && line.endsWith(typed[0]) ? typed.shift() : undefined;
+      const text = line.slice(0, line.length - (command?.length ?? 0)).replace(/[$>] $/, '');
+      return [...(text.trim() === '' ? [] : [{ text }]), ...(command ? [{ text: command, isCommand: true }] : [])];
+    });
+  }
+
+  private readonly measures: Readonly<Record<Measure, (which: string, condition: Condition) => number>> = {
+    pods: (which, condition) => podsOf(this.cluster, which, condition, this.oldPods).length,
+    restarts: (which, condition) =>
+      sum(
+        podsOf(this.cluster, which, condition, this.oldPods).flatMap(
+          ({ status }) => status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? [],
+        ),
+      ),
+    containers: (which, condition) =>
+      sum(podsOf(this.cluster, which, condition, this.oldPods).map((pod) => containersOf(this.cluster, pod))),
+    objects: (which, condition) => objectsOf(this.cluster, which, condition).length,
+    writes: (which, condition) => {
+      const seen = this.versions.get(which) ?? new Set();
+      this.versions.set(which, seen.add(objectsOf(this.cluster, which, condition)[0]?.metadata.resourceVersion));
+      return seen.size - 1;
+    },
+    endpoints: (which, condition) => endpointsOf(this.cluster, which, condition).length,
+    rules: (which, { node, namespace }) =>
+      Math.min(
+        ...(node ? [node] : hostsOf(this.cluster, 'kubelet')).map(
+          (host) => rulesOf(this.cluster, host, which, namespace).length,
+        ),
+      ),
+    requests: (which) => {
+      const grown = this.tallies()
+        .filter(([key]) => key.startsWith(which))
+        .map(([key, count]) => Math.max(0, count - (this.oldRequests.get(key) ?? 0)));
+      return sum(which === 'pods' ? grown.map(Math.sign) : grown);
+    },
+    messages: (way) => this.messages.get(way) ?? 0,
+    running: (part, { node }) => hostsOf(this.cluster, part).filter((host) => (node ?? host) === host).length,
+    faults: (kind) => this.cluster.faults.filter(({ fault }) => fault.kind === kind).length,
+    output: (wanted) => this.printed.filter(({ text, isCommand }) => !isCommand && text.includes(wanted)).length,
+  };
+
+  /** All that users have counted, each under a key that begins with what it is. */
+  private tallies(): (readonly [string, number])[] {
+    return this.cluster.users().flatMap(({ name, since, total, endpoints }) => {
+      const unanswered = total.failed + total.refused + total.lost;
+      const counts = [
+        ...Object.entries({ answered: total.answered, unanswered, ended: total.answered + unanswered }),
+        ...endpoints.map(({ address, answered }) => [`pods ${address}`, answered] as const),
+      ];
+      return counts.map(([what, count]) => [`${what} ${name} ${since}`, count] as const);
+    });
+  }
+}
