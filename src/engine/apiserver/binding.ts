@@ -1,5 +1,5 @@
 import type { Binding, Pod, PodCondition } from '../api/generated/types.ts';
-import { extended } from '../api/share.ts';
+import { extended, without } from '../api/share.ts';
 import { badRequest, conflict, invalidStatus, notFound, success } from '../api/status.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { toRFC3339 } from '../api/time.ts';
@@ -62,7 +62,7 @@ export function bind(handling: Handling): Result {
   const conditions = withCondition(pod.status?.conditions ?? [], scheduled);
   const bound = extended(pod, {
     spec: extended(pod.spec, { nodeName: node }),
-    status: extended(pod.status ?? {}, { conditions }),
+    status: extended(without(pod.status ?? {}, 'nominatedNodeName'), { conditions }),
   });
   if (isDryRun(handling)) return answer(201, success(201));
   return {

@@ -21,7 +21,7 @@ export const CLUSTER_ROLES: Readonly<Record<string, string>> = {
   'system:node':
     'glw /services;cglwup /nodes;up /nodes/status,pods/status;cup /events;glwcd /pods;c /pods/eviction,serviceaccounts/token;glw /configmaps,secrets;gcupd coordination.k8s.io/leases',
   'system:node-proxier': `lw /services,endpoints;glw /nodes;${EVENTS};lw discovery.k8s.io/endpointslices`,
-  'system:kube-scheduler': `${EVENTS};c coordination.k8s.io/leases;lw coordination.k8s.io/leases;gu coordination.k8s.io/leases=kube-scheduler;glw /nodes;dglw /pods;c /bindings,pods/binding;pu /pods/status;glw /replicationcontrollers,services;glw apps/replicasets,statefulsets;glw policy/poddisruptionbudgets;glw /persistentvolumeclaims,persistentvolumes;glw /namespaces`,
+  'system:kube-scheduler': `${EVENTS};c coordination.k8s.io/leases;lw coordination.k8s.io/leases;gu coordination.k8s.io/leases=kube-scheduler;glw /nodes;dglw /pods;c /bindings,pods/binding;pu /pods/status;glw /replicationcontrollers,services;glw apps/replicasets,statefulsets;glw policy/poddisruptionbudgets;glwup /persistentvolumeclaims,persistentvolumes;glw storage.k8s.io/storageclasses;glw /namespaces`,
   'system:kube-controller-manager': `${EVENTS};c coordination.k8s.io/leases;gu coordination.k8s.io/leases=kube-controller-manager;c /secrets,serviceaccounts;d /secrets;g /namespaces,secrets,serviceaccounts,configmaps;u /secrets,serviceaccounts;lw */*`,
   'system:kube-dns': 'lw /endpoints,services',
 };

@@ -1,10 +1,11 @@
-import type { ContainerImage, Node, Pod } from '../api/generated/types.ts';
+import type { ContainerImage, Node, Pod, PodDisruptionBudget } from '../api/generated/types.ts';
 import { PodCounter, TopologyIndex } from './counters.ts';
 import { type CountedPod, LabelGroups } from './label-groups.ts';
 import { sameImages, sameRecord, sameTaints } from './node-changes.ts';
 import { NodeOrder, type ZoneLists, zoneKeyOf } from './node-order.ts';
 import { normalizedImageName, type PodShape, PodShapes } from './pod-shape.ts';
 import { nodeAllocatable } from './requests.ts';
+import { StorageCache } from './storage.ts';
 import { Workloads } from './workloads.ts';
 
 /** A pod that counts on a node: bound there, or assumed to be. */
@@ -18,12 +19,20 @@ export interface PlacedPod extends CountedPod {
   slot: number;
 }
 
+/** A waiting pod for which room is held on a node. */
+export interface Nomination {
+  readonly pod: Pod;
+  readonly node: string;
+  /** Victims whose deletion is not answered yet. */
+  readonly deleting: number;
+}
+
 const NO_SLOT = -1;
 const FIRST_CAPACITY = 64;
 
 /**
  * What the scheduler believes of nodes and placed pods, as columns over node slots. Every event costs the same however
- * large the cluster is. Nothing here belongs into a snapshot: `rebuild` makes all of it from nodes and pods.
+ * large the cluster is. A snapshot keeps only nominations and plans for claims: the rest comes back from the stores.
  * Source: pkg/scheduler/backend/cache/cache.go and pkg/scheduler/framework/types.go (NodeInfo)
  */
 export class SchedulerCache {
@@ -54,6 +63,9 @@ export class SchedulerCache {
   readonly images = new Map<string, Map<number, number>>();
   readonly shapes = new PodShapes();
   readonly workloads = new Workloads();
+  readonly storage = new StorageCache();
+  readonly budgets = new Map<string, PodDisruptionBudget>();
+  readonly nominations = new Map<string, Nomination>();
   readonly groups: LabelGroups;
   private readonly order = new NodeOrder();
   private readonly slotByName = new Map<string, number>();
@@ -287,14 +299,17 @@ export class SchedulerCache {
     if (slot !== undefined) this.attach(placed, slot);
   }
 
-  private attach(placed: PlacedPod, slot: number): void {
+  /** Lets a placed pod count on its node; preemption tries a node without some pods by `detach` and this. */
+  attach(placed: PlacedPod, slot: number): void {
     placed.slot = slot;
     this.account(placed.shape, slot, 1);
     this.groups.add(placed);
+    this.storage.countUser(placed.pod, 1);
   }
 
-  private detach(placed: PlacedPod): void {
+  detach(placed: PlacedPod): void {
     this.groups.remove(placed);
+    this.storage.countUser(placed.pod, -1);
     this.account(placed.shape, placed.slot, -1);
     placed.slot = NO_SLOT;
   }

@@ -11,7 +11,9 @@ import { nodeResourcesFit } from './plugins/node-resources-fit.ts';
 import { nodeUnschedulable } from './plugins/node-unschedulable.ts';
 import { podTopologySpread } from './plugins/pod-topology-spread.ts';
 import { taintToleration } from './plugins/taint-toleration.ts';
-import { volumeBinding, volumeRestrictions } from './plugins/volume-claims.ts';
+import { volumeBinding } from './plugins/volume-binding.ts';
+import { volumeRestrictions } from './plugins/volume-restrictions.ts';
+import { volumeZone } from './plugins/volume-zone.ts';
 
 /** KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), the fields that are modelled. */
 export interface SchedulerConfiguration {
@@ -28,6 +30,7 @@ export interface ProfileConfiguration {
     readonly multiPoint?: PluginSet;
     readonly preFilter?: PluginSet;
     readonly filter?: PluginSet;
+    readonly postFilter?: PluginSet;
     readonly preScore?: PluginSet;
     readonly score?: PluginSet;
     readonly preEnqueue?: PluginSet;
@@ -50,6 +53,7 @@ export interface Profile {
   readonly preScores: ReadonlySet<string>;
   readonly scores: readonly { readonly plugin: Plugin; readonly weight: number }[];
   readonly hasGates: boolean;
+  readonly preempts: boolean;
   readonly byName: ReadonlyMap<string, Plugin>;
   readonly verdicts: PlacementVerdicts;
 }
@@ -61,8 +65,8 @@ interface DefaultPlugin {
 }
 
 /**
- * In upstream's order, with upstream's weights. A plugin without `make` has nothing to decide here: two volume plugins
- * because there are no PersistentVolumes yet, the others because they act outside the cycle.
+ * In upstream's order, with upstream's weights. A plugin without `make` has nothing to decide here: NodeVolumeLimits
+ * because no driver has a limit, the others because they act outside the cycle.
  * Source: pkg/scheduler/apis/config/v1/default_plugins.go
  */
 const DEFAULT_PLUGINS: readonly DefaultPlugin[] = [
@@ -77,7 +81,7 @@ const DEFAULT_PLUGINS: readonly DefaultPlugin[] = [
   { name: 'VolumeRestrictions', make: volumeRestrictions },
   { name: 'NodeVolumeLimits' },
   { name: 'VolumeBinding', make: volumeBinding },
-  { name: 'VolumeZone' },
+  { name: 'VolumeZone', make: volumeZone },
   { name: 'PodTopologySpread', weight: 2, make: podTopologySpread },
   { name: 'InterPodAffinity', weight: 2, make: interPodAffinity },
   { name: 'DynamicResources', weight: 2, make: dynamicResources },
@@ -119,6 +123,7 @@ function makeProfile(profile: ProfileConfiguration, percentage: number): Profile
     preScores: new Set(at(plugins.preScore, ({ preScore }) => !!preScore).map(({ plugin }) => plugin.name)),
     scores,
     hasGates: merged(enabled, plugins.preEnqueue).some(({ name }) => name === 'SchedulingGates'),
+    preempts: merged(enabled, plugins.postFilter).some(({ name }) => name === 'DefaultPreemption'),
     byName,
     verdicts: new PlacementVerdicts(
       filters,

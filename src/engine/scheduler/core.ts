@@ -1,14 +1,16 @@
-import type { Node, Pod } from '../api/generated/types.ts';
+import type { Node, Pod, PodDisruptionBudget } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import { objectKey } from '../client/informer.ts';
 import { type Limiter, newLimiter } from '../client/limiter.ts';
 import { defineSnapshotClass } from '../kernel/snapshot-class.ts';
-import { SchedulerCache } from './cache.ts';
+import { type Nomination, SchedulerCache } from './cache.ts';
 import { makeProfiles, type Profile, type SchedulerConfiguration } from './config.ts';
 import { DecisionLog, type RecordedDecision } from './decision.ts';
 import { type EventRecorder, newEventRecorder } from './event-series.ts';
 import type { ZoneLists } from './node-order.ts';
 import { gateMessage } from './plugins/scheduling-gates.ts';
 import { type QueuedPod, SchedulingQueue } from './queue.ts';
+import type { ClaimPlan } from './storage.ts';
 import type { Workload } from './workloads.ts';
 
 /** A pod that counts on its node while the API server is being told. */
@@ -23,12 +25,16 @@ export interface Stores {
   readonly pods: Iterable<Pod>;
   readonly namespaces: Iterable<KubernetesObject>;
   readonly workloads: Iterable<Workload>;
+  readonly storage: Iterable<KubernetesObject>;
+  readonly budgets: Iterable<PodDisruptionBudget>;
 }
 
 interface CoreDump {
   readonly configuration: SchedulerConfiguration;
   readonly zones: ZoneLists;
   readonly bindings: readonly Binding[];
+  readonly plans?: readonly [string, readonly ClaimPlan[]][];
+  readonly nominations?: readonly [string, Nomination][];
   readonly queue: { readonly pods: readonly QueuedPod[]; readonly nextOrder: number };
   readonly decisions: readonly RecordedDecision[];
   readonly head: CoreHead;
@@ -88,7 +94,11 @@ export class SchedulerCore {
     const dump = this.restoring;
     if (dump === undefined) return;
     this.restoring = undefined;
-    const { nodes, pods, namespaces, workloads } = stores();
+    const { nodes, pods, namespaces, workloads, storage, budgets } = stores();
+    for (const object of storage) this.cache.storage.set(object);
+    for (const budget of budgets) this.cache.budgets.set(objectKey(budget), budget);
+    for (const [key, plans] of dump.plans ?? []) this.cache.storage.plans.set(key, plans);
+    for (const [key, nomination] of dump.nominations ?? []) this.cache.nominations.set(key, nomination);
     for (const namespace of namespaces) {
       this.cache.groups.setNamespace(namespace.metadata.name, namespace.metadata.labels ?? {});
     }
@@ -105,6 +115,8 @@ export class SchedulerCore {
       configuration: this.configuration,
       zones: this.cache.zoneLists(),
       bindings: [...this.bindings.values()],
+      plans: [...this.cache.storage.plans.entries()],
+      nominations: [...this.cache.nominations],
       queue: this.queue.dump(),
       decisions: this.decisions.dump(),
       head: this.head,

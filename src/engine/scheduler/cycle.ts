@@ -2,11 +2,13 @@ import type { Pod } from '../api/generated/types.ts';
 import type { SchedulerCache } from './cache.ts';
 import type { Profile } from './config.ts';
 import type { DecisionTable, ScoreColumn } from './decision.ts';
-import { type Diagnosis, fitErrorMessage, NO_NODES, postFilterMessage } from './fit-error.ts';
+import { type Diagnosis, fitErrorMessage, NO_NODES } from './fit-error.ts';
 import type { Cycle, Feasible, FilterStatus, Plugin } from './framework.ts';
 import type { NodeVerdicts } from './placement-verdicts.ts';
+import { type PostFilter, preempt } from './preemption.ts';
+import { refusalsForNominees, trialOf } from './trial.ts';
 
-export interface Attempt {
+export interface Attempt extends Omit<PostFilter, 'message'> {
   /** The chosen node; undefined when no node would do. */
   readonly node: string | undefined;
   /** Text of FailedScheduling. */
@@ -41,14 +43,24 @@ export function schedule(
     return { node: undefined, message: NO_NODES, refusedBy: [], nextStartIndex: startIndex, table };
   }
   const cycle: Cycle = { cache, pod, shape: cache.shapes.of(pod) };
+  const held = refusalsForNominees(cycle, profile);
   const preFilter = runPreFilters(cycle, profile);
   if (preFilter.status) return refusedOutright(cycle, preFilter.status, startIndex);
 
-  const found = findFeasible(cycle, profile, preFilter, startIndex);
-  const { feasible, processed } = found;
+  const found = findFeasible(cycle, profile, preFilter, held, startIndex);
+  const { feasible, processed, refusedSlots, refusals } = found;
   // A nominated node is tried outside the round, which then does not move on.
   const nextStartIndex = (startIndex + processed) % total;
-  if (feasible.count === 0) return nothingFits(cycle, preFilter, found, nextStartIndex);
+  if (feasible.count === 0) {
+    const diagnosis = {
+      total,
+      preFilterStatus: undefined,
+      refusedSlots,
+      refusals,
+      absentStatus: preFilter.absentStatus,
+    };
+    return { ...nothingFits(cycle, profile, diagnosis, random), nextStartIndex };
+  }
   const scores: ScoreColumn[] | undefined = isDetailed ? [] : undefined;
   const best = feasible.count === 1 ? 0 : select(cycle, profile, found, random, scores);
   const table = scores && {
@@ -123,7 +135,13 @@ interface Found {
   readonly verdicts: NodeVerdicts;
 }
 
-function findFeasible(cycle: Cycle, profile: Profile, preFilter: PreFilterOutcome, startIndex: number): Found {
+function findFeasible(
+  cycle: Cycle,
+  profile: Profile,
+  preFilter: PreFilterOutcome,
+  held: ReadonlyMap<number, FilterStatus> | undefined,
+  startIndex: number,
+): Found {
   const { cache, pod, shape } = cycle;
   const { verdicts: known, scores, percentageOfNodesToScore } = profile;
   const filters = profile.filters.filter(
@@ -134,7 +152,11 @@ function findFeasible(cycle: Cycle, profile: Profile, preFilter: PreFilterOutcom
   const refusals: FilterStatus[] = [];
 
   const nominated = cache.slotOf(pod.status?.nominatedNodeName ?? '');
-  if (nominated !== undefined && refusalOf(cycle, filters, verdicts, nominated) === undefined) {
+  if (
+    nominated !== undefined &&
+    !held?.has(nominated) &&
+    refusalOf(cycle, filters, verdicts, nominated) === undefined
+  ) {
     const feasible = { slots: Int32Array.of(nominated), count: 1 };
     return { feasible, refusedSlots, refusals, processed: 0, verdicts };
   }
@@ -148,7 +170,7 @@ function findFeasible(cycle: Cycle, profile: Profile, preFilter: PreFilterOutcom
   for (let i = 0; i < total && count < wanted; i++) {
     const slot = order[position]!;
     if (++position === total) position = 0;
-    const status = refusalOf(cycle, filters, verdicts, slot);
+    const status = held?.get(slot) ?? refusalOf(cycle, filters, verdicts, slot);
     if (status === undefined) {
       slots[count++] = slot;
     } else {
@@ -239,37 +261,40 @@ function indexOfBest(totals: Float64Array, random: () => number): number {
   return chosen;
 }
 
+/**
+ * DynamicResources has not had its PreFilter then, and its PostFilter fails with these two words before preemption is tried.
+ * Source: pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go (getStateData)
+ */
+const NO_CYCLE_STATE = 'not found';
+
 function refusedOutright(cycle: Cycle, status: FilterStatus, nextStartIndex: number): Attempt {
   const total = cycle.cache.nodeCount;
   const diagnosis = { total, preFilterStatus: status, refusedSlots: [], refusals: [], absentStatus: status };
   const table = { refused: [], refusals: [], absentStatus: status, passed: [], scores: [] };
-  const message = failureMessage(cycle, diagnosis);
+  const message = fitErrorMessage(diagnosis, NO_CYCLE_STATE);
   return { node: undefined, message, refusedBy: [status.plugin], nextStartIndex, table };
 }
 
 function nothingFits(
   cycle: Cycle,
-  { absentStatus }: PreFilterOutcome,
-  { refusedSlots, refusals }: Found,
-  nextStartIndex: number,
-): Attempt {
-  const { cache } = cycle;
-  const total = cache.nodeCount;
+  profile: Profile,
+  diagnosis: Diagnosis,
+  random: () => number,
+): Omit<Attempt, 'nextStartIndex'> {
+  const { refusedSlots, refusals, absentStatus } = diagnosis;
   const refusedBy = new Set(refusals.map(({ plugin }) => plugin));
   if (absentStatus) refusedBy.add(absentStatus.plugin);
-  const refused = names(cache, refusedSlots, refusedSlots.length);
+  const refused = names(cycle.cache, refusedSlots, refusedSlots.length);
+  const postFilter = profile.preempts
+    ? preempt(cycle, diagnosis, trialOf(cycle, profile), random)
+    : { message: 'no new claims to deallocate' };
   return {
+    ...postFilter,
     node: undefined,
-    message: failureMessage(cycle, { total, preFilterStatus: undefined, refusedSlots, refusals, absentStatus }),
+    message: fitErrorMessage(diagnosis, postFilter.message),
     refusedBy: [...refusedBy].sort(),
-    nextStartIndex,
     table: { refused, refusals, absentStatus, passed: [], scores: [] },
   };
-}
-
-function failureMessage({ cache, pod }: Cycle, diagnosis: Diagnosis): string {
-  const { priority = 0, preemptionPolicy = 'PreemptLowerPriority' } = pod.spec;
-  return fitErrorMessage(diagnosis, postFilterMessage(cache, diagnosis, { priority, preemptionPolicy }));
 }
 
 function names(cache: SchedulerCache, slots: ArrayLike<number>, count: number): string[] {

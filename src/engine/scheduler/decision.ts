@@ -6,8 +6,22 @@ export interface RecordedDecision {
   readonly attemptedAt: number;
   readonly node?: string;
   readonly message?: string;
+  /** The last time that room was made for the pod, in this attempt or an earlier one. */
+  readonly preemption?: Preemption;
   /** Absent once newer decisions needed the room. */
   readonly table?: DecisionTable;
+}
+
+/** A node that would have room without these pods. */
+export interface Candidate {
+  readonly node: string;
+  readonly victims: readonly { readonly pod: string; readonly priority: number; readonly breaksBudget: boolean }[];
+}
+
+/** Who had to go for a pod of this priority, and the next best choices. */
+export interface Preemption extends Candidate {
+  readonly priority: number;
+  readonly others: readonly Candidate[];
 }
 
 export interface DecisionTable {
@@ -34,6 +48,7 @@ export interface SchedulingDecision {
   readonly attemptedAt: number;
   readonly node?: string;
   readonly message?: string;
+  readonly preemption?: Preemption;
   readonly nodes: readonly NodeDecision[];
 }
 

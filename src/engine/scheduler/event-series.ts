@@ -1,5 +1,6 @@
 import type { Pod } from '../api/generated/types.ts';
 import { toRFC3339Micro } from '../api/time.ts';
+import { involvedOf } from '../client/events.ts';
 import type { Call } from '../client/messages.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 
@@ -21,6 +22,7 @@ export interface EventRecorder {
 
 export interface PodEvent {
   readonly pod: Pod;
+  readonly related?: Pod;
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly action: string;
@@ -75,6 +77,7 @@ export function eventCall(recorder: EventRecorder, event: PodEvent, now: number)
     kind: 'Event',
     metadata: { name, namespace },
     involvedObject: { kind: 'Pod', namespace, name: podName, uid, apiVersion: 'v1', resourceVersion },
+    ...(event.related && { related: involvedOf(event.related) }),
     reason,
     message: truncated(event.note),
     source: {},

@@ -15,6 +15,9 @@ export type ClusterEvent =
   | { readonly type: 'nodeAdded'; readonly node: Node }
   | { readonly type: 'nodeUpdated'; readonly old: Node; readonly node: Node }
   | { readonly type: 'nodeDeleted'; readonly node: Node }
+  | { readonly type: 'claimChanged'; readonly claim: string }
+  /** A volume or a class. */
+  | { readonly type: 'storageChanged' }
   /** The pod has waited too long: try again whatever refused it. */
   | { readonly type: 'unschedulableTimeout' };
 

@@ -1,4 +1,3 @@
-import type { SchedulerCache } from './cache.ts';
 import type { FilterStatus } from './framework.ts';
 
 /** Why no node would do. */
@@ -45,39 +44,4 @@ function histogramOf(counts: ReadonlyMap<string, number>): string {
     .map(([reason, count]) => `${count} ${reason}`)
     .sort()
     .join(', ');
-}
-
-export interface Preemptor {
-  readonly priority: number;
-  readonly preemptionPolicy: string;
-}
-
-const NO_VICTIMS = 'No preemption victims found for incoming pod';
-const NOT_HELPFUL = 'Preemption is not helpful for scheduling';
-const NOT_MODELLED = 'Preemption is not simulated yet';
-
-/**
- * What the PostFilter plugins say after a failure: the place of preemption. Until it is modelled the text is upstream's
- * wherever preemption could do nothing, and says so where it could have looked for victims.
- * Source: pkg/scheduler/framework/preemption/preemption.go
- */
-export function postFilterMessage(cache: SchedulerCache, diagnosis: Diagnosis, preemptor: Preemptor): string {
-  const prefix = 'no new claims to deallocate, preemption:';
-  if (preemptor.preemptionPolicy === 'Never') return `${prefix} not eligible due to preemptionPolicy=Never.`;
-  const counts = new Map<string, number>();
-  const add = (reason: string, count: number) => {
-    if (count > 0) counts.set(reason, (counts.get(reason) ?? 0) + count);
-  };
-  const anyVictims = cache.hasPriorityBelow(preemptor.priority);
-  diagnosis.refusals.forEach((status, i) => {
-    if (!status.isResolvable) add(NOT_HELPFUL, 1);
-    else add(anyVictims && hasVictims(cache, diagnosis.refusedSlots[i]!, preemptor) ? NOT_MODELLED : NO_VICTIMS, 1);
-  });
-  add(NOT_HELPFUL, diagnosis.total - diagnosis.refusals.length);
-  return `${prefix} 0/${diagnosis.total} nodes are available: ${histogramOf(counts)}.`;
-}
-
-function hasVictims(cache: SchedulerCache, slot: number, { priority }: Preemptor): boolean {
-  for (const pod of cache.placedPodsOn(cache.nameOf(slot))) if (pod.priority < priority) return true;
-  return false;
 }

@@ -1,4 +1,5 @@
-import type { Node, Pod } from '../api/generated/types.ts';
+import type { Node, Pod, PodDisruptionBudget } from '../api/generated/types.ts';
+import { objectKey } from '../client/informer.ts';
 import type { Delta } from '../client/state.ts';
 import { podKeyOf } from './cache.ts';
 import type { SchedulerCore } from './core.ts';
@@ -30,6 +31,23 @@ export function observe(core: SchedulerCore, { informer, type, object, old }: De
       }
       break;
     }
+    case 'claims':
+    case 'volumes':
+    case 'classes':
+      if (type === 'delete') core.cache.storage.delete(object);
+      else {
+        core.cache.storage.set(object);
+        move(
+          core,
+          informer === 'claims' ? { type: 'claimChanged', claim: objectKey(object) } : { type: 'storageChanged' },
+          moment,
+        );
+      }
+      break;
+    case 'budgets':
+      if (type === 'delete') core.cache.budgets.delete(objectKey(object));
+      else core.cache.budgets.set(objectKey(object), object as PodDisruptionBudget);
+      break;
     default:
       if (type === 'delete') core.cache.workloads.delete(object);
       else core.cache.workloads.set(object);
@@ -70,12 +88,20 @@ function setPod(core: SchedulerCore, pod: Pod, old: Pod | undefined, moment: Mom
   const key = podKeyOf(pod);
   if (!pod.spec.nodeName) {
     if (core.profileFor(pod) === undefined || core.bindings.has(key)) return;
+    const node = pod.status?.nominatedNodeName;
+    if (node !== old?.status?.nominatedNodeName && node !== cache.nominations.get(key)?.node) {
+      dropNomination(core, key, moment);
+      if (node) cache.nominations.set(key, { pod, node, deleting: 0 });
+    }
     if (old === undefined) queue.add(pod, moment.now, moment.cause);
     else queue.update(old, pod, moment.now, moment.cause);
     return;
   }
   const wasPlaced = !!old?.spec.nodeName;
-  if (!wasPlaced) queue.delete(key);
+  if (!wasPlaced) {
+    queue.delete(key);
+    dropNomination(core, key, moment);
+  }
   cache.setPod(pod);
   if (!wasPlaced) move(core, { type: 'podAdded', pod }, moment);
   else if (hasNewLabels(old, pod) || old.spec.containers !== pod.spec.containers) {
@@ -88,9 +114,19 @@ function removePod(core: SchedulerCore, pod: Pod, moment: Moment): void {
   core.queue.delete(key);
   core.bindings.delete(key);
   core.decisions.delete(key);
+  dropNomination(core, key, moment);
+  if (core.cache.storage.plans.delete(key)) move(core, { type: 'storageChanged' }, moment);
   const wasCounted = core.cache.placedPod(key) !== undefined;
   core.cache.removePod(key);
   if (wasCounted) move(core, { type: 'podDeleted', pod }, moment);
+}
+
+/** Room that was held for a pod is free for others again. */
+export function dropNomination(core: SchedulerCore, key: string, moment: Moment): void {
+  const held = core.cache.nominations.get(key);
+  if (held === undefined) return;
+  core.cache.nominations.delete(key);
+  move(core, { type: 'podDeleted', pod: { ...held.pod, spec: { ...held.pod.spec, nodeName: held.node } } }, moment);
 }
 
 function move({ queue }: SchedulerCore, event: ClusterEvent, { now, cause }: Moment): void {

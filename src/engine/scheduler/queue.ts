@@ -44,7 +44,9 @@ const LEFTOVER_MS = 300_000;
 const PLUGINS_BY_EVENT: Partial<Record<ClusterEvent['type'], readonly string[]>> = {
   podAdded: ['PodTopologySpread', 'InterPodAffinity'],
   podUpdated: ['PodTopologySpread', 'InterPodAffinity', 'NodeResourcesFit'],
-  podDeleted: ['NodePorts', 'NodeResourcesFit', 'PodTopologySpread', 'InterPodAffinity'],
+  claimChanged: ['VolumeRestrictions', 'VolumeBinding', 'VolumeZone'],
+  storageChanged: ['VolumeBinding', 'VolumeZone'],
+  podDeleted: ['NodePorts', 'VolumeRestrictions', 'NodeResourcesFit', 'PodTopologySpread', 'InterPodAffinity'],
   nodeDeleted: ['PodTopologySpread'],
 };
 
@@ -165,6 +167,12 @@ export class SchedulingQueue {
     this.put({ ...back, place: 'errorBackoff' });
   }
 
+  /** What an unschedulable pod waits for will not come: it is tried again after a back-off. */
+  retry(key: string, now: number, cause: number): void {
+    const item = this.items.get(key);
+    if (item?.place === 'unschedulable') this.addError({ ...item, cause }, now);
+  }
+
   /** Something happened in the cluster: moves the pods that it may help. */
   move(event: ClusterEvent, now: number, cause: number): void {
     const keys = new Set<string>();
@@ -237,7 +245,8 @@ export class SchedulingQueue {
     this.put(gate === undefined ? { ...free, place: 'active' } : { ...item, gate, place: 'unschedulable' });
   }
 
-  private put(item: QueuedPod): void {
+  /** Puts a pod at the place that it names. */
+  put(item: QueuedPod): void {
     const old = this.items.get(item.key);
     if (old !== undefined) this.leave(old);
     this.items.set(item.key, item);

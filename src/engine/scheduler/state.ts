@@ -21,19 +21,19 @@ export interface SchedulerState {
   readonly core: SchedulerCore;
 }
 
-const objects = defineTable<KubernetesObject>('scheduler/objects');
+export const newObjects = defineTable<KubernetesObject>('scheduler/objects');
 
 /** The pods that take up room or want some: finished ones are not even listed. */
 const informers = {
-  nodes: { path: '/api/v1/nodes', table: objects },
+  nodes: { path: '/api/v1/nodes', table: newObjects },
   pods: {
     path: '/api/v1/pods',
     query: { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' },
-    table: objects,
+    table: newObjects,
   },
-  namespaces: { path: '/api/v1/namespaces', table: objects },
-  services: { path: '/api/v1/services', table: objects },
-  replicasets: { path: '/apis/apps/v1/replicasets', table: objects },
+  namespaces: { path: '/api/v1/namespaces', table: newObjects },
+  services: { path: '/api/v1/services', table: newObjects },
+  replicasets: { path: '/apis/apps/v1/replicasets', table: newObjects },
 } satisfies Record<string, InformerSpec>;
 
 const USER = 'system:kube-scheduler';

@@ -1,8 +1,7 @@
-import type { Node, Pod } from '../api/generated/types.ts';
+import type { Node, Pod, PodDisruptionBudget } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { toRFC3339 } from '../api/time.ts';
 import { EVENT_TAG } from '../client/events.ts';
-import { call, hasSynced, receive, startInformers } from '../client/index.ts';
+import { hasSynced, receive, startInformers } from '../client/index.ts';
 import {
   electionAnswer,
   electionTimer,
@@ -11,23 +10,19 @@ import {
   releaseElection,
   startElection,
 } from '../client/leader-election.ts';
-import { type Answer, isSuccess } from '../client/messages.ts';
+import type { Answer } from '../client/messages.ts';
 import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../kernel/types.ts';
+import { type BindTag, bind, bindingAnswered, CLAIMS_TIMER, followClaims, giveUpClaims } from './bind.ts';
 import type { SchedulerCore, Stores } from './core.ts';
-import { schedule } from './cycle.ts';
-import { eventCall, type PodEvent } from './event-series.ts';
-import { observe } from './observe.ts';
+import { type Attempt, schedule } from './cycle.ts';
+import { beginWatching, neededFor } from './late-informers.ts';
+import { dropNomination, observe } from './observe.ts';
 import type { QueuedPod } from './queue.ts';
+import { failed, record, reportFailure, STATUS_TAG, type Turn } from './report.ts';
 import type { SchedulerState } from './state.ts';
+import { removeVictims, type VictimTag, victimAnswered } from './victims.ts';
 import type { Workload } from './workloads.ts';
 
-/** What comes back with the answer to a binding. */
-interface BindTag {
-  readonly bind: string;
-  readonly uid: string;
-}
-
-const STATUS_TAG = 'status';
 /** What one cycle takes; real ones take from a fraction of a millisecond to a few. */
 const CYCLE_MS = 1;
 const FLUSH_MS = 1000;
@@ -50,14 +45,18 @@ export const step: Step<SchedulerState, Body> = (state, message, env) => {
   }
   if (body.type === 'terminate') return releaseElection(state.election, state.client, env);
   const effects: Effect[] = [];
+  const turn: Turn = { state, env, effects };
   const received = receive(state.client, message, env);
   if (received) {
     effects.push(...received.effects);
     const moment = { now: env.now, cause: message.id };
-    for (const delta of received.deltas) observe(core, delta, moment);
-    for (const answer of received.answers) takeAnswer(state, answer, env, effects);
+    for (const delta of received.deltas) {
+      observe(core, delta, moment);
+      followClaims(turn, delta);
+    }
+    for (const answer of received.answers) takeAnswer(turn, answer);
   } else if (body.type === 'timer') {
-    fire(state, (body as TimerBody).key, env, effects);
+    fire(turn, (body as TimerBody).key);
   }
   const { head } = core;
   if (!head.isSynced) head.isSynced = hasSynced(state.client);
@@ -65,7 +64,8 @@ export const step: Step<SchedulerState, Body> = (state, message, env) => {
   return effects;
 };
 
-function fire(state: SchedulerState, key: string, env: Env, effects: Effect[]): void {
+function fire(turn: Turn, key: string): void {
+  const { state, env, effects } = turn;
   const { core } = state;
   const { timers } = core.head;
   if (isElectionTimer(key)) {
@@ -75,13 +75,15 @@ function fire(state: SchedulerState, key: string, env: Env, effects: Effect[]): 
     if (change === 'stopped') effects.push({ effect: 'exit', exitCode: 1 });
   } else if (key === 'cycle') {
     timers.cycle = false;
-    if (state.election.leading) runCycle(state, env, effects);
+    if (state.election.leading) runCycle(turn);
   } else if (key === 'flush') {
     timers.flush = false;
     core.queue.flushBackoff(env.now);
   } else if (key === 'leftover') {
     timers.leftover = false;
     core.queue.flushLeftover(env.now, env.messageId);
+  } else if (key.startsWith(CLAIMS_TIMER)) {
+    giveUpClaims(turn, key.slice(CLAIMS_TIMER.length), 'binding volumes: context deadline exceeded');
   }
 }
 
@@ -104,135 +106,61 @@ function setTimers({ queue, cache, head: { timers } }: SchedulerCore, env: Env, 
   }
 }
 
-function runCycle(state: SchedulerState, env: Env, effects: Effect[]): void {
-  const { core } = state;
+function runCycle(turn: Turn): void {
+  const { env } = turn;
+  const { core } = turn.state;
   const { cache, queue, decisions, head } = core;
-  const item = queue.pop();
-  if (item === undefined) return;
+  const next = queue.peek();
+  if (next === undefined || beginWatching(turn, neededFor(next.pod))) return;
+  const item = queue.pop() as QueuedPod;
   const { pod, key } = item;
   const profile = core.profileFor(pod);
   if (profile === undefined) return;
   if (pod.metadata.deletionTimestamp !== undefined) {
-    record(state, failed(pod, `skip schedule deleting pod: ${key}`), item.cause, env, effects);
+    record(turn, failed(pod, `skip schedule deleting pod: ${key}`), item.cause);
     return;
   }
   const isDetailed = cache.nodeCount <= DETAILED_NODES_MAX || queue.counts().active < DETAILED_BACKLOG_MAX;
   const attempt = schedule(cache, profile, pod, head.nextStartIndex, () => env.random(), isDetailed);
-  const { node, message, table } = attempt;
+  if (attempt.preemption && beginWatching(turn, ['budgets'])) {
+    queue.put(next);
+    return;
+  }
+  const { node, message, table, preemption = decisions.get(key)?.preemption } = attempt;
   head.nextStartIndex = attempt.nextStartIndex;
-  decisions.record({ pod: key, attemptedAt: env.now, node, message, table });
-  if (node !== undefined) {
-    bind(state, item, node, env, effects);
-    return;
-  }
+  decisions.record({ pod: key, attemptedAt: env.now, node, message, table, ...(preemption && { preemption }) });
+  if (node === undefined) putBack(turn, item, attempt);
+  else bind(turn, item, node);
+}
+
+function putBack(turn: Turn, item: QueuedPod, { refusedBy, message = '', preemption, nominated }: Attempt): void {
+  const { core } = turn.state;
+  const { now } = turn.env;
+  if (nominated === '') dropNomination(core, item.key, { now, cause: item.cause });
   // Without nodes no plugin had a say, so no event is known that would help: tried again like an error.
-  if (attempt.refusedBy.length === 0) queue.addError(item, env.now);
-  else queue.addUnschedulable(item, attempt.refusedBy, env.now);
-  reportFailure(state, item, 'Unschedulable', message ?? '', env, effects);
+  if (refusedBy.length === 0) core.queue.addError(item, now);
+  else core.queue.addUnschedulable(item, refusedBy, now);
+  if (preemption) removeVictims(turn, item, preemption);
+  reportFailure(turn, item, 'Unschedulable', message);
 }
 
-function bind({ core, client }: SchedulerState, item: QueuedPod, node: string, env: Env, effects: Effect[]): void {
-  const { pod, key, cause } = item;
-  const { namespace = '', name = '', uid = '' } = pod.metadata;
-  core.cache.assume(pod, node);
-  core.bindings.set(key, { item, nodeName: node });
-  const { limiter } = core.head;
-  const body = {
-    apiVersion: 'v1',
-    kind: 'Binding',
-    metadata: { name, namespace, uid },
-    target: { kind: 'Node', name: node },
-  };
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}/binding`;
-  const tag: BindTag = { bind: key, uid };
-  effects.push(...call(client, env, { method: 'POST', path, body }, tag, { limiter, cause, periodic: false }));
-}
-
-function takeAnswer(state: SchedulerState, answer: Answer, env: Env, effects: Effect[]): void {
+function takeAnswer(turn: Turn, answer: Answer): void {
   if (answer.tag === EVENT_TAG || answer.tag === STATUS_TAG) return;
+  const { state, env, effects } = turn;
+  const tag = answer.tag as BindTag | VictimTag;
   if (isElectionAnswer(answer)) effects.push(...electionAnswer(state.election, state.client, env, answer).effects);
-  else finishBinding(state, answer.tag as BindTag, answer, env, effects);
-}
-
-function finishBinding(state: SchedulerState, tag: BindTag, answer: Answer, env: Env, effects: Effect[]): void {
-  const { core, client } = state;
-  const binding = core.bindings.get(tag.bind);
-  // The pod was deleted meanwhile, and perhaps made again.
-  if (binding === undefined || (binding.item.pod.metadata.uid ?? '') !== tag.uid) return;
-  core.bindings.delete(tag.bind);
-  const { item, nodeName } = binding;
-  const { pod, key } = item;
-  if (isSuccess(answer)) {
-    const note = `Successfully assigned ${key} to ${nodeName}`;
-    record(state, { pod, type: 'Normal', reason: 'Scheduled', action: 'Binding', note }, answer.cause, env, effects);
-    return;
-  }
-  core.cache.forget(key);
-  const freed = { ...pod, spec: { ...pod.spec, nodeName } };
-  core.queue.move({ type: 'podDeleted', pod: freed }, env.now, answer.cause);
-  const current = client.informers.pods!.objects.get(key) as Pod | undefined;
-  if (current === undefined || current.spec.nodeName) return;
-  const again = { ...item, pod: current, cause: answer.cause };
-  core.queue.addError(again, env.now);
-  const why = `running Bind plugin "DefaultBinder": ${reasonOf(answer)}`;
-  reportFailure(state, again, 'SchedulerError', why, env, effects);
-}
-
-function reasonOf({ error, body, status }: Answer): string {
-  return error ?? (body as { message?: string } | undefined)?.message ?? `status ${status}`;
-}
-
-/** Tells of a failed attempt: an Event, and the PodScheduled condition where it says something new. */
-function reportFailure(
-  state: SchedulerState,
-  { pod, cause }: QueuedPod,
-  reason: string,
-  message: string,
-  env: Env,
-  effects: Effect[],
-): void {
-  record(state, failed(pod, message), cause, env, effects);
-  const { namespace, name, uid, generation } = pod.metadata;
-  const conditions = pod.status?.conditions ?? [];
-  const old = conditions.find(({ type }) => type === 'PodScheduled');
-  if (old?.status === 'False' && old.reason === reason && old.message === message) return;
-  const condition = {
-    type: 'PodScheduled',
-    status: 'False',
-    reason,
-    message,
-    lastProbeTime: null,
-    lastTransitionTime: old?.status === 'False' ? old.lastTransitionTime : toRFC3339(env.wallNow),
-    observedGeneration: generation,
-  };
-  const types = conditions.map(({ type }) => ({ type }));
-  const order = old === undefined ? [...types, { type: 'PodScheduled' }] : types;
-  const body = { metadata: { uid }, status: { '$setElementOrder/conditions': order, conditions: [condition] } };
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}/status`;
-  const contentType = 'application/strategic-merge-patch+json';
-  const { limiter } = state.core.head;
-  const patch = { method: 'PATCH' as const, path, contentType, body };
-  effects.push(...call(state.client, env, patch, STATUS_TAG, { limiter, cause, periodic: false }));
-}
-
-function failed(pod: Pod, note: string): PodEvent {
-  return { pod, type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note };
-}
-
-function record(state: SchedulerState, event: PodEvent, cause: number, env: Env, effects: Effect[]): void {
-  const { head } = state.core;
-  const what = eventCall(head.recorder, event, env.wallNow);
-  if (what === undefined) return;
-  const { eventLimiter: limiter } = head;
-  effects.push(...call(state.client, env, what, EVENT_TAG, { limiter, cause, periodic: false }));
+  else if ('victim' in tag) victimAnswered(turn, tag, answer);
+  else bindingAnswered(turn, tag, answer);
 }
 
 function storesOf({ client: { informers } }: SchedulerState): Stores {
-  const rows = <T extends KubernetesObject>(name: string) => informers[name]!.objects.values() as IterableIterator<T>;
+  const rows = <T extends KubernetesObject>(name: string) => [...(informers[name]?.objects.values() ?? [])] as T[];
   return {
     nodes: rows<Node>('nodes'),
     pods: rows<Pod>('pods'),
     namespaces: rows('namespaces'),
-    workloads: [...rows<Workload>('services'), ...rows<Workload>('replicasets')],
+    workloads: ['services', 'replicasets', 'statefulsets', 'replicationcontrollers'].flatMap(rows<Workload>),
+    storage: ['claims', 'volumes', 'classes'].flatMap(rows),
+    budgets: rows<PodDisruptionBudget>('budgets'),
   };
 }

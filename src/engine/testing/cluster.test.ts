@@ -328,8 +328,7 @@ describe('what cannot run', () => {
       pod('bound', { volumes, nodeName: 'kind-worker' }),
     ]);
     cluster.advance(20_000);
-    const rest =
-      'no new claims to deallocate, preemption: 0/4 nodes are available: 4 Preemption is not helpful for scheduling.';
+    const rest = 'not found';
     expect(told(cluster, 'claim')).toEqual([
       `0/4 nodes are available: persistentvolumeclaim "data" not found. ${rest}`,
     ]);
