@@ -32,6 +32,7 @@ const COMPONENTS = [
   'kubeadm',
   'load-balancer',
   'machine',
+  'cloud',
   'cni',
   'kindnet',
   'coredns',
@@ -42,7 +43,7 @@ const COMPONENTS = [
 const NEUTRAL = ['cri', 'network', 'shell', 'laptop'];
 
 /** What can be said, whatever the language. */
-const FACTS = new Set(['words/facts', 'words/beat-facts']);
+const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts']);
 
 /** The wall clock, chance, and everything that answers later or outside the engine. */
 const FORBIDDEN_NAMES = new Set([

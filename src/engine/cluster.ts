@@ -30,7 +30,9 @@ import type {
   Mark,
   MessageView,
   ObjectRef,
+  RequestLike,
   Status,
+  Tally,
   TerminalView,
   Trace,
   UsersSpec,
@@ -56,6 +58,7 @@ import { factOfUsers, type UsersAct } from './users/acts.ts';
 import { Asking } from './users/asking.ts';
 import { beginUsers, endUsers } from './users/begin.ts';
 import { newUsersBook } from './users/book.ts';
+import { sumOf } from './users/counting.ts';
 import { followRequest } from './users/following.ts';
 import { checkUsers } from './users/target.ts';
 import { viewUsers } from './users/viewing.ts';
@@ -294,8 +297,13 @@ export class SimulatedCluster implements Stage {
     return this.more.users === undefined ? [] : viewUsers(this.more.users, this.site, since);
   }
 
+  /** What has become of the requests of all users together. */
+  usersTotal(): Tally {
+    return sumOf(this.more.users?.users.map(({ total }) => total) ?? []);
+  }
+
   /** A request with its whole way, the rules that it met included: the newest that is over, or one of the newest thousand. */
-  follow(id?: number): FollowedRequest | undefined {
+  follow(id?: number | RequestLike): FollowedRequest | undefined {
     return this.more.users && followRequest(this.more.users, this.kernel, id);
   }
 

@@ -1,5 +1,7 @@
 import { definition as apiserver } from './apiserver/index.ts';
+import { definition as cloud } from './cloud/index.ts';
 import { definition as cni } from './cni/index.ts';
+import { definition as cloudControllerManager } from './controllers/cloud/index.ts';
 import { definition as controllerManager } from './controllers/index.ts';
 import { definition as coredns } from './coredns/index.ts';
 import { definition as etcd } from './etcd/index.ts';
@@ -18,6 +20,8 @@ import { definition as scheduler } from './scheduler/index.ts';
 
 const all = [
   apiserver,
+  cloud,
+  cloudControllerManager,
   cni,
   containerd,
   controllerManager,

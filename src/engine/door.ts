@@ -5,6 +5,7 @@ import type { Address } from './kernel/types.ts';
 import type { UsersView } from './users/view.ts';
 
 export type { Status } from './api/generated/types.ts';
+export type { BalancerView, CloudView } from './cloud/view.ts';
 export type { Match, Packet } from './packets/packet.ts';
 export type * from './users/view.ts';
 
@@ -36,6 +37,8 @@ export interface ClusterOptions {
   /** 1 to 7; on control-plane nodes first, further ones on machines of their own. Default: 3 in `ha`, else one per control-plane node. */
   readonly etcdMembers?: number;
   readonly zones?: readonly string[];
+  /** False, in profile `cloud`: nobody has installed a cloud controller manager, so nodes keep their taint. */
+  readonly cloudController?: boolean;
   /** CoreDNS, kube-proxy and kindnet pods; default true. */
   readonly addons?: boolean;
   readonly machines?: readonly MachineSpec[];
@@ -70,12 +73,12 @@ export interface FaultOption {
 /** What can be said of all faults of one kind; every kind also takes `inMs`, and `forMs` when it lasts. */
 export interface FaultKind {
   /** What its target is; `sides`: machines or components, `to` the same. */
-  readonly on: 'machine' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'cluster';
+  readonly on: 'machine' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'balancer' | 'cluster';
   readonly options?: Readonly<Record<string, FaultOption>>;
   /** False: over as soon as it has happened. */
   readonly lasts: boolean;
-  /** Why this version cannot do it. */
-  readonly refused?: string;
+  /** Only a cluster of the profile `cloud` can have it. */
+  readonly needsCloud?: true;
 }
 
 export interface ActiveFault {

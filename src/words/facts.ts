@@ -3,6 +3,8 @@
  * sentences of them, one for each language. Values are names, numbers, and what Kubernetes itself has written.
  */
 
+import type { CloudFaultName, CloudMessageFacts } from './cloud-facts.ts';
+
 /** One of the facts of a map, with its key: `{ say: 'pod-placed', pod, node }`. */
 export type OneOf<Facts> = { readonly [Key in keyof Facts]: { readonly say: Key } & Readonly<Facts[Key]> }[keyof Facts];
 
@@ -248,7 +250,7 @@ export type MemberChange = 'add' | 'add-learner' | 'promote' | 'remove';
 // --- any message at all ----------------------------------------------------------------------------------------------
 
 /** What a message between two processes says: for the links of a chain of causes, and for its label. */
-export interface MessageFacts {
+export interface MessageFacts extends CloudMessageFacts {
   'command-given': { command: string };
   'etcdctl-given': { call: Call };
 
@@ -397,6 +399,8 @@ export type Timer =
   | 'informer/'
   | 'election/'
   | 'probe/'
+  | 'operation/'
+  | 'backends'
   | 'retry'
   | 'relist'
   | 'status-batch'
@@ -476,6 +480,7 @@ export type FaultName =
   | 'image-pull-error'
   | 'probe-fail'
   | 'clock-skew'
+  | CloudFaultName
   | 'chaos';
 
 /** A fault with its options, all names as the cluster has them. */

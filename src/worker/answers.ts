@@ -26,7 +26,7 @@ export function answerOf(
     case 'logs':
       return cluster.logs(query.namespace, query.pod, query.container);
     case 'follow':
-      return cluster.follow(query.id) ?? null;
+      return cluster.follow(query.id ?? query.like) ?? null;
     case 'terminal':
       return cluster.terminal(query.id, query.since);
     case 'faultKinds':

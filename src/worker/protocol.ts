@@ -14,6 +14,7 @@ import type {
   Mark,
   MessageView,
   ObjectRef,
+  RequestLike,
   TerminalView,
   Trace,
 } from '../engine/door.ts';
@@ -49,7 +50,7 @@ export type Query =
   | { readonly ask: 'events'; readonly ref: ObjectRef }
   | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
   /** A request of users with its whole way; without an id the newest that is over. */
-  | { readonly ask: 'follow'; readonly id?: number }
+  | { readonly ask: 'follow'; readonly id?: number; readonly like?: RequestLike }
   /** What a terminal has shown since so many characters. */
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
   /** For the runner of lessons; only these may act, and move time. */

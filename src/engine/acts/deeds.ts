@@ -74,7 +74,7 @@ export class Deeds {
     const act = this.kernel.act(placeOf(this.kernel, fault), body, start, planId);
     if (active !== undefined) {
       this.book.faults = [...this.book.faults, active];
-      if (active.fault.kind === 'chaos') this.book.chaos = [...this.book.chaos, beginChaos(active)];
+      if (active.fault.kind === 'chaos') this.book.chaos = [...this.book.chaos, beginChaos(active, this.kernel)];
     }
     this.herald.mark({ at: this.kernel.now, kind: 'fault', fact: factOfAct(body), messageId: act.id, fault: id });
     this.herald.tell({ say: 'fault-explained', fault }, act.id);

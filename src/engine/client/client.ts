@@ -1,5 +1,6 @@
 import { defineTable } from '../kernel/table.ts';
 import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../kernel/types.ts';
+import { CLOUD, type CloudOperation } from './cloud-api.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { handleInformerMessage, loseWatches, newInformer } from './informer.ts';
 import { type Limiter, reserve } from './limiter.ts';
@@ -11,6 +12,8 @@ const newPendingTable = defineTable<Pending>('client/pending');
 const TIMEOUTS = 'client/timeouts';
 /** client-go has no time-out of its own; components set 10 s (kubelet leases) to 32 s (discovery). One figure for all. */
 const REQUEST_TIMEOUT_MS = 10_000;
+/** A cloud answers when the work is done. */
+const CLOUD_TIMEOUT_MS = 120_000;
 
 export function newClient(
   server: Address,
@@ -49,13 +52,22 @@ export interface CallOptions {
 export function call(client: ClientState, env: Env, what: Call, tag: unknown, options: CallOptions = {}): Effect[] {
   const requestId = newRequestId(client, env);
   const delayMs = (options.delayMs ?? 0) + (options.limiter ? reserve(options.limiter, env.now) : 0);
-  const expiresAfterMs = delayMs + (options.timeoutMs ?? REQUEST_TIMEOUT_MS);
+  const { isCloud } = what;
+  const expiresAfterMs = delayMs + (options.timeoutMs ?? (isCloud ? CLOUD_TIMEOUT_MS : REQUEST_TIMEOUT_MS));
   const deadline = env.now + expiresAfterMs;
   const isNext = client.pending.size === 0 || deadline < client.expiresAt;
   const { ifMissing } = options;
-  client.pending.set(String(requestId), { tag, deadline, ...(ifMissing && { ifMissing }) });
+  client.pending.set(String(requestId), {
+    tag,
+    deadline,
+    ...(ifMissing && { ifMissing }),
+    ...(isCloud && { isCloud }),
+  });
   const user = options.user ?? client.user;
-  const request = send(client.server, requestOf(client, requestId, user, what, delayMs), {
+  const body = isCloud
+    ? { type: 'cloudRequest', requestId, user, ...(what.body as CloudOperation) }
+    : requestOf(client, requestId, user, what, delayMs);
+  const request = send(isCloud ? CLOUD : client.server, body, {
     delayMs,
     periodic: options.periodic,
     cause: options.cause,
@@ -93,16 +105,23 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
       };
       return { answers: [answer], deltas: [], effects: [] };
     }
+    case 'cloudResponse': {
+      const { requestId, status, body: content } = body as ApiResponse;
+      const pending = client.pending.delete(String(requestId));
+      const answer = { status, body: content, cause: message.id, periodic: message.periodic, isCloud: true } as const;
+      return { answers: pending ? [{ tag: pending.tag, ...answer }] : [], deltas: [], effects: [] };
+    }
     case 'connectionRefused': {
       const pending = client.pending.delete(String(body.requestId));
       if (pending === undefined) return handleInformerMessage(client, message, env);
-      refusedRequest(client, body.requestId as number);
+      if (!pending.isCloud) refusedRequest(client, body.requestId as number);
       return { answers: [failed(pending, 'refused', message)], deltas: [], effects: [] };
     }
     case 'connectionLost': {
       if ((body as unknown as { peer: Address }).peer !== client.server) return undefined;
-      const answers = [...client.pending.values()].map((pending) => failed(pending, 'lost', message));
-      client.pending.clear();
+      const lost = [...client.pending.entries()].filter(([, { isCloud }]) => !isCloud);
+      const answers = lost.map(([, pending]) => failed(pending, 'lost', message));
+      for (const [key] of lost) client.pending.delete(key);
       return { answers, deltas: [], effects: loseWatches(client) };
     }
     case 'timer': {

@@ -13,6 +13,8 @@ export interface Call {
   readonly body?: unknown;
   /** Whom it is made as instead of the one who asks, who has to be allowed to do so. */
   readonly impersonate?: { readonly user: string; readonly groups?: readonly string[] };
+  /** It goes to the cloud instead: see `cloudCall`. */
+  readonly isCloud?: true;
 }
 
 /** An HTTP request on its way to the API server. */
@@ -81,6 +83,7 @@ export interface Answer {
   readonly status: number;
   readonly body: unknown;
   readonly error?: 'refused' | 'timeout' | 'lost';
+  readonly isCloud?: true;
   /** `Warning` headers. */
   readonly warnings?: readonly string[];
   /** Message that brought the answer. */

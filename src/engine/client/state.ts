@@ -25,6 +25,7 @@ export interface Pending {
   readonly tag: unknown;
   readonly deadline: number;
   readonly ifMissing?: Call;
+  readonly isCloud?: true;
 }
 
 /** What an informer lists and watches, and the table that it keeps (rows by `namespace/name`, or by name). */

@@ -129,6 +129,8 @@ class Turn {
     const answers = [...round.answers];
     answers[tag.i] = answer;
     own.rounds.set(tag.key, { ...round, answers, waiting: round.waiting - 1 });
+    // What a controller does after the cloud has answered, it does because of that answer.
+    if (answer.isCloud) own.queue.processing.set(tag.key, { cause: answer.cause, periodic: answer.periodic });
     if (round.waiting > 1) return;
     own.rounds.delete(tag.key);
     this.finishRound(controller, own, tag.key, { ...round, answers });

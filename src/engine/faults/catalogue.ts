@@ -47,23 +47,27 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
     options: { seed: number(1, 0, 4_294_967_295), everyMs: number(30_000, 1_000, DAY_MS), kinds: { type: 'kinds' } },
     lasts: true,
   },
-  'cloud-vm-gone': missing('virtual machines belong to the profile `cloud`, which this version does not have yet'),
-  'cloud-api-error': missing('the API of a cloud belongs to the profile `cloud`, which this version does not have yet'),
+  'cloud-vm-gone': { on: 'machine', lasts: true, needsCloud: true },
+  'cloud-route-gone': { on: 'machine', lasts: false, needsCloud: true },
+  'cloud-api-error': { on: 'cluster', options: { rate: number(1, 0.01, 1) }, lasts: true, needsCloud: true },
+  'cloud-api-slow': { on: 'cluster', options: { ms: number(30_000, 1, 600_000) }, lasts: true, needsCloud: true },
+  'cloud-quota': {
+    on: 'cluster',
+    options: { of: { type: 'choice', choices: ['load-balancers', 'routes', 'disks'] } },
+    lasts: true,
+    needsCloud: true,
+  },
+  'cloud-lb-stop': { on: 'balancer', lasts: true, needsCloud: true },
 };
 
-function missing(why: string): FaultKind {
-  return { on: 'cluster', lasts: false, refused: why };
-}
-
-/** Kinds that something can be done with, by name. */
-export const INJECTABLE: readonly string[] = Object.keys(FAULT_KINDS).filter((kind) => !FAULT_KINDS[kind]?.refused);
+/** The names of all kinds. */
+export const INJECTABLE: readonly string[] = Object.keys(FAULT_KINDS);
 
 /** The fault with the defaults of its options. Throws a `FaultError` for an unknown kind or option, or a value out of range. */
 export function completed(fault: Fault): Fault {
   const { kind } = fault;
   const known = Object.hasOwn(FAULT_KINDS, kind) ? FAULT_KINDS[kind] : undefined;
   if (known === undefined) throw new FaultError(`there is no fault named ${kind}; known are ${INJECTABLE.join(', ')}`);
-  if (known.refused) throw new FaultError(`${kind} cannot be done: ${known.refused}`);
   const options: Record<string, FaultOption> = { ...known.options, inMs: IN_MS };
   if (known.lasts) options.forMs = FOR_MS;
   const whole: Record<string, unknown> = { ...fault };

@@ -1,9 +1,10 @@
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { ActiveFault, Fault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { draw, hash32, type Stream } from '../kernel/random.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import type { ContainerdState } from '../runtime/state.ts';
-import { INJECTABLE } from './catalogue.ts';
+import { FAULT_KINDS, INJECTABLE } from './catalogue.ts';
 import { COMPONENTS as CRASHABLE } from './targets.ts';
 
 /** A chaos under way: which fault it is, when it strikes next, and where its dice are. */
@@ -16,13 +17,22 @@ export interface Chaos {
 }
 
 /** What the cluster cannot come back from by healing is not left to chance. */
-const KINDS = INJECTABLE.filter((kind) => kind !== 'chaos' && kind !== 'etcd-disk-loss');
+const KINDS = INJECTABLE.filter(
+  (kind) => kind !== 'chaos' && kind !== 'etcd-disk-loss' && !FAULT_KINDS[kind]?.needsCloud,
+);
+/** What chance breaks where there is a cloud. */
+const KINDS_IN_CLOUD = [...KINDS, ...INJECTABLE.filter((kind) => FAULT_KINDS[kind]?.needsCloud)];
+const kindsFor = ({ machines }: Kernel): readonly string[] => (machines.has(CLOUD_HOST) ? KINDS_IN_CLOUD : KINDS);
 const SHORTEST_MS = 5_000;
 const LONGEST_MS = 90_000;
 const COMPONENTS = new Set(Object.values(CRASHABLE));
 
-export function beginChaos({ id, fault, since }: ActiveFault): Chaos {
-  const { seed, everyMs, kinds = KINDS } = fault as Fault & { seed: number; everyMs: number; kinds?: string[] };
+export function beginChaos({ id, fault, since }: ActiveFault, kernel: Kernel): Chaos {
+  const {
+    seed,
+    everyMs,
+    kinds = kindsFor(kernel),
+  } = fault as Fault & { seed: number; everyMs: number; kinds?: string[] };
   return strikesNext({ id, everyMs, kinds, at: since, position: hash32('chaos', seed) | 0 }).chaos;
 }
 
@@ -40,7 +50,11 @@ function strikesNext(chaos: Chaos): { stream: Stream; chaos: Chaos } {
 }
 
 /** A fault of one of the kinds, on something that exists, that heals by itself. The same dice make the same fault. */
-export function randomFault(kernel: Kernel, random: () => number, kinds: readonly string[] = KINDS): Fault | undefined {
+export function randomFault(
+  kernel: Kernel,
+  random: () => number,
+  kinds: readonly string[] = kindsFor(kernel),
+): Fault | undefined {
   const pick = <T>(from: readonly T[]): T | undefined => from[Math.floor(random() * from.length)];
   const kind = pick(kinds) ?? '';
   const fault = { kind, forMs: Math.round(SHORTEST_MS + random() * (LONGEST_MS - SHORTEST_MS)) };
@@ -90,6 +104,17 @@ export function randomFault(kernel: Kernel, random: () => number, kinds: readonl
       const name = `${pod.namespace}/${pod.name}`;
       return kind === 'probe-fail' ? { ...fault, target: name } : { kind, target: name };
     }
+    case 'cloud-vm-gone': {
+      // A control plane would take its etcd member's data with it.
+      const worker = pick(machines.filter(({ config }) => (config as MachineConfig).role === 'worker'));
+      return worker && { ...fault, target: worker.name };
+    }
+    case 'cloud-route-gone':
+      return { kind, target };
+    case 'cloud-api-error':
+    case 'cloud-api-slow':
+    case 'cloud-quota':
+    case 'cloud-lb-stop':
     case 'image-pull-error':
       return fault;
     case 'clock-skew':

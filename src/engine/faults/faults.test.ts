@@ -55,10 +55,7 @@ describe('faults', () => {
     const cases: [Parameters<SimulatedCluster['inject']>[0], string | RegExp][] = [
       [{ kind: 'meteor' }, /^there is no fault named meteor; known are node-power-off/],
       [{ kind: 'toString' }, /^there is no fault named toString/],
-      [
-        { kind: 'cloud-vm-gone', target: node },
-        /^cloud-vm-gone cannot be done: virtual machines belong to the profile/,
-      ],
+      [{ kind: 'cloud-vm-gone', target: node }, /^cloud-vm-gone cannot be done: this cluster is in no cloud/],
       [{ kind: 'node-power-off' }, 'node-power-off needs a target'],
       [{ kind: 'node-power-off', target: 'moon' }, 'there is no machine named moon'],
       [{ kind: 'node-power-off', target: 'moon', inMs: 1000 }, 'there is no machine named moon'],

@@ -1,3 +1,4 @@
+import { CLOUD } from '../client/cloud-api.ts';
 import type { ActiveFault, Fault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
@@ -5,6 +6,7 @@ import type { Address } from '../kernel/types.ts';
 import type { ContainerdState } from '../runtime/state.ts';
 import type { Healing } from './acts.ts';
 import { completed, FAULT_KINDS } from './catalogue.ts';
+import { checkCloudFault } from './cloud.ts';
 import { kindOf, staysDown } from './kinds.ts';
 import { anyProcess, COMPONENTS, checkPod, memberOf, nodeOf, processOf, sidesOf, targetOf } from './targets.ts';
 
@@ -46,9 +48,10 @@ export function healFault(kernel: Kernel, active: ActiveFault, others: readonly 
 }
 
 /** The process or machine that a fault is done to, as an address; the user's own for one that is about no single place. */
-export function placeOf(kernel: Kernel, { target }: Fault): Address {
+export function placeOf(kernel: Kernel, { kind, target }: Fault): Address {
   const name = typeof target === 'string' ? target : (target?.[0] ?? '');
   if (kernel.machines.has(name)) return `machine@${name}`;
+  if (FAULT_KINDS[kind]?.needsCloud) return CLOUD;
   for (const { address, component, state } of kernel.processes.values()) {
     if (address === name || component === (COMPONENTS[name] ?? name)) return address;
     const pod = name.split('/', 2).join('/');
@@ -62,6 +65,7 @@ export function placeOf(kernel: Kernel, { target }: Fault): Address {
  * a `FaultError`.
  */
 function settled(fault: Fault, kernel: Kernel): Fault {
+  if (FAULT_KINDS[fault.kind]?.needsCloud) checkCloudFault(fault, kernel);
   switch (FAULT_KINDS[fault.kind]?.on) {
     case 'machine':
       nodeOf(fault, kernel);

@@ -1,9 +1,11 @@
 import type { ComesBack } from '../../words/facts.ts';
+import type { Limited, Trouble } from '../cloud/messages.ts';
 import type { Fault } from '../door.ts';
 import type { Disturbance } from '../kernel/disturbances.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { assert, type Body, hostOf } from '../kernel/types.ts';
 import { FaultError } from './catalogue.ts';
+import { beginTrouble, deleteRoute, destroyMachine, endTrouble } from './cloud.ts';
 import { anyProcess, memberOf, nodeOf, podNamed, processOf, sides, targetOf } from './targets.ts';
 
 /** What a fault does; which options it has stands in catalogue.ts. */
@@ -19,7 +21,11 @@ export interface Kind {
 
 const FAULTS: Readonly<Record<string, Kind>> = {
   'node-power-off': {
-    start: (fault, kernel) => kernel.powerOff(nodeOf(fault, kernel)),
+    start: (fault, kernel, id) => {
+      const machine = nodeOf(fault, kernel);
+      kernel.powerOff(machine);
+      beginTrouble(kernel, id, { is: 'stopped', machine });
+    },
     ...power(),
   },
   'node-reboot': {
@@ -84,6 +90,12 @@ const FAULTS: Readonly<Record<string, Kind>> = {
     (fault) => ({ type: 'faultProbe', ...podNamed(fault), probe: fault.probe, active: true }),
     (fault) => ({ type: 'faultProbe', ...podNamed(fault), probe: fault.probe, active: false }),
   ),
+  'cloud-vm-gone': { start: destroyMachine, ...power() },
+  'cloud-route-gone': { start: deleteRoute },
+  'cloud-api-error': inCloud(({ rate }) => ({ is: 'failing', rate: rate as number })),
+  'cloud-api-slow': inCloud(({ ms }) => ({ is: 'slow', ms: ms as number })),
+  'cloud-quota': inCloud(({ of }) => ({ is: 'quota', ...(of !== undefined && { of: of as Limited }) })),
+  'cloud-lb-stop': inCloud((fault) => ({ is: 'balancer-down', ...(fault.target && { service: targetOf(fault) }) })),
   // The layer above the kernel makes its faults (chaos.ts).
   chaos: { start: () => {}, heal: () => {} },
 };
@@ -95,10 +107,18 @@ export function kindOf({ kind }: Fault): Kind {
   return known;
 }
 
+function inCloud(troubleOf: (fault: Fault) => Trouble): Kind {
+  return {
+    start: (fault, kernel, id) => beginTrouble(kernel, id, troubleOf(fault)),
+    heal: (_fault, kernel, id) => endTrouble(kernel, id),
+  };
+}
+
 function power(): Pick<Kind, 'heal' | 'hold'> {
   return {
     hold: (fault) => `power ${targetOf(fault)}`,
-    heal: (fault, kernel, _id, others) => {
+    heal: (fault, kernel, id, others) => {
+      endTrouble(kernel, id);
       if (others.length === 0) kernel.powerOn(targetOf(fault));
     },
   };

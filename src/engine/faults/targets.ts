@@ -1,3 +1,4 @@
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { Fault } from '../door.ts';
 import type { Side } from '../kernel/disturbances.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -14,6 +15,7 @@ export const COMPONENTS: Readonly<Record<string, string>> = {
   'kube-scheduler': 'scheduler',
   'controller-manager': 'controller-manager',
   'kube-controller-manager': 'controller-manager',
+  'cloud-controller-manager': 'cloud-controller-manager',
   etcd: 'etcd',
   coredns: 'coredns',
   kindnet: 'kindnet',
@@ -33,6 +35,7 @@ export function targetOf({ kind, target }: Fault): string {
 export function nodeOf(fault: Fault, kernel: Kernel): string {
   const name = targetOf(fault);
   if (name === LAPTOP) throw new FaultError(`${LAPTOP} is the user's own computer, which is no part of the cluster`);
+  if (name === CLOUD_HOST) throw new FaultError('the cloud is no machine: the faults named cloud-… break its parts');
   return machineNamed(name, kernel);
 }
 

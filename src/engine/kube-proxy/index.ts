@@ -8,5 +8,6 @@ export const definition: ComponentDefinition<KubeProxyState, never, KubeProxyCon
   create: createKubeProxy,
   step: step as never,
   peers: (state) => [state.client.server],
+  datagrams: ['healthCheck'],
   view,
 };

@@ -3,7 +3,9 @@ import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformer
 import { plain } from '../kernel/plain.ts';
 import { type Body, type Effect, type Env, type Message, type Step, send, timer } from '../kernel/types.ts';
 import { type ProxyNode, serviceFragments } from '../network/fragments.ts';
+import type { HealthCheck, HealthChecked } from '../network/messages.ts';
 import type { RuleChange, ServiceRules } from '../network/packet-filter.ts';
+import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
 import { LARGE_CLUSTER_ENDPOINTS, portRules } from './rules.ts';
 import { isCurrent, type KubeProxyState, type SyncChange, serviceKeyOf } from './state.ts';
@@ -24,6 +26,8 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
       return [...startInformers(state.client, env), ...started(state, env), fullTimer()];
     case 'iptablesRestored':
       return restored(state, message, env);
+    case 'healthCheck':
+      return tellHealth(state, message as Message<HealthCheck>, env);
     case 'timer': {
       const { key } = body as Body & { key: string };
       if (key === 'sync') return sync(state, env);
@@ -41,6 +45,13 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
   for (const delta of received.deltas) changed = observe(state, delta, message, env) || changed;
   return changed ? [...received.effects, ...schedule(state, env)] : received.effects;
 };
+
+function tellHealth(state: KubeProxyState, { from, body: { port } }: Message<HealthCheck>, env: Env): Effect[] {
+  const status = healthOfProxy(state, port, env.now)?.status;
+  if (status === undefined) return [];
+  const answer: HealthChecked = { type: 'healthChecked', port, status };
+  return [send(from, answer)];
+}
 
 function fullTimer(): Effect {
   return timer('full', FULL_SYNC_MS, { periodic: true });

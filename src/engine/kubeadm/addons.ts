@@ -23,6 +23,26 @@ export function accounts(): KubernetesObject[] {
   return objects as KubernetesObject[];
 }
 
+/** What a cloud's installer adds: the rights of the cloud controller manager, and of its controllers that look after nodes. */
+export function cloudAccounts(): KubernetesObject[] {
+  const manager = 'system:cloud-controller-manager';
+  const ofNodes = 'system:cloud-node-controllers';
+  const events = rule(['events'], ['create', 'patch', 'update']);
+  const objects: object[] = [
+    clusterRole(manager, [
+      events,
+      rule(['nodes', 'services'], ['list', 'watch']),
+      rule(['leases'], ['create', 'get', 'update'], 'coordination.k8s.io'),
+    ]),
+    { ...binding(manager, manager, ''), subjects: [{ apiGroup: RBAC, kind: 'User', name: manager }] },
+    clusterRole(ofNodes, [events, rule(['nodes'], ['delete', 'get', 'patch']), rule(['nodes/status'], ['patch'])]),
+    ...['cloud-node-controller', 'cloud-node-lifecycle-controller', 'route-controller'].map((account) =>
+      binding(`system:${account}`, ofNodes, account),
+    ),
+  ];
+  return objects as KubernetesObject[];
+}
+
 const system = (name: string) => ({ name, namespace: 'kube-system' });
 
 /**

@@ -2,7 +2,7 @@ import type { ClusterOptions } from '../door.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Definitions } from '../kernel/types.ts';
 import { dnsAddress, LAPTOP, type Plan } from '../setup/machines.ts';
-import { accounts, addons } from './addons.ts';
+import { accounts, addons, cloudAccounts } from './addons.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -20,7 +20,7 @@ export function bootstrap(definitions: Definitions, plan: Plan, options: Cluster
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   const pods = withAddons ? addons(plan.podSubnet, dnsAddress(plan.serviceSubnet)) : [];
-  const objects = [...accounts(), ...pods];
+  const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
   kernel.spawn('kubeadm', LAPTOP, { server, objects }, undefined, '');
   for (const machine of plan.machines) kernel.addMachine(machine.name, machine);
   for (const machine of plan.machines) kernel.powerOn(machine.name);

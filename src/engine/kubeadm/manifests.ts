@@ -98,6 +98,29 @@ export function controlPlaneManifests(
   return (isLocal ? pods : pods.slice(1)).map(staticPod);
 }
 
+/** The file that is added to them in a cloud. */
+export function cloudControllerManifest(podSubnet: string): Pod {
+  const component = 'cloud-controller-manager';
+  const flags = [
+    '--cloud-provider=cloud',
+    `--cluster-cidr=${podSubnet}`,
+    '--concurrent-node-syncs=5',
+    '--configure-cloud-routes=true',
+    '--leader-elect=true',
+    '--use-service-account-credentials=true',
+  ];
+  const image = `registry.k8s.io/${component}:${KUBERNETES_VERSION}`;
+  return staticPod({
+    component,
+    image,
+    command: [component, ...flags],
+    cpu: '100m',
+    port: 10258,
+    live: '/healthz',
+    ready: undefined,
+  });
+}
+
 function groupFlags(ip: string, members: EtcdFlags['members']): string[] {
   const cluster = members.map((member) => `${member.name}=https://${member.ip}:2380`).join(',');
   return [`--listen-peer-urls=https://${ip}:2380`, `--initial-cluster=${cluster}`];

@@ -22,7 +22,7 @@ export const allocatableMemory = (memory: string): string => {
 /** The Node that a kubelet registers. */
 export function initialNode(k: Kubelet): Node {
   const { config } = k.state;
-  const { name, labels, taints, zone, region } = config;
+  const { name, labels, taints, zone, region, isInCloud } = config;
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -35,13 +35,16 @@ export function initialNode(k: Kubelet): Node {
         'kubernetes.io/hostname': name,
         'kubernetes.io/os': 'linux',
         ...(region && { 'topology.kubernetes.io/region': region }),
-        ...(zone && { 'topology.kubernetes.io/zone': zone }),
+        ...(zone && !isInCloud && { 'topology.kubernetes.io/zone': zone }),
         ...labels,
       },
-      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+      annotations: {
+        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+        ...(isInCloud && { 'alpha.kubernetes.io/provided-node-ip': config.internalIP }),
+      },
     },
     spec: {
-      providerID: `kind://docker/kind/${name}`,
+      ...(!isInCloud && { providerID: `kind://docker/kind/${name}` }),
       ...(taints && taints.length > 0 && { taints: taints as NonNullable<Node['spec']>['taints'] }),
     },
     status: nodeStatus(k, undefined),

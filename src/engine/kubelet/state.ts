@@ -14,6 +14,7 @@ export type KubeletConfig = Pick<
   | 'internalIP'
   | 'zone'
   | 'region'
+  | 'isInCloud'
   | 'labels'
   | 'taints'
   | 'cpu'

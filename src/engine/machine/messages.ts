@@ -26,6 +26,8 @@ export interface MachineConfig {
   readonly kubeletVersion: string;
   /** So many nodes that kindnet does not watch all of them. */
   readonly manyNodes?: boolean;
+  /** A virtual machine: its kubelet has `--cloud-provider=external`, and the cloud routes between the pods of nodes. */
+  readonly isInCloud?: true;
   readonly podSubnet: string;
   readonly serviceSubnet: string;
   /** KubeProxyConfiguration, which kubeadm puts into a ConfigMap. */

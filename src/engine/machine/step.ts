@@ -60,7 +60,7 @@ export const step: Step<MachineState, Body> = (state, message, env) => {
 function leave({ config, routes }: MachineState, route: Route, requestId: number, self: string): PacketRouted {
   const answer = { type: 'packetRouted', reply: true, requestId, ip: '', port: 0, host: '', ...route } as const;
   const { verdict, ip, host } = answer;
-  if (verdict !== 'forward' || host === self || config.manyNodes) return answer;
+  if (verdict !== 'forward' || host === self || config.manyNodes || config.isInCloud) return answer;
   const next = config.hosts?.[ip] ?? routes.get(prefixOf(ip))?.host;
   return next === undefined ? { ...answer, verdict: 'no-route', host: '' } : { ...answer, host: next };
 }

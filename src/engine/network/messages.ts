@@ -95,3 +95,15 @@ export interface DnsAnswer extends Body {
   /** The full name that has them. */
   readonly name?: string;
 }
+
+/** A load balancer asks a port of kube-proxy whether its machine wants traffic. It never asks twice: silence is a no. */
+export interface HealthCheck extends Body {
+  readonly type: 'healthCheck';
+  readonly port: number;
+}
+
+export interface HealthChecked extends Body {
+  readonly type: 'healthChecked';
+  readonly port: number;
+  readonly status: number;
+}

@@ -1,5 +1,5 @@
 import type { Fact } from '../../words/facts.ts';
-import type { Pod } from '../api/generated/types.ts';
+import type { Pod, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { collectionPath } from '../api/resources.ts';
 import { storageKey } from '../api/storage-keys.ts';
@@ -22,6 +22,7 @@ import type { SchedulerState } from '../scheduler/state.ts';
 import type { Plan } from '../setup/machines.ts';
 import { objectOf } from './frames.ts';
 import { viewMessage } from './labels.ts';
+import { pendingAddress } from './pending-address.ts';
 import { traceOf } from './trace.ts';
 import { causesOf, consequencesOf, factFor, lastWriteOf, writesOf } from './why.ts';
 
@@ -162,6 +163,9 @@ export class Reading {
 
   private lastWrite(target: ObjectRef | number): ReturnType<typeof lastWriteOf> {
     if (typeof target === 'number') return { id: target };
+    const service = target.kind === 'Service' ? this.get('Service', target.namespace ?? null, target.name) : undefined;
+    const pending = pendingAddress(this.kernel, service as Service | undefined);
+    if (pending !== undefined) return { id: pending };
     const key = this.keyOf(target);
     return key === undefined ? { id: 0 } : lastWriteOf(this.kernel, this.store(), key);
   }

@@ -6,6 +6,7 @@ import type { MachineConfig } from '../machine/messages.ts';
 import type { MachineState } from '../machine/state.ts';
 import { prefixOf } from '../network/routes.ts';
 import { type ContainerdDisk, type ContainerdState, createContainerd, type Sandbox } from '../runtime/state.ts';
+import { cloudRouteTo } from './cloud-network.ts';
 import { hostPortChains } from './cni-rules.ts';
 import type { FilterHost } from './filter.ts';
 
@@ -109,7 +110,11 @@ export class MachineNetwork implements FilterHost {
 
   /** The machine to which packets for that address are given; undefined when no route says it. */
   routeTo(address: string): string | undefined {
-    return this.config.hosts?.[address] ?? this.state?.routes.get(prefixOf(address))?.host;
+    const { hosts, isInCloud, manyNodes } = this.config;
+    const neighbour = hosts === undefined ? machineWith(this.kernel, address) : hosts[address];
+    if (neighbour !== undefined) return neighbour;
+    if (isInCloud) return cloudRouteTo(this.kernel, address);
+    return manyNodes ? machineWithRange(this.kernel, address) : this.state?.routes.get(prefixOf(address))?.host;
   }
 
   /** Whether an address that nobody has would be one of this machine's pods. */
@@ -157,6 +162,37 @@ export function networkOf(kernel: Kernel, name: string): MachineNetwork {
     known.set(name, network);
   }
   return network;
+}
+
+/** Machines by their own address and by the first numbers of their pods' ones, as they were last looked at. */
+const owners = new WeakMap<Kernel, { readonly size: number; readonly names: Map<string, string> }>();
+
+function ownersIn(kernel: Kernel): Map<string, string> {
+  const { machines } = kernel;
+  const known = owners.get(kernel);
+  if (known?.size === machines.size) return known.names;
+  const names = new Map([...machines.values()].map(({ name, config }) => [(config as MachineConfig).internalIP, name]));
+  owners.set(kernel, { size: machines.size, names });
+  return names;
+}
+
+/** The machine whose own address that is. */
+export const machineWith = (kernel: Kernel, address: string): string | undefined => ownersIn(kernel).get(address);
+
+/** The machine whose pods have such addresses. Among many nodes this stands for a table of routes on each of them. */
+export function machineWithRange(kernel: Kernel, address: string): string | undefined {
+  const names = ownersIn(kernel);
+  const prefix = prefixOf(address);
+  const has = (name: string): boolean => {
+    const runtime =
+      kernel.state<ContainerdState>(`containerd@${name}`) ??
+      (kernel.machine(name).disks.containerd as ContainerdDisk | undefined);
+    return runtime?.podSubnet.startsWith(prefix) === true;
+  };
+  const known = names.get(prefix);
+  const name = known !== undefined && has(known) ? known : [...kernel.machines.keys()].find(has);
+  if (name !== undefined) names.set(prefix, name);
+  return name;
 }
 
 /** Linux sends each address one refusal a second, and six at once after a pause (`icmp_ratelimit`). */

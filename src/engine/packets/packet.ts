@@ -39,6 +39,9 @@ export interface Hop {
   readonly matches: readonly Match[];
 }
 
+/** It does not work, has no such port, lets that source not in, or knows no healthy node. */
+export type BalancerTrouble = 'stopped' | 'port' | 'source' | 'no-node';
+
 /** Why a packet got no further than it did. */
 export type Obstacle =
   /** By a rule of that machine, which is the last of its hop's matches; it may be there for a Service (`namespace/name`).
@@ -57,6 +60,8 @@ export type Obstacle =
       readonly namespace: string;
       readonly policies: readonly string[];
     }
+  /** At the load balancer of that Service. */
+  | { readonly because: 'balancer'; readonly machine: string; readonly service: string; readonly why: BalancerTrouble }
   | { readonly because: 'no-power'; readonly machine: string }
   | { readonly because: 'wire-cut'; readonly from: string; readonly to: string }
   /** The machine knows no way to that address, or nobody has it. */

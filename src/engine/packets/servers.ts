@@ -1,12 +1,12 @@
 import { type Route, routeOf } from '../ingress-nginx/routes.ts';
 import type { IngressNginxState } from '../ingress-nginx/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { healthOfProxy } from '../kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../kube-proxy/state.ts';
 import { answerHttp, type HttpAnswer } from '../runtime/http-answers.ts';
 import { containersAt } from '../runtime/network.ts';
 import { listens } from '../runtime/processes.ts';
 import type { Container, ContainerdState } from '../runtime/state.ts';
-import { healthOfProxy } from './health-ports.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */

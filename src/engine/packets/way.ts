@@ -1,5 +1,7 @@
 import type { Pod } from '../api/generated/types.ts';
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { passCloud } from './cloud-network.ts';
 import { Passage } from './filter.ts';
 import { type MachineNetwork, networkOf } from './machine-network.ts';
 import type { Endpoint, Hop, Match, Obstacle, Packet, Way } from './packet.ts';
@@ -27,7 +29,10 @@ export function openWay(site: Site, packet: Packet, from: string, first: string,
     at += ms;
     const isOwn = here === next && hops.length === 0;
     const machine = networkOf(kernel, next);
-    const passed = pass(site, machine, goes, isOwn && machine.podAt(goes.source) === undefined);
+    const passed: Passed =
+      next === CLOUD_HOST
+        ? { matches: [], ...passCloud(kernel, goes) }
+        : pass(site, machine, goes, isOwn && machine.podAt(goes.source) === undefined);
     const { pod, to, obstacle, ...met } = passed;
     hops.push({ place: next, afterMs: at, came: goes, ...met });
     if (obstacle !== undefined) return { hops, obstacle };
@@ -85,6 +90,10 @@ function leave(site: Site, machine: MachineNetwork, goes: Packet, matches: reado
     const because = machine.isOwnRange(address) ? 'nobody-there' : 'no-route';
     return { goes, matches, obstacle: { because, machine: name, address } };
   }
+  const { source } = goes;
+  // The answer needs a route too.
+  if (pod !== undefined && machine.isOfPods(source) && !machine.isOwnRange(source) && !machine.routeTo(source))
+    return { goes, matches, obstacle: { because: 'no-route', machine: name, address: source } };
   const obstacle = forbiddenAt(site, machine, goes, pod);
   if (obstacle !== undefined) return { goes, matches, obstacle };
   return pod === undefined ? { goes, matches, to: to as string } : { goes, matches, pod };
@@ -153,6 +162,7 @@ export function endpointOf(kernel: Kernel, way: Way): Endpoint | undefined {
   const { hops, obstacle } = way;
   const last = hops.at(-1);
   if (last === undefined || obstacle?.because === 'dropped' || obstacle?.because === 'rejected') return undefined;
+  if (last.place === CLOUD_HOST) return undefined;
   const { destination, port } = last.goes;
   const isBeyond = obstacle?.because === 'no-power' || obstacle?.because === 'wire-cut';
   const node = !isBeyond ? machineOf(way) : 'to' in obstacle ? obstacle.to : obstacle.machine;

@@ -41,6 +41,10 @@ export function componentProcess(
           serviceCIDR: flag('service-cluster-ip-range', machine.serviceSubnet),
         },
       };
+    case 'cloud-controller-manager': {
+      const server = machine.role === 'control-plane' ? local : machine.apiServer;
+      return machine.isInCloud && { component: image, config: { server, identity } };
+    }
     case 'kube-scheduler':
       return {
         component: 'scheduler',
@@ -67,7 +71,7 @@ export function componentProcess(
         config: {
           server: machine.apiServer,
           nodeName: machine.name,
-          ...(machine.manyNodes && { manyNodes: true }),
+          ...((machine.manyNodes || machine.isInCloud) && { manyNodes: true }),
         },
       };
     case 'coredns':

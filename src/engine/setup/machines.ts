@@ -2,6 +2,7 @@ import type { ClusterOptions, MachineSpec } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../kubeadm/manifests.ts';
 import type { MachineConfig } from '../machine/messages.ts';
+import { CLOUD_ZONES, inCloud } from './cloud.ts';
 import { checkOptions, etcdMembersOf } from './options.ts';
 
 /** The user's own computer, where kubectl runs. */
@@ -109,7 +110,8 @@ export function planMachines(options: ClusterOptions): Plan {
     machines.push({ ...common, name: HOSTED, role: 'outside', internalIP: HOSTED_ADDRESS, agents: services });
   }
   const controlPlaneHosts = controlPlanes.length > 0 ? controlPlanes : [HOSTED];
-  return { machines, server, etcdHosts, controlPlaneHosts, podSubnet, serviceSubnet };
+  const all = options.profile === 'cloud' ? inCloud(machines, controlPlaneHosts, options) : machines;
+  return { machines: all, server, etcdHosts, controlPlaneHosts, podSubnet, serviceSubnet };
 }
 
 /** The computer of a member that comes later: its etcd looks for its group at the machines of the others. */
@@ -145,7 +147,10 @@ function agents(
 ) {
   const proxy = { server, nodeName, nodeIP, clusterCIDR, config: options.proxyConfig };
   return [
-    { component: 'kindnet', config: { server, nodeName, ...manyNodes } },
+    {
+      component: 'kindnet',
+      config: { server, nodeName, ...manyNodes, ...(options.profile === 'cloud' && { manyNodes: true }) },
+    },
     { component: 'kube-proxy', config: proxy },
   ];
 }
@@ -162,7 +167,7 @@ function controlPlaneServices(server: string, clusterCIDR: string, serviceCIDR: 
 }
 
 function defaultSpecs(options: ClusterOptions): MachineSpec[] {
-  const zones = options.zones ?? [];
+  const zones = options.zones ?? (options.profile === 'cloud' ? CLOUD_ZONES : []);
   const specs: MachineSpec[] = [];
   for (let i = 0; i < (options.controlPlanes ?? (options.profile === 'ha' ? 3 : 1)); i++) {
     specs.push({ name: numbered('kind-control-plane', i), role: 'control-plane' });

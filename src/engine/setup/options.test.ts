@@ -25,7 +25,7 @@ describe('options', () => {
       'machines[1].name: there is another a',
     ],
     [{ profile: 'mega' as 'ha' }, 'there is no profile named mega; known are kind, ha, large'],
-    [{ profile: 'cloud' }, "profile 'cloud' is not there yet"],
+    [{ cloudController: false }, 'cloudController needs a cloud'],
     [{ profile: 'ha', controlPlanes: 0 }, "profile 'ha' needs at least one control-plane node"],
     [{ controlPlanes: 0, etcdMembers: 3 }, 'has one etcd member, not 3'],
   ])('%j are refused', (options, text) => {

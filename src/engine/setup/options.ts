@@ -1,6 +1,7 @@
 import { isCIDR } from '../api/ip.ts';
 import { checkSubdomain } from '../api/names.ts';
 import { parseQuantity } from '../api/quantity.ts';
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { ClusterOptions } from '../door.ts';
 
 /** Options of which no cluster can be made: which, and why, in one sentence. */
@@ -8,7 +9,7 @@ export class OptionsError extends Error {
   override name = 'OptionsError';
 }
 
-const PROFILES = ['kind', 'ha', 'large'];
+const PROFILES = ['kind', 'ha', 'cloud', 'large'];
 /** etcd's own advice; more members only make every write slower. */
 const MOST_MEMBERS = 7;
 /** What Kubernetes itself supports. */
@@ -17,9 +18,8 @@ const MOST_NODES = 5_000;
 /** Throws an `OptionsError` for options that make no sense or would have no effect. */
 export function checkOptions(options: ClusterOptions): void {
   const { profile, controlPlanes, workers, etcdMembers, machines = [], seed, nodeResources } = options;
-  if (profile === 'cloud') {
-    throw new OptionsError("profile 'cloud' is not there yet: nothing of it would work; use 'kind', 'ha' or 'large'");
-  }
+  if (options.cloudController !== undefined && profile !== 'cloud')
+    throw new OptionsError("cloudController needs a cloud: use profile 'cloud'");
   if (profile !== undefined && !PROFILES.includes(profile)) {
     throw new OptionsError(`there is no profile named ${String(profile)}; known are ${PROFILES.join(', ')}`);
   }
@@ -39,6 +39,8 @@ export function checkOptions(options: ClusterOptions): void {
     const [complaint] = checkSubdomain(machine.name);
     if (complaint !== undefined) throw new OptionsError(`machines[${i}].name: ${complaint}`);
     if (names.has(machine.name)) throw new OptionsError(`machines[${i}].name: there is another ${machine.name}`);
+    if (machine.name === CLOUD_HOST)
+      throw new OptionsError(`machines[${i}].name: ${CLOUD_HOST} is the name of the cloud itself`);
     names.add(machine.name);
     checkSizes(`machines[${i}]`, machine);
   }

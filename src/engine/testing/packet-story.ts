@@ -1,4 +1,6 @@
+import { view as viewCloud } from '../cloud/view.ts';
 import type { FollowedRequest, SimulatedCluster, UsersView } from '../index.ts';
+import { cloudOf } from '../packets/cloud-network.ts';
 import { ruleSentence } from '../sentences.ts';
 
 /** Between two requests, so that the order does not matter. */
@@ -52,4 +54,19 @@ export function tellWay(cluster: SimulatedCluster): string {
       return [`${isBack ? '<-' : '->'} ${place}  ${before}${after === before ? '' : `  becomes  ${after}`}`, ...rules];
     })
     .join('\n');
+}
+
+/** The load balancers and routes of the cloud, and its machines that do not run. */
+export function tellCloud({ kernel }: SimulatedCluster): string {
+  const cloud = cloudOf(kernel);
+  if (cloud === undefined) return 'there is no cloud';
+  const { instances, balancers, routes } = viewCloud(cloud);
+  return [
+    ...instances.filter(({ state }) => state !== 'running').map(({ name, state }) => `machine ${name} ${state}`),
+    ...balancers.map(({ service, address, ports, phase, backends }) => {
+      const nodes = backends.map(({ machine, health }) => `${machine} ${health}`).join(', ');
+      return `load balancer ${service} ${address}:${ports.map(({ port }) => port)} ${phase}: ${nodes}`;
+    }),
+    `routes ${routes.map(({ name, machine }) => `${name} ${machine}`).join(', ')}`,
+  ].join('\n');
 }

@@ -1,6 +1,12 @@
 import controller from '../../ui/examples/ingress.yaml?raw';
 import type { Node, Pod, Service } from '../api/generated/types.ts';
-import { createCluster, type FollowedRequest, type SimulatedCluster, type UsersView } from '../index.ts';
+import {
+  type ClusterOptions,
+  createCluster,
+  type FollowedRequest,
+  type SimulatedCluster,
+  type UsersView,
+} from '../index.ts';
 
 /** Requests that are sent in a case; `to` and `from` as `src/engine/testdata/field/traffic/README.md` says. */
 interface Asked {
@@ -24,9 +30,11 @@ interface TrafficStep {
 interface Shown {
   /** How many were answered, by pod. Several share by lot. */
   readonly by?: Readonly<Record<string, number>>;
-  /** Whose address each of them saw: `outside`, `pod/NAME`, `node/NAME` or an address. */
+  /** Whose address each of them saw: `outside`, `pod/NAME`, `node/NAME`, `gateway/POD` or an address. */
   readonly sees?: Readonly<Record<string, string>>;
   readonly answered?: number;
+  /** The same by the node of the pod. */
+  readonly on?: Readonly<Record<string, number>>;
   /** By how many pods. */
   readonly pods?: number;
   readonly refused?: number;
@@ -45,8 +53,9 @@ export interface TrafficCase {
   readonly given: readonly string[];
   readonly steps: readonly TrafficStep[];
   readonly expect: readonly string[];
-  /** For each request; absent: this cluster lacks what the case needs. */
-  readonly shows?: readonly Shown[];
+  readonly cluster: Pick<ClusterOptions, 'workers' | 'profile'>;
+  /** For each request. */
+  readonly shows: readonly Shown[];
 }
 
 /** Four standard deviations of 300 draws between two or three. */
@@ -56,8 +65,8 @@ const PATIENCE_MS = 20_000;
 const STEP_MS = 100;
 
 /** Plays a case on a new cluster; gives what is not as it should be, in words. */
-export function playTraffic({ given, steps, expect, shows = [] }: TrafficCase): string[] {
-  const cluster = createCluster();
+export function playTraffic({ given, steps, expect, shows, cluster: { workers, profile } }: TrafficCase): string[] {
+  const cluster = createCluster({ workers, profile });
   // The controller listens on the control plane's port 80, as with kind.
   if (steps.some(({ request }) => request?.to.includes('INGRESS'))) cluster.apply(controller);
   const wrong: string[] = [];
@@ -76,9 +85,9 @@ export function playTraffic({ given, steps, expect, shows = [] }: TrafficCase): 
   return wrong;
 }
 
-function type(cluster: SimulatedCluster, [verb, kind, name]: readonly string[]): void {
-  if (verb !== 'delete') throw new Error(`the command ${verb} is not known here`);
-  cluster.delete({ kind: kind === 'pod' ? 'Pod' : 'Ingress', namespace: 'default', name: name as string });
+function type(cluster: SimulatedCluster, words: readonly string[]): void {
+  const { status, text } = cluster.run(`kubectl ${words.join(' ')}`);
+  if (status !== 0) throw new Error(text);
 }
 
 interface Came {
@@ -133,18 +142,18 @@ function compare(cluster: SimulatedCluster, { view, requests }: Came, shown: Sho
   };
   const answering = endpoints.filter(({ answered }) => answered > 0);
   const nameOf = (pod = ''): string => pod.split('/')[2] ?? '';
-  if (shown.by !== undefined) {
-    const wanted = Object.entries(shown.by);
+  if (shown.by !== undefined || shown.on !== undefined) {
+    const wanted = Object.entries({ ...shown.by, ...shown.on });
     check('the number of pods that answer', answering.length, wanted.length);
     for (const [name, count] of wanted) {
-      const answered = answering.find(({ pod }) => nameOf(pod) === name)?.answered ?? 0;
+      const answered = answering.find(({ pod, node }) => (shown.on ? node : nameOf(pod)) === name)?.answered ?? 0;
       if (Math.abs(answered - count) > (wanted.length > 1 ? MARGIN : 0))
         wrong.push(`${name} answers ${answered} times`);
     }
   }
   for (const [name, whom] of Object.entries(shown.sees ?? {})) {
     const arrived = requests
-      .flatMap(({ stops }) => stops)
+      .flatMap(({ stops }) => stops.slice(1))
       .find(({ place, isBack }) => !isBack && nameOf(place) === name);
     check(`what ${name} sees`, arrived?.came.source, seenAs(cluster, whom));
   }
@@ -161,6 +170,7 @@ function compare(cluster: SimulatedCluster, { view, requests }: Came, shown: Sho
 function seenAs(cluster: SimulatedCluster, whom: string): string {
   const [what, name = ''] = whom.split('/');
   if (what === 'pod') return addressOfPod(cluster, name);
+  if (what === 'gateway') return addressOfPod(cluster, name).replace(/\d+$/, '1');
   if (what === 'node') return addressOfNode(cluster, name);
   return whom === 'outside'
     ? (cluster.users().find(({ spec }) => !spec.from || spec.from === 'outside')?.address ?? '')

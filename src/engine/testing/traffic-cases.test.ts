@@ -7,11 +7,6 @@ const cases = readdirSync(folder)
   .filter((file) => file.endsWith('.json'))
   .map((file): TrafficCase => JSON.parse(readFileSync(new URL(file, folder), 'utf8')));
 
-test.each(cases.filter(({ shows }) => shows !== undefined))('$question ($name)', (given) => {
+test.each(cases)('$question ($name)', (given) => {
   expect(playTraffic(given)).toEqual([]);
-});
-
-const missing = cases.filter(({ shows }) => shows === undefined);
-test.skipIf(missing.length > 0)(`needs what is not here yet: ${missing.map(({ name }) => name).join(', ')}`, () => {
-  expect(missing).toEqual([]);
 });

@@ -17,7 +17,7 @@ import { kindNamed } from '../kinds/index.ts';
 import { health } from '../observing/health.ts';
 import { viewMessage } from '../observing/labels.ts';
 import { healthLine } from '../sentences.ts';
-import { askAndTell, tellWay } from './packet-story.ts';
+import { askAndTell, tellCloud, tellWay } from './packet-story.ts';
 import { type Act, perform } from './simulation/acts.ts';
 import { Checker } from './simulation/checker.ts';
 import { converge } from './simulation/converge.ts';
@@ -232,6 +232,9 @@ class Story {
       // follow: the way of the newest request, rule by rule.
       case 'follow':
         return tellWay(this.get());
+      // cloud: what the cloud has, beside running machines.
+      case 'cloud':
+        return tellCloud(this.get());
       // rules node text: lines of iptables-save that contain the text.
       case 'rules': {
         const saved = this.get().iptablesSave(words[0] as string);

@@ -1,7 +1,9 @@
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { Route } from '../ingress-nginx/routes.ts';
 import { DueHeap } from '../kernel/heap.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
+import { outageAt } from '../packets/cloud-network.ts';
 import { askNameServer, type Question } from '../packets/name-server.ts';
 import type { Hop, Obstacle, Packet } from '../packets/packet.ts';
 import { answerOf, isServing, routeAt, serverAt } from '../packets/servers.ts';
@@ -13,6 +15,7 @@ import { countEnd, countEndpoint, countSent } from './counting.ts';
 import { countTime } from './latency.ts';
 import { type Target, targetOf } from './target.ts';
 import type { Failure } from './view.ts';
+import { isOpenFor } from './waiting.ts';
 
 /** Ports that connections come from (Linux: ip_local_port_range). */
 export const FIRST_PORT = 32_768;
@@ -28,6 +31,8 @@ const RELAY_PATIENCE_MS = 5_000;
 /** What a process does for one answer. */
 const WORK_MS = 0.75;
 const PATIENCE_MS = 5_000;
+/** Users who wait look so often whether they can begin. */
+const LOOK_AGAIN_MS = 100;
 /** So many requests that are over can be looked at. */
 const OVER_KEPT = 1_000;
 
@@ -67,6 +72,11 @@ export class Asking {
   private ask(users: Users): void {
     const { now } = this.kernel;
     const { spec, total } = users;
+    if (spec.waits && total.sent === 0) {
+      users.since = now;
+      users.nextAt = now + LOOK_AGAIN_MS;
+      if (!isOpenFor(spec, this.site)) return;
+    }
     countSent(users, now);
     users.nextAt = nearestTick(users.since + (total.sent * 1_000) / (spec.perSecond ?? 1));
     if (spec.times !== undefined && total.sent >= spec.times) users.isAsking = false;
@@ -127,7 +137,8 @@ export class Asking {
     const { kernel } = this;
     const { target, packet, tries, isOpen } = request;
     if (isOpen) {
-      const ms = travel(kernel, placesOf(request));
+      const outage = target.first === CLOUD_HOST ? outageAt(kernel, packet.destination) : undefined;
+      const ms = outage ?? travel(kernel, placesOf(request));
       if (typeof ms === 'number') this.later('serve', ms, request);
       else this.lose(request, ms);
       return;

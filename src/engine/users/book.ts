@@ -20,7 +20,7 @@ export interface Users {
   readonly id: number;
   readonly name: string;
   readonly spec: UsersSpec;
-  readonly since: number;
+  since: number;
   isAsking: boolean;
   /** When they ask next. */
   nextAt: number;

@@ -49,3 +49,11 @@ function countOf({ endpoints }: Users, endpoint: Endpoint): Count {
   endpoints[endpoint.address] = { endpoint, count };
   return count;
 }
+
+/** Several tallies as one. */
+export function sumOf(counts: readonly (Count | undefined)[]): Count {
+  const sum = newCount();
+  for (const count of counts)
+    for (const [what, number] of Object.entries(count ?? {})) sum[what as keyof Count] += number;
+  return sum;
+}

@@ -1,15 +1,18 @@
 import type { Fault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Table } from '../kernel/table.ts';
 import type { Request, UsersBook } from './book.ts';
 import { stopsOf } from './times.ts';
-import type { About, Failure, FollowedRequest } from './view.ts';
+import type { About, Failure, FollowedRequest, RequestLike } from './view.ts';
 
 /** A request with its whole way; without an id the newest that is over. Undefined when it is not kept any more. */
-export function followRequest(book: UsersBook, kernel: Kernel, id?: number): FollowedRequest | undefined {
+export function followRequest(
+  book: UsersBook,
+  kernel: Kernel,
+  id: number | RequestLike = {},
+): FollowedRequest | undefined {
   const { over, underWay, users } = book;
   const key = String(id);
-  const found = id === undefined ? newestOf(over) : (over.get(key) ?? underWay.get(key));
+  const found = typeof id === 'object' ? newestLike(book, id) : (over.get(key) ?? underWay.get(key));
   if (found === undefined) return undefined;
   const { sentAt, target, tries, endpoint, endsAt, end, status, failure, isLost, isKept } = found;
   const known = end ?? (isLost ? 'lost' : undefined);
@@ -33,7 +36,17 @@ export function followRequest(book: UsersBook, kernel: Kernel, id?: number): Fol
   };
 }
 
-const newestOf = (over: Table<Request>): Request | undefined => [...over.values()].at(-1);
+function newestLike({ over, underWay, users }: UsersBook, like: RequestLike): Request | undefined {
+  const senders = users.find(({ name }) => name === like.users)?.id;
+  const isLike = (request: Request): boolean =>
+    request.outer === undefined &&
+    (like.users === undefined || request.users === senders) &&
+    (like.endpoint === undefined || like.endpoint === request.endpoint?.address) &&
+    (like.isBad === undefined || like.isBad === (request.end !== 'answered'));
+  // Whoever asks for a certain one does not want to wait until a lost one is given up.
+  const lost = like.isBad || like.endpoint ? [...underWay.values()].filter(({ isLost }) => isLost) : [];
+  return [...over.values(), ...lost].findLast(isLike);
+}
 
 /** The act that broke something, or the object that is not as it should be. */
 function aboutOf(kernel: Kernel, failure: Failure, pod: string): About | undefined {
@@ -42,6 +55,10 @@ function aboutOf(kernel: Kernel, failure: Failure, pod: string): About | undefin
       return faultOn(kernel, [failure.machine]);
     case 'wire-cut':
       return faultOn(kernel, [failure.from, failure.to]);
+    case 'balancer':
+      return failure.why === 'stopped' ? newestFault(kernel, 'cloud-lb-stop') : refOf(`Service/${failure.service}`);
+    case 'no-route':
+      return newestFault(kernel, 'cloud-route-gone');
     case 'policy':
       return refOf(`NetworkPolicy/${failure.namespace}/${failure.policies[0]}`);
     case 'no-address':
@@ -68,6 +85,9 @@ function faultOn({ log }: Kernel, machines: readonly string[]): number | undefin
     return body.type === 'fault' && [fault?.target ?? [], fault?.to ?? []].flat().some(isAbout);
   })?.id;
 }
+
+const newestFault = ({ log }: Kernel, kind: string): number | undefined =>
+  log.acts.findLast(({ body }) => body.type === 'fault' && (body as { fault?: Fault }).fault?.kind === kind)?.id;
 
 function refOf(key: string): About {
   const [kind = '', namespace = '', name = ''] = key.split('/');

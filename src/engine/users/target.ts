@@ -1,10 +1,12 @@
 import { Refusal } from '../acts/act.ts';
 import type { Pod, Service, ServicePort } from '../api/generated/types.ts';
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { RecordType } from '../coredns/records.ts';
 import { candidates } from '../coredns/search-list.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MachineConfig } from '../machine/messages.ts';
-import { networkOf } from '../packets/machine-network.ts';
+import { isPublic } from '../packets/cloud-network.ts';
+import { machineWith, networkOf } from '../packets/machine-network.ts';
 import type { Question } from '../packets/name-server.ts';
 import type { Site } from '../packets/site.ts';
 import { OUTSIDE } from '../packets/wires.ts';
@@ -12,6 +14,9 @@ import type { Failure, UsersSpec } from './view.ts';
 
 /** Where users outside the cluster are: the host of kind's machines. */
 const OUTSIDE_ADDRESS = '172.18.0.1';
+
+/** The same for a cloud: somewhere on the internet. */
+const INTERNET_ADDRESS = '192.0.2.44';
 
 const MAX_PER_SECOND = 1_000;
 const MAX_PATIENCE_MS = 600_000;
@@ -116,7 +121,8 @@ export function addressOfUsers({ from = OUTSIDE }: UsersSpec, site: Site): strin
 type Sender = Pick<Target, 'sender' | 'from' | 'source'>;
 
 function senderOf(from: string, { kernel, get }: Site): Sender | Failure {
-  if (from === OUTSIDE) return { sender: from, from, source: OUTSIDE_ADDRESS };
+  if (from === OUTSIDE)
+    return { sender: from, from, source: kernel.machines.has(CLOUD_HOST) ? INTERNET_ADDRESS : OUTSIDE_ADDRESS };
   if (kernel.machines.has(from)) return { sender: from, from, source: addressOfMachine(kernel, from) };
   const [, namespace = '', name = ''] = from.split('/');
   const pod = get('Pod', namespace, name) as Pod | undefined;
@@ -140,17 +146,29 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
     if (type !== undefined || !(kernel.machines.has(host) || ADDRESS.test(host)))
       return named({ ...sender, first: entry, host: spec.host ?? host, path }, host, type, port, kernel);
     const destination = kernel.machines.has(host) ? addressOfMachine(kernel, host) : host;
-    const first = isOutside ? (spec.via ?? machineWith(kernel, destination) ?? entry) : entry;
+    const owner = isPublic(kernel, destination) ? CLOUD_HOST : machineWith(kernel, destination);
+    const first = isOutside ? (spec.via ?? owner ?? entry) : entry;
     return { ...sender, first, destination, port, host: spec.host ?? host, path };
   }
   const found = site.get('Service', ...service) as Service | undefined;
   const asked = wantedBy(spec).port;
   const line = found?.spec?.ports?.find((one: ServicePort) => asked === undefined || one.port === asked);
-  const destination = isOutside ? addressOfMachine(kernel, entry) : (found?.spec?.clusterIP ?? '');
-  const at = isOutside ? line?.nodePort : line?.port;
+  const isBalanced =
+    isOutside && spec.via === undefined && found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
+  const own = isBalanced ? found.status?.loadBalancer?.ingress?.[0]?.ip : found?.spec?.clusterIP;
+  const isByNodePort = isOutside && !isBalanced;
+  const destination = isByNodePort ? addressOfMachine(kernel, entry) : (own ?? '');
+  const at = isByNodePort ? line?.nodePort : line?.port;
   if (!at || destination === '' || destination === 'None')
     return { because: 'no-address', name: `Service/${service.join('/')}` };
-  return { ...sender, first: entry, destination, port: at, host: spec.host ?? destination, path };
+  return {
+    ...sender,
+    first: isBalanced ? CLOUD_HOST : entry,
+    destination,
+    port: at,
+    host: spec.host ?? destination,
+    path,
+  };
 }
 
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
@@ -170,10 +188,4 @@ function named(
   const question = { server: resolver.server, names: candidates(name, resolver.searches), type: type ?? 'A' };
   const then = type === undefined && { portThen };
   return { ...sender, destination: resolver.server, port: DNS_PORT, question, ...then };
-}
-
-function machineWith(kernel: Kernel, address: string): string | undefined {
-  for (const { name, config } of kernel.machines.values())
-    if ((config as MachineConfig).internalIP === address) return name;
-  return undefined;
 }

@@ -8,7 +8,7 @@ export interface UsersSpec {
   /** Who has this name already does this instead. Default: `users`. */
   readonly name?: string;
   /**
-   * `http://HOST[:PORT][/PATH]`, or a Service as `Service/NAMESPACE/NAME[:PORT][/PATH]`: from outside by its node port,
+   * `http://HOST[:PORT][/PATH]`, or a Service as `Service/NAMESPACE/NAME[:PORT][/PATH]`: from outside by its load balancer or node port,
    * from inside by its cluster address. `dns:NAME[?type=A|AAAA|SRV|PTR]` asks the name server of a pod.
    */
   readonly to: string;
@@ -26,6 +26,8 @@ export interface UsersSpec {
   readonly host?: string;
   /** How long they wait for an answer; default 5,000. */
   readonly patienceMs?: number;
+  /** They send and count nothing until the Service has an address, and rules that lead to a ready pod. */
+  readonly waits?: boolean;
 }
 
 /**
@@ -95,7 +97,7 @@ export interface UsersView {
   readonly address: string;
   /** Key of the Service that they ask for, when it is one. */
   readonly service?: string;
-  /** The machine where their packets begin or come in. */
+  /** The machine where their packets begin or come in; `cloud`: a load balancer chooses one each time. */
   readonly entry?: string;
   readonly total: Tally;
   /** Of the last minute, oldest first; seconds without a request are not in it. */
@@ -128,6 +130,14 @@ export interface LookUp {
   readonly records: readonly string[];
   /** Names that were asked for, one after the other. */
   readonly queries: number;
+}
+
+/** Which request is meant: the newest for that endpoint, or the newest that got no good answer. */
+export interface RequestLike {
+  readonly endpoint?: string;
+  readonly isBad?: boolean;
+  /** Name of those who have sent it. */
+  readonly users?: string;
 }
 
 /** The id of an act or a fault, or an object. */

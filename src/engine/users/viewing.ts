@@ -1,8 +1,9 @@
 import type { Site } from '../packets/site.ts';
 import { OUTSIDE } from '../packets/wires.ts';
-import { type Count, newCount, type Request, type Users, type UsersBook } from './book.ts';
+import type { Request, Users, UsersBook } from './book.ts';
+import { sumOf } from './counting.ts';
 import { latencyOf } from './latency.ts';
-import { addressOfUsers, entryOf, wantedBy } from './target.ts';
+import { addressOfUsers, entryOf, targetOf, wantedBy } from './target.ts';
 import { stopsOf } from './times.ts';
 import type { EndpointTally, Failure, Flight, UsersView } from './view.ts';
 
@@ -22,7 +23,9 @@ function viewOf(of: Users, { underWay, over }: UsersBook, site: Site, since: num
   const { service } = wantedBy(spec);
   const latency = latencyOf(of.took);
   const { from = OUTSIDE } = spec;
-  const entry = from !== OUTSIDE ? (kernel.machines.has(from) ? from : undefined) : (spec.via ?? entryOf(kernel));
+  const target = targetOf(spec, site);
+  const usual = from === OUTSIDE ? (spec.via ?? entryOf(kernel)) : undefined;
+  const entry = 'because' in target ? usual : target.first;
   const ended: Request[] = [];
   for (const request of over.values()) if ((request.endsAt ?? 0) > since && request.users === id) ended.push(request);
   return {
@@ -49,9 +52,7 @@ function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[
   const recent = seconds.filter(({ at }) => at > now - LATELY_MS);
   const tallies = Object.values(endpoints).map(({ endpoint, count }): EndpointTally => {
     const { address, node, pod } = endpoint;
-    const lately = newCount();
-    for (const { byEndpoint } of recent)
-      for (const [what, number] of Object.entries(byEndpoint[address] ?? {})) lately[what as keyof Count] += number;
+    const lately = sumOf(recent.map(({ byEndpoint }) => byEndpoint[address]));
     return { address, node, ...(pod && { pod }), ...count, lately };
   });
   // What an Ingress controller has handed on is its pod's no more.

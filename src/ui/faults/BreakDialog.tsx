@@ -71,7 +71,7 @@ function Form({ toBreak, kinds }: { readonly toBreak: Selection | Link | null; r
         )}
       </Field>
       <p className={styles.expect}>{faultWords(form.kind).expect}</p>
-      {(toBreak === null || kind.on === 'image') && (
+      {(toBreak === null || kind.on === 'image' || kind.on === 'balancer') && (
         <Target
           key={form.kind}
           on={kind.on}
@@ -127,7 +127,7 @@ function freshTarget(
   return toBreak === null && kind?.on !== 'sides' ? { target: '' } : { target: form.target };
 }
 
-const GROUPS = ['machine', 'component', 'sides', 'etcd', 'pod', 'image', 'cluster'] as const;
+const GROUPS = ['machine', 'component', 'sides', 'etcd', 'pod', 'image', 'balancer', 'cluster'] as const;
 
 interface KindSelectProps {
   readonly id: string;
@@ -150,7 +150,7 @@ function KindSelect({ id, kinds, names, value, onChange }: KindSelectProps) {
       onChange={(event) => onChange(event.target.value)}
     >
       {GROUPS.map((group) => {
-        const inGroup = names.filter((name) => kinds[name]?.on === group);
+        const inGroup = names.filter((name) => (kinds[name]?.needsCloud ? 'balancer' : kinds[name]?.on) === group);
         if (inGroup.length === 0) return null;
         return (
           <optgroup key={group} label={TEXT.groups[group]}>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { FaultKind } from '../../engine/door.ts';
+import { CLOUD_HOST, useCloud } from '../cloud/use-cloud.ts';
 import parts from '../shared/Form.module.css';
 import { componentOf, splitKey } from '../store/keys.ts';
 import { useAddresses, useKeysOfKind, useMachineNames } from '../store/selectors.ts';
@@ -66,7 +67,8 @@ function OneOf({ id, choices, target, onTarget }: Omit<TargetProps, 'on'> & { re
 
 /** What a fault of this kind can be done to. */
 export function useChoices(on: FaultKind['on']): readonly string[] {
-  const machines = useMachineNames();
+  const machines = useMachineNames().filter((name) => name !== CLOUD_HOST);
+  const cloud = useCloud();
   const addresses = useAddresses();
   const pods = useKeysOfKind('Pod');
   switch (on) {
@@ -75,6 +77,8 @@ export function useChoices(on: FaultKind['on']): readonly string[] {
       return machines.toSorted((a, b) => Number(a.includes('control-plane')) - Number(b.includes('control-plane')));
     case 'component':
       return addresses.filter(canCrash);
+    case 'balancer':
+      return cloud?.balancers.map(({ service }) => service) ?? [];
     case 'etcd':
       return addresses.filter((address) => componentOf(address) === 'etcd');
     case 'pod':

@@ -3,7 +3,7 @@ import type { ActiveFault, Fault } from '../../engine/door.ts';
 import { createCluster, FAULT_KINDS, FaultError, restore } from '../../engine/index.ts';
 import { faultSpans } from '../panels/timeline/painter.ts';
 import { canCrash } from './crashable.ts';
-import { faultOf, formFor, kindsFor } from './form.ts';
+import { faultOf, formFor, kindsFor, kindsIn } from './form.ts';
 import { isBetween, isCut, linkOf } from './sides.ts';
 import { timeLeft } from './time-left.ts';
 
@@ -55,7 +55,7 @@ it('stops what is sent across a cut, one way or both', () => {
 
 describe('the dialog', () => {
   it('offers what can be done to a thing', () => {
-    const kinds = (what: Parameters<typeof kindsFor>[0]) => kindsFor(what, FAULT_KINDS);
+    const kinds = (what: Parameters<typeof kindsFor>[0]) => kindsFor(what, kindsIn(FAULT_KINDS, false));
     expect(kinds({ type: 'object', key: 'Node//one' })).toContain('clock-skew');
     expect(kinds({ type: 'object', key: 'Pod/default/web' })).toEqual([
       'container-crash',

@@ -27,7 +27,7 @@ interface OptionProps {
 
 /** An option of a fault, as its kind asks for it. */
 export function Option({ name, option, form, kinds, onChange }: OptionProps) {
-  const label = TEXT.options[name] ?? name;
+  const label = TEXT.options[`${form.kind} ${name}`] ?? TEXT.options[name] ?? name;
   const value = form.options[name];
   const set = (given: string | boolean | readonly string[]): void =>
     onChange({ options: { ...form.options, [name]: given } });

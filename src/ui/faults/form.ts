@@ -1,4 +1,5 @@
 import type { Fault, FaultKind } from '../../engine/door.ts';
+import { CLOUD } from '../cloud/use-cloud.ts';
 import { componentOf, splitKey } from '../store/keys.ts';
 import type { Link, Selection } from '../store/view.ts';
 import { LINK_FAULTS } from './sides.ts';
@@ -23,11 +24,17 @@ export const NOTHING: BreakForm = { kind: '', target: '', a: [], b: [], options:
 
 export const isLink = (what: Selection | Link): what is Link => 'from' in what;
 
+/** The kinds that a cluster with or without a cloud can have. */
+export const kindsIn = (kinds: FaultKinds, hasCloud: boolean): FaultKinds =>
+  Object.fromEntries(Object.entries(kinds).filter(([, { needsCloud }]) => hasCloud || !needsCloud));
+
 /** The kinds of fault that can be done to a thing; all of them when nothing is given. */
 export function kindsFor(what: Selection | Link | null, kinds: FaultKinds): readonly string[] {
-  const possible = Object.keys(kinds).filter((kind) => kinds[kind]?.refused === undefined);
+  const possible = Object.keys(kinds);
   if (what === null) return possible;
   if (isLink(what)) return possible.filter((kind) => LINK_FAULTS.includes(kind));
+  if (targetName(what) === CLOUD)
+    return possible.filter((kind) => kinds[kind]?.needsCloud && kinds[kind].on !== 'machine');
   const on = whatIs(what);
   return possible.filter((kind) => on.includes(kinds[kind]?.on ?? 'cluster'));
 }
@@ -56,6 +63,7 @@ export function formFor(what: Selection | Link | null, kinds: FaultKinds): Break
   if (what === null) return { ...NOTHING, kind };
   if (isLink(what)) return { ...NOTHING, kind, a: what.from, b: what.to };
   const target = targetName(what);
+  if (target === CLOUD) return { ...NOTHING, kind };
   return { ...NOTHING, kind, target, a: target === '' ? [] : [target] };
 }
 

@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'react';
+import { useCloud } from '../cloud/use-cloud.ts';
 import { cluster } from '../store/cluster.ts';
-import type { FaultKinds } from './form.ts';
+import { type FaultKinds, kindsIn } from './form.ts';
 
 /** Asked of the engine once: they are the same for every cluster. */
 let known: FaultKinds | undefined;
 
-/** All kinds of fault; undefined for the moment until the engine has answered. */
+/** The kinds of fault that this cluster can have; undefined for the moment until the engine has answered. */
 export function useFaultKinds(): FaultKinds | undefined {
   const [kinds, setKinds] = useState(known);
   useEffect(() => {
@@ -17,5 +18,6 @@ export function useFaultKinds(): FaultKinds | undefined {
         setKinds(answer);
       });
   }, []);
-  return kinds;
+  const hasCloud = useCloud() !== undefined;
+  return kinds && kindsIn(kinds, hasCloud);
 }

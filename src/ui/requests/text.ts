@@ -78,6 +78,15 @@ export function failureText(failure: Failure): string {
       const what = direction === 'Ingress' ? 'come to this pod' : 'leave its pod';
       return `It may not ${what}: NetworkPolicy ${policies.join(', ')} does not allow it. It is lost without a word.`;
     }
+    case 'balancer': {
+      const why = {
+        stopped: 'has stopped',
+        port: 'has no such port',
+        source: 'does not let this address in',
+        'no-node': 'knows no healthy node',
+      };
+      return `The load balancer of ${nameOf(failure.service)} ${why[failure.why]}.`;
+    }
     case 'dropped':
       return `A rule of ${failure.machine} loses it without a word.`;
   }

@@ -50,8 +50,17 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
   'cloud-controller-manager': {
     name: 'Cloud controller manager',
     hue: 'cloud-controller-manager',
+    pod: 'cloud-controller-manager',
+    canCrash: true,
     does: 'Looks after what only a cloud provider can do: load balancers, routes, and whether a node’s machine still exists.',
     doesNot: 'It schedules nothing and touches no pods.',
+  },
+  cloud: {
+    name: 'The cloud',
+    hue: 'cloud-controller-manager',
+    does: 'Rents out machines, load balancers, routes and disks, through an API that takes its time and may say no.',
+    doesNot:
+      'It knows nothing of pods or Services, and never calls the cluster: the cloud controller manager has to ask.',
   },
   kubelet: {
     name: 'kubelet',

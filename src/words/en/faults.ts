@@ -121,6 +121,47 @@ export const FAULTS: Readonly<Record<FaultName, FaultWords>> = {
     },
     healed: (fault) => `The clock of ${targetOf(fault)} is right again.`,
   },
+  'cloud-vm-gone': {
+    title: 'Delete the machine',
+    expect:
+      'Once its node is missed, the cloud controller learns that it will never be back, and deletes the Node without waiting five minutes.',
+    begun: (fault) => `The machine ${targetOf(fault)} is gone from the cloud.`,
+    healed: (fault) => `The cloud starts a new, empty machine named ${targetOf(fault)}.`,
+  },
+  'cloud-route-gone': {
+    title: 'Delete its route',
+    expect:
+      'Its pods and those of other nodes cannot hear each other until the route controller, which looks every 10 s, has ordered a new one.',
+    begun: (fault) => `The cloud has lost its route to the pods of ${targetOf(fault)}.`,
+  },
+  'cloud-api-error': {
+    title: 'Fail the cloud’s API',
+    expect: 'Machines, routes and load balancers go on working, but nothing can be ordered, changed or looked up.',
+    begun: ({ rate }) =>
+      `${rate === 1 ? 'All' : `${Math.round((rate as number) * 100)} % of the`} calls to the cloud’s API fail.`,
+    healed: () => 'The cloud’s API works again.',
+  },
+  'cloud-api-slow': {
+    title: 'Slow the cloud’s API down',
+    expect:
+      'Addresses stay pending and new nodes tainted for longer. After two minutes a controller gives up and asks again.',
+    begun: ({ ms }) => `The cloud’s API answers ${span(ms)} late.`,
+    healed: () => 'The cloud’s API is as quick as before.',
+  },
+  'cloud-quota': {
+    title: 'Use up the cloud’s quota',
+    expect: 'What exists goes on working. The cloud refuses to make more, and the events of whatever waits say so.',
+    begun: ({ of }) => `The cloud’s quota${of ? ` for ${String(of).replace('-', ' ')}` : ''} is used up.`,
+    healed: () => 'The cloud’s quota has room again.',
+  },
+  'cloud-lb-stop': {
+    title: 'Stop a load balancer',
+    expect: 'Its address goes silent, and Kubernetes does not notice: pods stay ready, and node ports still answer.',
+    begun: ({ target }) =>
+      `${target ? `The load balancer of ${target}` : 'Every load balancer of the cloud'} has stopped.`,
+    healed: ({ target }) =>
+      `${target ? `The load balancer of ${target}` : 'Every load balancer of the cloud'} works again.`,
+  },
   chaos: {
     title: 'Chaos',
     expect: 'One fault after the other, by dice: each is said, lasts for a while and heals again.',
@@ -190,6 +231,7 @@ const SPOKEN: Readonly<Record<string, string>> = {
   apiserver: 'the API server',
   scheduler: 'the scheduler',
   'controller-manager': 'the controller manager',
+  'cloud-controller-manager': 'the cloud controller manager',
   'load-balancer': 'the load balancer',
 };
 

@@ -1,8 +1,10 @@
 import type { Call, Change, Kept, MessageFacts, RaftKind, ReplyOutcome } from '../facts.ts';
 import type { Words } from '../language.ts';
+import { CLOUD_LABELS } from './cloud.ts';
 
 /** What somebody says or asks with a message, in at most a handful of words: no sentence, and no name of the code. */
 export const LABELS: Words<MessageFacts> = {
+  ...CLOUD_LABELS,
   'command-given': ({ command }) => command,
   'etcdctl-given': ({ call }) => ASKED[call],
 

@@ -1,8 +1,10 @@
 import type { Call, Change, Kept, MessageFacts, OwnFacts, Timer } from '../facts.ts';
 import type { Words } from '../language.ts';
+import { CLOUD_MESSAGES } from './cloud.ts';
 import { The, the } from './speakers.ts';
 
 export const MESSAGES: Words<MessageFacts> = {
+  ...CLOUD_MESSAGES,
   'command-given': ({ command }) => `You: ${command}`,
   'etcdctl-given': ({ call }) => `You have etcdctl ${CALLS[call]}.`,
 
@@ -123,6 +125,8 @@ const TIMERS: Readonly<Record<Timer, string>> = {
   'informer/': 'tries again to list and watch what it lost sight of',
   'election/': 'renews its leader lease, or tries to get it',
   'probe/': 'probes a container, as its period says',
+  'operation/': 'has finished working on a request',
+  backends: 'checks the health of the nodes behind its load balancers',
   retry: 'tries again what had failed',
   relist: 'looks at its containers again',
   'status-batch': 'sends the states of pods that have changed',

@@ -5,6 +5,8 @@ const NAMES: Readonly<Record<string, string>> = {
   apiserver: 'the API server',
   scheduler: 'the scheduler',
   'controller-manager': 'the controller manager',
+  'cloud-controller-manager': 'the cloud controller manager',
+  cloud: 'the cloud',
   etcd: 'etcd',
   kubectl: 'kubectl',
   kubeadm: 'kubeadm',

@@ -3,13 +3,14 @@ import type { Body, Message } from '../../kernel/types.ts';
 import { speakerAt } from '../narrate/speakers.ts';
 import { ACTS } from './acts.ts';
 import { API } from './api.ts';
+import { CLOUD } from './cloud.ts';
 import { ETCD } from './etcd.ts';
 import { NETWORK } from './network.ts';
 import { PROCESSES } from './processes.ts';
 import { RUNTIME } from './runtime.ts';
 import type { MessageType } from './type.ts';
 
-const TYPES = new Map(Object.entries({ ...ACTS, ...API, ...ETCD, ...NETWORK, ...PROCESSES, ...RUNTIME }));
+const TYPES = new Map(Object.entries({ ...ACTS, ...API, ...CLOUD, ...ETCD, ...NETWORK, ...PROCESSES, ...RUNTIME }));
 const UNDESCRIBED: MessageType = {};
 
 /** The row of a body's type; an empty one when nobody has described it. */

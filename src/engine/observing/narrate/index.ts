@@ -7,8 +7,8 @@ import type { EtcdEvent, EtcdWatchResponse } from '../../etcd/messages.ts';
 import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../../kernel/types.ts';
 import type { IptablesRestore } from '../../machine/messages.ts';
 import type { RuleChange } from '../../network/packet-filter.ts';
-
 import { isLight } from '../light-body.ts';
+import { cloudObjects } from '../message-types/cloud.ts';
 import { meaningOf } from '../message-types/index.ts';
 import { isClosed } from '../message-types/processes.ts';
 import { splitPath } from '../path.ts';
@@ -42,6 +42,10 @@ function tell(message: Message, past: Past): Told[] {
       return refused(message, body as ApiResponse, past);
     case 'apiRequest':
       return asked(message, body as ApiRequest, past);
+    case 'cloudRequest':
+    case 'cloudResponse':
+    case 'backendChanged':
+      return [{ component: 'cloud-controller-manager', fact: meaningOf(message), objects: cloudObjects(body) }];
     case 'watchEvents':
       return learned(message, body as unknown as WatchEvents);
     case 'connectionRefused':
@@ -189,6 +193,7 @@ function onNode(message: Message, past: Past): Told[] {
 const ENDS_ITSELF: Readonly<Record<string, 'lease-lost' | 'no-member'>> = {
   scheduler: 'lease-lost',
   'controller-manager': 'lease-lost',
+  'cloud-controller-manager': 'lease-lost',
   etcd: 'no-member',
 };
 

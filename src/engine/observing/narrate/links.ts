@@ -31,6 +31,8 @@ const TIMERS: readonly Timer[] = [
   'informer/',
   'election/',
   'probe/',
+  'operation/',
+  'backends',
   'retry',
   'relist',
   'status-batch',

@@ -6,6 +6,8 @@ const KNOWN: ReadonlySet<string> = new Set([
   'apiserver',
   'scheduler',
   'controller-manager',
+  'cloud-controller-manager',
+  'cloud',
   'etcd',
   'kubectl',
   'kubeadm',
@@ -13,7 +15,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   'load-balancer',
 ]);
 /** Of which there is one only. */
-const SINGLE: ReadonlySet<string> = new Set(['kubectl', 'load-balancer']);
+const SINGLE: ReadonlySet<string> = new Set(['kubectl', 'cloud', 'load-balancer']);
 
 const NODE = 'system:node:';
 const SERVICE_ACCOUNT = 'system:serviceaccount:kube-system:';
@@ -22,7 +24,7 @@ const SERVICE_ACCOUNT = 'system:serviceaccount:kube-system:';
 export function speakerOf(user: string, from: Address): Speaker {
   if (user.startsWith(NODE)) return `kubelet@${user.slice(NODE.length)}`;
   // Pods have accounts too: kube-proxy, kindnet and CoreDNS speak for themselves.
-  if (componentOf(from) === 'controller-manager' && user.startsWith(SERVICE_ACCOUNT))
+  if (componentOf(from).endsWith('controller-manager') && user.startsWith(SERVICE_ACCOUNT))
     return user.slice(SERVICE_ACCOUNT.length);
   return speakerAt(from);
 }

@@ -1,6 +1,10 @@
-import { isCurrent, type KubeProxyState } from '../kube-proxy/state.ts';
 import { serviceFragments } from '../network/fragments.ts';
-import type { HttpAnswer } from '../runtime/http-answers.ts';
+import { isCurrent, type KubeProxyState } from './state.ts';
+
+interface HttpAnswer {
+  readonly status: number;
+  readonly body: string;
+}
 
 /** `healthzBindAddress` of kube-proxy. */
 const HEALTHZ_PORT = 10_256;
