@@ -16,7 +16,8 @@ import { readManifests, withRemarks } from './api/manifests.ts';
 import type { KubernetesObject } from './api/object.ts';
 import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
-import type { Call } from './client/messages.ts';
+import { Calls } from './calls/calls.ts';
+import type { Call, WatchEvent } from './client/messages.ts';
 import type {
   ActiveFault,
   ApplyResult,
@@ -70,6 +71,11 @@ export { GroupError } from './acts/group-changes.ts';
 export type { RestRequest, RestResponse } from './acts/rest.ts';
 export type { Crash } from './acts/safety-net.ts';
 export { lineOfField } from './api/yaml.ts';
+export { Aside } from './calls/aside.ts';
+export { unanswered } from './calls/calls.ts';
+export { answerForwarded } from './calls/forward.ts';
+export { isLastPiece, type Piece } from './calls/pieces.ts';
+export type { WatchEvent } from './client/messages.ts';
 export type * from './door.ts';
 export { FAULT_KINDS, FaultError } from './faults/catalogue.ts';
 export { randomFault } from './faults/chaos.ts';
@@ -95,6 +101,7 @@ export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedC
 /** A cluster: acts, time, and what can be read of it. What it says, it says in facts. */
 export class SimulatedCluster implements Stage {
   readonly kernel: Kernel;
+  readonly calls: Calls;
   private readonly more: More;
   private readonly reading: Reading;
   private readonly deeds: Deeds;
@@ -108,6 +115,7 @@ export class SimulatedCluster implements Stage {
   constructor(kernel: Kernel, plan: Plan, more: More) {
     this.kernel = kernel;
     this.more = more;
+    this.calls = new Calls(kernel, (mark) => this.mark(mark));
     this.reading = new Reading(kernel, plan);
     this.deeds = new Deeds(kernel, more, {
       mark: (mark) => this.mark(mark),
@@ -231,6 +239,16 @@ export class SimulatedCluster implements Stage {
     if ('kind' in call) return responseOf({ status: call.code as number, body: call });
     const id = this.submitRequest(call);
     return responseOf(this.waitFor(() => this.answered(id)));
+  }
+
+  /** Sends a request without moving time; the answer comes while time moves. */
+  submit(request: RestRequest, onAnswer: (response: RestResponse) => void): void {
+    this.calls.open(request, (piece) => piece.is === 'answer' && onAnswer(piece.response));
+  }
+
+  /** Opens a watch without moving time; events come while time moves, until it ends or what comes back is called. */
+  watch(request: RestRequest, onEvent: (event: WatchEvent) => void, onEnd?: () => void): () => void {
+    return this.calls.watch(request, onEvent, onEnd);
   }
 
   delete(ref: ObjectRef, options: object = {}): Status | object {
@@ -490,6 +508,7 @@ export class SimulatedCluster implements Stage {
     followGroupChange(this.kernel, message);
     if (this.isReliving) return;
     for (const { builder } of this.observers) builder.delivered(message);
+    this.calls.delivered(message);
   }
 
   /** A caption that no message brings: what a user did to the machines themselves. */
@@ -506,6 +525,7 @@ export class SimulatedCluster implements Stage {
 
   /** Gives every observer a frame with what changed since its last. */
   publish(): void {
+    this.calls.timePassed();
     for (const observer of this.observers) {
       const { faults, planned } = this.more;
       const users = (since: number) => (this.more.users === undefined ? undefined : this.users(since));

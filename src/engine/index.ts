@@ -5,6 +5,7 @@
 
 import type { RestRequest, RestResponse } from './acts/rest.ts';
 import type { KubernetesObject } from './api/object.ts';
+import type { WatchEvent } from './client/messages.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
 import type {
   ApplyResult,
@@ -59,6 +60,8 @@ export interface Cluster {
   apply(manifests: string | object | readonly object[], options?: { namespace?: string }): ApplyResult[];
   delete(ref: ObjectRef, options?: object): Status | object;
   request(request: RestRequest): RestResponse;
+  submit(request: RestRequest, onAnswer: (response: RestResponse) => void): void;
+  watch(request: RestRequest, onEvent: (event: WatchEvent) => void, onEnd?: () => void): () => void;
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
   list(kind: string, namespace?: string): KubernetesObject[];
   advance(ms: number): void;

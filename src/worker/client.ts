@@ -1,5 +1,5 @@
 import { type LineListeners, openLine } from './line.ts';
-import type { FromWorker, HistoryView, Input, Query, QueryAnswers, ToWorker } from './protocol.ts';
+import type { FromWorker, HistoryView, Input, Query, QueryAnswers, ToWorker, VisitPiece } from './protocol.ts';
 import { isRecorded, recordedFrame } from './recorded.ts';
 
 type Create = Extract<ToWorker, { type: 'create' }>;
@@ -25,6 +25,8 @@ export interface EngineListeners extends Omit<LineListeners, 'hear'> {
   /** Of the other cluster of a comparison. */
   otherFrame(message: OtherFrame): void;
   compared(message: Compared): void;
+  /** For a real program that talks to the cluster. */
+  visited?(piece: VisitPiece): void;
 }
 
 /** The page's end of the line to the engine. */
@@ -80,6 +82,9 @@ export function startEngine(listeners: EngineListeners, inPage = false): Engine 
       case 'loading':
       case 'loaded':
         listeners.loading(message);
+        break;
+      case 'visited':
+        listeners.visited?.(message);
         break;
       case 'crashed':
         listeners.crashed(message);

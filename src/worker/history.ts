@@ -382,6 +382,10 @@ function titleOf(input: Input): string {
       return `${input.command.do} etcd member ${input.command.member ?? ''}`.trim();
     case 'inject':
       return `${input.fault.kind} ${[input.fault.target ?? []].flat().join(', ')}`.trim();
+    case 'request':
+      return `${input.request.method} ${input.request.path}`;
+    case 'stream':
+      return input.text ?? 'end a session';
     case 'heal':
       return 'heal';
     case 'type':

@@ -7,16 +7,10 @@ import { serveLesson } from './lessons/serve.ts';
 import { Player } from './player.ts';
 import { isBefore, type Script, scriptOf } from './playhead.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
+import type { Clock } from './real-time.ts';
 import { type Recorder, recordOf } from './recorder.ts';
 import { SideBySide } from './side-by-side.ts';
-
-/** The only place where real time enters. */
-export interface Clock {
-  /** Real milliseconds. */
-  now(): number;
-  /** Calls back after about that many real milliseconds, once. */
-  after(ms: number, callback: () => void): void;
-}
+import { Visitors } from './visitors.ts';
 
 /** Real time between ticks: about one per animation frame. */
 const TICK_MS = 16;
@@ -52,6 +46,7 @@ export class Host {
   private epoch = 0;
   private visible = true;
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.run, ...part }));
+  private readonly visitors: Visitors;
   private lastTick = 0;
   private ticking = false;
   private unobserve: (() => void) | undefined;
@@ -61,6 +56,15 @@ export class Host {
     this.post = send;
     this.clock = clock;
     this.outlives = outlives;
+    this.visitors = new Visitors({
+      clock,
+      player: this.player,
+      history: () => this.history,
+      returnToNewest: () => this.seek(Number.MAX_VALUE),
+      work: (run) => this.work(run),
+      tell: (piece) => send({ type: 'visited', ...piece }),
+    });
+    this.player.isVisited = () => this.visitors.haveTime;
   }
 
   receive(message: ToWorker): void {
@@ -123,6 +127,9 @@ export class Host {
         break;
       case 'compare':
         this.compare(message.what);
+        break;
+      case 'visit':
+        this.visitors.receive(message.visit);
         break;
       case 'query':
         this.post({
@@ -191,10 +198,16 @@ export class Host {
     this.ticking = false;
     if (!this.moving) return;
     const real = Math.min(this.clock.now() - this.lastTick, MAX_TICK_MS);
-    try {
+    this.work((stop) => {
       if (this.loading !== undefined) this.loadOn();
-      else if (this.comparison?.isBehind) this.comparison.follow(this.budget(), this.player.playing);
-      else this.player.advance(this.history as History, real, this.budget());
+      else if (this.comparison?.isBehind) this.comparison.follow(stop, this.player.playing);
+      else this.player.advance(this.history as History, real, stop);
+    });
+  }
+
+  private work(run: (stop: () => boolean) => void): void {
+    try {
+      run(this.budget());
       this.tellHistory();
     } catch (error) {
       this.stop(error);
@@ -222,7 +235,7 @@ export class Host {
   private tellBeat(to: 'next' | 'previous' | number, isStill: boolean): void {
     const { history } = this;
     const { story } = this.player;
-    if (history === undefined) return;
+    if (history === undefined || (to === 'next' && this.visitors.haveTime)) return;
     const earlier = to === 'next' ? undefined : story.earlier(to);
     if (earlier !== undefined) {
       history.seek(earlier.at);
@@ -245,6 +258,7 @@ export class Host {
     const isNew = history.input(input, reply);
     if (isNew === undefined) return;
     this.player.begin(history, still);
+    this.visitors.wake();
     if (isNew) this.tellHistory(history.branch);
     history.cluster.publish();
   }
@@ -281,7 +295,7 @@ export class Host {
       const message = {
         type: 'frame',
         epoch,
-        frame,
+        frame: this.visitors.echoes.over(frame),
         playback: this.player.playback(this.history as History),
         place,
       } as const;

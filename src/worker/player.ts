@@ -10,6 +10,8 @@ const STEP_LIMIT_MS = 600_000;
 /** How virtual time goes on: beat by beat, at a speed, or in steps. */
 export class Player {
   playing = false;
+  /** Whether time goes on for real programs that talk to the cluster: then nothing else moves it. */
+  isVisited: () => boolean = () => false;
   readonly story: Storyteller;
   private speed: Speed = 'story';
   /** While a step is made: where it began. */
@@ -21,6 +23,7 @@ export class Player {
 
   /** Whether time moves, or is going to. */
   isGoing(history: History): boolean {
+    if (this.isVisited()) return this.story.isBusy;
     return this.story.isBusy || (this.playing && (this.speed !== 'story' || this.isWaitedFor(history)));
   }
 
@@ -57,7 +60,7 @@ export class Player {
       return;
     }
     this.story.begin(history);
-    if (still !== undefined) this.story.goOn(1, still);
+    if (still !== undefined && !this.isVisited()) this.story.goOn(1, still);
   }
 
   /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */
@@ -67,6 +70,17 @@ export class Player {
       history.advanceTo(history.cluster.now + realMs * (this.speed === 'story' ? 1 : this.speed), stop);
       if (this.speed === 'story') this.story.keepUp(history.cluster.now);
     }
+  }
+
+  /** Virtual per real time for real programs: never slower than their own clocks. */
+  get visitedRate(): number {
+    return this.speed === 'story' ? 1 : Math.max(1, this.speed);
+  }
+
+  /** Moves on for them; the story keeps up. */
+  advanceVisited(history: History, realMs: number, stop: () => boolean): void {
+    this.story.keepUp(history.cluster.now);
+    history.advanceTo(history.cluster.now + realMs * this.visitedRate, stop);
   }
 
   /** To the moment after the next message that a viewer can see (of that component) has arrived. */
@@ -90,6 +104,7 @@ export class Player {
     const { playing, speed, story } = this;
     const { now } = history.cluster;
     const skipped: Skip | undefined = this.steppedFrom === undefined ? story.takeSkip() : skipOf(this.steppedFrom, now);
+    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.position };
     if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
     const told = story.position;
     const rate = !story.isBusy && this.isWaitedFor(history) ? 1 : story.rate;

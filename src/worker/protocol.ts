@@ -1,6 +1,7 @@
 /**
  * What the page and the worker say to each other: one union per direction, switched exhaustively on both sides.
  */
+
 import type { Act as Input, Outcome } from '../engine/acts/act.ts';
 import type { KubernetesObject } from '../engine/api/object.ts';
 import type {
@@ -21,6 +22,7 @@ import type {
 import type { Beat, Telling, Told } from '../engine/story/beat.ts';
 import type { LessonCall, LessonReply } from '../lessons/results.ts';
 import type { Fact } from '../words/facts.ts';
+import type { Visit, VisitPiece } from './visit.ts';
 
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
 export type Speed = number | 'story';
@@ -36,6 +38,7 @@ export interface Playback {
   readonly told?: Told;
 }
 
+export type { ToPage, Visit, VisitPiece } from './visit.ts';
 /** The user's acts: they replay, so each is plain data. */
 export type { Input };
 
@@ -200,6 +203,8 @@ export type ToWorker =
   | { readonly type: 'load'; readonly run: Run }
   /** Put another cluster beside the shown one, on the same clock; null ends it. */
   | { readonly type: 'compare'; readonly what: CompareWith | null }
+  /** From a real program, through the bridge; null: none may visit any more. */
+  | { readonly type: 'visit'; readonly visit: Visit | null }
   | { readonly type: 'query'; readonly id: number; readonly query: Query };
 
 export type FromWorker =
@@ -243,6 +248,7 @@ export type FromWorker =
       readonly catchingUp?: number;
       readonly error?: string;
     }
+  | ({ readonly type: 'visited' } & VisitPiece)
   | { readonly type: 'history'; readonly history: HistoryView }
   /** How far a run is loaded (0 to 1), or what came of it. */
   | { readonly type: 'loading'; readonly done: number }

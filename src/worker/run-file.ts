@@ -6,10 +6,10 @@ const RUN_VERSION = 2;
 export const MAX_LINK_CHARS = 64 * 1024;
 const MAX_LINK_BYTES = 16 * 1024 * 1024;
 /** A file holds several of the longest manifests. */
-const MAX_FILE_CHARS = 64 * 1024 * 1024;
+export const MAX_FILE_CHARS = 64 * 1024 * 1024;
 const MIB = 1024 * 1024;
 /** What a run from a stranger may ask of this machine. */
-const MAX_INPUTS = 5_000;
+export const MAX_INPUTS = 5_000;
 const MAX_UNTIL_MS = 7 * 24 * 3_600_000;
 const MAX_MACHINES = 200;
 
@@ -114,6 +114,13 @@ function readInput(value: unknown, where: string): RunInput {
       must('terminal', 'string');
       if (input.text !== undefined) must('text', 'string');
       break;
+    case 'request':
+      checkTexts(input.request, `${where}.input.request`, ['method', 'path']);
+      break;
+    case 'stream':
+      must('call', 'number');
+      if (input.text !== undefined) must('text', 'string');
+      break;
     case 'inject':
       if (typeof record(input.fault, `${where}.input.fault`).kind !== 'string')
         throw new RunError(`${where}.input.fault.kind: not a string`);
@@ -138,10 +145,11 @@ function readInput(value: unknown, where: string): RunInput {
   };
 }
 
-function checkRef(value: unknown, where: string): void {
+const checkRef = (value: unknown, where: string): void => checkTexts(value, where, ['kind', 'name']);
+
+function checkTexts(value: unknown, where: string, names: readonly string[]): void {
   const ref = record(value, where);
-  for (const name of ['kind', 'name'])
-    if (typeof ref[name] !== 'string') throw new RunError(`${where}.${name}: not a string`);
+  for (const name of names) if (typeof ref[name] !== 'string') throw new RunError(`${where}.${name}: not a string`);
 }
 
 function position(value: Record<string, unknown>, where: string): { readonly at: number; readonly after: number } {

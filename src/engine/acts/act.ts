@@ -5,6 +5,7 @@ import type { Call } from '../client/messages.ts';
 import type { ActiveFault, ApplyResult, EtcdCommand, Fault, ObjectRef } from '../door.ts';
 import type { RawOutcome } from '../kubectl/state.ts';
 import type { UsersSpec } from '../users/view.ts';
+import type { RestRequest } from './rest.ts';
 
 /**
  * What a user does to a cluster: buttons, the editor, embeds, links and saved runs all say it like this. It is written
@@ -30,6 +31,10 @@ export type Act =
   | { readonly act: 'type'; readonly terminal: string; readonly text: string }
   /** Leaves the editor that is open at a terminal, with what is saved; without text nothing is. */
   | { readonly act: 'leaveEditor'; readonly terminal: string; readonly text?: string }
+  /** A write of a real program, through the bridge. */
+  | { readonly act: 'request'; readonly request: RestRequest }
+  /** What it says in a session with a container: a line, without text the end of its input, or that it hangs up. */
+  | { readonly act: 'stream'; readonly call: number; readonly text?: string; readonly isOver?: boolean }
   | { readonly act: 'inject'; readonly fault: Fault }
   | { readonly act: 'heal'; readonly id?: string }
   /** Users begin to ask; who has their name already does this instead. */
@@ -54,6 +59,11 @@ export class Refusal extends Error {
 
 /** What acts need of a cluster: to start what they do, and to ask, once, for what came of it. */
 export interface Stage {
+  readonly calls: {
+    open(request: RestRequest): number;
+    type(id: number, text?: string): void;
+    close(id: number): void;
+  };
   parse(text: string): Manifests;
   submitApply(objects: readonly KubernetesObject[], namespace: string): number;
   applied(id: number): ApplyResult[] | undefined;

@@ -96,6 +96,21 @@ const ACTS: Acts = {
       return () => ({});
     },
   },
+  request: {
+    line: () => undefined,
+    start: ({ calls }, { request }) => {
+      calls.open(request);
+      return () => ({});
+    },
+  },
+  stream: {
+    line: () => undefined,
+    start: ({ calls }, { call, text, isOver }) => {
+      if (isOver) calls.close(call);
+      else calls.type(call, text);
+      return () => ({});
+    },
+  },
   inject: {
     line: () => undefined,
     start: (stage, { fault }) => {

@@ -34,6 +34,7 @@ export function callOf({ method, path, query, headers, body }: RestRequest): Cal
     parsed[decodeURIComponent(name)] ??= decodeURIComponent(value);
   }
   const lower = Object.fromEntries(Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]));
+  const { 'impersonate-user': user, 'impersonate-group': groups, 'user-agent': agent } = lower;
   return {
     method: method.toUpperCase() as Call['method'],
     path: bare,
@@ -41,6 +42,8 @@ export function callOf({ method, path, query, headers, body }: RestRequest): Cal
     contentType: lower['content-type']?.split(';')[0]?.trim(),
     accept: lower.accept,
     body,
+    ...(agent && { agent: agent.split('/')[0] }),
+    ...(user && { impersonate: { user, ...(groups && { groups: groups.split(/, */) }) } }),
   };
 }
 

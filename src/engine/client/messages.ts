@@ -11,6 +11,8 @@ export interface Call {
   readonly contentType?: string;
   readonly accept?: string;
   readonly body?: unknown;
+  /** The program that asks, where that is not the client itself. */
+  readonly agent?: string;
   /** Whom it is made as instead of the one who asks, who has to be allowed to do so. */
   readonly impersonate?: { readonly user: string; readonly groups?: readonly string[] };
   /** It goes to the cloud instead: see `cloudCall`. */

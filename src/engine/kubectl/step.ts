@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../api/object.ts';
 import { internalError, serviceUnavailable } from '../api/status.ts';
 import { call, receive } from '../client/client.ts';
 import { type Answer, isSuccess } from '../client/messages.ts';
-import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../kernel/types.ts';
+import { type Body, type Effect, type Env, type Step, send, type TimerBody, timer } from '../kernel/types.ts';
 import { laptopPart, type Place } from '../laptop/part.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
@@ -32,6 +32,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
     const running: Running = { id: command.id, command, outcomes: [] };
     return next(state, running, env);
   }
+  // Of another program on this computer, which listens for the answer itself.
+  if ('relay' in body) return [send(state.client.server, body.relay as Body)];
   if (body.type === 'raw') {
     const { id, call: what } = body as RawCommand;
     return call(state.client, env, what, { raw: id }, { timeoutMs: TIMEOUT_MS });
@@ -150,7 +152,8 @@ function failure(answer: Answer): Outcome {
   return { verb: 'failed', status: (answer.status === 0 ? connectionStatus(answer) : answer.body) as object };
 }
 
-function connectionStatus({ error }: Answer): object {
+/** What kubectl says when no answer has come. */
+export function connectionStatus({ error }: Pick<Answer, 'error'>): object {
   const why = {
     refused: 'The connection to the server was refused - did you specify the right host or port?',
     timeout:

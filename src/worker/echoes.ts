@@ -1,0 +1,35 @@
+import type { Frame, MessageView } from '../engine/door.ts';
+
+/** Real time of one hop: at 1× the hop itself is over within a single frame. */
+const HOP_MS = 350;
+const MOST_ECHOES = 48;
+
+/** The ways that requests of real programs took, shown once more slowly enough to be followed. */
+export class Echoes {
+  private flights: MessageView[] = [];
+  /** Below zero, where no message of the run is. */
+  private nextId = -1;
+
+  /** `rate`: virtual per real time. */
+  add(way: readonly MessageView[], now: number, rate: number): void {
+    this.flights = this.flights.filter(({ dueAt }) => dueAt > now).slice(-MOST_ECHOES);
+    for (const [hop, message] of way.entries()) {
+      const sentAt = now + hop * HOP_MS * rate;
+      this.flights.push({ ...message, id: this.nextId--, cause: 0, sentAt, dueAt: sentAt + HOP_MS * rate });
+    }
+  }
+
+  clear(): void {
+    this.flights = [];
+  }
+
+  isFlying(now: number): boolean {
+    return this.flights.some(({ dueAt }) => dueAt > now);
+  }
+
+  /** The frame with those that are on their way. */
+  over(frame: Frame): Frame {
+    const flying = this.flights.filter(({ sentAt, dueAt }) => sentAt <= frame.now && frame.now < dueAt);
+    return flying.length === 0 ? frame : { ...frame, inFlight: [...flying, ...frame.inFlight] };
+  }
+}

@@ -1,0 +1,25 @@
+/** What the bridge and a cluster say to each other about the requests of real programs. */
+import type { RestRequest } from '../engine/acts/rest.ts';
+import type { Forwarded, Piece } from '../engine/calls/pieces.ts';
+
+/** What an exchange begins with. */
+export type Opening =
+  | { readonly do: 'open'; readonly request: RestRequest }
+  | { readonly do: 'forward'; readonly forwarded: Forwarded };
+
+export type Visit = { readonly id: number } & (
+  | Opening
+  /** A line for a session; without text, the end of its input. */
+  | { readonly do: 'type'; readonly text?: string }
+  | { readonly do: 'close' }
+);
+
+export interface VisitPiece {
+  readonly id: number;
+  readonly piece: Piece;
+}
+
+/** What the bridge says to a page. */
+export type ToPage =
+  /** `isYours`: no other page is the cluster. */
+  { readonly do: 'greet'; readonly isYours: boolean; readonly exportLine: string } | Visit;

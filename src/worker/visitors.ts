@@ -1,0 +1,191 @@
+import {
+  Aside,
+  answerForwarded,
+  isLastPiece,
+  type Piece,
+  type RestRequest,
+  type SimulatedCluster,
+  unanswered,
+} from '../engine/cluster.ts';
+import { Echoes } from './echoes.ts';
+import type { History } from './history.ts';
+import type { Player } from './player.ts';
+import type { Input } from './protocol.ts';
+import { type Clock, Pulse } from './real-time.ts';
+import { MAX_FILE_CHARS, MAX_INPUTS } from './run-file.ts';
+import type { Visit, VisitPiece } from './visit.ts';
+
+/** What visitors need of whoever runs the cluster. */
+interface House {
+  readonly clock: Clock;
+  readonly player: Player;
+  history(): History | undefined;
+  returnToNewest(): void;
+  /** Runs what may make the engine fail; `stop` says when the processor has had enough. */
+  work(run: (stop: () => boolean) => void): void;
+  tell(piece: VisitPiece): void;
+}
+
+/** A read that is made aside, or a call in the cluster itself. */
+type Exchange = { isWaiting: boolean } & (
+  | { readonly aside: Aside }
+  | { readonly call: number; readonly cluster: SimulatedCluster; readonly isSession: boolean }
+);
+
+const BUSY_MS = 16;
+const REST_MS = 1_000;
+/** kubectl hangs up after each command; whoever types the next one expects that time has passed in between. */
+const LINGER_MS = 120_000;
+/** So much of what a saved run may hold is left to visitors. */
+const SHARE = 0.8;
+
+const FULL = {
+  kind: 'Status',
+  apiVersion: 'v1',
+  status: 'Failure',
+  code: 507,
+  message: 'this run has as many writes as can be saved: make a new cluster in the page, or use `kube-orrery serve`',
+};
+
+/** Whether a request changes nothing. */
+const isRead = ({ method, path, query }: RestRequest): boolean =>
+  !/\/pods\/[^/]+\/(exec|attach)$/.test(path) &&
+  (method === 'GET' || query?.dryRun === 'All' || /^\/apis\/auth(entic|oriz)ation\.k8s\.io\//.test(path));
+
+/** Real programs that talk to the page's cluster: their writes are acts of the run, their reads are not, and time goes on for them. */
+export class Visitors {
+  readonly echoes = new Echoes();
+  private readonly house: House;
+  private readonly pulse: Pulse;
+  private readonly exchanges = new Map<number, Exchange>();
+  private heardAt = Number.NEGATIVE_INFINITY;
+  /** The run and branch that they talk to. */
+  private script: History['script'] | undefined;
+  private writtenChars = 0;
+
+  constructor(house: House) {
+    this.house = house;
+    this.pulse = new Pulse(house.clock, (realMs) => this.beat(realMs));
+  }
+
+  /** Whether time is theirs just now. The past can be looked at in peace, and a pause counts once all have hung up. */
+  get haveTime(): boolean {
+    if (!this.areThere || this.house.history()?.isPast !== false) return false;
+    return this.exchanges.size > 0 || this.house.player.playing || this.echoes.isFlying(this.now);
+  }
+
+  private get areThere(): boolean {
+    return this.exchanges.size > 0 || this.house.clock.now() - this.heardAt < LINGER_MS;
+  }
+
+  private get now(): number {
+    return this.house.history()?.cluster.now ?? 0;
+  }
+
+  /** Null: nobody may visit any more. */
+  receive(visit: Visit | null): void {
+    this.pulse.catchUp(2 * BUSY_MS);
+    this.dropStale();
+    this.heardAt = visit === null ? Number.NEGATIVE_INFINITY : this.house.clock.now();
+    this.pulse.wake(BUSY_MS);
+    if (visit === null) for (const id of [...this.exchanges.keys()]) this.take({ do: 'close', id });
+    else this.take(visit);
+  }
+
+  /** The user has done something, which is not to wait for the end of a rest. */
+  wake(): void {
+    if (this.areThere) this.pulse.wake(BUSY_MS);
+  }
+
+  private take(visit: Visit): void {
+    const { id } = visit;
+    const history = this.house.history();
+    if (history === undefined) this.tell(id, unanswered('refused'));
+    else if (visit.do === 'forward') this.tell(id, answerForwarded(history.cluster, visit.forwarded));
+    else if (visit.do === 'open') {
+      if (history.isPast) this.house.returnToNewest();
+      if (isRead(visit.request)) this.read(history, id, visit.request);
+      else this.write(history, id, visit.request);
+    } else {
+      const exchange = this.exchanges.get(id);
+      if (visit.do === 'close') this.exchanges.delete(id);
+      if (exchange === undefined || 'aside' in exchange || !exchange.isSession) return;
+      const said = visit.do === 'close' ? { isOver: true } : { text: visit.text };
+      this.act(history, id, { act: 'stream', call: exchange.call, ...said });
+    }
+  }
+
+  private read({ cluster }: History, id: number, request: RestRequest): void {
+    try {
+      const aside = new Aside(cluster, request);
+      this.exchanges.set(id, { aside, isWaiting: true });
+      this.echoes.add(aside.way, cluster.now, this.house.player.visitedRate);
+    } catch {
+      // Only the copy has failed.
+      this.tell(id, unanswered('lost'));
+    }
+  }
+
+  private write(history: History, id: number, request: RestRequest): void {
+    const { cluster } = history;
+    this.act(history, id, { act: 'request', request }, () => {
+      const call = cluster.calls.expect(request, (piece) => {
+        const exchange = this.exchanges.get(id);
+        if (exchange?.isWaiting) this.echoes.add(cluster.calls.wayOf(call), cluster.now, this.house.player.visitedRate);
+        if (exchange !== undefined) this.tell(id, piece);
+      });
+      this.exchanges.set(id, { call, cluster, isWaiting: true, isSession: request.query?.stdout !== undefined });
+    });
+  }
+
+  private act(history: History, id: number, input: Input, listen?: () => void): void {
+    this.writtenChars += JSON.stringify(input, null, 1).length;
+    if (history.script.inputs.length >= MAX_INPUTS * SHARE || this.writtenChars > MAX_FILE_CHARS * SHARE) {
+      this.tell(id, { is: 'answer', response: { status: FULL.code, headers: {}, body: FULL } });
+      return;
+    }
+    listen?.();
+    history.input(input, () => {});
+    this.house.player.begin(history);
+  }
+
+  private tell(id: number, piece: Piece): void {
+    const exchange = this.exchanges.get(id);
+    if (exchange !== undefined) exchange.isWaiting = false;
+    if (isLastPiece(piece)) this.exchanges.delete(id);
+    this.house.tell({ id, piece });
+  }
+
+  /** Another run or branch is another cluster to them; a call does not even outlive a look into the past. */
+  private dropStale(): void {
+    const history = this.house.history();
+    const isOther = history?.script !== this.script;
+    this.script = history?.script;
+    if (isOther) {
+      this.echoes.clear();
+      this.writtenChars = JSON.stringify(history?.script.inputs ?? []).length;
+    }
+    for (const [id, exchange] of this.exchanges) {
+      const isLeft =
+        'aside' in exchange ? exchange.isWaiting && history?.isPast : exchange.cluster !== history?.cluster;
+      if (isOther || isLeft) this.tell(id, unanswered('lost'));
+    }
+  }
+
+  private beat(realMs: number): number | undefined {
+    this.dropStale();
+    const history = this.house.history();
+    if (history === undefined) return undefined;
+    const { cluster } = history;
+    this.house.work((stop) => {
+      if (!this.areThere) cluster.publish();
+      if (!this.haveTime) return;
+      this.house.player.advanceVisited(history, realMs, stop);
+      for (const [id, exchange] of this.exchanges)
+        if ('aside' in exchange) for (const piece of exchange.aside.take(cluster)) this.tell(id, piece);
+    });
+    if (!this.areThere) return undefined;
+    const isWaitedFor = [...this.exchanges.values()].some(({ isWaiting }) => isWaiting);
+    return isWaitedFor || !cluster.settled || cluster.isAsked || this.echoes.isFlying(cluster.now) ? BUSY_MS : REST_MS;
+  }
+}
