@@ -1,62 +1,91 @@
 #!/usr/bin/env node
-// Serves the built page: `npx kube-orrery [--port 4173] [--host 127.0.0.1]`.
-import { networkInterfaces } from 'node:os';
+// Serves the built page, the API of its cluster and a classroom, or runs a cluster without a page: `--help`.
+import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
-import { serve } from './serve.mjs';
+import { readArguments, USAGE } from './arguments.mjs';
+import { addressesOf, serve } from './serve.mjs';
 
-const USAGE = `Usage: kube-orrery [--port <number>] [--host <address>]
-
-Serves Orrery, a working model of Kubernetes that runs in the browser.
-
-  --port   where it listens; without it 4173, or the next free one
-  --host   whom it listens to; without it 127.0.0.1, which is this computer alone.
-           0.0.0.0 lets others in your network open it too.`;
 const USUAL_PORT = 4173;
 
-const { port, host, help } = readArguments();
-if (help) {
-  console.log(USAGE);
-} else {
-  const server = await open(port ?? USUAL_PORT);
-  console.log(`Orrery is at ${addressesOf(server.address()).join(' and ')}`);
+let asked;
+try {
+  asked = readArguments(process.argv.slice(2));
+} catch (error) {
+  stop(`${error.message}\n\n${USAGE}`, 2);
+}
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());
+if (asked.help) console.log(USAGE);
+else if (asked.command === 'serve') await serveCluster(asked);
+else await servePage(asked);
+
+async function servePage({ command, port, host = command === 'classroom' ? '0.0.0.0' : '127.0.0.1' }) {
+  const extensions = [];
+  const lines = [];
+  let addresses = [];
+  if (command === 'classroom') {
+    extensions.push(await (await load('broker')).openBroker(() => addresses));
+    lines.push('Choose "Teach a class" in its menu: it shows the link and the code for your students.');
+  }
+  // After `vite build` alone there is a page, but no bridge.
+  if (!asked['no-api'] && existsSync(builtAt('bridge'))) {
+    const { openApi, bridgeToPages } = await load('bridge');
+    const api = await listening(openApi, 'api-port');
+    extensions.push(bridgeToPages(api));
+    lines.push('While it is open, your own kubectl reaches its cluster after:', api.exportLine);
+  }
+  addresses = addressesOf(await openPage({ host, port: port ?? USUAL_PORT, extensions }));
+  console.log([`Orrery is at ${addresses.join(' and ')}`, ...lines].join('\n'));
 }
 
-function readArguments() {
+async function openPage(options) {
   try {
-    const { values } = parseArgs({
-      options: {
-        port: { type: 'string' },
-        host: { type: 'string', default: '127.0.0.1' },
-        help: { type: 'boolean', short: 'h', default: false },
-      },
-    });
-    const port = values.port === undefined ? undefined : Number(values.port);
-    if (port !== undefined && !(/^\d+$/.test(values.port) && port <= 65_535))
-      throw new Error(`--port has to be a number from 0 to 65535, not ${values.port}.`);
-    return { ...values, port };
+    return await serve(fileURLToPath(new URL('../dist', import.meta.url)), options);
   } catch (error) {
-    stop(`${error.message}\n\n${USAGE}`, 2);
+    if (error.code !== 'EADDRINUSE') stop(`${options.host} cannot be listened at: ${error.message}`);
+    if (asked.port !== undefined) stop(taken('port'));
+    return openPage({ ...options, port: options.port + 1 });
   }
 }
 
-async function open(at) {
-  const page = fileURLToPath(new URL('../dist', import.meta.url));
+async function serveCluster({ seed = 1, profile, workers, speed = 1 }) {
+  const { createCluster, openApi, runHeadless } = await load('headless');
+  let cluster;
   try {
-    return await serve(page, { host, port: at });
+    cluster = createCluster({ seed, profile, workers });
   } catch (error) {
-    if (error.code !== 'EADDRINUSE') stop(`${host} cannot be listened at: ${error.message}`);
-    if (port !== undefined) stop(`Port ${port} is taken; choose another one with --port.`);
-    return open(at + 1);
+    stop(error.message, 2);
+  }
+  cluster.outlive(({ address, error }) => console.error(`The model of ${address} failed, and starts again: ${error}`));
+  const api = await listening(openApi, 'port');
+  runHeadless(cluster, api.board, speed);
+  // Standard output has only what a script can evaluate.
+  console.error(`A cluster is at ${api.url}; Ctrl-C ends it.`);
+  console.log(api.exportLine);
+}
+
+async function listening(openApi, flag) {
+  try {
+    const api = await openApi({ port: asked[flag], kubeconfig: asked.kubeconfig });
+    process.on('exit', api.close);
+    return api;
+  } catch (error) {
+    if (error.code === 'EEXIST')
+      stop(`${asked.kubeconfig} exists and is left alone; name a new file with --kubeconfig.`);
+    stop(error.code === 'EADDRINUSE' ? taken(flag) : `The API cannot be served: ${error.message}`);
   }
 }
 
-/** Where a browser finds it; who listens to the whole network has an address in each. */
-function addressesOf({ address, family, port: at }) {
-  if (address !== '0.0.0.0' && address !== '::')
-    return [`http://${family === 'IPv6' ? `[${address}]` : address}:${at}/`];
-  const own = Object.values(networkInterfaces()).flat();
-  return own.filter((one) => one.family === 'IPv4').map((one) => `http://${one.address}:${at}/`);
+function builtAt(part) {
+  return new URL(`../lib/${part}.js`, import.meta.url);
+}
+
+function load(part) {
+  if (!existsSync(builtAt(part))) stop('This has not been built yet: run `npm run build` first.');
+  return import(builtAt(part));
+}
+
+function taken(flag) {
+  return `Port ${asked[flag]} is taken; choose another one with --${flag}.`;
 }
 
 function stop(sentence, code = 1) {

@@ -1,6 +1,8 @@
 // A plain static server, as most hosts are: it says what type a file has, and nothing that would help the page.
-import { createReadStream, statSync } from 'node:fs';
+
+import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { networkInterfaces } from 'node:os';
 import { extname, join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGzip } from 'node:zlib';
@@ -14,14 +16,46 @@ const TYPES = {
   '.woff2': 'font/woff2',
 };
 
+/** @type {readonly import('../src/server/extension.ts').Extension[]} */
+const NO_EXTENSIONS = [];
+
 /** Resolves to a server that answers with the files of a directory; rejects when it cannot listen. Port 0 is any free one. */
-export async function serve(directory, { host = '127.0.0.1', port = 0 } = {}) {
-  const server = createServer(filesOf(directory));
+export async function serve(directory, { host = '127.0.0.1', port = 0, extensions = NO_EXTENSIONS } = {}) {
+  const server = createServer(withOffers(directory, extensions));
+  server.on('upgrade', (request, wire, unread) => {
+    const extension = extensions.find(({ name }) => request.url === `/${name}`);
+    if (extension === undefined) wire.destroy();
+    else extension.upgrade(request, wire, unread);
+  });
   await new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, host, resolve);
   });
   return server;
+}
+
+/** Where a browser finds a server; who listens to the whole network has an address in each. */
+export function addressesOf(server) {
+  const { address, family, port } = server.address();
+  if (address !== '0.0.0.0' && address !== '::')
+    return [`http://${family === 'IPv6' ? `[${address}]` : address}:${port}/`];
+  const own = Object.values(networkInterfaces()).flat();
+  return own.filter((one) => one.family === 'IPv4').map((one) => `http://${one.address}:${port}/`);
+}
+
+/** Pages are told in their head what this server has besides files. */
+function withOffers(directory, extensions) {
+  const files = filesOf(directory);
+  return (request, response) => {
+    const file = fileAt(directory, request.url);
+    if (extensions.length === 0 || !file?.endsWith('index.html')) return files(request, response);
+    const offers = extensions.map(({ name, offer }) => {
+      const content = offer(request);
+      return content === undefined ? '' : `<meta name="orrery-${name}" content="${content}">`;
+    });
+    response.writeHead(200, { 'content-type': TYPES['.html'], 'cache-control': 'no-store' });
+    response.end(readFileSync(file, 'utf8').replace('</head>', `${offers.join('')}</head>`));
+  };
 }
 
 /** Answers requests with the files of a directory. */

@@ -1,4 +1,5 @@
-// Builds what programs in Node import of the package, into lib/: the engine as one file, and its types.
+// Builds what runs in Node, into lib/: the engine with its types, and the servers that bin/ starts.
+// `--no-types` leaves out what only programs that import the package need.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -7,24 +8,35 @@ import { build } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-rmSync(join(root, 'lib'), { recursive: true, force: true });
-await buildEngine();
-writeTypes();
+const ENTRIES = {
+  index: 'src/engine/index.ts',
+  bridge: 'src/server/bridge/pages.ts',
+  headless: 'src/server/bridge/headless.ts',
+};
 
-async function buildEngine() {
+rmSync(join(root, 'lib'), { recursive: true, force: true });
+await bundle();
+if (!process.argv.includes('--no-types')) writeTypes();
+
+async function bundle() {
   await build({
     root,
     configFile: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    define: { 'process.env.NODE_ENV': '"production"' },
+    define: {
+      'process.env.NODE_ENV': '"production"',
+      // ws would look for native helpers, which no bundle has.
+      'process.env.WS_NO_BUFFER_UTIL': 'true',
+      'process.env.WS_NO_UTF_8_VALIDATE': 'true',
+    },
     build: {
-      ssr: 'src/engine/index.ts',
+      ssr: true,
       outDir: 'lib',
       target: 'node20',
       minify: true,
       copyPublicDir: false,
-      rolldownOptions: { output: { entryFileNames: 'index.js', codeSplitting: false } },
+      rolldownOptions: { input: ENTRIES, output: { entryFileNames: '[name].js', chunkFileNames: 'shared-[hash].js' } },
     },
   });
 }

@@ -201,6 +201,7 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
       ? undefined
       : 'lessons know no worker and no page';
   if (target !== undefined && isIn(target, 'lessons')) return undefined;
+  if (area === 'server') return target !== undefined && isIn(target, 'ui') ? 'a server does not know ui' : undefined;
   if (area === 'worker') {
     if (target === undefined)
       return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;

@@ -1,0 +1,91 @@
+import { once } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { writeAnswer, writePiece } from './answers.ts';
+import { newCredentials } from './credentials.ts';
+import { admit, refuseUpgrade } from './guards.ts';
+import { writeKubeconfig } from './kubeconfig.ts';
+import { refusalOf } from './refusal.ts';
+import { requestOf } from './requests.ts';
+import { Switchboard } from './switchboard.ts';
+import { upgrade } from './upgrades.ts';
+
+export interface ApiOptions {
+  /** Without it, any free one. */
+  readonly port?: number;
+  /** Where the configuration for clients is written. */
+  readonly kubeconfig?: string;
+}
+
+export interface Api {
+  readonly url: string;
+  readonly kubeconfig: string;
+  readonly exportLine: string;
+  /** Where a cluster is plugged in. */
+  readonly board: Switchboard;
+  /** Hangs up on everybody, and removes the configuration. */
+  close(): void;
+}
+
+/** Serves the Kubernetes API over TLS on 127.0.0.1, for whatever cluster is plugged in. */
+export async function openApi({ port = 0, kubeconfig }: ApiOptions = {}): Promise<Api> {
+  const credentials = await newCredentials();
+  const { cert, key, token } = credentials;
+  const board = new Switchboard();
+  const server = createServer(
+    { cert, key, keepAliveTimeout: 120_000 },
+    (incoming, out) => void answer(incoming, out, token, board),
+  );
+  server.on('upgrade', (incoming: IncomingMessage, wire: Duplex, unread: Buffer) => {
+    try {
+      admit(incoming, token);
+      upgrade(incoming, wire, unread, board);
+    } catch (error) {
+      refuseUpgrade(wire, refusalOf(error));
+    }
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  try {
+    const { path, exportLine, remove } = writeKubeconfig(url, credentials, kubeconfig);
+    const close = (): void => {
+      board.plug(undefined);
+      server.close().closeAllConnections();
+      remove();
+    };
+    return { url, kubeconfig: path, exportLine, board, close };
+  } catch (error) {
+    server.close();
+    throw error;
+  }
+}
+
+async function answer(
+  incoming: IncomingMessage,
+  out: ServerResponse,
+  token: string,
+  board: Switchboard,
+): Promise<void> {
+  const refuse = (error: unknown): void => {
+    const { code, status } = refusalOf(error);
+    if (out.headersSent) out.destroy();
+    else writeAnswer(out, { status: code, headers: {}, body: status });
+  };
+  try {
+    admit(incoming, token);
+    const request = await requestOf(incoming);
+    if (out.destroyed) return;
+    const { close } = board.open({ do: 'open', request }, (piece) => {
+      try {
+        writePiece(out, request, piece);
+      } catch (error) {
+        refuse(error);
+      }
+    });
+    out.on('close', close);
+  } catch (error) {
+    refuse(error);
+  }
+}

@@ -1,0 +1,55 @@
+import { answerForwarded, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
+import { type Clock, Pulse } from '../../worker/real-time.ts';
+import type { Visit } from '../../worker/visit.ts';
+import type { Switchboard } from './switchboard.ts';
+
+export { createCluster } from '../../engine/cluster.ts';
+export { openApi } from './api.ts';
+
+const BUSY_MS = 5;
+const REST_MS = 500;
+/** Processor time after which clients are heard again, however far behind the cluster is. */
+const BUDGET_MS = 50;
+
+/** Runs a cluster behind the API without a page, so many times as fast as real time; what comes back stops it. */
+export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed: number): () => void {
+  const clock: Clock = { now: () => performance.now(), after: (ms, call) => void setTimeout(call, ms).unref() };
+  const calls = new Map<number, number>();
+  const waiting = new Set<number>();
+  let isStopped = false;
+  const pulse = new Pulse(clock, (realMs) => {
+    if (isStopped) return undefined;
+    const deadline = clock.now() + BUDGET_MS;
+    cluster.advanceTo(cluster.now + realMs * speed, () => clock.now() > deadline);
+    const nextAt = waiting.size > 0 ? 0 : (cluster.kernel.agenda.nextPendingAt() ?? Number.POSITIVE_INFINITY);
+    return Math.max(BUSY_MS, Math.min(REST_MS, nextAt - cluster.now) / Math.max(1, speed));
+  });
+  const tell = (id: number, piece: Piece): void => {
+    waiting.delete(id);
+    if (isLastPiece(piece)) calls.delete(id);
+    board.hear({ id, piece });
+  };
+  board.plug((visit: Visit): void => {
+    const { id } = visit;
+    pulse.catchUp(BUDGET_MS * 2);
+    pulse.wake(BUSY_MS);
+    const call = calls.get(id);
+    if (visit.do === 'forward') tell(id, answerForwarded(cluster, visit.forwarded));
+    else if (visit.do === 'open') {
+      waiting.add(id);
+      calls.set(
+        id,
+        cluster.calls.open(visit.request, (piece) => tell(id, piece)),
+      );
+    } else if (call !== undefined && visit.do === 'type') cluster.calls.type(call, visit.text);
+    else if (call !== undefined) {
+      cluster.calls.close(call);
+      calls.delete(id);
+      waiting.delete(id);
+    }
+  });
+  pulse.wake(BUSY_MS);
+  return () => {
+    isStopped = true;
+  };
+}

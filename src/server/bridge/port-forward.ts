@@ -1,0 +1,69 @@
+import { createServer } from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { WebSocket } from 'ws';
+import type { RestRequest, RestResponse } from '../../engine/acts/rest.ts';
+import type { Opening } from '../../worker/visit.ts';
+import { messageOf } from './refusal.ts';
+import { Spdy, streamTo } from './spdy.ts';
+import type { Switchboard } from './switchboard.ts';
+
+/** One connection to a port of the pod, and where it is told why that failed. */
+interface Connection {
+  readonly port: number;
+  readonly data: Duplex;
+  readonly errors: Duplex;
+}
+
+/** As kubectl does it: a pair of streams for each connection. Source: client-go/tools/portforward/portforward.go */
+export function forwardOverSpdy(wire: Duplex, head: RestRequest, board: Switchboard): void {
+  const waiting = new Map<string | undefined, Duplex>();
+  new Spdy(wire, (stream, headers) => {
+    const pair = headers.get('requestid');
+    const errors = waiting.get(pair);
+    waiting.delete(pair);
+    if (errors === undefined) waiting.set(pair, stream);
+    else serve({ port: Number(headers.get('port')), data: stream, errors }, head, board);
+  });
+}
+
+/** As libraries do it: a pair of channels for each port. Source: kubelet/pkg/cri/streaming/portforward/websocket.go */
+export function forwardOverChannels(
+  socket: WebSocket,
+  ports: readonly number[],
+  head: RestRequest,
+  board: Switchboard,
+): void {
+  const channel = (number: number, port: number): Duplex => {
+    socket.send(Buffer.of(number, port & 0xff, port >> 8));
+    const stream = streamTo((chunk) => socket.send(Buffer.concat([Buffer.of(number), chunk])));
+    socket.on('message', (data: Buffer) => data[0] === number && stream.push(data.subarray(1)));
+    socket.on('close', () => stream.destroy());
+    return stream;
+  };
+  let open = ports.length;
+  for (const [i, port] of ports.entries()) {
+    const connection = { port, data: channel(2 * i, port), errors: channel(2 * i + 1, port) };
+    connection.errors.on('close', () => --open === 0 && socket.close(1000));
+    serve(connection, head, board);
+  }
+}
+
+/** The model's pods speak HTTP and nothing else, so requests are read here and answered one by one. */
+function serve({ port, data, errors }: Connection, head: RestRequest, board: Switchboard): void {
+  const [, , , , namespace = '', , pod = ''] = head.path.split('/');
+  const ask = (opening: Opening): Promise<RestResponse> =>
+    new Promise((resolve) => board.open(opening, (piece) => piece.is === 'answer' && resolve(piece.response)));
+  const server = createServer(async ({ url: path = '/', headers: { host = '' } }, out) => {
+    // The API server has to be there, and to allow it; that it has no tunnel to give is no refusal.
+    const asked = await ask({ do: 'open', request: { ...head, method: 'GET', query: {} } });
+    const forwarded = { namespace, pod, port, host, path };
+    const { status, body } = asked.status === 405 ? await ask({ do: 'forward', forwarded }) : asked;
+    if (typeof body === 'string') {
+      const type = body.startsWith('<') ? 'text/html' : 'text/plain';
+      out.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(body) }).end(body);
+    } else errors.write(messageOf(body), () => data.destroy());
+  });
+  data.on('close', () => errors.end());
+  // A client may have finished writing before its answer comes.
+  Object.assign(server, { httpAllowHalfOpen: true }).emit('connection', data);
+}

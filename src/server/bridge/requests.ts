@@ -1,0 +1,52 @@
+import type { IncomingMessage } from 'node:http';
+import { callOf, type RestRequest } from '../../engine/acts/rest.ts';
+import { parseJson } from '../../engine/api/json.ts';
+import { PROTOBUF } from '../../engine/client/messages.ts';
+import { decodeProtobuf } from './protobuf.ts';
+import { messageOf, Refusal } from './refusal.ts';
+
+/** Source: staging/src/k8s.io/apiserver/pkg/server/config.go (MaxRequestBodyBytes) */
+export const MAX_BODY_BYTES = 3 * 1024 * 1024;
+const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
+/** Only these reach the cluster, and with a write its saved run: never the token. */
+const PASSED = ['accept', 'content-type', 'user-agent', 'impersonate-user', 'impersonate-group'];
+
+/** An HTTP request without its body, as the engine takes it; throws a `Refusal`. */
+export function headOf({ method = '', url = '/', headers }: IncomingMessage): RestRequest {
+  if (!METHODS.includes(method))
+    throw new Refusal(405, 'the server does not allow this method on the requested resource');
+  const call = callOf({ method, path: url });
+  if ('kind' in call) throw new Refusal(400, messageOf(call));
+  const passed = PASSED.filter((name) => name in headers).map((name) => [name, String(headers[name])]);
+  return { method, path: call.path, query: call.query, headers: Object.fromEntries(passed) };
+}
+
+/** The same with its body, which is JSON from here on if it was protobuf. */
+export async function requestOf(incoming: IncomingMessage): Promise<RestRequest> {
+  const head = headOf(incoming);
+  const bytes = await bytesOf(incoming);
+  if (bytes.length === 0) return head;
+  const type = head.headers?.['content-type']?.split(';')[0]?.trim() ?? 'application/json';
+  if (type === PROTOBUF)
+    return { ...head, headers: { ...head.headers, 'content-type': 'application/json' }, body: decodeProtobuf(bytes) };
+  if (!type.endsWith('json')) return { ...head, body: bytes.toString() };
+  const read = parseJson(bytes.toString());
+  if (!('value' in read)) throw new Refusal(400, `json parse error: ${read.error}`);
+  return { ...head, body: read.value };
+}
+
+/** What is too much is read and thrown away: a client that is still writing would not see the refusal. */
+async function bytesOf(incoming: IncomingMessage): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of incoming as AsyncIterable<Buffer>) {
+    length += chunk.length;
+    if (length <= MAX_BODY_BYTES) chunks.push(chunk);
+  }
+  if (length > MAX_BODY_BYTES) throw new Refusal(413, `Request entity too large: limit is ${MAX_BODY_BYTES}`);
+  return Buffer.concat(chunks);
+}
+
+/** All values of a parameter that may be given several times. */
+export const valuesOf = ({ url = '' }: IncomingMessage, name: string): string[] =>
+  new URLSearchParams(url.slice(url.indexOf('?'))).getAll(name);

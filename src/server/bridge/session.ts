@@ -1,0 +1,117 @@
+import { StringDecoder } from 'node:string_decoder';
+import type { WebSocket } from 'ws';
+import type { RestRequest, RestResponse } from '../../engine/acts/rest.ts';
+import { isFlagSet } from '../../engine/api/strconv.ts';
+import type { Piece } from '../../engine/calls/pieces.ts';
+import { lineDiscipline } from './line-discipline.ts';
+import { messageOf, Refusal } from './refusal.ts';
+import { MAX_BODY_BYTES } from './requests.ts';
+import type { Exchange, Switchboard } from './switchboard.ts';
+
+/** The first byte of a message. Source: staging/src/k8s.io/apimachinery/pkg/util/remotecommand/constants.go */
+const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as const;
+/** Input that ends without a pause of this length is a file or a pipe, which a command gets as a whole. */
+const PAUSE_MS = 500;
+
+/** `exec` or `attach` over a WebSocket, in the protocols v4.channel.k8s.io and v5.channel.k8s.io. */
+export class Session {
+  private readonly socket: WebSocket;
+  private readonly open: (stdin?: string) => Exchange;
+  private readonly decoder = new StringDecoder();
+  private readonly press: ((keys: string) => void) | undefined;
+  private exchange: Exchange | undefined;
+  /** Lines that wait until the process is there. */
+  private early: (string | undefined)[] | undefined = [];
+  private input = '';
+  private inputBytes = 0;
+  private pause: NodeJS.Timeout | undefined;
+
+  constructor(socket: WebSocket, head: RestRequest, command: readonly string[], board: Switchboard) {
+    const { command: _, ...asked } = head.query ?? {};
+    const call = { ...head, method: 'POST', query: { ...asked, stdout: 'true' } };
+    const isExec = head.path.endsWith('/exec');
+    this.socket = socket;
+    this.open = (stdin) =>
+      board.open({ do: 'open', request: { ...call, body: { command, stdin } } }, (piece) => this.hear(piece));
+    if (isFlagSet(asked.tty))
+      this.press = lineDiscipline({ echo: (text) => this.show(text), line: (text) => this.type(text) });
+    if (isExec && isFlagSet(asked.stdin) && !this.press) this.pause = setTimeout(() => this.begin(), PAUSE_MS);
+    else this.begin();
+    if (isExec && !isFlagSet(asked.stdin)) this.type();
+    socket.on('message', (data: Buffer) => this.receive(data));
+    socket.on('close', () => {
+      clearTimeout(this.pause);
+      this.exchange?.close();
+    });
+  }
+
+  private begin(stdin?: string): void {
+    clearTimeout(this.pause);
+    this.exchange = this.open(stdin);
+    if (stdin === undefined) this.typeWholeLines();
+  }
+
+  private receive(data: Buffer): void {
+    this.inputBytes += data.length;
+    if (this.inputBytes > MAX_BODY_BYTES)
+      this.end(new Refusal(413, `a session takes at most ${MAX_BODY_BYTES} bytes of input`).status);
+    else if (data[0] === CHANNEL.close && data[1] === CHANNEL.stdin) this.endInput();
+    else if (data[0] === CHANNEL.stdin) {
+      const text = this.decoder.write(data.subarray(1));
+      if (this.press) this.press(text);
+      else this.input += text;
+      if (this.exchange === undefined) this.pause?.refresh();
+      else this.typeWholeLines();
+    }
+  }
+
+  private endInput(): void {
+    if (this.exchange === undefined) this.begin(this.input);
+    else {
+      if (this.input !== '') this.type(this.input);
+      this.type();
+    }
+  }
+
+  private typeWholeLines(): void {
+    const lines = this.input.split('\n');
+    this.input = lines.pop() ?? '';
+    for (const line of lines) this.type(line);
+  }
+
+  private type(text?: string): void {
+    if (this.early === undefined) this.exchange?.type(text);
+    else this.early.push(text);
+  }
+
+  private hear(piece: Piece): void {
+    if (piece.is === 'answer') this.end(outcomeOf(piece.response));
+    if (piece.is === 'data') this.show(piece.text);
+    for (const line of this.early ?? []) this.exchange?.type(line);
+    this.early = undefined;
+  }
+
+  private show(text: string): void {
+    this.send(CHANNEL.stdout, this.press ? text.replaceAll('\n', '\r\n') : text);
+  }
+
+  private send(channel: number, text: string): void {
+    this.socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)]));
+  }
+
+  private end(status: object): void {
+    clearTimeout(this.pause);
+    this.send(CHANNEL.status, JSON.stringify(status));
+    this.socket.close(1000);
+  }
+}
+
+/** Source: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand/exec.go */
+function outcomeOf({ status, body }: RestResponse): object {
+  if (status !== 200) return { metadata: {}, status: 'Failure', message: messageOf(body) };
+  const { exitCode = 0 } = body as { exitCode?: number };
+  if (exitCode === 0) return { metadata: {}, status: 'Success' };
+  const message = `command terminated with non-zero exit code: ${exitCode}`;
+  const causes = [{ reason: 'ExitCode', message: String(exitCode) }];
+  return { metadata: {}, status: 'Failure', message, reason: 'NonZeroExitCode', details: { causes } };
+}

@@ -1,0 +1,81 @@
+import { type Hear, isLastPiece } from '../../engine/calls/pieces.ts';
+import type { Opening, Visit, VisitPiece } from '../../worker/visit.ts';
+import { Refusal } from './refusal.ts';
+
+/** Requests of which nothing has been heard yet: upstream's `--max-mutating-requests-inflight`. */
+const MOST_WAITING = 200;
+/** With watches, logs and sessions. */
+const MOST_OPEN = 1_000;
+/** Longer than any cluster takes to say no: a page that is silent for so long is frozen. */
+const SILENCE_MS = 90_000;
+
+const NO_CLUSTER =
+  'no page lets programs into its cluster: open Orrery in the browser, and see "Use your own kubectl" in its menu';
+
+/** A client's end of one request. */
+export interface Exchange {
+  /** A line for a session; without text, the end of its input. */
+  type(text?: string): void;
+  close(): void;
+}
+
+/** Connects the requests of all clients with the one cluster, wherever that runs. */
+export class Switchboard {
+  private cluster: ((visit: Visit) => void) | undefined;
+  private readonly listeners = new Map<number, Hear>();
+  private readonly waiting = new Map<number, NodeJS.Timeout>();
+  private nextId = 1;
+
+  /** From now on requests go there, or nowhere; what was open is over. */
+  plug(cluster: ((visit: Visit) => void) | undefined): void {
+    this.cluster = cluster;
+    for (const id of [...this.listeners.keys()]) this.fail(id, new Refusal(503, NO_CLUSTER));
+  }
+
+  /** `hear` is never called before this has returned. */
+  open(opening: Opening, hear: Hear): Exchange {
+    const id = this.nextId++;
+    const refusal = this.refusal();
+    const send = (visit: Visit): void => {
+      if (refusal === undefined && this.listeners.has(id)) this.cluster?.(visit);
+    };
+    this.listeners.set(id, (piece) => queueMicrotask(() => hear(piece)));
+    const giveUp = (): void => {
+      send({ do: 'close', id });
+      this.fail(id, new Refusal(504, 'the page does not answer: its tab may be asleep'));
+    };
+    if (refusal === undefined) this.waiting.set(id, setTimeout(giveUp, SILENCE_MS).unref());
+    else this.fail(id, refusal);
+    send({ ...opening, id });
+    return {
+      type: (text) => send({ do: 'type', id, text }),
+      close: () => {
+        send({ do: 'close', id });
+        this.stopWaiting(id);
+        this.listeners.delete(id);
+      },
+    };
+  }
+
+  /** Takes what the cluster says. */
+  hear({ id, piece }: VisitPiece): void {
+    this.stopWaiting(id);
+    this.listeners.get(id)?.(piece);
+    if (isLastPiece(piece)) this.listeners.delete(id);
+  }
+
+  private refusal(): Refusal | undefined {
+    if (this.cluster === undefined) return new Refusal(503, NO_CLUSTER);
+    const isFull = this.waiting.size >= MOST_WAITING || this.listeners.size >= MOST_OPEN;
+    return isFull ? new Refusal(429, 'Too many requests, please try again later.') : undefined;
+  }
+
+  private stopWaiting(id: number): void {
+    clearTimeout(this.waiting.get(id));
+    this.waiting.delete(id);
+  }
+
+  private fail(id: number, { code, status }: Refusal): void {
+    this.hear({ id, piece: { is: 'answer', response: { status: code, headers: {}, body: status } } });
+  }
+}
