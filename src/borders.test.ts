@@ -216,7 +216,7 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
   }
   // What is left is the page: ui/ and the entries beside it.
   if (target === undefined || isIn(target, 'ui') || isIn(target, 'words')) return undefined;
-  if (['worker/client', 'worker/protocol', 'worker/run-file'].includes(target)) return undefined;
+  if (['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'].includes(target)) return undefined;
   if (isIn(target, 'worker')) return `the page knows worker/client, worker/protocol and worker/run-file, not ${target}`;
   // A button says which command line it stands for.
   if (target === 'engine/acts/acts') return undefined;

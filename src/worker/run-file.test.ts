@@ -4,8 +4,9 @@ import { nearestTick } from '../engine/cluster.ts';
 import { createCluster } from '../engine/index.ts';
 import { mix } from '../engine/kernel/random.ts';
 import { Host } from './host.ts';
+import { MAX_LINK_CHARS } from './payload.ts';
 import type { FromWorker, Run, ToWorker } from './protocol.ts';
-import { MAX_LINK_CHARS, readRun, runFromPayload, runToPayload } from './run-file.ts';
+import { readRun, runFromPayload, runToPayload } from './run-file.ts';
 
 const run: Run = {
   format: 'orrery-run',

@@ -1,10 +1,8 @@
+import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 
 const RUN_FORMAT = 'orrery-run';
 const RUN_VERSION = 2;
-/** A payload in an address: at most so many characters, and so many bytes when inflated. */
-export const MAX_LINK_CHARS = 64 * 1024;
-const MAX_LINK_BYTES = 16 * 1024 * 1024;
 /** A file holds several of the longest manifests. */
 export const MAX_FILE_CHARS = 64 * 1024 * 1024;
 const MIB = 1024 * 1024;
@@ -177,69 +175,8 @@ function list(value: unknown, where: string): readonly unknown[] {
   return value;
 }
 
-/** The run as the payload of an address: deflated, in the alphabet of base64url. Throws a `RunError` when it is too long. */
-export async function runToPayload(run: Run): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify(run));
-  const deflated = await bytesOf(streamOf(bytes).pipeThrough(new CompressionStream('deflate-raw')), MAX_LINK_BYTES);
-  let text = '';
-  for (let i = 0; i < deflated.length; i += 0x8000) text += String.fromCharCode(...deflated.subarray(i, i + 0x8000));
-  const payload = btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-  if (payload.length > MAX_LINK_CHARS)
-    throw new RunError(
-      `the run is too long for a link (${Math.ceil(payload.length / 1024)} KiB; at most ${MAX_LINK_CHARS / 1024}): save it to a file`,
-    );
-  return payload;
-}
+/** The run as the payload of an address; throws when it is too long. */
+export const runToPayload = (run: Run): Promise<string> => toPayload(JSON.stringify(run), 'run');
 
-/** Reads what `runToPayload` made; throws a `RunError` for what is too long, cut off, damaged or of something else. */
-export async function runFromPayload(payload: string): Promise<Run> {
-  if (payload.length > MAX_LINK_CHARS) throw new RunError(`the link is longer than ${MAX_LINK_CHARS / 1024} KiB`);
-  const wrong = payload.search(/[^A-Za-z0-9_-]/);
-  if (wrong >= 0) throw new RunError(`the link is damaged at character ${wrong + 1} of its run`);
-  let deflated: Uint8Array<ArrayBuffer>;
-  try {
-    deflated = Uint8Array.from(atob(payload.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
-  } catch {
-    throw new RunError('the link is cut off: its last character is missing');
-  }
-  let bytes: Uint8Array;
-  try {
-    bytes = await bytesOf(streamOf(deflated).pipeThrough(new DecompressionStream('deflate-raw')), MAX_LINK_BYTES);
-  } catch (error) {
-    if (error instanceof RunError) throw error;
-    throw new RunError('the link is damaged or cut off: it cannot be inflated');
-  }
-  return readRun(new TextDecoder().decode(bytes));
-}
-
-const streamOf = (bytes: Uint8Array<ArrayBuffer>): ReadableStream<Uint8Array<ArrayBuffer>> =>
-  new ReadableStream({
-    start(controller) {
-      controller.enqueue(bytes);
-      controller.close();
-    },
-  });
-
-/** All of a stream, given up as soon as it is too long. */
-async function bytesOf(stream: ReadableStream<Uint8Array>, limit: number): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  const reader = stream.getReader();
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) break;
-    length += value.length;
-    if (length > limit) {
-      await reader.cancel();
-      throw new RunError(`the run is larger than ${limit / MIB} MiB when it is inflated`);
-    }
-    parts.push(value);
-  }
-  const all = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
-}
+/** Reads what `runToPayload` made; throws for what is too long, cut off, damaged or of something else. */
+export const runFromPayload = async (payload: string): Promise<Run> => readRun(await fromPayload(payload, 'run'));
