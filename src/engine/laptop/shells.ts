@@ -110,7 +110,6 @@ function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorl
     remove: (path) => removePath(files, path),
     list: (path) => listDirectory(files, path),
     makeDirectory: (path) => makeDirectory(files, path),
-    program: () => undefined,
     start: (argv, io) => (io.answer?.for === 'program' ? hear(io, speaker) : start(desk, id, argv, io)),
     leave: (wait, io) => leave(desk, id, wait, io),
   };

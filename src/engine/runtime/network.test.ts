@@ -125,7 +125,7 @@ describe('scripts on the network', () => {
 
   it('also inside a command that is run in the container', () => {
     expect(outputOf('x=$(wget -qO- http://web/nothing) || echo "status $?"; echo "[$x]"')).toEqual([
-      'wget: server returned error: HTTP/1.1 404',
+      'wget: server returned error: HTTP/1.1 404 Not Found',
       'status 1',
       '[]',
     ]);

@@ -1,6 +1,8 @@
 import { type Effect, type Env, timer } from '../kernel/types.ts';
 import { runShell } from '../shell/run.ts';
 import type { ShellWait } from '../shell/state.ts';
+import { pause } from '../shell/tools/basics.ts';
+import { print } from '../shell/tools/io.ts';
 import type { Answer, ShellWorld } from '../shell/world.ts';
 import { listDirectory, makeDirectory, readFile, removePath, writeFile } from './files.ts';
 import { imageNamed } from './images.ts';
@@ -75,22 +77,23 @@ export function worldOf(
     remove: (path) => removePath(state, container, path),
     list: (path) => listDirectory(state, container, path),
     makeDirectory: (path) => makeDirectory(state, container, path),
-    program: (argv) => {
+    isBusybox: true,
+    start: (argv, io) => {
       const name = (argv[0] ?? '').replace(/.*\//, '');
       if (SIGNALS.has(name) || (name === 'nginx' && argv[1] === '-s')) {
         if (!argv.includes('-0')) onSignal();
-        return { exitCode: 0, lines: [], afterMs: 0 };
+        return 0;
       }
       const client = CLIENTS[name];
       if (client !== undefined) {
         const found = serving(container);
         const isUp = found !== undefined && env.now >= found.since + found.program.startMs;
-        return isUp ? { exitCode: 0, lines: client, afterMs: 0 } : { exitCode: 1, lines: REFUSED, afterMs: 0 };
+        return isUp ? print(io, client) : print(io, REFUSED) || 1;
       }
       const program = ownProgram(container, argv);
       if (!program || program.kind === 'shell') return undefined;
-      if (program.kind === 'serve') return { lines: [], afterMs: 0 };
-      return { exitCode: program.exitCode, lines: program.logs, afterMs: program.afterMs };
+      if (program.kind === 'serve') return { for: 'signal', program: argv };
+      return pause(io, program.afterMs) || print(io, program.logs) || program.exitCode;
     },
   };
 }

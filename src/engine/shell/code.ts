@@ -52,24 +52,21 @@ export class Code {
   markTested(from: number): void {
     for (let i = from; i < this.end; i++) {
       const op = this.ops[i] as Op;
+      if (op.op === 'check') this.ops[i] = { op: 'check', tested: true };
       if (op.op === 'run') this.ops[i] = { op: 'run', command: { ...op.command, tested: true } };
     }
   }
 
-  /** A background command is marked on its last instruction: only simple ones are modelled as jobs. */
+  /** For worlds that keep jobs themselves, a background command is marked on its last instruction. */
   markBackground(start: number): void {
     const last = this.ops[this.end - 1];
     if (last?.op === 'run' && this.end > start)
       this.ops[this.end - 1] = { op: 'run', command: { ...last.command, background: true } };
   }
 
-  /** Ends the pipes that are open among the instructions from `start` on. */
-  closePipes(start: number): void {
-    let open = 0;
-    for (const { op } of this.ops.slice(start)) {
-      if (op === 'piped') open++;
-      if (op === 'unpipe') open--;
-    }
-    for (; open > 0; open--) this.push({ op: 'unpipe' });
+  /** The instructions from `start` on run in a subshell, or as a job. */
+  enclose(start: number, op: 'sub' | 'fork'): void {
+    this.insert(start, [{ op, to: this.end + 2 }]);
+    this.push({ op: op === 'sub' ? 'endsub' : 'endjob' });
   }
 }

@@ -1,6 +1,7 @@
 import { Code, type Jump } from './code.ts';
-import type { Token } from './lex.ts';
-import type { Command, Op, Part, Program, Redirect, Word } from './program.ts';
+import { lineFilterOf } from './line-filter.ts';
+import type { Command, Op, Program, Redirect, Word } from './program.ts';
+import { SimpleCommands } from './simple-command.ts';
 import { firstText, ShellSyntaxError, TokenReader } from './token-reader.ts';
 
 const programs = new Map<string, Program>();
@@ -21,13 +22,16 @@ export function compile(source: string): Program {
 
 function read(source: string): Program {
   try {
-    return new Compiler(new TokenReader(source)).program();
+    return instructionsOf(source);
   } catch (error) {
     if (error instanceof Error && (error instanceof ShellSyntaxError || error.name === 'ShellLexError'))
       return { error: `syntax error: ${error.message}` };
+    if (error instanceof RangeError) return { error: 'syntax error: too deeply nested' };
     throw error;
   }
 }
+
+const instructionsOf = (source: string): readonly Op[] => new Compiler(new TokenReader(source)).program();
 
 interface Loop {
   readonly continueAt: number;
@@ -35,17 +39,16 @@ interface Loop {
   readonly isFor: boolean;
 }
 
-/** How many `$(...)` a command has so far. */
-interface Captures {
-  count: number;
-}
-
 /** The shell's grammar: reads tokens, writes instructions. */
 class Compiler {
   private readonly out = new Code();
   private readonly loops: Loop[] = [];
 
-  constructor(private readonly tokens: TokenReader) {}
+  private readonly words: SimpleCommands;
+
+  constructor(private readonly tokens: TokenReader) {
+    this.words = new SimpleCommands(tokens, this.out, instructionsOf);
+  }
 
   program(): readonly Op[] {
     this.list();
@@ -59,8 +62,12 @@ class Compiler {
     while (tokens.next && !tokens.closes) {
       const start = out.end;
       this.andOr();
-      if (tokens.isOperator('&')) out.markBackground(start);
+      if (tokens.isOperator('&')) {
+        out.markBackground(start);
+        out.enclose(start, 'fork');
+      }
       if (tokens.isOperator(';') || tokens.isOperator('&') || tokens.isOperator('\n')) tokens.skip();
+      else if (tokens.next && !tokens.closes) tokens.unexpected();
       tokens.skipNewlines();
     }
   }
@@ -69,9 +76,8 @@ class Compiler {
     const { tokens, out } = this;
     const start = out.end;
     this.pipeline();
-    let isChain = false;
     while (tokens.isOperator('&&') || tokens.isOperator('||')) {
-      isChain = true;
+      out.markTested(start);
       const and = tokens.isOperator('&&');
       tokens.skip();
       tokens.skipNewlines();
@@ -80,7 +86,6 @@ class Compiler {
       this.pipeline();
       skip.to = out.end;
     }
-    if (isChain) out.markTested(start);
   }
 
   private pipeline(): void {
@@ -89,23 +94,61 @@ class Compiler {
     const start = out.end;
     if (negate) tokens.skip();
     this.command();
-    if (tokens.isOperator('|')) {
-      // One side after the other: the left one's output is the right one's input.
-      out.insert(start, [{ op: 'pipe' }]);
-      while (tokens.isOperator('|')) {
-        tokens.skip();
-        tokens.skipNewlines();
-        out.push({ op: 'piped' });
-        const more = out.end;
-        this.command();
-        if (tokens.isOperator('|')) out.insert(more, [{ op: 'pipe' }]);
-      }
-      out.closePipes(start);
-    }
+    if (tokens.isOperator('|')) this.pipes(start);
     if (negate) {
       out.markTested(start);
       out.push({ op: 'not' });
     }
+  }
+
+  /** One stage after the other, each in a subshell: the left one's output is the right one's input. */
+  private pipes(start: number): void {
+    const { tokens, out } = this;
+    const stages: (readonly Op[])[] = [];
+    while (tokens.isOperator('|')) {
+      tokens.skip();
+      tokens.skipNewlines();
+      const stage = new Compiler(tokens);
+      stage.command();
+      stages.push(stage.out.ops);
+    }
+    const filters = stages.map(lineFilterOf);
+    const isFiltered = filters.every((words) => words !== undefined);
+    out.enclose(start, 'sub');
+    out.insert(start, [{ op: 'capture', ...(isFiltered && { filters }) }]);
+    if (isFiltered) out.push({ op: 'filtered' });
+    else {
+      for (const stage of stages) {
+        out.push({ op: 'piped' });
+        if (stage !== stages.at(-1)) out.push({ op: 'capture' });
+        out.append(stage);
+        out.enclose(out.end - stage.length, 'sub');
+      }
+      out.append(stages.map(() => ({ op: 'unpipe' })));
+    }
+    out.push({ op: 'check', tested: false });
+  }
+
+  private arithmetic(expression = ''): void {
+    this.out.append(instructionsOf(`let "${expression.trim() || 1}"`));
+  }
+
+  /** `for ((first; condition; next))`. */
+  private countingLoop([first, condition, next]: readonly string[]): void {
+    const { tokens, out } = this;
+    const start = out.end;
+    tokens.skip();
+    tokens.skipSeparators();
+    tokens.expectWord('do');
+    this.arithmetic(first);
+    const entry = out.jump('jump');
+    const continueAt = out.end;
+    this.arithmetic(next);
+    out.land([entry]);
+    this.arithmetic(condition);
+    out.markTested(start);
+    this.loop({ continueAt, breaks: [out.jump('ifFail')], isFor: false });
+    out.push({ op: 'ok' });
   }
 
   private command(): void {
@@ -121,7 +164,9 @@ class Compiler {
         this.whileCommand(word === 'until');
         break;
       case 'for':
-        this.forCommand();
+        tokens.skip();
+        if (tokens.next?.arithmetic) this.countingLoop(tokens.next.arithmetic.split(';'));
+        else this.forCommand();
         break;
       case 'case':
         this.caseCommand();
@@ -133,9 +178,13 @@ class Compiler {
         break;
       default:
         if (tokens.isOperator('(')) this.subshell();
-        else if (tokens.isFunction()) this.functionDefinition();
-        else {
-          this.simple();
+        else if (word === 'function' || (tokens.isFunction() && !word?.endsWith('='))) this.functionDefinition();
+        else if (tokens.next?.arithmetic) {
+          this.arithmetic(tokens.next.arithmetic);
+          tokens.skip();
+        } else {
+          const command = this.words.command();
+          if (!this.loopJump(command.words)) this.out.push({ op: 'run', command });
           return;
         }
     }
@@ -147,11 +196,14 @@ class Compiler {
     const redirects: Redirect[] = [];
     const captures = { count: 0 };
     const before = out.end;
-    while (tokens.next?.redirect) this.redirect(redirects, captures);
+    while (tokens.next?.redirect) redirects.push(this.words.redirect(captures));
     if (redirects.length === 0) return;
     const setUp = out.takeFrom(before, start);
-    out.insert(start, [...setUp, { op: 'redirect', redirects, captures: captures.count }]);
-    out.push({ op: 'unredirect' });
+    out.insert(start, [
+      ...setUp,
+      { op: 'redirect', redirects, captures: captures.count, to: out.end + setUp.length + 1 },
+    ]);
+    out.push({ op: 'unredirect', reads: redirects.some(({ op }) => op.includes('<')) });
   }
 
   private ifCommand(): void {
@@ -197,14 +249,13 @@ class Compiler {
 
   private forCommand(): void {
     const { tokens, out } = this;
-    tokens.skip();
     const name = tokens.plainWord();
     const words: Word[] = [];
     const captures = { count: 0 };
     tokens.skipNewlines();
     if (tokens.isWord('in')) {
       tokens.skip();
-      while (tokens.next?.word) words.push(this.word(captures));
+      while (tokens.next?.word) words.push(this.words.word(captures));
     } else words.push([{ v: '@', q: true }]);
     tokens.skipSeparators();
     tokens.expectWord('do');
@@ -230,7 +281,7 @@ class Compiler {
     const { tokens, out } = this;
     tokens.skip();
     const captures = { count: 0 };
-    const subject = this.word(captures);
+    const subject = this.words.word(captures);
     out.push({ op: 'run', command: assignment(CASE_SUBJECT, subject, captures.count) });
     tokens.skipSeparators();
     tokens.expectWord('in');
@@ -239,13 +290,14 @@ class Compiler {
     while (!tokens.isWord('esac')) {
       if (!tokens.next) tokens.unexpected();
       if (tokens.isOperator('(')) tokens.skip();
-      const patterns = [this.word(captures)];
+      captures.count = 0;
+      const patterns = [this.words.word(captures)];
       while (tokens.isOperator('|')) {
         tokens.skip();
-        patterns.push(this.word(captures));
+        patterns.push(this.words.word(captures));
       }
       tokens.expectOperator(')');
-      out.push({ op: 'match', patterns, captures: 0 });
+      out.push({ op: 'match', patterns, captures: captures.count });
       const skip = out.jump('ifFail');
       this.list();
       ends.push(out.jump('jump'));
@@ -261,19 +313,23 @@ class Compiler {
   private subshell(): void {
     const { tokens, out } = this;
     tokens.skip();
-    const sub: Op = { op: 'sub', to: 0 };
-    out.push(sub);
-    this.list();
+    const start = out.end;
+    const inner = new Compiler(tokens);
+    inner.list();
     tokens.expectOperator(')');
-    sub.to = out.end;
-    out.push({ op: 'endsub' });
+    out.append(inner.out.ops);
+    out.enclose(start, 'sub');
+    out.push({ op: 'check', tested: false });
   }
 
   private functionDefinition(): void {
     const { tokens, out } = this;
+    if (tokens.isWord('function')) tokens.skip();
     const name = tokens.plainWord();
-    tokens.skip();
-    tokens.skip();
+    if (tokens.isOperator('(')) {
+      tokens.skip();
+      tokens.expectOperator(')');
+    }
     tokens.skipNewlines();
     const definition: Op = { op: 'function', name, to: 0 };
     out.push(definition);
@@ -282,71 +338,11 @@ class Compiler {
     definition.to = out.end;
   }
 
-  private simple(): void {
-    const { tokens } = this;
-    const assigns: [string, Word][] = [];
-    const words: Word[] = [];
-    const redirects: Redirect[] = [];
-    const captures = { count: 0 };
-    let inTest = false;
-    for (;;) {
-      const token = tokens.next;
-      if (!token) break;
-      if (inTest && words.length > 0 && firstText(words[words.length - 1] as Word) === '=~') {
-        words.push(this.regularExpression());
-        continue;
-      }
-      if (token.redirect && inTest) {
-        words.push([{ t: token.redirect }]);
-        tokens.skip();
-        continue;
-      }
-      if (token.redirect) {
-        this.redirect(redirects, captures);
-        continue;
-      }
-      if (!token.word) {
-        // Inside [[ ]] the operators of the shell are words of the test.
-        if (!inTest || !token.operator || token.operator === '\n') break;
-        words.push([{ t: token.operator }]);
-        tokens.skip();
-        continue;
-      }
-      if (words.length === 0 && tokens.isWord('[[')) inTest = true;
-      else if (inTest && tokens.isWord(']]')) inTest = false;
-      const assigned: RegExpExecArray | null = words.length === 0 ? ASSIGNMENT.exec(firstText(token.word)) : null;
-      const word = this.word(captures);
-      if (!assigned) {
-        words.push(word);
-        continue;
-      }
-      const [head, ...rest] = word;
-      const text = (head as { t: string }).t.slice(assigned[0].length);
-      assigns.push([assigned[1] as string, text === '' ? rest : [{ t: text, q: true }, ...rest]]);
-    }
-    if (words.length === 0 && assigns.length === 0 && redirects.length === 0) tokens.unexpected();
-    if (this.loopJump(words)) return;
-    const command = { assigns, words, redirects, captures: captures.count, tested: false, background: false };
-    this.out.push({ op: 'run', command });
-  }
-
-  /** After =~ everything up to the closing brackets is one word, whatever it means elsewhere. */
-  private regularExpression(): Word {
-    const { tokens } = this;
-    const parts: Part[] = [];
-    for (let token = tokens.next; token && !tokens.isWord(']]') && !tokens.isOperator('&&'); token = tokens.next) {
-      tokens.skip();
-      if (token.word) parts.push(...this.compileParts(token.word, { count: 0 }));
-      else parts.push({ t: token.operator ?? token.redirect ?? '', q: true });
-    }
-    return parts.map((part) => ('t' in part ? { t: part.t, q: true } : { ...part, q: true }));
-  }
-
   private loopJump(words: readonly Word[]): boolean {
     const { loops, out } = this;
     const [name, count] = words.map(firstText);
     if ((name !== 'break' && name !== 'continue') || loops.length === 0) return false;
-    const depth = Math.min(loops.length, Number(count ?? 1) || 1);
+    const depth = Math.min(loops.length, Math.max(1, Number.parseInt(count ?? '', 10) || 1));
     for (let i = 1; i < depth; i++) if ((loops[loops.length - i] as Loop).isFor) out.push({ op: 'unfor' });
     const loop = loops[loops.length - depth] as Loop;
     const jump = out.jump('jump');
@@ -354,41 +350,7 @@ class Compiler {
     else loop.breaks.push(jump);
     return true;
   }
-
-  private redirect(into: Redirect[], captures: Captures): void {
-    const op = this.tokens.next?.redirect as string;
-    this.tokens.skip();
-    into.push({ op, to: op === '2>&1' || op === '>&2' ? [] : this.word(captures) });
-  }
-
-  /** Takes one word; the commands inside its $(...) are compiled in front of the command that uses them. */
-  private word(captures: Captures): Word {
-    const word = this.tokens.next?.word;
-    if (!word) this.tokens.unexpected();
-    this.tokens.skip();
-    return this.compileParts(word as readonly LexPart[], captures);
-  }
-
-  private compileParts(parts: readonly LexPart[], captures: Captures): Word {
-    return parts.map((part): Part => {
-      if ('s' in part) {
-        const inner = read(part.s);
-        if ('error' in inner) throw new ShellSyntaxError(inner.error);
-        this.out.push({ op: 'capture' });
-        this.out.append(inner);
-        this.out.push({ op: 'captured' });
-        return { c: captures.count++, ...(part.q ? { q: true } : {}) };
-      }
-      if ('a' in part) return { a: this.compileParts(part.a, captures) };
-      if ('v' in part && part.arg) return { ...part, arg: this.compileParts(part.arg, captures) } as Part;
-      return part as Part;
-    });
-  }
 }
-
-type LexPart = NonNullable<Token['word']>[number];
-
-const ASSIGNMENT = /^([A-Za-z_]\w*)=/;
 
 function assignment(name: string, value: Word, captures: number): Command {
   return { assigns: [[name, value]], words: [], redirects: [], captures, tested: true, background: false };

@@ -1,141 +1,131 @@
-import type { Word } from './program.ts';
+import { evaluate } from './arithmetic.ts';
+import { bounded, Failure } from './failure.ts';
+import type { Part, Variable, Word } from './program.ts';
+import { matchesPattern, patternSource, regex, replaced } from './regex.ts';
 
 /** What expansions read and write. */
 export interface Scope {
   get(name: string): string | undefined;
   set(name: string, value: string): void;
-  /** Texts of this command's `$(...)`, in order. */
-  readonly captured: readonly string[];
-  /** Names of files matching a pattern that contains `*` or `?`; none found: the pattern stays. */
+  /** The arguments for `@`, else the items of an array. */
+  list(name: string): readonly string[];
+  /** The text of this command's n-th `$(...)`, or the name of a file that has it. */
+  output(index: number, asFile: boolean): string;
+  /** Names of the files that match a pattern. */
   glob(pattern: string): readonly string[];
+  /** `set -u`. */
+  readonly isStrict: boolean;
+}
+
+/** A field while it is made: its text, and as much of it as was not quoted. */
+interface Field {
+  text: string;
+  bare: string;
 }
 
 /** The fields that a word becomes: none, one or several. */
 export function expandFields(word: Word, scope: Scope): string[] {
-  const fields: string[] = [];
-  let current = '';
-  let present = false;
-  let pattern = false;
-  let isOpen = false;
-  const finish = (): void => {
-    if (present) fields.push(...(pattern ? scope.glob(current) : isOpen ? braces(current) : [current]));
-    current = '';
-    present = false;
-    pattern = false;
-    isOpen = false;
-  };
+  const fields: Field[] = [];
+  let open: Field | undefined;
   for (const part of word) {
-    if ('t' in part) {
-      current += part.t;
-      present = true;
-      if (!part.q && /[*?]/.test(part.t)) pattern = true;
-      if (!part.q && part.t.includes('{')) isOpen = true;
-      continue;
+    const isQuoted = 'a' in part || part.q === true;
+    for (const [n, piece] of piecesOf(part, isQuoted, scope).entries()) {
+      if (n > 0) open = undefined;
+      if (piece === '' && !isQuoted) continue;
+      if (open === undefined) {
+        open = { text: '', bare: '' };
+        fields.push(open);
+      }
+      open.text = bounded(open.text + piece);
+      if (!isQuoted) open.bare += 't' in part ? piece : piece.replace(/[{[]/g, '');
     }
-    if ('v' in part && part.v === '@' && part.q && !part.op) {
-      const args = (scope.get('@') ?? '').split('\u0000');
-      args.forEach((arg, i) => {
-        if (i > 0) finish();
-        current += arg;
-        present = present || scope.get('#') !== '0';
-      });
-      continue;
-    }
-    const text = partText(part, scope);
-    if ('a' in part || part.q) {
-      current += text;
-      present = true;
-      continue;
-    }
-    const pieces = text.split(/[ \t\n]+/);
-    pieces.forEach((piece, i) => {
-      if (i > 0) finish();
-      current += piece;
-      if (piece !== '') present = true;
-    });
   }
-  finish();
-  return fields;
+  return fields.flatMap(({ text, bare }) =>
+    (bare.includes('{') ? braces(text) : [text]).flatMap((pattern) => {
+      const files = /[*?]|\[\w-?\w\]/.test(bare) ? scope.glob(pattern) : [];
+      return files.length > 0 ? files : [pattern];
+    }),
+  );
+}
+
+function piecesOf(part: Part, isQuoted: boolean, scope: Scope): readonly string[] {
+  if ('t' in part) return [part.t];
+  if (isQuoted && 'v' in part && !part.op && indexOf(part, scope) === '@') return scope.list(part.v);
+  const text = partText(part, scope);
+  if (isQuoted) return [text];
+  return [...(scope.get('IFS') ?? ' \t\n')].reduce(
+    (pieces, mark) => pieces.flatMap((piece) => piece.split(mark)),
+    [text],
+  );
 }
 
 /** A word as one text, without splitting: assignments, redirections, `case`. */
-export function expandText(word: Word, scope: Scope): string {
-  let text = '';
-  for (const part of word) text += 't' in part ? part.t : partText(part, scope);
-  return text;
+export const expandText = (word: Word, scope: Scope): string =>
+  bounded(word.map((part) => partText(part, scope)).join(''));
+
+/** A word as a pattern, in which what was quoted means itself. */
+export const expandPattern = (word: Word, scope: Scope): string =>
+  word
+    .map((part) => ('q' in part && part.q ? partText(part, scope).replace(/[*?[\\]/g, '\\$&') : partText(part, scope)))
+    .join('');
+
+function partText(part: Part, scope: Scope): string {
+  if ('t' in part) return part.t;
+  if ('c' in part) return scope.output(part.c, part.isFile === true);
+  if ('a' in part) return String(evaluate(expandText(part.a, scope), scope));
+  const index = indexOf(part, scope);
+  const items = index === '@' || index === '*' ? scope.list(part.v) : undefined;
+  const value = items?.join(' ') ?? (part.index ? scope.list(part.v).at(evaluate(index, scope)) : scope.get(part.v));
+  if (part.op === 'length') return String((items ?? value ?? '').length);
+  if (part.op === '!') return items ? [...items.keys()].join(' ') : (scope.get(value ?? '') ?? '');
+  if (/[-=+?]/.test(part.op ?? '')) return orElse(part, value, scope);
+  if (value === undefined && scope.isStrict) throw new Failure(`${part.v}: parameter not set`, 2);
+  return part.op ? changed(part, value ?? '', scope) : (value ?? '');
 }
 
-/** Whether `text` matches a shell pattern with `*`, `?` and `[...]`. */
-export function matchesPattern(text: string, pattern: string): boolean {
-  return patternRegExp(pattern, '^', '$').test(text);
-}
+const indexOf = ({ v, index }: Variable, scope: Scope): string => (index ? expandText(index, scope) : v);
 
-/** Value of an arithmetic expression; names are variables, unset ones 0. Undefined: not an expression. */
-export function evaluate(expression: string, scope: Pick<Scope, 'get' | 'set'>): number | undefined {
-  const tokens = expression.match(ARITHMETIC) ?? [];
-  const reader = { tokens, at: 0, scope };
-  if (tokens.length === 0) return 0;
-  const value = assignment(reader);
-  return reader.at === tokens.length && Number.isFinite(value) ? Math.trunc(value) : undefined;
-}
-
-type ValuePart = Exclude<Word[number], { readonly t: string }>;
-
-function partText(part: ValuePart, scope: Scope): string {
-  if ('c' in part) return scope.captured[part.c] ?? '';
-  if ('a' in part) return String(evaluate(expandText(part.a, scope), scope) ?? 0);
-  const raw = scope.get(part.v);
-  const value = part.v === '@' || part.v === '*' ? raw?.replaceAll('\u0000', ' ') : raw;
-  if (!part.op) return value ?? '';
-  if (part.op === '#') return String((value ?? '').length);
-  const argument = part.arg ? expandText(part.arg, scope) : '';
+function orElse({ v, op = '', arg = [] }: Variable, value: string | undefined, scope: Scope): string {
   // With the colon an empty variable counts as unset.
-  const isSet = part.op.startsWith('v:') ? (value ?? '') !== '' : value !== undefined;
-  switch (part.op.replace(':', '').slice(1)) {
-    case '-':
-      return isSet ? (value as string) : argument;
-    case '=':
-      if (!isSet) scope.set(part.v, argument);
-      return isSet ? (value as string) : argument;
-    case '+':
-      return isSet ? argument : '';
-    case '%':
-    case '%%':
-      return withoutSuffix(value ?? '', argument, part.op.endsWith('%%'));
-    case '#':
-    case '##':
-      return withoutPrefix(value ?? '', argument, part.op.endsWith('##'));
-    default:
-      return value ?? '';
+  const isSet = value !== undefined && (value !== '' || !op.startsWith(':'));
+  if (op.endsWith('+')) return isSet ? expandText(arg, scope) : '';
+  if (isSet) return value;
+  const other = expandText(arg, scope);
+  if (op.endsWith('?')) throw new Failure(`${v}: ${other || 'parameter not set or null'}`, 2);
+  if (op.endsWith('=')) scope.set(v, other);
+  return other;
+}
+
+/** So far from its end a pattern is looked for in a text. */
+const CUT_MAX = 2_000;
+
+function changed({ op = '', arg = [], by = [] }: Variable, text: string, scope: Scope): string {
+  if (op === '^^') return text.toUpperCase();
+  if (op === ',,') return text.toLowerCase();
+  if (op === ':') {
+    const [from, length] = expandText(arg, scope)
+      .split(':')
+      .map((number) => evaluate(number, scope));
+    return text.slice(from).slice(0, length);
   }
-}
-
-function withoutSuffix(text: string, pattern: string, longest: boolean): string {
-  const whole = patternRegExp(pattern, '^', '$');
-  const cuts = Array.from({ length: text.length + 1 }, (_, i) => (longest ? i : text.length - i));
-  const cut = cuts.find((at) => whole.test(text.slice(at)));
-  return cut === undefined ? text : text.slice(0, cut);
-}
-
-function withoutPrefix(text: string, pattern: string, longest: boolean): string {
-  const whole = patternRegExp(pattern, '^', '$');
-  const cuts = Array.from({ length: text.length + 1 }, (_, i) => (longest ? text.length - i : i));
-  const cut = cuts.find((at) => whole.test(text.slice(0, at)));
-  return cut === undefined ? text : text.slice(cut);
-}
-
-function patternRegExp(pattern: string, start: string, end: string): RegExp {
-  // Runs of stars are one star: they would only make matching slow.
-  const body = pattern
-    .replace(/\*+/g, '*')
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '[^]*')
-    .replaceAll('?', '[^]');
-  try {
-    return new RegExp(start + body + end);
-  } catch {
-    return /^$/;
+  const pattern = expandPattern(arg, scope);
+  const source = patternSource(pattern);
+  if (op === '##') return text.slice(regex(`^${source}`).find(text)?.end);
+  if (op === '%%') return text.slice(0, regex(`${source}$`).find(text)?.start);
+  if (op.startsWith('/'))
+    return replaced(
+      text,
+      regex(source)
+        .all(text)
+        .slice(0, op === '/' ? 1 : undefined),
+      () => expandText(by, scope),
+    );
+  for (let length = 0; length <= Math.min(text.length, CUT_MAX); length++) {
+    if (op === '#' && matchesPattern(text.slice(0, length), pattern)) return text.slice(length);
+    if (op === '%' && matchesPattern(text.slice(text.length - length), pattern))
+      return text.slice(0, text.length - length);
   }
+  return text;
 }
 
 const BRACE_RANGE = /^([^{}]*)\{(-?\d+)\.\.(-?\d+)\}([^{}]*)$/;
@@ -155,108 +145,4 @@ function braces(text: string): string[] {
   if (!list) return [text];
   const [, before = '', items = '', after = ''] = list;
   return items.split(',').map((item) => before + item + after);
-}
-
-const ARITHMETIC = /\d+|[A-Za-z_]\w*|<<|>>|<=|>=|==|!=|&&|\|\||\+\+|--|[-+*/%]=|[-+*/%<>!=()?:&|^~]/g;
-const LEVELS = [['||'], ['&&'], ['==', '!='], ['<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%']];
-
-interface Reader {
-  readonly tokens: readonly string[];
-  at: number;
-  readonly scope: Pick<Scope, 'get' | 'set'>;
-}
-
-function assignment(reader: Reader): number {
-  const name = reader.tokens[reader.at];
-  const operator = reader.tokens[reader.at + 1];
-  if (!name || !/^[A-Za-z_]/.test(name) || !operator || !/^[-+*/%]?=$/.test(operator)) return ternary(reader);
-  reader.at += 2;
-  const right = assignment(reader);
-  const value = operator === '=' ? right : apply(operator.slice(0, -1), variable(reader, name), right);
-  reader.scope.set(name, String(value));
-  return value;
-}
-
-function ternary(reader: Reader): number {
-  const condition = binary(reader, 0);
-  if (reader.tokens[reader.at] !== '?') return condition;
-  reader.at++;
-  const yes = assignment(reader);
-  if (reader.tokens[reader.at] === ':') reader.at++;
-  const no = assignment(reader);
-  return condition !== 0 ? yes : no;
-}
-
-function binary(reader: Reader, level: number): number {
-  const operators = LEVELS[level];
-  if (!operators) return unary(reader);
-  let left = binary(reader, level + 1);
-  for (;;) {
-    const operator = reader.tokens[reader.at];
-    if (operator === undefined || !operators.includes(operator)) return left;
-    reader.at++;
-    left = apply(operator, left, binary(reader, level + 1));
-  }
-}
-
-function unary(reader: Reader): number {
-  const token = reader.tokens[reader.at++];
-  if (token === undefined) return Number.NaN;
-  if (token === '-') return -unary(reader);
-  if (token === '+') return unary(reader);
-  if (token === '!') return unary(reader) === 0 ? 1 : 0;
-  if (token === '(') {
-    const value = assignment(reader);
-    return reader.tokens[reader.at++] === ')' ? value : Number.NaN;
-  }
-  if (token === '++' || token === '--') {
-    const name = reader.tokens[reader.at++] ?? '';
-    const value = variable(reader, name) + (token === '++' ? 1 : -1);
-    reader.scope.set(name, String(value));
-    return value;
-  }
-  if (/^\d/.test(token)) return Number.parseInt(token, token.length > 1 && token.startsWith('0') ? 8 : 10);
-  if (!/^[A-Za-z_]/.test(token)) return Number.NaN;
-  const value = variable(reader, token);
-  const after = reader.tokens[reader.at];
-  if (after === '++' || after === '--') {
-    reader.at++;
-    reader.scope.set(token, String(value + (after === '++' ? 1 : -1)));
-  }
-  return value;
-}
-
-function variable(reader: Reader, name: string): number {
-  return Number.parseInt(reader.scope.get(name) ?? '0', 10) || 0;
-}
-
-function apply(operator: string, a: number, b: number): number {
-  switch (operator) {
-    case '+':
-      return a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return Math.trunc(a / b);
-    case '%':
-      return a % b;
-    case '==':
-      return a === b ? 1 : 0;
-    case '!=':
-      return a !== b ? 1 : 0;
-    case '<':
-      return a < b ? 1 : 0;
-    case '<=':
-      return a <= b ? 1 : 0;
-    case '>':
-      return a > b ? 1 : 0;
-    case '>=':
-      return a >= b ? 1 : 0;
-    case '&&':
-      return a !== 0 && b !== 0 ? 1 : 0;
-    default:
-      return a !== 0 || b !== 0 ? 1 : 0;
-  }
 }

@@ -1,7 +1,7 @@
 import { compile } from './compile.ts';
 import { lex } from './lex.ts';
 import { isShell } from './shells.ts';
-import { type ShellState, startShell } from './state.ts';
+import { IDLE, type ShellState, startShell } from './state.ts';
 
 /** The command that an interactive shell consists of: it waits for a line, runs it, and is run again. */
 export const INTERACT = '%interact';
@@ -22,18 +22,7 @@ export function interruptShell(state: ShellState, status = 130): ShellState {
   const [base] = state.frames;
   const [outermost] = state.subs;
   if (base === undefined) return state;
-  return {
-    ...state,
-    ...(outermost && { vars: outermost.vars, cwd: outermost.cwd }),
-    frames: [{ ...base, pc: 0 }],
-    pending: undefined,
-    values: [],
-    outs: [],
-    inputs: [],
-    fors: [],
-    subs: [],
-    status,
-  };
+  return { ...state, ...outermost?.outer, ...IDLE, frames: [{ ...base, pc: 0 }], status };
 }
 
 const END = '%end-of-what-was-typed';

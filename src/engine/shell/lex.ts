@@ -1,23 +1,28 @@
-/** A token: exactly one of the three. */
+import type { Variable } from './program.ts';
+import { unescaped } from './tools/format.ts';
+
+/** A token: exactly one of the four. */
 export interface Token {
   readonly word?: readonly LexPart[];
   readonly operator?: string;
   readonly redirect?: string;
+  /** What stands in `(( ))`. */
+  readonly arithmetic?: string;
 }
 
 /** As in compile.ts, but the script of a `$(...)` is still text. */
 export type LexPart =
   | { readonly t: string; readonly q?: boolean }
-  | { readonly v: string; readonly q?: boolean; readonly op?: string; readonly arg?: readonly LexPart[] }
+  | Variable<readonly LexPart[]>
   | { readonly a: readonly LexPart[] }
-  | { readonly s: string; readonly q?: boolean };
+  | { readonly s: string; readonly q?: boolean; readonly isFile?: boolean };
 
 const OPERATORS = ['&&', '||', ';;', ';', '|', '&', '(', ')', '\n'];
-const REDIRECTS = ['2>&1', '1>&2', '>&2', '2>>', '&>', '2>', '1>', '>>', '<<', '>', '<'];
+const REDIRECT = /^(<<<?|&>>?|\d?(>[>&|]?|<[>&]?))/;
 const BLANK = ' \t\r';
 const WORD_END = ' \t\r\n;&|()<>';
 const NAME = /^(?:[A-Za-z_]\w*|[0-9@*#?$!-])/;
-const BRACE = /^(#?)([A-Za-z_]\w*|[0-9@*#?$!])(?:\[(\w+)\])?(:?[-=+?]|%%?|##?)?/;
+const BRACE = /^([#!]?)([A-Za-z_]\w*|\d+|[@*#?$!])(?:\[(.+)\](?![^-:]*\]))?($|:?[-=+?]|%%?|##?|\/\/?|:|\^\^|,,)/;
 
 /** Splits a script into words, operators and redirections. Throws an error named ShellLexError when quotes do not end. */
 export function lex(source: string): Token[] {
@@ -37,10 +42,18 @@ class Lexer {
       if (BLANK.includes(c)) this.at++;
       else if (c === '\\' && this.source[this.at + 1] === '\n') this.at += 2;
       else if (c === '#') this.comment();
+      else if (this.takes('((')) this.out.push({ arithmetic: this.until('))') });
+      else if (this.takes('<(')) this.out.push({ word: [{ s: this.until(')'), q: true, isFile: true }] });
       else if (!this.redirect() && !this.operator()) this.out.push({ word: this.word(WORD_END) });
     }
     this.readHeredocs();
     return this.out;
+  }
+
+  private takes(text: string): boolean {
+    const isNext = this.source.startsWith(text, this.at);
+    if (isNext) this.at += text.length;
+    return isNext;
   }
 
   private comment(): void {
@@ -57,11 +70,11 @@ class Lexer {
   }
 
   private redirect(): boolean {
-    const found = REDIRECTS.find((redirect) => this.source.startsWith(redirect, this.at));
+    const found = REDIRECT.exec(this.source.slice(this.at, this.at + 3))?.[0];
     if (!found) return false;
     this.at += found.length;
     if (found === '<<') this.heredoc();
-    else this.out.push({ redirect: found === '1>&2' ? '>&2' : found === '1>' ? '>' : found });
+    else this.out.push({ redirect: found });
     return true;
   }
 
@@ -100,6 +113,8 @@ class Lexer {
 
   private word(ends: string): LexPart[] {
     const parts: LexPart[] = [];
+    if (/^~($|[/\s;])/.test(this.source.slice(this.at, this.at + 2)) && this.takes('~'))
+      parts.push({ v: 'HOME', q: true });
     let plain = '';
     const flush = (): void => {
       if (plain !== '') parts.push({ t: plain });
@@ -113,16 +128,17 @@ class Lexer {
         const next = this.source[this.at + 1] ?? '';
         if (next !== '\n') parts.push({ t: next, q: true });
         this.at += 2;
-      } else if (c === "'") {
+      } else if (c === "'" || (c === '$' && this.source[this.at + 1] === "'" && this.takes('$'))) {
         flush();
         const close = this.source.indexOf("'", this.at + 1);
         if (close < 0) throw lexError('unterminated quoted string');
-        parts.push({ t: this.source.slice(this.at + 1, close), q: true });
+        const text = this.source.slice(this.at + 1, close);
+        parts.push({ t: c === '$' ? unescaped(text) : text, q: true });
         this.at = close + 1;
       } else if (c === '"') {
         flush();
         this.at++;
-        parts.push({ t: '', q: true });
+        if (this.source[this.at] === '"') parts.push({ t: '', q: true });
         this.doubleQuoted(parts, '"');
       } else if (c === '$') {
         flush();
@@ -175,33 +191,25 @@ class Lexer {
 
   private dollar(q: boolean): LexPart {
     const quoted = q ? { q: true } : {};
-    if (this.source.startsWith('$((', this.at)) {
-      this.at += 3;
-      const inner = this.until('))');
-      return { a: new Lexer(inner).quotedText() };
-    }
-    if (this.source.startsWith('$(', this.at)) {
-      this.at += 2;
-      return { s: this.until(')'), ...quoted };
-    }
-    if (this.source.startsWith('${', this.at)) {
-      this.at += 2;
-      return { ...this.braced(), ...quoted } as LexPart;
-    }
+    if (this.takes('$((')) return { a: new Lexer(this.until('))')).quotedText() };
+    if (this.takes('$(')) return { s: this.until(')').replace(/^ *<(?![<(])/, 'cat '), ...quoted };
+    if (this.takes('${')) return { ...this.braced(), ...quoted };
     const name = NAME.exec(this.source.slice(this.at + 1, this.at + 100))?.[0];
     this.at += 1 + (name?.length ?? 0);
-    return name ? { v: name, ...quoted } : { t: '$', q: true };
+    return name ? { v: name, ...quoted } : { t: '$', ...quoted };
   }
 
   private braced(): LexPart {
     const inner = this.until('}');
     const match = BRACE.exec(inner);
     if (!match) throw lexError('bad substitution');
-    const [all, length, name, index, op] = match;
-    const v = index === undefined ? (name as string) : `${name}[${index}]`;
-    if (length) return { v, op: '#' };
-    if (!op) return { v };
-    return { v, op: `v${op}`, arg: new Lexer(inner.slice(all.length)).quotedText() };
+    const [all, prefix, v = '', index, op] = match;
+    const name = { v, ...(index && { index: new Lexer(index).quotedText() }) };
+    if (prefix) return { ...name, op: prefix === '#' ? 'length' : '!' };
+    if (!op) return name;
+    const rest = new Lexer(inner.slice(all.length));
+    const arg = rest.word(op.startsWith('/') ? '/' : '');
+    return { ...name, op, arg, ...(rest.takes('/') && { by: rest.word('') }) };
   }
 
   // Text up to the closing mark, with nested brackets and quotes left alone.
@@ -219,6 +227,10 @@ class Lexer {
       else if (c === "'" && close !== '))') {
         const end = this.source.indexOf("'", this.at + 1);
         if (end > 0) this.at = end;
+      } else if (c === '"') {
+        this.at++;
+        this.doubleQuoted([], '"');
+        continue;
       } else if (c === '(' || c === '{') depth++;
       else if (c === ')' || c === '}') depth--;
       this.at++;

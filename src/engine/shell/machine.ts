@@ -1,83 +1,133 @@
-import { matchesPattern, type Scope } from './expand.ts';
-import type { Captured, Frame, Mutable, ShellState, Sub } from './state.ts';
+import type { Scope } from './expand.ts';
+import { bounded } from './failure.ts';
+import { matchesPattern } from './regex.ts';
+import {
+  type Captured,
+  type Depths,
+  type Frame,
+  type Mutable,
+  type Plan,
+  type ShellState,
+  STACKS,
+  type Sub,
+} from './state.ts';
 import { Streams } from './streams.ts';
+import { held } from './tools/io.ts';
 import type { ShellWorld } from './world.ts';
 
 const FRAMES_MAX = 200;
+/** Characters that count as much as one instruction. */
+const CHARACTERS_A_STEP = 200;
 
 /** A script at work: its variables, what it is in the middle of, and its streams. It knows no command. */
-export class Machine {
-  readonly s: Mutable<ShellState>;
-  vars: Record<string, string>;
-  readonly scope: Scope;
+export class Machine implements Scope {
+  readonly s: Mutable<ShellState> & { vars: Record<string, string> };
   readonly streams: Streams;
+  /** The work of this slice so far, in instructions. */
+  steps = 0;
   private captured: readonly Captured[] = [];
 
   constructor(
     state: ShellState,
     readonly world: ShellWorld,
   ) {
-    this.vars = { ...state.vars };
-    this.s = { ...state, vars: this.vars };
-    this.scope = scopeOf(this);
-    this.streams = new Streams(this.s, world, this.scope);
+    this.s = { ...state, vars: { ...state.vars } };
+    this.streams = new Streams(this.s, world);
   }
 
-  /** As it is now, to go on from later. */
-  get state(): ShellState {
-    return { ...this.s, vars: this.vars };
+  /** Counts a text that is handled as work. */
+  charged(text: string): string {
+    this.steps += text.length / CHARACTERS_A_STEP;
+    return text;
+  }
+
+  /** An error of the shell itself. */
+  complain(message: string): void {
+    this.streams.writeError(`${this.get('0') ?? 'sh'}: ${message}`);
   }
 
   // --- where it is ---------------------------------------------------------------------------------------------------
 
   get frame(): Frame | undefined {
-    return this.s.frames[this.s.frames.length - 1];
+    return this.s.frames.at(-1);
+  }
+
+  get depths(): Depths {
+    const { frames, captures, values, outs, inputs, fors } = this.s;
+    return {
+      frames: frames.length,
+      captures: captures.length,
+      values: values.length,
+      outs: outs.length,
+      inputs: inputs.length,
+      fors: fors.length,
+    };
+  }
+
+  private unwind(depths: Depths): void {
+    const stacks: Record<keyof Depths, readonly unknown[]> = this.s;
+    for (const name of STACKS)
+      if (stacks[name].length > depths[name]) stacks[name] = stacks[name].slice(0, depths[name]);
   }
 
   goto(pc: number): void {
-    this.replaceFrame({ ...(this.frame as Frame), pc });
-  }
-
-  replaceFrame(frame: Frame): void {
-    const { frames } = this.s;
-    this.s.frames = frames.length === 1 ? [frame] : [...frames.slice(0, -1), frame];
+    const { frame } = this;
+    if (frame) this.s.frames = this.s.frames.with(-1, { ...frame, pc });
   }
 
   pushFrame(frame: Frame): void {
-    if (this.s.frames.length >= FRAMES_MAX) {
-      this.streams.writeError('sh: maximum recursion depth exceeded');
+    if (this.s.frames.length < FRAMES_MAX) this.s.frames = [...this.s.frames, frame];
+    else {
+      this.complain('maximum recursion depth exceeded');
       this.exit(2);
-      return;
     }
-    this.s.frames = [...this.s.frames, frame];
   }
 
-  popFrame(): void {
-    this.s.frames = this.s.frames.slice(0, -1);
-    const sub = this.s.subs[this.s.subs.length - 1];
-    if (sub?.nested && sub.frames === this.s.frames.length) this.endSub();
+  /** The frame at this index is over, with all that it called. */
+  leaveFrame(index = this.s.frames.length - 1): void {
+    const { frames, subs, status } = this.s;
+    const frame = frames[index];
+    if (!frame || frame.kind === 'main' || index < (subs.at(-1)?.depths.frames ?? 0)) this.exit(status);
+    else if (frame.plan) this.finish(status, frame.plan);
+    else this.s.frames = frames.slice(0, index);
   }
 
-  /** What a subshell changes is as before when it ends; `nested` is another `sh -c`. */
-  startSub(to: number, nested: boolean): void {
-    const { outs, inputs, fors, frames, cwd } = this.s;
-    const lengths = { frames: frames.length, outs: outs.length, inputs: inputs.length, fors: fors.length };
-    const sub: Sub = { vars: { ...this.vars }, cwd, to, ...(nested ? { nested } : {}), ...lengths };
-    this.s.subs = [...this.s.subs, sub];
+  /** A command is over: what it opened is closed, and what it borrowed is given back. */
+  finish(status: number, { depths, lent, exits, tested }: Plan): void {
+    const { s } = this;
+    this.unwind(depths);
+    this.giveBack(lent);
+    s.status = status;
+    if (exits) this.exit(status);
+    else if (!tested) this.check();
   }
 
-  endSub(): void {
-    const s = this.s;
-    const sub = s.subs[s.subs.length - 1];
-    if (!sub) return;
-    s.subs = s.subs.slice(0, -1);
-    this.vars = sub.vars;
-    s.cwd = sub.cwd;
-    s.frames = s.frames.slice(0, sub.frames);
-    s.outs = s.outs.slice(0, sub.outs);
-    s.inputs = s.inputs.slice(0, sub.inputs);
-    s.fors = s.fors.slice(0, sub.fors);
-    this.goto(sub.to + 1);
+  /** `set -e`: a failure that nobody looks at ends the shell. */
+  check(): void {
+    const { status, options, frames } = this.s;
+    if (status !== 0 && options.includes('e') && !frames.some(({ plan }) => plan?.tested)) this.exit(status);
+  }
+
+  /** What a subshell changes is as before when it ends. */
+  startSub(next: Sub['next'], deadline?: number): void {
+    const { vars, exported, functions, options, traps, cwd } = this.s;
+    const outer = { vars: { ...vars }, exported, functions, options, traps, cwd };
+    this.s.subs = [...this.s.subs, { outer, depths: this.depths, next, ...(deadline !== undefined && { deadline }) }];
+    this.s.traps = {};
+  }
+
+  /** Ends the subshell at this index, and those in it. */
+  endSub(index: number, status: number): void {
+    const { outer, depths, next } = this.s.subs[index] as Sub;
+    Object.assign(this.s, outer, {
+      vars: { ...outer.vars },
+      subs: this.s.subs.slice(0, index),
+      status,
+      pending: undefined,
+    });
+    this.unwind(depths);
+    if (typeof next === 'number') this.goto(next);
+    else this.finish(status, next);
   }
 
   /** Runs what was asked for at the next signal. */
@@ -88,74 +138,109 @@ export class Machine {
     if (source) this.pushFrame({ source, pc: 0, args: [], kind: 'trap' });
   }
 
-  /** Ends the subshell, or the script once its trap for EXIT has run. */
+  /** Ends the subshell or the script, once its trap for EXIT has run. */
   exit(code: number): void {
-    const s = this.s;
-    if (s.subs.length > 0) {
-      s.status = code;
-      this.endSub();
-      return;
-    }
+    const { s } = this;
     const last = s.traps.EXIT;
+    s.status = code;
     if (last) {
       s.traps = { ...s.traps, EXIT: '' };
-      s.errexit = false;
-      s.frames = [{ source: `${last}\nexit ${code}`, pc: 0, args: [], kind: 'trap' }];
-      return;
-    }
-    s.frames = [];
-    s.status = code;
-    s.exitCode = code;
+      this.pushFrame({ source: `${last}\nexit ${code}`, pc: 0, args: [], kind: 'trap' });
+    } else if (s.subs.length > 0) this.endSub(s.subs.length - 1, code);
+    else Object.assign(s, { frames: [], exitCode: code });
   }
 
   // --- what words become ---------------------------------------------------------------------------------------------
 
   /** The texts of the `$(...)` of the next command, which has so many. */
   takeCaptured(count: number): void {
-    const values = this.s.values;
-    this.captured = count === 0 ? [] : values.slice(values.length - count);
-    if (count > 0) this.s.values = values.slice(0, values.length - count);
+    const { values } = this.s;
+    this.captured = count === 0 ? [] : values.slice(-count);
+    if (count > 0) this.s.values = values.slice(0, -count);
   }
 
-  get texts(): readonly string[] {
-    return this.captured.map(({ text }) => text);
+  output(index: number, asFile: boolean): string {
+    const text = this.captured[index]?.text ?? '';
+    let end = text.length;
+    while (text[end - 1] === '\n') end--;
+    if (!asFile) return text.slice(0, end);
+    const path = `/dev/fd/${63 - index}`;
+    this.world.makeDirectory('/dev/fd');
+    this.world.writeFile(path, text, false);
+    return path;
   }
 
-  variable(name: string): string | undefined {
-    const args = (): readonly string[] =>
-      this.s.frames.findLast(({ kind }) => kind === 'main' || kind === 'function')?.args ?? [];
-    if (name === '?') return String(this.captured[0]?.before ?? this.s.status);
-    if (name === '0') return this.s.frames.findLast((frame) => frame.name)?.name;
-    if (name === '$') return '1';
-    if (name === '!') return '7';
-    if (name === '#') return String(args().length);
-    if (name === '@' || name === '*') return args().join('\u0000');
-    if (name === '-') return '';
+  get isStrict(): boolean {
+    return this.s.options.includes('u');
+  }
+
+  /** Index of the frame whose arguments count. */
+  get caller(): number {
+    return this.s.frames.findLastIndex(({ kind }) => kind === 'main' || kind === 'function');
+  }
+
+  list(name: string): readonly string[] {
+    if (name === '@' || name === '*') return this.s.frames[this.caller]?.args ?? [];
+    return Object.entries(this.s.vars).flatMap(([key, value]) => (key.startsWith(`${name}[`) ? [value] : []));
+  }
+
+  get(name: string): string | undefined {
+    const { vars, status, frames, lastPid, options, cwd } = this.s;
+    if (name === 'PWD') return cwd;
+    if (Object.hasOwn(vars, name)) return vars[name];
+    if (name === '?') return String(this.captured[0]?.before ?? status);
+    if (name === '0') return frames.findLast((frame) => frame.name)?.name;
+    if (name === '$') return String(this.world.pid ?? 1);
+    if (name === '!') return String(lastPid);
+    if (name === '#') return String(this.list('@').length);
+    if (name === '-') return options;
     if (name === 'RANDOM') return String(Math.floor(this.world.random() * 32_768));
-    if (name === 'HOSTNAME' && !('HOSTNAME' in this.vars)) return this.world.hostname;
-    if (name === 'SECONDS') return String(Math.floor(this.world.now / 1000));
-    if (/^[1-9]$/.test(name)) return args()[Number(name) - 1];
-    return Object.hasOwn(this.vars, name) ? this.vars[name] : undefined;
+    if (name === 'HOSTNAME') return this.world.hostname;
+    if (name === 'SECONDS') return String(Math.floor((this.world.now - (this.world.startedAt ?? 0)) / 1000));
+    return /^\d+$/.test(name) ? this.list('@')[Number(name) - 1] : vars[`${name}[0]`];
+  }
+
+  set(name: string, value: string): void {
+    this.s.vars[name] = held(this.world, this.charged(bounded(value)));
+    if (this.s.options.includes('a')) this.export(name);
+  }
+
+  export(name: string): void {
+    if (!this.s.exported.includes(name)) this.s.exported = [...this.s.exported, name];
+  }
+
+  /** How a variable is now, to be given back later. */
+  lend(name: string): Plan['lent'][number] {
+    return [
+      name,
+      Object.hasOwn(this.s.vars, name) ? (this.s.vars[name] as string) : null,
+      this.s.exported.includes(name),
+    ];
+  }
+
+  giveBack(lent: Plan['lent']): void {
+    const { s } = this;
+    for (const [name, before, wasExported] of lent.toReversed()) {
+      if (before === null) delete s.vars[name];
+      else s.vars[name] = before;
+      if (!wasExported) s.exported = s.exported.filter((other) => other !== name);
+    }
   }
 
   glob(pattern: string): readonly string[] {
     const slash = pattern.lastIndexOf('/');
-    const directory = slash < 0 ? this.s.cwd : this.streams.absolute(pattern.slice(0, slash + 1));
-    const names = this.world.list(directory) ?? [];
-    const found = names.filter((name) => !name.startsWith('.') && matchesPattern(name, pattern.slice(slash + 1)));
-    return found.length === 0 ? [pattern] : found.sort().map((name) => pattern.slice(0, slash + 1) + name);
+    const [above, last] = [pattern.slice(0, slash + 1), pattern.slice(slash + 1)];
+    const directories = /[*?[]/.test(above) ? this.glob(above.slice(0, -1)).map((path) => `${path}/`) : [above];
+    const fits = (name: string): boolean =>
+      (!name.startsWith('.') || last.startsWith('.')) && matchesPattern(name, last);
+    return directories.flatMap((directory) => {
+      const names = this.world.list(this.streams.absolute(directory));
+      return names && last === ''
+        ? [directory]
+        : (names ?? [])
+            .filter(fits)
+            .sort()
+            .map((name) => directory + name);
+    });
   }
-}
-
-function scopeOf(machine: Machine): Scope {
-  return {
-    get captured() {
-      return machine.texts;
-    },
-    get: (name) => machine.variable(name),
-    set: (name, value) => {
-      machine.vars[name] = value;
-    },
-    glob: (pattern) => machine.glob(pattern),
-  };
 }

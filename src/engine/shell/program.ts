@@ -4,15 +4,24 @@
 export type Word = readonly Part[];
 export type Part =
   | { readonly t: string; readonly q?: boolean }
-  /** `$name` or `${name op arg}`. */
-  | { readonly v: string; readonly q?: boolean; readonly op?: string; readonly arg?: Word }
+  | Variable
   /** `$((...))`. */
   | { readonly a: Word }
   /** `$(...)`: the n-th text captured for this command. */
-  | { readonly c: number; readonly q?: boolean };
+  | { readonly c: number; readonly q?: boolean; readonly isFile?: boolean };
+
+/** `$name`, or `${name[index] op arg / by}`. */
+export interface Variable<W = Word> {
+  readonly v: string;
+  readonly q?: boolean;
+  readonly index?: W;
+  readonly op?: string;
+  readonly arg?: W;
+  readonly by?: W;
+}
 
 export interface Redirect {
-  /** `>`, `>>`, `<`, `2>`, `2>>`, `&>`, `>&2`, `2>&1`, `<<` (the word is the text). */
+  /** `>`, `>>`, `<`, `2>`, `2>>`, `&>`, `2>&`, `<<<`, `<<` (the word is the text). */
   readonly op: string;
   readonly to: Word;
 }
@@ -32,12 +41,16 @@ export interface Command {
 export type Op =
   | { readonly op: 'run'; readonly command: Command }
   | { readonly op: 'jump' | 'ifOk' | 'ifFail'; to: number }
-  | { readonly op: 'not' | 'ok' | 'capture' | 'captured' | 'pipe' | 'piped' | 'unpipe' | 'unredirect' }
-  | { readonly op: 'unfor' | 'endsub' | 'return' }
-  | { readonly op: 'redirect'; readonly redirects: readonly Redirect[]; readonly captures: number }
+  | { readonly op: 'not' | 'ok' | 'captured' | 'piped' | 'unpipe' | 'filtered' }
+  | { readonly op: 'unfor' | 'endsub' | 'endjob' | 'return' }
+  | { readonly op: 'capture'; readonly filters?: readonly (readonly Word[])[] }
+  /** `set -e` looks at the status. */
+  | { readonly op: 'check'; readonly tested: boolean }
+  | { readonly op: 'redirect'; readonly redirects: readonly Redirect[]; readonly captures: number; to: number }
+  | { readonly op: 'unredirect'; readonly reads: boolean }
   | { readonly op: 'for'; readonly words: readonly Word[]; readonly captures: number }
   | { readonly op: 'next'; readonly name: string; to: number }
-  | { readonly op: 'sub'; to: number }
+  | { readonly op: 'sub' | 'fork'; to: number }
   | { readonly op: 'match'; readonly patterns: readonly Word[]; readonly captures: number }
   | { readonly op: 'function'; readonly name: string; to: number };
 

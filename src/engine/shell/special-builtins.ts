@@ -1,91 +1,109 @@
+import { hasProgram } from './builtins.ts';
+import { Failure } from './failure.ts';
 import { INTERACT } from './interactive.ts';
+import { signalNamed, waitForJobs } from './jobs.ts';
 import type { Machine } from './machine.ts';
-import type { ShellWait } from './state.ts';
-import type { Answer } from './world.ts';
+import { SET_ARRAY } from './simple-command.ts';
+import { END_WITH, type Frame, type Plan, quoted } from './state.ts';
+import { NO_SUCH_FILE, print, read } from './tools/io.ts';
+import { readShellOptions } from './tools/sh.ts';
+import type { Io, Outcome } from './world.ts';
 
-/** The commands that change the shell itself; undefined for a name that is none of them. */
-export function runSpecial(
-  m: Machine,
-  name: string,
-  args: readonly string[],
-  answer?: Answer,
-): number | ShellWait | undefined {
-  const s = m.s;
-  switch (name) {
-    case 'exit':
-      m.exit(args[0] === undefined ? s.status : Number(args[0]) & 255);
-      return s.status;
-    case 'exit-status':
-      return Number(args[0]);
-    case 'return': {
-      const code = args[0] === undefined ? s.status : Number(args[0]);
-      while (s.frames.length > 1 && m.frame?.kind !== 'function') m.popFrame();
-      m.popFrame();
-      return code;
+/** Without an outcome it has led the shell elsewhere. */
+type Special = (m: Machine, args: readonly string[], plan: Plan, io: Io) => Outcome | undefined;
+
+const enter = (m: Machine, source: string, kind: Frame['kind'], plan: Plan): undefined =>
+  void m.pushFrame({ source, pc: 0, args: [], kind, plan });
+const source: Special = (m, [path = ''], plan, io) => enter(m, read(io, path), 'file', plan);
+const declare: Special = (m, args) => define(m, args, (name) => args.includes('-x') && m.export(name));
+
+/** The commands that change or ask the shell itself. */
+export const specials: Readonly<Record<string, Special>> = {
+  exit: (m, [code = m.s.status]) => void m.exit(Number(code) & 255),
+  [END_WITH]: (_m, [code]) => Number(code),
+  return: (m, [code = m.s.status]) => {
+    m.s.status = Number(code) & 255;
+    return void m.leaveFrame(m.s.frames.findLastIndex(({ kind }) => kind !== 'eval' && kind !== 'trap'));
+  },
+  eval: (m, args, plan) => enter(m, args.join(' '), 'eval', plan),
+  '.': source,
+  source,
+  [INTERACT]: (m, _args, plan, { answer }) => {
+    if (answer?.for !== 'line') return { for: 'line' };
+    if (answer.text === undefined) return void m.exit(m.s.status);
+    // What was typed runs, and then this again.
+    m.goto(0);
+    return enter(m, answer.text, 'eval', plan);
+  },
+  alias: ({ s }, args) => {
+    for (const arg of args) {
+      const [, alias, value] = /^([^=]+)=(.*)$/s.exec(arg) ?? [];
+      if (alias !== undefined) s.functions = { ...s.functions, [alias]: { source: `${value} "$@"`, pc: 0 } };
     }
-    case 'eval':
-      m.pushFrame({ source: args.join(' '), pc: 0, args: [], kind: 'eval' });
-      return 0;
-    case INTERACT:
-      if (answer?.for !== 'line') return { for: 'line' };
-      if (answer.text === undefined) {
-        m.exit(s.status);
-        return s.status;
-      }
-      // What was typed runs, and then this again.
-      m.goto(0);
-      m.pushFrame({ source: answer.text, pc: 0, args: [], kind: 'eval' });
-      return s.status;
-    case 'alias':
-      for (const arg of args) {
-        const [, alias, value] = /^([^=]+)=(.*)$/s.exec(arg) ?? [];
-        if (alias !== undefined) s.functions = { ...s.functions, [alias]: { source: `${value} "$@"`, pc: 0 } };
-      }
-      return 0;
-    case 'trap':
-      for (const signal of args.slice(1)) {
-        const key = signal.replace(/^SIG/, '').replace(/^15$/, 'TERM').replace(/^2$/, 'INT').replace(/^0$/, 'EXIT');
-        s.traps = { ...s.traps, [key]: args[0] as string };
-      }
-      return 0;
-    case 'set':
-      for (const arg of args) setOption(m, arg);
-      return 0;
-    case 'shift': {
-      const { frame } = m;
-      if (frame) m.replaceFrame({ ...frame, args: frame.args.slice(Number(args[0] ?? 1)) });
-      return 0;
-    }
-    case 'export':
-    case 'readonly':
-    case 'local':
-      for (const arg of args) {
-        const equals = arg.indexOf('=');
-        const key = equals < 0 ? arg : arg.slice(0, equals);
-        if (equals >= 0) m.vars[key] = arg.slice(equals + 1);
-        if (name === 'export' && !s.exported.includes(key)) s.exported = [...s.exported, key];
-      }
-      return 0;
-    case 'unset':
-      for (const arg of args) delete m.vars[arg];
-      return 0;
-    case 'cd':
-      s.cwd = m.streams.absolute(args[0] ?? '/root');
-      return 0;
-    case 'wait': {
-      const until = Math.max(0, ...s.jobs);
-      if (until > m.world.now) return { for: 'time', until };
-      s.jobs = [];
-      return 0;
-    }
-    default:
-      return undefined;
-  }
+    return 0;
+  },
+  trap: ({ s }, args) => {
+    const [action = '', ...signals] = args.filter((word) => word !== '--');
+    const all = { ...s.traps, ...Object.fromEntries(signals.map((signal) => [signalNamed(signal), action])) };
+    s.traps = Object.fromEntries(Object.entries(all).filter(([, text]) => text !== '-'));
+    return 0;
+  },
+  set: (m, args, _plan, io) => {
+    if (args.length === 0) return print(io, io.env().sort());
+    const { options, rest } = readShellOptions(args, m.s.options);
+    m.s.options = options;
+    return rest.length > 0 || args.includes('--') ? changeCaller(m, () => ({ args: rest })) : 0;
+  },
+  shift: (m, [count = '1']) => changeCaller(m, ({ args }) => ({ args: args.slice(Number(count)) })),
+  export: (m, args) => define(m, args, (name) => m.export(name)),
+  local: (m, args) =>
+    define(m, args, (name) =>
+      changeCaller(m, ({ plan }) => plan && { plan: { ...plan, lent: [...plan.lent, m.lend(name)] } }),
+    ),
+  readonly: declare,
+  declare,
+  typeset: declare,
+  unset,
+  [SET_ARRAY]: (m, [assignment = '', ...items]) => {
+    const name = assignment.replace(/\+?=$/, '');
+    if (!assignment.endsWith('+=')) unset(m, [name]);
+    const { length } = m.list(name);
+    for (const [n, item] of items.entries()) m.set(`${name}[${length + n}]`, item);
+    return 0;
+  },
+  cd: (m, [path = m.get('HOME') ?? '/']) => {
+    const target = m.streams.absolute(path === '-' ? (m.get('OLDPWD') ?? '.') : path);
+    if (!m.world.list(target) && !m.world.mayHave?.(target))
+      throw new Failure(`can't cd to ${path}: ${NO_SUCH_FILE}`, 2);
+    m.set('OLDPWD', m.s.cwd);
+    m.s.cwd = target;
+    return 0;
+  },
+  wait: waitForJobs,
+  command: (m, args, _plan, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
+  type: (m, args, _plan, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
+};
+
+function describe(m: Machine, name: string, io: Io, before = ''): number {
+  if (Object.hasOwn(m.s.functions, name) || Object.hasOwn(specials, name)) return print(io, [before + name]);
+  return hasProgram(m.world, name) ? print(io, [`${before}/bin/${name}`]) : 127;
 }
 
-function setOption(m: Machine, arg: string): void {
-  if (!/^[-+][a-z]+$/i.test(arg)) return;
-  const on = arg.startsWith('-');
-  if (arg.includes('e')) m.s.errexit = on;
-  if (arg.includes('x')) m.s.xtrace = on;
+function define(m: Machine, args: readonly string[], prepare: (name: string) => unknown): number {
+  for (const arg of args.filter((word) => !word.startsWith('-'))) {
+    const [name = '', value] = arg.split(/=(.*)/s);
+    prepare(name);
+    if (value !== undefined) m.set(name, value);
+  }
+  return 0;
+}
+
+function unset({ s }: Machine, names: readonly string[]): number {
+  for (const key of Object.keys(s.vars)) if (names.includes(key.replace(/\[.*/, ''))) delete s.vars[key];
+  return 0;
+}
+
+function changeCaller({ s, caller }: Machine, change: (frame: Frame) => Partial<Frame> | undefined): number {
+  s.frames = s.frames.map((frame, index) => (index === caller ? { ...frame, ...change(frame) } : frame));
+  return 0;
 }

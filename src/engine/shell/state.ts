@@ -1,156 +1,214 @@
 import { compile } from './compile.ts';
-import { isShell } from './shells.ts';
+
+/** What a script asks of the network. */
+export type Question =
+  | {
+      readonly for: 'lookup';
+      readonly name: string;
+      readonly timeoutMs?: number;
+      readonly type?: 'A' | 'AAAA' | 'SRV' | 'PTR';
+      /** Whom to ask, if not the server of /etc/resolv.conf. */
+      readonly server?: string;
+      /** Without the search list. */
+      readonly isExact?: boolean;
+    }
+  | {
+      readonly for: 'http';
+      readonly url: string;
+      readonly timeoutMs?: number;
+      /** The header `Host`, if it is not the address's. */
+      readonly host?: string;
+      readonly isConnectOnly?: boolean;
+    };
 
 /** What a script waits for when its slice ends. */
 export type ShellWait =
   | { readonly for: 'time'; readonly until: number }
-  /** Until a signal; with `program`, it runs this long-lived program of the image in the foreground. */
-  | { readonly for: 'signal'; readonly program?: readonly string[] }
-  | { readonly for: 'lookup'; readonly name: string }
-  | { readonly for: 'http'; readonly url: string }
+  /** Until a signal; with `program`, it runs this long-lived program of the image. `isBusy`: it computes meanwhile. */
+  | { readonly for: 'signal'; readonly program?: readonly string[]; readonly isBusy?: true }
+  | Question
   /** Until a program that its world runs says something or ends. */
   | { readonly for: 'program'; readonly id: string }
   /** For the next command that somebody types. */
   | { readonly for: 'line' }
-  | { readonly for: 'exit'; readonly code: number };
+  | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true };
 
 export interface Frame {
   readonly source: string;
   readonly pc: number;
   readonly args: readonly string[];
-  readonly kind: 'main' | 'function' | 'eval' | 'trap';
+  readonly kind: 'main' | 'function' | 'eval' | 'file' | 'trap';
   /** `$0`. */
   readonly name?: string;
+  /** Of the command that called it. */
+  readonly plan?: Plan;
 }
 
 /** For the one who makes the next state, before it is anybody's. */
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A script in the middle of its work: plain data, replaced and never changed in place. */
-export interface ShellState {
-  readonly frames: readonly Frame[];
+/** What a subshell has for itself. */
+export interface Settings {
   readonly vars: Readonly<Record<string, string>>;
   readonly exported: readonly string[];
   readonly functions: Readonly<Record<string, { readonly source: string; readonly pc: number }>>;
-  readonly status: number;
-  readonly values: readonly Captured[];
-  readonly outs: readonly Out[];
-  readonly inputs: readonly string[];
-  readonly fors: readonly (readonly string[])[];
-  readonly subs: readonly Sub[];
-  readonly errexit: boolean;
-  readonly xtrace: boolean;
+  /** The letters of `set`, and P for `pipefail`. */
+  readonly options: string;
   readonly traps: Readonly<Record<string, string>>;
+  readonly cwd: string;
+}
+
+/** A script in the middle of its work: plain data, replaced and never changed in place. */
+export interface ShellState extends Settings {
+  readonly pid: number;
+  readonly frames: readonly Frame[];
+  readonly status: number;
+  /** Output that is being collected, and what has been for the next command. */
+  readonly captures: readonly Captured[];
+  readonly values: readonly Captured[];
+  readonly outs: readonly Outs[];
+  readonly inputs: readonly string[];
+  readonly fors: readonly { readonly items: readonly string[]; readonly next: number }[];
+  readonly subs: readonly Sub[];
   readonly signals: readonly string[];
   readonly pending: Pending | undefined;
   /** Output after the last line end. */
   readonly partial: string;
-  readonly cwd: string;
-  /** When each background job is over. */
-  readonly jobs: readonly number[];
+  /** What runs in the background. */
+  readonly jobs: readonly Job[];
+  /** `$!`. */
+  readonly lastPid: number;
+  /** Who of the script and its jobs asked the network last. */
+  readonly asker: number;
   readonly exitCode: number | undefined;
   /** Slices in a row that ended because they were long enough, and not with a wait. */
   readonly busy: number;
 }
 
-export interface Captured {
-  readonly text: string;
-  /** `$?` before the substitution ran. */
-  readonly before: number;
+export interface Job {
+  readonly state: ShellState;
+  readonly wait: ShellWait;
 }
 
-export type Out =
-  | { readonly capture: string; readonly before: number }
-  | { readonly file: string }
-  | { readonly nowhere: true };
+export interface Captured {
+  readonly text: string;
+  /** `$?` before it was made. */
+  readonly before: number;
+  /** The rest of the pipeline, if it can take lines as they come; and its status once it has. */
+  readonly filters?: readonly (readonly string[])[];
+  readonly status?: number;
+}
+
+/** Where text goes: the log, a file by its path, or a capture by its number. */
+export type Target = 'log' | `/${string}` | number;
+/** By file descriptor. */
+export type Outs = Readonly<Record<string, Target>>;
+
+export const STACKS = ['frames', 'captures', 'values', 'outs', 'inputs', 'fors'] as const;
+export type Depths = Readonly<Record<(typeof STACKS)[number], number>>;
 
 export interface Sub {
-  readonly vars: Readonly<Record<string, string>>;
-  readonly cwd: string;
-  readonly to: number;
-  /** It is another `sh -c`, and ends with its frame. */
-  readonly nested?: boolean;
-  readonly frames: number;
-  readonly outs: number;
-  readonly inputs: number;
-  readonly fors: number;
+  readonly outer: Settings;
+  readonly depths: Depths;
+  /** Where the script goes on after `( )`, or the plan of the command that is another shell. */
+  readonly next: number | Plan;
+  /** When `timeout` ends it. */
+  readonly deadline?: number;
+}
+
+/** What is to be done when a command is over. */
+export interface Plan {
+  readonly depths: Depths;
+  /** Its failure is looked at, so `set -e` does not apply. */
+  readonly tested: boolean;
+  /** It has taken the shell's place. */
+  readonly exits: boolean;
+  /** Variables that were the command's own, with what they were before. */
+  readonly lent: readonly (readonly [name: string, before: string | null, wasExported: boolean])[];
 }
 
 export interface Pending {
   readonly argv: readonly string[];
   readonly wait: ShellWait;
-  readonly outs: number;
-  readonly inputs: number;
-  readonly err: string;
-  readonly tested: boolean;
-  readonly exits: boolean;
+  readonly plan: Plan;
 }
 
-/**
- * A process from its argument list: `sh -c SCRIPT [name args...]` runs the script, anything else is one command.
- * Nothing runs yet.
- */
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+/** A process from its argument list. Nothing runs yet. */
 export function startShell(argv: readonly string[], env: Readonly<Record<string, string>>): ShellState {
-  const shell = isShell(argv[0] ?? '');
-  let at = 1;
-  let flags = '';
-  while (shell && /^[-+][a-z]+$/i.test(argv[at] ?? '')) {
-    flags += argv[at];
-    at++;
-    if ((argv[at - 1] as string).includes('c')) break;
-  }
-  const hasScript = shell && flags.includes('c');
-  const source = hasScript ? (argv[at] ?? '') : shell ? argv.slice(at).join(' ') : argv.map(quote).join(' ');
-  const args = hasScript ? argv.slice(at + 1) : [];
+  const vars = { PATH: DEFAULT_PATH, ...env };
   return {
-    frames: [{ source, pc: 0, args: args.slice(1), kind: 'main', name: args[0] ?? argv[0] ?? 'sh' }],
-    vars: { PATH: DEFAULT_PATH, ...env },
-    exported: ['PATH', ...Object.keys(env).filter((name) => name !== 'PATH')],
+    pid: 1,
+    frames: [{ source: quoted(argv), pc: 0, args: [], kind: 'main', name: 'sh' }],
+    vars,
+    exported: Object.keys(vars),
     functions: {},
-    status: 0,
-    values: [],
-    outs: [],
-    inputs: [],
-    fors: [],
-    subs: [],
-    errexit: flags.includes('e'),
-    xtrace: flags.includes('x'),
+    options: '',
     traps: {},
-    signals: [],
-    pending: undefined,
-    partial: '',
     cwd: '/',
+    ...IDLE,
+    status: 0,
+    partial: '',
     jobs: [],
+    lastPid: 6,
+    asker: 1,
     exitCode: undefined,
-    busy: 0,
   };
 }
 
+/** A shell that is in the middle of nothing. */
+export const IDLE = {
+  captures: [],
+  values: [],
+  outs: [],
+  inputs: [],
+  fors: [],
+  subs: [],
+  signals: [],
+  pending: undefined,
+  busy: 0,
+} as const satisfies Partial<ShellState>;
+
 /** Delivers a signal: a trap runs once the command in the foreground is over; without a trap nothing happens. */
 export function signalShell(state: ShellState, signal: string): ShellState {
-  if (state.traps[signal] === undefined) return state;
+  if ((state.subs[0]?.outer ?? state).traps[signal] === undefined) return state;
   return { ...state, signals: [...state.signals, signal] };
 }
+
+/** The command that does nothing but end with the status that it is given. */
+export const END_WITH = '%end-with';
 
 /** Ends the program that the script runs in the foreground, with its exit code. */
 export function endForeground(state: ShellState, code: number): ShellState {
   if (!state.pending) return state;
-  return {
-    ...state,
-    pending: { ...state.pending, argv: ['exit-status', String(code)], wait: { for: 'time', until: 0 } },
-  };
+  return { ...state, pending: { ...state.pending, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } } };
 }
 
-/** Whether nothing follows the command in the foreground, so that shells run it in their own place. */
-export function isLastCommand(state: ShellState): boolean {
-  const [frame] = state.frames;
-  if (state.frames.length !== 1 || !frame || state.pending?.exits) return state.pending?.exits ?? false;
+/** Whether the command in the foreground runs in the shell's own place: after `exec`, or as the last of `sh -c`. */
+export function isLastCommand({ frames, subs, traps, pending }: ShellState, plan = pending?.plan): boolean {
+  if (subs.length > 0) return false;
+  if (plan?.exits) return true;
+  const [frame] = frames;
+  if (frames.length !== 1 || !frame || Object.keys(traps).length > 0) return false;
   const program = compile(frame.source);
   return 'error' in program || frame.pc >= program.length;
 }
 
-const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
+/** Whether no other command follows the one that runs now, if that ends well. */
+export function nothingFollows({ frames }: ShellState): boolean {
+  return frames.every(({ source, pc }) => {
+    const program = compile(source);
+    if ('error' in program) return true;
+    for (let at = pc, op = program[at]; op && op.op !== 'return' && op.op !== 'endjob'; op = program[at]) {
+      const next = op.op === 'jump' || op.op === 'ifOk' ? op.to : at + 1;
+      if (op.op === 'run' || next <= at) return false;
+      at = next;
+    }
+    return true;
+  });
 }
+
+/** The command line that has these words. */
+export const quoted = (argv: readonly string[]): string =>
+  argv.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');

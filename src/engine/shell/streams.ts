@@ -1,45 +1,54 @@
-import { expandText, type Scope } from './expand.ts';
-import type { Redirect } from './program.ts';
-import type { Mutable, Out, ShellState } from './state.ts';
+import { withoutBulk } from './bulk.ts';
+import { Failure } from './failure.ts';
+import type { Captured, Mutable, Outs, ShellState, Target } from './state.ts';
+import { contentOf } from './tools/io.ts';
 import type { ShellWorld } from './world.ts';
 
-const CAPTURE_MAX = 65_536;
-/** Plain data like every other state: recognised by its empty file name. */
-const STDOUT: Out = { file: '' };
+const CAPTURE_MAX = 1_000_000;
+/** containerd cuts lines of this length. */
+const LINE_MAX = 16_384;
+const STANDARD: Outs = { 1: 'log', 2: 'log' };
+export const NOWHERE = '/dev/null';
+
+/** A redirection whose word is expanded. */
+export interface Opening {
+  readonly op: string;
+  readonly path: string;
+}
 
 /** Where what a script writes goes, and where what it reads comes from: the log, files, captures and pipes. */
 export class Streams {
   /** Complete lines written to standard output and standard error. */
   readonly lines: string[] = [];
-  /** Where standard error goes: '' is the log. */
-  err = '';
 
   constructor(
     private readonly s: Mutable<ShellState>,
     private readonly world: ShellWorld,
-    private readonly scope: Scope,
   ) {}
 
+  get outs(): Outs {
+    return this.s.outs.at(-1) ?? STANDARD;
+  }
+
   get input(): string {
-    return this.s.inputs[this.s.inputs.length - 1] ?? '';
+    return this.s.inputs.at(-1) ?? '';
   }
 
   set input(text: string) {
-    if (this.s.inputs.length > 0) this.s.inputs = [...this.s.inputs.slice(0, -1), text];
+    if (this.s.inputs.length > 0) this.s.inputs = this.s.inputs.with(-1, text);
   }
 
-  write(text: string): void {
-    const outs = this.s.outs;
-    const top = outs[outs.length - 1];
-    if (!top || ('file' in top && top.file === '')) this.log(text);
-    else if ('file' in top) this.world.writeFile(top.file, text, true);
-    else if ('capture' in top && top.capture.length < (this.world.captureMax ?? CAPTURE_MAX))
-      this.s.outs = [...outs.slice(0, -1), { ...top, capture: top.capture + text }];
+  write(text: string, to = this.outs[1]): void {
+    if (to === undefined || to === NOWHERE || text === '') return;
+    if (to === 'log') this.log(withoutBulk(text));
+    else if (typeof to === 'number') this.collect(to, text);
+    else if (!this.world.writeFile(to, text, true)) throw new Failure(`write error: ${this.whyNot(to)}`);
   }
 
   writeError(line: string): void {
-    if (this.err === 'out') this.write(`${line}\n`);
-    else if (this.err !== 'nowhere') this.log(`${line}\n`);
+    const to = this.outs[2];
+    if (to === 'log' || to === NOWHERE || typeof to !== 'string') this.write(`${line}\n`, to);
+    else this.world.writeFile(to, `${line}\n`, true);
   }
 
   /** What the script wrote without a line end is a line too when it is over. */
@@ -53,82 +62,77 @@ export class Streams {
     const parts = (this.s.partial + text).split('\n');
     this.s.partial = parts.pop() as string;
     for (const line of parts) this.lines.push(line);
+    if (this.s.partial.length > (this.world.captureMax ?? LINE_MAX)) this.close();
+  }
+
+  private collect(index: number, text: string): void {
+    const capture = this.s.captures[index];
+    if (capture && capture.text.length < (this.world.captureMax ?? CAPTURE_MAX))
+      this.s.captures = this.s.captures.with(index, { ...capture, text: capture.text + text });
   }
 
   /** From here on output is kept as text, for `$(...)` or the next command of a pipeline. */
-  capture(): void {
-    this.s.outs = [...this.s.outs, { capture: '', before: this.s.status }];
+  capture(filters?: Captured['filters']): void {
+    const { s } = this;
+    s.outs = [...s.outs, { ...this.outs, 1: s.captures.length }];
+    s.captures = [...s.captures, { text: '', before: s.status, ...(filters && { filters }) }];
   }
 
-  popCapture(): { capture: string; before: number } {
-    const top = this.s.outs[this.s.outs.length - 1];
-    this.s.outs = this.s.outs.slice(0, -1);
-    return top && 'capture' in top ? top : { capture: '', before: this.s.status };
+  popCapture(): Captured {
+    const { s } = this;
+    const top = s.captures.at(-1) ?? { text: '', before: s.status };
+    s.captures = s.captures.slice(0, -1);
+    s.outs = s.outs.slice(0, -1);
+    return top;
   }
 
-  pushInput(text: string): void {
-    this.s.inputs = [...this.s.inputs, text];
-  }
-
-  popInput(): void {
-    this.s.inputs = this.s.inputs.slice(0, -1);
-  }
-
-  popOut(): void {
-    this.s.outs = this.s.outs.slice(0, -1);
-  }
-
-  /** True if a file could not be opened. A compound command always opens one of each, so that closing is simple. */
-  redirect(redirects: readonly Redirect[], compound: boolean): boolean {
-    let out: Out | undefined;
-    let input: string | undefined;
-    for (const { op, to } of redirects) {
-      const path = to.length > 0 ? expandText(to, this.scope) : '';
-      if (op === '<<') input = path;
-      else if (op === '<') {
-        input = this.world.readFile(this.absolute(path));
-        if (input === undefined) {
-          this.writeError(`sh: can't open ${path}: no such file`);
-          return true;
-        }
-      } else if (op === '>' || op === '>>' || op === '&>') {
-        out = this.open(path, op === '>>');
-        if (op === '&>') this.err = path === '/dev/null' ? 'nowhere' : 'out';
-        if (out === undefined) {
-          this.writeError(`sh: can't create ${path}: nonexistent directory`);
-          return true;
-        }
-      } else if (op === '2>' || op === '2>>') this.err = path === '/dev/null' ? 'nowhere' : 'log';
-      else if (op === '2>&1') this.err = 'out';
-      else if (op === '>&2') out = undefined;
+  /** Adds one entry to the outputs and, if one of them reads, one to the inputs; false if a file cannot be opened. */
+  redirect(openings: readonly Opening[], complain: (why: string) => void): boolean {
+    const outs = { ...this.outs };
+    this.s.outs = [...this.s.outs, outs];
+    if (openings.some(({ op }) => op.includes('<'))) this.s.inputs = [...this.s.inputs, ''];
+    for (const { op, path } of openings) {
+      const why = op.includes('<') ? this.openInput(op, path) : this.openOutput(op, path, outs);
+      if (why === undefined) continue;
+      complain(why);
+      return false;
     }
-    const top = this.s.outs[this.s.outs.length - 1];
-    if (out) this.s.outs = [...this.s.outs, out];
-    else if (compound) this.s.outs = [...this.s.outs, top ?? STDOUT];
-    if (input !== undefined || compound) this.pushInput(input ?? this.input);
-    return false;
+    return true;
   }
 
-  /** Closes what `redirect` opened for a command that is none. */
-  unredirect(redirects: readonly Redirect[]): void {
-    if (redirects.some(({ op }) => op === '>' || op === '>>' || op === '&>')) this.popOut();
-    if (redirects.some(({ op }) => op.startsWith('<'))) this.popInput();
-    this.err = '';
+  private openInput(op: string, path: string): string | undefined {
+    const text = op === '<<' ? path : op === '<<<' ? `${path}\n` : contentOf(this.world, this.absolute(path));
+    this.input = text ?? '';
+    return text === undefined && !op.endsWith('&') ? `can't open ${path}: no such file` : undefined;
   }
 
-  private open(path: string, append: boolean): Out | undefined {
-    if (path === '/dev/null') return { nowhere: true };
-    if (path === '/dev/stdout' || path === '/dev/stderr' || path === '/proc/1/fd/1') return STDOUT;
-    const file = this.absolute(path);
-    return this.world.writeFile(file, '', append) ? { file } : undefined;
+  private openOutput(op: string, path: string, outs: Record<string, Target>): string | undefined {
+    const copied =
+      path === '/dev/stdout' ? '1' : path === '/dev/stderr' ? '2' : op.endsWith('&') && /^[\d-]$/.test(path) && path;
+    let target: Target = this.absolute(path);
+    if (copied) target = outs[copied] ?? NOWHERE;
+    else if (target !== NOWHERE && !this.world.writeFile(target, '', op.endsWith('>>')))
+      return `can't create ${path}: ${this.whyNot(target)}`;
+    outs[/^\d/.exec(op)?.[0] ?? 1] = target;
+    if (op.includes('&') && !copied) outs[2] = target;
+    return undefined;
   }
 
-  absolute(path: string): string {
-    const parts: string[] = [];
-    for (const part of (path.startsWith('/') ? path : `${this.s.cwd}/${path}`).split('/')) {
-      if (part === '..') parts.pop();
-      else if (part !== '' && part !== '.') parts.push(part);
-    }
-    return `/${parts.join('/')}`;
+  private whyNot(path: string): string {
+    return this.world.refusal?.(path) ?? 'nonexistent directory';
   }
+
+  absolute(path: string): `/${string}` {
+    return absolute(this.s.cwd, path);
+  }
+}
+
+/** A path from the root, without `.` and `..`. */
+export function absolute(cwd: string, path: string): `/${string}` {
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
 }

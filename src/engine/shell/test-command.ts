@@ -1,9 +1,9 @@
-import { matchesPattern } from './expand.ts';
+import { matchesPattern, regex } from './regex.ts';
 import type { Io } from './world.ts';
 
 /** `test EXPRESSION`: 0 true, 1 false, 2 not an expression. Knows the operators of `[` and of bash's `[[`. */
-export function runTest(args: readonly string[], io: Io): number {
-  const reader = { args, at: 0, io, bad: false };
+export function runTest(args: readonly string[], io: Io, hasPatterns: boolean): number {
+  const reader = { args, at: 0, io, hasPatterns, bad: false };
   if (args.length === 0) return 1;
   const value = or(reader);
   if (reader.bad || reader.at < args.length) {
@@ -17,6 +17,7 @@ interface Reader {
   readonly args: readonly string[];
   at: number;
   readonly io: Io;
+  readonly hasPatterns: boolean;
   bad: boolean;
 }
 
@@ -76,30 +77,24 @@ function primary(reader: Reader): boolean {
 }
 
 function unary(operator: string, value: string, { world, path }: Io): boolean {
-  const file = (): string | undefined => world.readFile(path(value));
-  switch (operator) {
-    case '-n':
-      return value !== '';
-    case '-z':
-      return value === '';
-    case '-d':
-      return world.list(path(value)) !== undefined;
-    case '-s':
-      return (file() ?? '') !== '';
-    case '-f':
-      return file() !== undefined;
-    default:
-      return file() !== undefined || world.list(path(value)) !== undefined;
-  }
+  if (operator === '-n' || operator === '-z') return (value === '') === (operator === '-z');
+  if (value === '' || /[Lht]/.test(operator)) return false;
+  const text = world.readFile(path(value));
+  const isDirectory = world.list(path(value)) !== undefined;
+  if (operator === '-d') return isDirectory;
+  if (operator === '-f') return text !== undefined;
+  if (operator === '-s') return isDirectory || Boolean(text);
+  if (operator === '-w' && world.refusal?.(path(value))) return false;
+  if (operator === '-x' && text !== undefined) return ((world.modeOf?.(path(value)) ?? 0o755) & 0o111) !== 0;
+  return text !== undefined || isDirectory || (operator === '-x' && world.has?.(value) === true);
 }
 
 function compare(left: string, operator: string, right: string, reader: Reader): boolean {
   switch (operator) {
     case '=':
     case '==':
-      return left === right || matchesPattern(left, right);
     case '!=':
-      return left !== right;
+      return (left === right || (reader.hasPatterns && matchesPattern(left, right))) !== (operator === '!=');
     case '<':
       return left < right;
     case '>':
@@ -134,19 +129,8 @@ function compareNumbers(left: string, operator: string, right: string, reader: R
   }
 }
 
-const PATTERN_MAX = 200;
-const NESTED_REPEAT = /[+*}]\)?[+*{]|\([^)]*[+*][^)]*\)[+*{]/;
-
 function matches(text: string, pattern: string, io: Io): boolean {
-  // Patterns come from manifests: those that could take for ever to match do not match.
-  if (pattern.length > PATTERN_MAX || NESTED_REPEAT.test(pattern)) return false;
-  try {
-    const found = new RegExp(pattern).exec(text);
-    found?.forEach((group, i) => {
-      io.set(`BASH_REMATCH[${i}]`, group ?? '');
-    });
-    return found !== null;
-  } catch {
-    return false;
-  }
+  const found = regex(pattern).find(text);
+  for (const [n, group] of found?.groups.entries() ?? []) io.set(`BASH_REMATCH[${n}]`, group);
+  return found !== undefined;
 }

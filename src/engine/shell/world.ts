@@ -18,16 +18,45 @@ export interface ShellWorld {
   list(path: string): readonly string[] | undefined;
   makeDirectory(path: string): void;
   /**
-   * What a program of the image does: without `exitCode` it runs until a signal ends it, otherwise it prints its lines
-   * and exits after `afterMs`. Undefined: the image has no such program.
+   * Runs a program of the world's own, before all tools; undefined: it has none of that name. `isLast`: the script has
+   * nothing to do after it.
    */
-  program(argv: readonly string[]): { exitCode?: number; lines: readonly string[]; afterMs: number } | undefined;
-  /** Programs that the world runs beside the shell, before all others; undefined: it has no such program. */
-  readonly start?: (argv: readonly string[], io: Io) => number | ShellWait | undefined;
+  readonly start?: (argv: readonly string[], io: Io, isLast: () => boolean) => Outcome | undefined;
   /** What was started goes on by itself, after `&`. */
   readonly leave?: (wait: ShellWait, io: Io) => void;
   /** How much a pipe or a `$(...)` takes. */
   readonly captureMax?: number;
+  /** Whether there is a program of this name; without it there are all tools. */
+  readonly has?: (program: string) => boolean;
+  /** Its tools speak as those of BusyBox, not of GNU. */
+  readonly isBusybox?: boolean;
+  /** Its `nslookup` tries the search list only for names without a dot, as that of BusyBox since 1.29. */
+  readonly searchesShortNamesOnly?: boolean;
+  /** Whether a path that is not known may be in the image all the same. */
+  readonly mayHave?: (path: string) => boolean;
+  /** Why a path cannot be written, unless its directory is missing. */
+  readonly refusal?: (path: string) => string | undefined;
+  readonly modeOf?: (path: string) => number | undefined;
+  /** Changes the permissions, or says why not. */
+  readonly setMode?: (path: string, mode: number) => string | undefined;
+  readonly writtenAt?: (path: string) => number;
+  /** Somebody may type: who reads waits. */
+  readonly hasOpenInput?: boolean;
+  /** Bytes at which the kernel kills the script. */
+  readonly memoryMax?: number;
+  readonly pid?: number;
+  readonly startedAt?: number;
+  readonly user?: { readonly uid?: number; readonly gid?: number; readonly groups?: readonly number[] };
+  readonly processes?: () => readonly Process[];
+  /** False if there is no such process. */
+  readonly signal?: (pid: number, signal: string) => boolean;
+}
+
+export interface Process {
+  readonly pid: number;
+  readonly uid: number;
+  /** Empty when nobody knows what an image runs: it may have any name. */
+  readonly argv: readonly string[];
 }
 
 /** What a name or a web address was answered with. */
@@ -37,6 +66,7 @@ export type Answer =
       readonly for: 'lookup';
       readonly addresses: readonly string[];
       readonly name?: string;
+      readonly ttl?: number;
       readonly isLost?: true;
     }
   /** Without `status` the connection failed, and `body` says why. */
@@ -68,8 +98,25 @@ export interface Io {
   /** Whether a pipe or file is its input, or takes its output. */
   readonly isPiped: boolean;
   readonly isCaptured: boolean;
+  readonly isDiscarded: boolean;
+  /** Counts work beside its output, in instructions of the shell. */
+  spend(steps: number): void;
+  /** False if the shell has no such job. */
+  signalJob(target: string, signal: string): boolean;
   input(): string;
   setInput(text: string): void;
 }
 
-export type Builtin = (argv: readonly string[], io: Io) => number | ShellWait;
+/** A script that runs as a process of its own in the place of a command. */
+export interface Child {
+  readonly script: string;
+  readonly name?: string;
+  readonly args?: readonly string[];
+  readonly options?: string;
+  readonly timeoutMs?: number;
+}
+
+/** What a command comes to: its exit code, something to wait for, or another script. */
+export type Outcome = number | ShellWait | Child;
+export type Builtin = (argv: readonly string[], io: Io) => Outcome;
+export type Tools = Readonly<Record<string, Builtin>>;

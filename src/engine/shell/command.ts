@@ -1,0 +1,91 @@
+import { builtins, hasTool } from './builtins.ts';
+import { expandFields, expandText } from './expand.ts';
+import { attempt, ioOf } from './io.ts';
+import type { Machine } from './machine.ts';
+import type { Command } from './program.ts';
+import { isShell } from './shells.ts';
+import { specials } from './special-builtins.ts';
+import { type Frame, isLastCommand, nothingFollows, type Plan, type ShellWait } from './state.ts';
+import { baseName } from './tools/io.ts';
+import { CONNECT } from './tools/network.ts';
+import { runScriptFile, shell } from './tools/sh.ts';
+import type { Answer, Child, Io, Outcome } from './world.ts';
+
+/** Expands a simple command and starts it; a wait if it is not over at once. */
+export function runCommand(m: Machine, command: Command): ShellWait | undefined {
+  const { s } = m;
+  m.takeCaptured(command.captures);
+  const words = command.words.flatMap((word) => expandFields(word, m));
+  const all = command.redirects.map(({ op, to }) => ({ op, path: expandText(to, m) }));
+  const socket = all.find(({ path }) => path.startsWith('/dev/tcp/'));
+  const argv = socket ? [CONNECT, ...socket.path.split('/').slice(3)] : words.slice(words[0] === 'exec' ? 1 : 0);
+  const lent = argv.length > 0 ? command.assigns.map(([name]) => m.lend(name)) : [];
+  for (const [name, value] of command.assigns) m.set(name, expandText(value, m));
+  for (const [name] of lent) m.export(name);
+  if (s.options.includes('x') && /^[^%]/.test(words[0] ?? '')) m.streams.writeError(`+ ${words.join(' ')}`);
+  const plan: Plan = { depths: m.depths, tested: command.tested, exits: words[0] === 'exec' && !socket, lent };
+  const openings = all.filter((opening) => opening !== socket);
+  if (openings.length > 0 && !m.streams.redirect(openings, (why) => m.complain(why))) m.finish(1, plan);
+  else if (argv.length > 0) return proceed(m, argv, plan, ioOf(m), command.background);
+  // `exec` with nothing but redirections leaves them open.
+  else if (plan.exits) s.status = 0;
+  // The status of `x=$(cmd)` is that of cmd.
+  else m.finish(command.captures === 0 ? 0 : s.status, plan);
+  return undefined;
+}
+
+/** Goes on with the command that waited; a wait if it still does. */
+export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait | undefined {
+  if (!m.s.pending) return undefined;
+  const { argv, wait, plan } = m.s.pending;
+  const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
+  if (!isOver) return wait;
+  m.s.pending = undefined;
+  return proceed(m, argv, plan, ioOf(m, true, answer), false);
+}
+
+function proceed(m: Machine, argv: readonly string[], plan: Plan, io: Io, isLeft: boolean): ShellWait | undefined {
+  const outcome = attempt(baseName(argv[0] ?? ''), io, () => call(m, argv, plan, io));
+  if (outcome === undefined) return undefined;
+  if (typeof outcome === 'number') m.finish(outcome, plan);
+  else if ('script' in outcome) startChild(m, outcome, plan);
+  else if (isLeft && m.world.leave) {
+    m.finish(0, plan);
+    m.world.leave(outcome, io);
+  } else {
+    m.giveBack(plan.lent);
+    m.s.pending = { argv, wait: outcome, plan: { ...plan, lent: [] } };
+  }
+  return m.s.pending?.wait;
+}
+
+/** Finds what a command's name stands for and runs it; undefined if that has led the shell elsewhere. */
+function call(m: Machine, argv: readonly string[], plan: Plan, io: Io): Outcome | undefined {
+  const { s, world } = m;
+  const [first = '', ...args] = argv;
+  const own = Object.hasOwn(s.functions, first) && !io.resumed ? s.functions[first] : undefined;
+  // An alias does not stand for itself.
+  if (own && (own.pc > 0 || m.frame?.source !== own.source))
+    return void m.pushFrame({ ...own, args, kind: 'function', plan });
+  if (Object.hasOwn(specials, first)) return specials[first]?.(m, args, plan, io);
+  const name = baseName(first);
+  const isLast = (): boolean => plan.exits || (s.frames[0]?.pc !== 0 && nothingFollows(s));
+  // Most commands are tools, for which `$PATH` is not searched.
+  const mayBeFile = !io.resumed && !Object.hasOwn(builtins, first);
+  const found = (mayBeFile ? runScriptFile(argv, io) : undefined) ?? world.start?.(argv, io, isLast);
+  if (found !== undefined) return found;
+  if (hasTool(world, first)) return isShell(name) ? shell(argv, io) : builtins[name]?.([name, ...args], io);
+  m.complain(`${first}: ${m.get('0')?.endsWith('bash') ? 'command ' : ''}not found`);
+  return 127;
+}
+
+/** Another process: in a subshell, or in this one's place if that has nothing more to do. */
+function startChild(m: Machine, { script, name, args = [], options = '', timeoutMs }: Child, plan: Plan): void {
+  const { s } = m;
+  const frame: Frame = { source: script, pc: 0, args, kind: 'main', name: name ?? m.get('0') ?? 'sh' };
+  if (timeoutMs === undefined && isLastCommand(s, plan)) s.frames = [];
+  else m.startSub(plan, timeoutMs === undefined ? undefined : m.world.now + timeoutMs);
+  const vars = Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
+  Object.assign(s, { vars, functions: {}, traps: {}, options, status: 0 });
+  m.pushFrame(frame);
+}

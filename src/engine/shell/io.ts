@@ -1,0 +1,45 @@
+import { Failure } from './failure.ts';
+import { signalJob } from './jobs.ts';
+import type { Machine } from './machine.ts';
+import { NOWHERE } from './streams.ts';
+import type { Answer, Io } from './world.ts';
+
+/** What a command sees of the shell that runs it. */
+export function ioOf(m: Machine, resumed = false, answer?: Answer): Io {
+  const { s, streams, world } = m;
+  return {
+    world,
+    resumed,
+    answer,
+    status: s.status,
+    env: () => s.exported.filter((name) => name in s.vars).map((name) => `${name}=${s.vars[name]}`),
+    get: (name) => m.get(name),
+    set: (name, value) => m.set(name, value),
+    out: (text) => streams.write(m.charged(text)),
+    err: (line) => streams.writeError(line),
+    path: (path) => streams.absolute(path),
+    cwd: s.cwd,
+    isPiped: s.inputs.length > 0,
+    isCaptured: streams.outs[1] !== 'log',
+    isDiscarded: streams.outs[1] === NOWHERE,
+    input: () => streams.input,
+    setInput: (text) => {
+      streams.input = text;
+    },
+    spend: (steps) => {
+      m.steps += steps;
+    },
+    signalJob: (target, signal) => signalJob(s, target, signal),
+  };
+}
+
+/** Runs a command; if it fails, says why after its name. */
+export function attempt<T>(name: string, io: Io, run: () => T): T | number {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    io.err(`${name}: ${error.message}`);
+    return error.code;
+  }
+}

@@ -1,0 +1,115 @@
+import { Failure } from './failure.ts';
+
+/** One instruction of a matcher; jumps count from where they stand. */
+export type Instruction =
+  /** Matches one character or, as `^` does, a place. */
+  | { readonly test: RegExp }
+  | { readonly save: number }
+  | { readonly sameAs: number }
+  | { readonly jump: number; readonly orElse?: number };
+
+const CLASSES: Readonly<Record<string, string>> = {
+  alpha: 'A-Za-z',
+  digit: '0-9',
+  alnum: '0-9A-Za-z',
+  upper: 'A-Z',
+  lower: 'a-z',
+  space: '\t-\r ',
+  blank: '\t ',
+  punct: '!-/:-@[-`{-~',
+  print: ' -~',
+  graph: '!-~',
+  cntrl: '\0-\x1f',
+  xdigit: '0-9A-Fa-f',
+};
+const SIZE_MAX = 5_000;
+const TOKEN = /\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\?\{\d*,?\d*\\?\}|\\.|./gs;
+
+/** A set of characters with ranges in the place of `[:digit:]` and the like. */
+export const withRanges = (set: string): string =>
+  set.replace(/\[:(\w+):\]/g, (all, name: string) => (Object.hasOwn(CLASSES, name) ? (CLASSES[name] as string) : all));
+
+/** A text as an extended expression that matches just that. */
+export const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** Reads a basic or extended regular expression of POSIX, with GNU's additions. */
+export function readRegex(source: string, isExtended: boolean, flags: string): Instruction[] {
+  const written = source.match(TOKEN) ?? [];
+  const tokens = isExtended ? [...written] : written.map(extended);
+  const bad = (why: string): Failure => new Failure(`bad regex '${source}': ${why}`, 2);
+  if (tokens.length > SIZE_MAX / 2) throw bad('Regular expression too big');
+  let groups = 0;
+
+  function choice(): Instruction[] {
+    const first: Instruction[] = [];
+    while (tokens.length > 0 && tokens[0] !== '|' && tokens[0] !== ')') first.push(...piece());
+    if (tokens[0] !== '|') return first;
+    tokens.shift();
+    const rest = choice();
+    return [{ jump: 1, orElse: first.length + 2 }, ...first, { jump: rest.length + 1 }, ...rest];
+  }
+
+  function piece(): Instruction[] {
+    const isStart = tokens[0] === '^';
+    let code = atom(tokens.shift() as string);
+    for (let times = timesOf(tokens[0]); times && !isStart; times = timesOf(tokens[0])) {
+      tokens.shift();
+      const [least, most] = times;
+      if (code.length * Math.max(least, most ?? 1) > SIZE_MAX) throw bad('Regular expression too big');
+      code = repeated(code, least, most);
+    }
+    return code;
+  }
+
+  function atom(token: string): Instruction[] {
+    if (/^\\[1-9]$/.test(token)) return [{ sameAs: Number(token[1]) }];
+    if (token === '[') throw bad("Missing ']'");
+    if (token === '(') {
+      const group = ++groups;
+      const inner = choice();
+      if (tokens.shift() !== ')') throw bad("Missing ')'");
+      return [{ save: 2 * group }, ...inner, { save: 2 * group + 1 }];
+    }
+    try {
+      return [{ test: new RegExp(nativeOf(token), `sy${flags}`) }];
+    } catch {
+      throw bad('Invalid character range');
+    }
+  }
+
+  const code = choice();
+  if (tokens.length > 0) throw bad("Unmatched ')'");
+  return code;
+}
+
+/** In a basic expression the backslash makes an operator, and `^` and `$` count only at the ends. */
+function extended(token: string, at: number, all: readonly string[]): string {
+  if (/^\\[(){|+?]/.test(token)) return token.replaceAll('\\', '');
+  const isInside =
+    (token === '^' && !/^\\[(|]$/.test(all[at - 1] ?? '\\(')) ||
+    (token === '$' && !/^\\[)|]$/.test(all[at + 1] ?? '\\)'));
+  return isInside || /^[(){|+?]/.test(token) ? `\\${token}` : token;
+}
+
+function nativeOf(token: string): string {
+  if (/^[.^$]$|^\\[wWsSdDbBntr]$/.test(token)) return token;
+  if (token === '\\<' || token === '\\>') return '\\b';
+  if (!token.startsWith('[')) return literal(token.length > 1 ? token.replace(/^\\/, '') : token);
+  return `[${withRanges(token.slice(1, -1)).replace(/\]|\\(?![ntrwsd])/g, '\\$&')}]`;
+}
+
+function timesOf(token = ''): readonly [least: number, most?: number] | undefined {
+  if (token === '*') return [0];
+  if (token === '+') return [1];
+  if (token === '?') return [0, 1];
+  const [, least, comma, most] = /^\{(?!\})(\d*)(,?)(\d*)\}$/.exec(token) ?? [];
+  if (least === undefined) return undefined;
+  return comma && !most ? [Number(least)] : [Number(least), Number(most || least)];
+}
+
+function repeated(code: Instruction[], least: number, most: number | undefined): Instruction[] {
+  const all = Array.from({ length: least }, () => code).flat();
+  if (most === undefined) return [...all, { jump: 1, orElse: code.length + 2 }, ...code, { jump: -code.length - 1 }];
+  for (let n = least; n < most; n++) all.push({ jump: 1, orElse: code.length + 1 }, ...code);
+  return all;
+}

@@ -1,0 +1,53 @@
+import { firstBytes } from '../bulk.ts';
+import type { ShellWait } from '../state.ts';
+import type { Io } from '../world.ts';
+import { each, held, orInput, read } from './io.ts';
+import { amountOf, readOptions } from './options.ts';
+
+/** How often `tail -f` looks at its files. */
+const FOLLOW_MS = 1000;
+/** By so much of its end `tail -f` finds its place in a file that has lost its beginning. */
+const PLACE_LENGTH = 200;
+
+function readCount(argv: readonly string[]) {
+  const spelled = argv.map((word, n) => (n === 1 ? word.replace(/^-(\d+)$|^(\+\d+)$/, '-n$1$2') : word));
+  const { operands, has, value } = readOptions(spelled, 'n c s lines bytes');
+  const text = value('n', 'c', 'lines', 'bytes') ?? '10';
+  const title = (path: string): string =>
+    operands.length > 1 && !has('q') ? `${path === operands[0] ? '' : '\n'}==> ${path} <==\n` : '';
+  return { paths: orInput(operands), count: amountOf(text), sign: text[0], isBytes: has('c', 'bytes'), has, title };
+}
+
+const linesWithEnds = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+
+/** Prints the beginning of files. */
+export function head(argv: readonly string[], io: Io): number {
+  const { paths, count, sign, isBytes, title } = readCount(argv);
+  const end = sign === '-' ? -count : count;
+  return each(io, 'head', paths, (path) => {
+    const text = read(io, path);
+    io.out(title(path) + (isBytes ? firstBytes(text, end) : linesWithEnds(text).slice(0, end).join('')));
+  });
+}
+
+/** Prints the end of files, and with `-f` goes on to print what is appended. */
+export function tail(argv: readonly string[], io: Io): number | ShellWait {
+  const { paths, count, sign, isBytes, has, title } = readCount(argv);
+  const show = (path: string): void => {
+    const text = held(io.world, read(io, path));
+    const parts = isBytes ? [...text] : linesWithEnds(text);
+    io.out(title(path) + parts.slice(Math.max(0, sign === '+' ? count - 1 : parts.length - count)).join(''));
+  };
+  if (!has('f', 'F', 'follow') || paths[0] === '-') return each(io, 'tail', paths, show);
+  if (paths.every((path) => path.startsWith('/dev/'))) return { for: 'signal' };
+  for (const path of paths) {
+    // A file that is followed may come later.
+    const text = io.world.readFile(io.path(path)) ?? '';
+    const [length, place]: [number, string] = JSON.parse(io.get(`%tail ${path}`) ?? '[0,""]');
+    const at = text.endsWith(place, length) ? length - place.length : text.lastIndexOf(place);
+    if (io.resumed) io.out(at < 0 ? text : text.slice(at + place.length));
+    else if (text !== '') show(path);
+    io.set(`%tail ${path}`, JSON.stringify([text.length, text.slice(-PLACE_LENGTH)]));
+  }
+  return { for: 'time', until: io.world.now + FOLLOW_MS };
+}

@@ -1,0 +1,148 @@
+import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
+import { Failure } from '../failure.ts';
+import type { Io, Outcome, Tools } from '../world.ts';
+import { find } from './find.ts';
+import { baseName, cannot, each, exists, held, isDirectory, NO_SUCH_FILE, print, read, tree, write } from './io.ts';
+import { du, ls, modeOf, stat } from './listing.ts';
+import { amountOf, readOptions } from './options.ts';
+
+/** The tools for files and directories. A link is a copy. */
+export const fileTools: Tools = {
+  ...{ chmod, dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy, install: copy },
+  ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
+  touch: (argv, io) =>
+    each(io, 'touch', readOptions(argv, 'd t r').operands, (path) => {
+      if (!isDirectory(io, path)) write(io, path, '', true, io.world.isBusybox ? path : cannot(io, 'touch', path));
+    }),
+  rmdir: (argv, io) =>
+    each(io, 'rmdir', readOptions(argv).operands, (path) => {
+      if (tree(io, path, 1).length > 1) throw new Failure(`'${path}': Directory not empty`);
+      remove(io, path);
+    }),
+};
+
+const refused = (io: Io, verb: string, path: string, why = NO_SUCH_FILE): Failure =>
+  new Failure(`${cannot(io, verb, path)}: ${io.world.refusal?.(io.path(path)) ?? why}`);
+
+function realpath(argv: readonly string[], io: Io): number {
+  return print(io, readOptions(argv).operands.map(io.path));
+}
+
+function remove(io: Io, path: string): void {
+  if (!io.world.remove(io.path(path))) throw refused(io, 'remove', path);
+}
+
+function rm(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv);
+  return each(io, 'rm', operands, (path) => {
+    if (isDirectory(io, path) && !has('r', 'R', 'recursive')) throw new Failure(`'${path}' is a directory`);
+    if (exists(io, path) || !(has('f', 'force') || io.world.mayHave?.(io.path(path)))) remove(io, path);
+  });
+}
+
+function makeDirectory(io: Io, path: string): void {
+  io.world.makeDirectory(io.path(path));
+  if (!isDirectory(io, path)) throw refused(io, 'create directory', path, 'File exists');
+}
+
+function mkdir(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv, 'm');
+  return each(io, 'mkdir', operands, (path) => {
+    const hasPlace = isDirectory(io, `${path}/..`) || io.world.mayHave?.(io.path(`${path}/..`));
+    const why = exists(io, path) ? 'File exists' : hasPlace ? undefined : NO_SUCH_FILE;
+    if (why && !has('p', 'parents')) throw new Failure(`${cannot(io, 'create directory', path)}: ${why}`);
+    makeDirectory(io, path);
+  });
+}
+
+function mktemp(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv);
+  const letter = (): string => Math.floor(io.world.random() * 36).toString(36);
+  const path = (operands[0] ?? '/tmp/tmp.XXXXXX').replaceAll('X', letter);
+  if (has('d')) makeDirectory(io, path);
+  else write(io, path, '');
+  return print(io, [path]);
+}
+
+function copy(argv: readonly string[], io: Io): number {
+  const [name = ''] = argv;
+  const { operands, has } = readOptions(argv, 'm o g');
+  const target = operands.pop();
+  if (target === undefined || operands.length === 0) throw new Failure('missing file operand');
+  return each(io, name, operands, (from) => {
+    const to = isDirectory(io, target) && !has('T') ? `${target}/${baseName(from.replace(/\/$/, ''))}` : target;
+    if (!exists(io, from)) {
+      if (name !== 'ln' && !io.world.mayHave?.(io.path(from)))
+        throw new Failure(`${cannot(io, 'stat', from)}: ${NO_SUCH_FILE}`);
+      // What nobody knows of an image is copied as an empty file, if it is one file.
+      if (!has('r', 'R', 'a') && !from.includes('*')) write(io, to, '', false, cannot(io, 'create', to));
+      return;
+    }
+    if (name === 'cp' && isDirectory(io, from) && !has('r', 'R', 'a', 'recursive'))
+      throw new Failure(`omitting directory '${from}'`);
+    if (`${io.path(to)}/`.startsWith(io.path(from).replace(/\/?$/, '/')))
+      throw new Failure(`'${from}' cannot be put into itself`);
+    if (has('n') && exists(io, to)) return;
+    copyTree(io, io.path(from), io.path(to));
+    if (name === 'install') io.world.setMode?.(io.path(to), 0o755);
+    if (name === 'mv') remove(io, from);
+  });
+}
+
+function copyTree(io: Io, from: string, to: string): void {
+  for (const path of tree(io, from)) {
+    const into = to + path.slice(from.length);
+    if (isDirectory(io, path)) makeDirectory(io, into);
+    else {
+      write(io, into, read(io, path), false, cannot(io, 'create', into));
+      io.world.setMode?.(into, modeOf(io, path));
+    }
+  }
+}
+
+const BITS: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777, r: 0o444, w: 0o222, x: 0o111 };
+
+function chmod(argv: readonly string[], io: Io): number {
+  const [mode = '', ...paths] = argv.slice(1).filter((word) => !/^-[Rvf]+$/.test(word));
+  const bitsOf = (letters: string): number => [...letters].reduce((sum, letter) => sum | (BITS[letter] ?? 0), 0);
+  const changed = (old: number, clause: string): number => {
+    const [who, sign, what = ''] = clause.split(/([-+=])/);
+    const bits = bitsOf(who || 'a') & bitsOf(what);
+    if (sign === undefined) return Number.parseInt(clause, 8) || 0;
+    return sign === '-' ? old & ~bits : (sign === '=' ? old & ~bitsOf(who || 'a') : old) | bits;
+  };
+  return each(
+    io,
+    'chmod',
+    paths.flatMap((path) => (argv.includes('-R') ? tree(io, path) : path)),
+    (path) => {
+      if (io.world.mayHave?.(io.path(path))) return;
+      const why = exists(io, path)
+        ? io.world.setMode?.(io.path(path), mode.split(',').reduce(changed, modeOf(io, path)))
+        : NO_SUCH_FILE;
+      if (why) throw new Failure(`${path}: ${why}`);
+    },
+  );
+}
+
+function resize(argv: readonly string[], io: Io): number {
+  const { operands, value } = readOptions(argv, 'l s length size');
+  const bytes = amountOf(value('l', 's', 'length', 'size') ?? '');
+  return each(io, argv[0] ?? '', operands, (path) =>
+    write(io, path, firstBytes((exists(io, path) ? read(io, path) : '') + bulk(bytes), bytes)),
+  );
+}
+
+function dd([, ...words]: readonly string[], io: Io): Outcome {
+  const given = new Map(words.map((word) => word.split('=', 2) as [string, string]));
+  const block = amountOf(given.get('bs') ?? '512') || 1;
+  held(io.world, bulk(block));
+  const count = given.get('count');
+  const text = firstBytes(read(io, given.get('if')), count === undefined ? Infinity : block * amountOf(count));
+  const to = given.get('of') ?? '/dev/stdout';
+  if (to === '/dev/null' && sizeOf(text) >= ENDLESS_BYTES) return { for: 'signal', isBusy: true };
+  write(io, to, text, given.get('oflag') === 'append', `error writing '${to}'`);
+  const records = `${Math.floor(sizeOf(text) / block)}+${Math.sign(sizeOf(text) % block)} records`;
+  if (given.get('status') !== 'none') io.err(`${records} in\n${records} out`);
+  return 0;
+}

@@ -1,0 +1,88 @@
+import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
+import { Failure, OutOfMemory } from '../failure.ts';
+import type { Io, ShellWorld } from '../world.ts';
+
+export const NO_SUCH_FILE = 'No such file or directory';
+
+/** Prints lines; the status of a command that ends with that. */
+export function print(io: Io, lines: readonly (string | number)[]): number {
+  if (lines.length > 0) io.out(`${lines.join('\n')}\n`);
+  return 0;
+}
+
+export const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
+export const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? [];
+export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Characters of /dev/urandom that are really drawn. */
+const DRAWN = 1024;
+
+/** Content of a file or a device. */
+export function contentOf(world: ShellWorld, path: string): string | undefined {
+  if (path === '/dev/null') return '';
+  if (path === '/dev/zero') return bulk(ENDLESS_BYTES);
+  if (path !== '/dev/urandom' && path !== '/dev/random') return world.readFile(path);
+  return String.fromCharCode(...Array.from({ length: DRAWN }, () => 1 + world.random() * 127)) + bulk(ENDLESS_BYTES);
+}
+
+/** Content of a file, or all that is left of standard input for `-`. */
+export function read(io: Io, path = '-'): string {
+  if (path === '-' || path === '/dev/stdin') {
+    const text = io.input();
+    io.setInput('');
+    return text;
+  }
+  const text = contentOf(io.world, io.path(path));
+  if (text !== undefined) return text;
+  if (io.world.list(io.path(path))) throw new Failure(`${io.world.isBusybox ? 'read error' : path}: Is a directory`);
+  throw new Failure(`${io.world.isBusybox ? `can't open '${path}'` : path}: ${NO_SUCH_FILE}`);
+}
+
+export const orInput = (paths: readonly string[]): readonly string[] => (paths.length > 0 ? paths : ['-']);
+
+/** The lines of these files, or of standard input. */
+export const readLines = (io: Io, paths: readonly string[]): string[] =>
+  orInput(paths).flatMap((path) => linesOf(held(io.world, read(io, path))));
+
+/** A text that a process keeps in its memory. */
+export function held(world: ShellWorld, text: string): string {
+  if (sizeOf(text) >= (world.memoryMax ?? ENDLESS_BYTES)) throw new OutOfMemory();
+  return text;
+}
+
+/** Writes a file, or fails with the reason after `what`. */
+export function write(io: Io, path: string, text: string, append = false, what = path): void {
+  if (path === '/dev/stdout') io.out(text);
+  else if (path === '/dev/stderr') io.err(text.replace(/\n$/, ''));
+  else if (path !== '/dev/null' && !io.world.writeFile(io.path(path), text, append))
+    throw new Failure(`${what}: ${io.world.refusal?.(io.path(path)) ?? NO_SUCH_FILE}`);
+}
+
+/** Does something with each operand, and goes on after those that fail. */
+export function each(io: Io, name: string, operands: readonly string[], run: (operand: string) => unknown): number {
+  let status = 0;
+  for (const operand of operands) {
+    try {
+      run(operand);
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      io.err(`${name}: ${error.message}`);
+      status = error.code;
+    }
+  }
+  return status;
+}
+
+/** A path, and all below it. */
+export function tree(io: Io, path: string, depth = Infinity): string[] {
+  const names = depth > 0 ? (io.world.list(io.path(path)) ?? []) : [];
+  return [path, ...names.toSorted().flatMap((name) => tree(io, `${path.replace(/\/$/, '')}/${name}`, depth - 1))];
+}
+
+export const isDirectory = (io: Io, path: string): boolean => io.world.list(io.path(path)) !== undefined;
+export const exists = (io: Io, path: string): boolean =>
+  path !== '' && (isDirectory(io, path) || contentOf(io.world, io.path(path)) !== undefined);
+
+/** How the image's tools begin a complaint. */
+export const cannot = (io: Io, verb: string, path: string): string =>
+  `${io.world.isBusybox ? "can't" : 'cannot'} ${verb} '${path}'`;

@@ -1,0 +1,103 @@
+import { sizeOf } from '../bulk.ts';
+import { formatDate } from '../date.ts';
+import { Failure } from '../failure.ts';
+import type { Io } from '../world.ts';
+import { format } from './format.ts';
+import { cannot, each, exists, isDirectory, NO_SUCH_FILE, print, tree } from './io.ts';
+import { readOptions } from './options.ts';
+
+const BLOCK = 4096;
+
+/** The permissions of a file, or the usual ones where the world keeps none. */
+export const modeOf = (io: Io, path: string): number =>
+  io.world.modeOf?.(io.path(path)) ?? (isDirectory(io, path) ? 0o755 : 0o644);
+/** When a file was written. */
+export const writtenAt = (io: Io, path: string): number => io.world.writtenAt?.(io.path(path)) ?? 0;
+
+const bytesOf = (io: Io, path: string): number =>
+  isDirectory(io, path) ? BLOCK : sizeOf(io.world.readFile(io.path(path)) ?? '');
+const spaceOf = (io: Io, paths: readonly string[]): number =>
+  paths.reduce((sum, path) => sum + Math.ceil(bytesOf(io, path) / BLOCK) * BLOCK, 0);
+
+function permissionsOf(io: Io, path: string): string {
+  const mode = modeOf(io, path);
+  return (isDirectory(io, path) ? 'd' : '-') + [...'rwxrwxrwx'].map((c, n) => (mode & (0o400 >> n) ? c : '-')).join('');
+}
+
+/** Bytes as `-h` prints them. */
+export function forHumans(bytes: number): string {
+  const power = Math.min(4, Math.floor(Math.log2(bytes || 1) / 10));
+  return power === 0 ? String(bytes) : (bytes / 1024 ** power).toFixed(1) + ' KMGT'.charAt(power);
+}
+
+/** Lists files and directories. */
+export function ls(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv);
+  const given = operands.length > 0 ? operands : ['.'];
+  const paths = has('R')
+    ? given.flatMap((top) => tree(io, top).filter((path) => path === top || isDirectory(io, path)))
+    : given;
+  const lineOf = (path: string, name: string): string => {
+    if (!has('l', 'n')) return name;
+    const size = has('h') ? forHumans(bytesOf(io, path)) : bytesOf(io, path);
+    const columns = io.world.isBusybox ? '%s    1 root     root     %9s %s %s' : '%s 1 root root %5s %s %s';
+    return format(columns, [permissionsOf(io, path), size, formatDate(writtenAt(io, path), '%b %e %R'), name]);
+  };
+  return each(io, 'ls', paths, (path) => {
+    if (!exists(io, path) && !io.world.mayHave?.(io.path(path)))
+      throw io.world.isBusybox
+        ? new Failure(`${path}: ${NO_SUCH_FILE}`)
+        : new Failure(`cannot access '${path}': ${NO_SUCH_FILE}`, 2);
+    const all = has('d') ? undefined : io.world.list(io.path(path));
+    if (all === undefined) return print(io, [lineOf(path, path)]);
+    const names = [
+      ...(has('a') ? ['.', '..'] : []),
+      ...all.filter((name) => has('a', 'A') || !name.startsWith('.')),
+    ].sort();
+    if (has('t')) names.sort((a, b) => writtenAt(io, `${path}/${b}`) - writtenAt(io, `${path}/${a}`));
+    if (has('r')) names.reverse();
+    if (paths.length > 1) print(io, [`${path === paths[0] ? '' : '\n'}${path}:`]);
+    if (has('l', 'n'))
+      print(io, [
+        `total ${
+          spaceOf(
+            io,
+            names.map((name) => `${path}/${name}`),
+          ) / 1024
+        }`,
+      ]);
+    return print(
+      io,
+      names.map((name) => lineOf(`${path}/${name}`, name)),
+    );
+  });
+}
+
+/** Prints what is known of files. */
+export function stat(argv: readonly string[], io: Io): number {
+  const { operands, value } = readOptions(argv, 'c format');
+  return each(io, 'stat', operands, (path) => {
+    if (!exists(io, path) && !io.world.mayHave?.(io.path(path)))
+      throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
+    const fields: Readonly<Record<string, string | number>> = {
+      ...{ n: path, s: bytesOf(io, path), a: modeOf(io, path).toString(8), A: permissionsOf(io, path) },
+      ...{ u: 0, g: 0, U: 'root', G: 'root', F: isDirectory(io, path) ? 'directory' : 'regular file' },
+      ...{ Y: formatDate(writtenAt(io, path), '%s'), y: formatDate(writtenAt(io, path), '%F %T.%N %z') },
+    };
+    const template = value('c', 'format') ?? '  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)\nModify: %y';
+    print(io, [template.replace(/%(\w)/g, (_all, letter: string) => String(fields[letter] ?? '?'))]);
+  });
+}
+
+/** Prints how much space directories take. */
+export function du(argv: readonly string[], io: Io): number {
+  const { operands, has, value } = readOptions(argv, 'd max-depth');
+  return each(io, 'du', operands.length > 0 ? operands : ['.'], (top) => {
+    if (!exists(io, top)) throw new Failure(`${top}: ${NO_SUCH_FILE}`);
+    for (const path of tree(io, top, has('s') ? 0 : Number(value('d', 'max-depth') ?? Infinity)).reverse()) {
+      const bytes = spaceOf(io, tree(io, path));
+      const size = has('h') ? forHumans(bytes) : Math.ceil(bytes / 1024 ** (has('m') ? 2 : 1));
+      if (path === top || has('a') || isDirectory(io, path)) print(io, [`${size}\t${path}`]);
+    }
+  });
+}

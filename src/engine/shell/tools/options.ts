@@ -1,0 +1,62 @@
+import { Failure } from '../failure.ts';
+
+/** A command line, read as getopt does. */
+export interface Options {
+  readonly operands: string[];
+  /** Whether one of these options was given. */
+  has(...names: string[]): boolean;
+  /** The last value of one of these options. */
+  value(...names: string[]): string | undefined;
+  values(...names: string[]): string[];
+}
+
+/**
+ * Reads the words after the command's name. `valued` names the options that take a value, short and long, with blanks
+ * between them. With `endsAtOperand` all after the first operand is left alone: it is another command.
+ */
+export function readOptions(argv: readonly string[], valued = '', endsAtOperand = false): Options {
+  const takesValue = valued.split(' ');
+  const given: [name: string, value: string][] = [];
+  const operands: string[] = [];
+  let at = 1;
+  const next = (name: string): string => {
+    if (at === argv.length) throw new Failure(`option requires an argument -- '${name}'`);
+    return argv[at++] as string;
+  };
+  while (at < argv.length) {
+    const word = argv[at++] as string;
+    if (word === '--') break;
+    if (word.startsWith('--')) {
+      const [name = '', value] = word.slice(2).split(/=(.*)/s);
+      given.push([name, value ?? (name !== '' && takesValue.includes(name) ? next(name) : '')]);
+    } else if (/^-./.test(word)) {
+      for (const [i, name] of [...word.slice(1)].entries()) {
+        given.push([name, takesValue.includes(name) ? word.slice(i + 2) || next(name) : '']);
+        if (takesValue.includes(name)) break;
+      }
+    } else if (operands.push(word) && endsAtOperand) break;
+  }
+  const values = (...names: string[]): string[] => given.filter(([name]) => names.includes(name)).map(([, v]) => v);
+  return {
+    operands: operands.concat(argv.slice(at)),
+    has: (...names) => values(...names).length > 0,
+    value: (...names) => values(...names).at(-1),
+    values,
+  };
+}
+
+/** `512`, `10k`, `100MB` or `1GiB` as a number. */
+export function amountOf(text: string): number {
+  const [, digits, unit = '', suffix] = /^[-+]?(\d+(?:\.\d+)?)(?:([kmgt])(i?b?))?$/i.exec(text) ?? [];
+  if (digits === undefined) throw new Failure(`invalid number '${text}'`);
+  return Math.floor(Number(digits) * (suffix === 'B' ? 1000 : 1024) ** ' kmgt'.indexOf(unit.toLowerCase()));
+}
+
+const UNITS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** `5`, `0.5s` or `2m` in milliseconds. */
+export function millisecondsOf(text: string): number {
+  const [, digits, unit] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? [];
+  if (digits === undefined) throw new Failure(`invalid number '${text}'`);
+  return Number(digits) * (UNITS[unit || 's'] as number);
+}
