@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { loadRunOfAddress } from './ui/acts/runs.ts';
 import { App } from './ui/app/App.tsx';
 import { startOptions } from './ui/app/start.ts';
+import { offerOf } from './ui/shared/offer.ts';
 import { connectEngine } from './ui/store/connect.ts';
 import { keepPreferences, preferences } from './ui/store/preferences.ts';
 import { view } from './ui/store/view.ts';
@@ -23,6 +24,7 @@ if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
   playFixture(location.hash);
 } else {
   connectEngine(start);
+  if (offerOf('bridge')) void import('./ui/bridge/link.ts').then(({ startBridge }) => startBridge());
   // Also when another run's link is put into the address of this page.
   void loadRunOfAddress();
   addEventListener('hashchange', () => void loadRunOfAddress());

@@ -240,6 +240,13 @@ const VIEW: readonly Act[] = [
     run: () => view.setState({ selection: null, sheet: 'inspector' }),
   },
   {
+    id: 'bridge',
+    label: 'Use your own kubectl…',
+    group: 'cluster',
+    enabled: connected,
+    run: () => view.setState({ dialog: 'bridge' }),
+  },
+  {
     id: 'keys',
     label: 'Keyboard shortcuts',
     keys: ['?'],

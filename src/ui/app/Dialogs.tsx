@@ -7,6 +7,9 @@ const BreakDialog = lazy(() =>
 const NewClusterDialog = lazy(() =>
   import('./dialogs/NewClusterDialog.tsx').then(({ NewClusterDialog }) => ({ default: NewClusterDialog })),
 );
+const BridgeDialog = lazy(() =>
+  import('../bridge/BridgeDialog.tsx').then(({ BridgeDialog }) => ({ default: BridgeDialog })),
+);
 const KeysDialog = lazy(() => import('./dialogs/KeysDialog.tsx').then(({ KeysDialog }) => ({ default: KeysDialog })));
 const HistoryDialog = lazy(() =>
   import('./dialogs/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
@@ -21,6 +24,7 @@ export function Dialogs() {
       {dialog === 'break' && <BreakDialog />}
       {dialog === 'new-cluster' && <NewClusterDialog />}
       {dialog === 'history' && <HistoryDialog />}
+      {dialog === 'bridge' && <BridgeDialog />}
       {dialog === 'keys' && <KeysDialog />}
     </Suspense>
   );

@@ -1,3 +1,4 @@
+import { lazy, Suspense } from 'react';
 import { brokenText } from '../../words/index.ts';
 import { act, runAct } from '../acts/acts.ts';
 import { TEXT as FAULTS } from '../faults/text.ts';
@@ -7,6 +8,7 @@ import { Health } from '../panels/health/Health.tsx';
 import { ActButton } from '../shared/ActButton.tsx';
 import { Icon } from '../shared/icons.tsx';
 import { MenuButton, type MenuItem } from '../shared/Menu.tsx';
+import { offerOf } from '../shared/offer.ts';
 import { clockText } from '../shared/time.ts';
 import { PHONE, useMedia } from '../shared/use-media.ts';
 import { attempt } from '../store/cluster.ts';
@@ -17,6 +19,8 @@ import { Logo } from './Logo.tsx';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
 import { TEXT } from './text.ts';
+
+const Connected = lazy(() => import('../bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })));
 
 /** What one needs for the story; all else is in the menu behind the name. */
 export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
@@ -42,6 +46,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             {TEXT.learn}
           </button>
         )}
+        <Suspense>{offerOf('bridge') && <Connected />}</Suspense>
       </div>
       <TimeControls />
       <div className={styles.end}>
@@ -125,7 +130,7 @@ function Faults() {
 
 /** On a phone, also what else stands in the bar. */
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
-  [TEXT.menu.cluster, ['new-cluster', 'objects', ...(isPhone ? ['break'] : [])]],
+  [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
   [TEXT.menu.run, ['copy-link', 'save-run', 'open-run', 'history']],
   [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'toggle-periodic', 'keys']],
 ];

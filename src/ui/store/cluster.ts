@@ -2,7 +2,17 @@ import type { Outcome as InputResult } from '../../engine/acts/act.ts';
 import type { ClusterOptions, MessageView } from '../../engine/door.ts';
 import type { Telling } from '../../engine/story/beat.ts';
 import type { Compared, Crashed, Frames, Loading, OtherFrame } from '../../worker/client.ts';
-import type { CompareWith, HistoryView, Input, Query, QueryAnswers, Run, Speed } from '../../worker/protocol.ts';
+import type {
+  CompareWith,
+  HistoryView,
+  Input,
+  Query,
+  QueryAnswers,
+  Run,
+  Speed,
+  Visit,
+  VisitPiece,
+} from '../../worker/protocol.ts';
 import { comparison, endComparison, tellOther } from './comparison.ts';
 import { mirror } from './mirror.ts';
 import { past } from './past.ts';
@@ -33,6 +43,8 @@ export interface ClusterClient {
   deleteBranch(branch: number): void;
   load(run: Run): void;
   compare(what: CompareWith | null): void;
+  /** From a real program; null: none may visit any more. `hear` gets what the cluster says to all of them. */
+  visit(visit: Visit | null, hear?: (piece: VisitPiece) => void): void;
 }
 
 /** What the client calls when something arrives. */

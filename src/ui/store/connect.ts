@@ -1,6 +1,6 @@
 import type { ClusterOptions } from '../../engine/door.ts';
 import { startEngine } from '../../worker/client.ts';
-import type { Speed } from '../../worker/protocol.ts';
+import type { Speed, VisitPiece } from '../../worker/protocol.ts';
 import { clusterListener, connectCluster } from './cluster.ts';
 import { playback } from './playback.ts';
 import { preferences } from './preferences.ts';
@@ -16,10 +16,12 @@ interface Start {
 
 /** Starts the engine, makes a cluster, and lets its frames into the stores. */
 export function connectEngine({ options, playing, speed, inPage }: Start): void {
+  let hearVisited: ((piece: VisitPiece) => void) | undefined;
   const engine = startEngine(
     {
       frame: (message) => clusterListener.frame(message),
       story: hearStory,
+      visited: (piece) => hearVisited?.(piece),
       history: (view) => clusterListener.history(view),
       otherFrame: (message) => clusterListener.otherFrame(message),
       compared: (message) => clusterListener.compared(message),
@@ -51,6 +53,10 @@ export function connectEngine({ options, playing, speed, inPage }: Start): void 
     renameBranch: (branch, name) => engine.send({ type: 'renameBranch', branch, name }),
     deleteBranch: (branch) => engine.send({ type: 'deleteBranch', branch }),
     compare: (what) => engine.send({ type: 'compare', what }),
+    visit: (visit, hear) => {
+      hearVisited = hear;
+      engine.send({ type: 'visit', visit });
+    },
     load: (run) => engine.send({ type: 'load', run }),
   });
   engine.send({ type: 'create', options, playing, speed });

@@ -1,0 +1,55 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { type RequestOptions, request } from 'node:https';
+import { dirname, join } from 'node:path';
+import { createCluster, perform } from '../../engine/index.ts';
+import { Host } from '../../worker/host.ts';
+import type { Input } from '../../worker/protocol.ts';
+import type { Api } from './api.ts';
+import { runHeadless } from './headless.ts';
+
+const OPTIONS = { seed: 1, workers: 1 };
+const SPEED = 20;
+
+export interface Plugged {
+  act(input: Input): void;
+  stop(): void;
+}
+
+/** The two things that can be behind the API. */
+export const CLUSTERS = {
+  'without a page': ({ board }: Api): Plugged => {
+    const cluster = createCluster(OPTIONS);
+    return { act: (input) => perform(cluster, input), stop: runHeadless(cluster, board, SPEED) };
+  },
+  'of a page': ({ board }: Api): Plugged => {
+    const clock = { now: () => performance.now(), after: (ms: number, call: () => void) => void setTimeout(call, ms) };
+    const host = new Host((message) => message.type === 'visited' && board.hear(message), clock);
+    host.receive({ type: 'create', options: OPTIONS, playing: true, speed: SPEED });
+    host.receive({ type: 'visible', visible: false });
+    board.plug((visit) => host.receive({ type: 'visit', visit }));
+    return {
+      act: (input) => host.receive({ type: 'input', id: 1, input }),
+      stop: () => host.receive({ type: 'visit', visit: null }),
+    };
+  },
+};
+
+/** What curl would be given. */
+export function accessTo({ kubeconfig }: Pick<Api, 'kubeconfig'>) {
+  const read = (name: string): string => readFileSync(join(dirname(kubeconfig), name), 'utf8');
+  return { ca: read('ca.crt'), servername: 'localhost', headers: { authorization: `Bearer ${read('token')}` } };
+}
+
+/** Resolves when the head of the answer is there. */
+export async function ask(
+  api: Pick<Api, 'url' | 'kubeconfig'>,
+  path: string,
+  options: RequestOptions = {},
+  body?: string | Buffer,
+): Promise<IncomingMessage> {
+  const access = accessTo(api);
+  const sent = request(api.url + path, { ...access, ...options, headers: { ...access.headers, ...options.headers } });
+  return (await once(sent.end(body), 'response'))[0];
+}
