@@ -42,7 +42,7 @@ export function writeAnswer(out: ServerResponse, { status, headers, body }: Rest
     'content-type': type,
     'cache-control': 'no-cache, private',
     ...(warning && { warning: Buffer.from(warning).toString('latin1') }),
-    ...(code >= 400 && retryAfter && { 'retry-after': retryAfter }),
+    ...(code >= 400 && retryAfter && { 'retry-after': String(retryAfter) }),
   });
   out.end(Buffer.from(content));
 }
