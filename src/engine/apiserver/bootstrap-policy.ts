@@ -8,8 +8,8 @@ import type { PolicyRule } from '../api/generated/types.ts';
 const EVENTS = 'cpu |events.k8s.io/events';
 const WORKLOADS =
   'apps/daemonsets,deployments,deployments/scale,replicasets,replicasets/scale,statefulsets,statefulsets/scale';
-const VIEW = `glw /configmaps,endpoints,events,limitranges,namespaces,namespaces/status,persistentvolumeclaims,pods,pods/log,pods/status,replicationcontrollers,resourcequotas,resourcequotas/status,serviceaccounts,services,services/status;glw ${WORKLOADS},controllerrevisions;glw policy/poddisruptionbudgets,poddisruptionbudgets/status;glw discovery.k8s.io/endpointslices`;
-const EDIT = `${VIEW};glw /secrets,pods/attach,pods/exec,pods/portforward,pods/proxy,services/proxy;cuddDp /configmaps,events,persistentvolumeclaims,pods,pods/attach,pods/exec,pods/portforward,pods/proxy,replicationcontrollers,secrets,serviceaccounts,services,services/proxy;c /pods/eviction,serviceaccounts/token;cudDp ${WORKLOADS};cudDp policy/poddisruptionbudgets`;
+const VIEW = `glw /configmaps,endpoints,events,limitranges,namespaces,namespaces/status,persistentvolumeclaims,pods,pods/log,pods/status,replicationcontrollers,resourcequotas,resourcequotas/status,serviceaccounts,services,services/status;glw ${WORKLOADS},controllerrevisions;glw policy/poddisruptionbudgets,poddisruptionbudgets/status;glw discovery.k8s.io/endpointslices;glw batch/cronjobs,cronjobs/status,jobs,jobs/status;glw autoscaling/horizontalpodautoscalers,horizontalpodautoscalers/status`;
+const EDIT = `${VIEW};glw /secrets,pods/attach,pods/exec,pods/portforward,pods/proxy,services/proxy;cuddDp /configmaps,events,persistentvolumeclaims,pods,pods/attach,pods/exec,pods/portforward,pods/proxy,replicationcontrollers,secrets,serviceaccounts,services,services/proxy;c /pods/eviction,serviceaccounts/token;cudDp ${WORKLOADS};cudDp policy/poddisruptionbudgets;cudDp batch/cronjobs,jobs;cudDp autoscaling/horizontalpodautoscalers`;
 
 export const CLUSTER_ROLES: Readonly<Record<string, string>> = {
   'cluster-admin': '* */*;* ~*',
@@ -28,21 +28,30 @@ export const CLUSTER_ROLES: Readonly<Record<string, string>> = {
 
 /** What each controller may do with its own service account. */
 export const CONTROLLER_ROLES: Readonly<Record<string, string>> = {
+  'certificate-controller': `dglw certificates.k8s.io/certificatesigningrequests;u certificates.k8s.io/certificatesigningrequests/approval,certificatesigningrequests/status;${EVENTS}`,
+  'cronjob-controller': `gluw batch/cronjobs;cdglpuw batch/jobs;u batch/cronjobs/status,cronjobs/finalizers;dl /pods;${EVENTS}`,
   'daemon-set-controller': `glw apps/daemonsets;u apps/daemonsets/status,daemonsets/finalizers;lw /nodes;cdlpw /pods;c /pods/binding;cdglpuw apps/controllerrevisions;${EVENTS}`,
   'deployment-controller': `gluw apps/deployments;u apps/deployments/status,deployments/finalizers;cdglpuw apps/replicasets;glwu /pods;${EVENTS}`,
   'disruption-controller': `glw apps/deployments,replicasets,statefulsets;glw policy/poddisruptionbudgets;u policy/poddisruptionbudgets/status;pu /pods/status;glw /pods,replicationcontrollers;g */*/scale;${EVENTS}`,
+  'endpoint-controller': `glw /pods,services;cdgluw /endpoints;c /endpoints/restricted;${EVENTS}`,
   'endpointslice-controller': `glw /services,pods,nodes;u /services/finalizers;cdgluw discovery.k8s.io/endpointslices;c discovery.k8s.io/endpointslices/restricted;${EVENTS}`,
+  'endpointslicemirroring-controller': `glw /endpoints,services;u /services/finalizers,endpoints/finalizers;cdgluw discovery.k8s.io/endpointslices;${EVENTS}`,
   'generic-garbage-collector': `dglpuw */*;${EVENTS}`,
+  'horizontal-pod-autoscaler': `glw autoscaling/horizontalpodautoscalers;u autoscaling/horizontalpodautoscalers/status;gu */*/scale;lw /pods;lw metrics.k8s.io/pods;glw custom.metrics.k8s.io|external.metrics.k8s.io/*;${EVENTS}`,
+  'job-controller': `glpuw batch/jobs;u batch/jobs/status,jobs/finalizers;cdlpw /pods;${EVENTS}`,
   'namespace-controller': 'dglw /namespaces;u /namespaces/finalize,namespaces/status;dDglpuw */*',
   'node-controller': `cdglpuw /nodes;pu /nodes/status;pu /pods/status;dglw /pods;glw coordination.k8s.io/leases;${EVENTS}`,
   'node-ipam-controller': `glpuw /nodes;pu /nodes/status;${EVENTS}`,
   'pod-garbage-collector': 'dlw /pods;glw /nodes;p /pods/status',
   'replicaset-controller': `gluw apps/replicasets;u apps/replicasets/status,replicasets/finalizers;cdlpw /pods;${EVENTS}`,
+  'replication-controller': `gluw /replicationcontrollers;u /replicationcontrollers/status,replicationcontrollers/finalizers;cdlpw /pods;${EVENTS}`,
   'resourcequota-controller': `lw */*;u /resourcequotas/status;p /resourcequotas/status;${EVENTS}`,
   'root-ca-cert-publisher': `cu /configmaps;${EVENTS}`,
   'service-account-controller': `c /serviceaccounts;${EVENTS}`,
   'service-controller': `glw /services;pu /services/status,services;lw /nodes;${EVENTS}`,
+  'statefulset-controller': `glw apps/statefulsets;u apps/statefulsets/status,statefulsets/finalizers;cdglpuw /pods;u /pods/finalizers;cdglpuw apps/controllerrevisions;cdgluw /persistentvolumeclaims;${EVENTS}`,
   'taint-eviction-controller': `dglw /pods;p /pods/status;glw /nodes;${EVENTS}`,
+  'ttl-after-finished-controller': `dglw batch/jobs;${EVENTS}`,
   'ttl-controller': `lpuw /nodes;${EVENTS}`,
 };
 

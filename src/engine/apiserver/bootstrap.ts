@@ -2,13 +2,14 @@ import type { EndpointSlice } from '../api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../api/object.ts';
 import { fieldTypeOf } from '../api/patch/field-type.ts';
 import { toRFC3339 } from '../api/time.ts';
+import { uidFrom } from '../api/uid.ts';
 import type { Compare, Operation } from '../etcd/messages.ts';
-import { sha256Hex } from '../kernel/sha256.ts';
 import type { Env } from '../kernel/types.ts';
 import { storageKeyOf } from '../kinds/index.ts';
 import { firstClusterIP } from './allocation.ts';
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES, rulesFrom } from './bootstrap-policy.ts';
 import { newUid } from './create.ts';
+import { followSlice } from './first-endpoints.ts';
 import { trackUpdate, type Writer } from './managed-fields.ts';
 import { asStored, resetting, unchanged } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -135,7 +136,7 @@ const DRAWN =
 /** Other roles get theirs from their names: one draw more would rename the pods of every saved run. */
 function uidOf({ apiVersion, kind, metadata: { name = '' } }: Content, env: Env): string {
   if (!apiVersion.startsWith(RBAC) || DRAWN.test(name)) return newUid(env);
-  return sha256Hex(`${kind}/${name}`).replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
+  return uidFrom(`${kind}/${name}`);
 }
 
 function writer(env: Env): Writer {
@@ -185,5 +186,8 @@ export function keepEndpoints(
   if (wanted.join() === there.join()) return undefined;
   const metadata = { ...live.metadata, generation: (live.metadata.generation ?? 0) + 1 };
   const next = { ...live, endpoints: wanted.map(endpoint), metadata };
-  return { compare: [unchanged(key, live)], operations: [{ op: 'put', key, value: asStored(next) }] };
+  return {
+    compare: [unchanged(key, live)],
+    operations: [{ op: 'put', key, value: asStored(next) }, ...followSlice(state, next)],
+  };
 }

@@ -2,7 +2,7 @@ import type { Deployment, Scale } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { fieldTypeOf } from '../api/patch/field-type.ts';
 import type { JsonObject } from '../api/patch/json.ts';
-import { selectorOf, selectorText } from '../api/selectors.ts';
+import { type Labels, selectorOf, selectorText } from '../api/selectors.ts';
 import { badRequest, conflict, invalidStatus, notFound } from '../api/status.ts';
 import { validateScale } from '../api/validation/requests.ts';
 import { decode } from '../kinds/decode.ts';
@@ -54,14 +54,19 @@ export function scale(handling: Handling): Result {
 }
 
 /** What the scale subresource shows of a workload. */
-export function scaleOf({ metadata, spec, status }: Scalable): Scale {
+export function scaleOf({ kind, metadata, spec, status }: Omit<Scalable, 'kind'> & KubernetesObject): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
     spec: { replicas: spec.replicas },
-    status: { replicas: status?.replicas ?? 0, selector: selectorText(selectorOf(spec.selector)) },
+    status: {
+      replicas: status?.replicas ?? 0,
+      selector: selectorText(
+        selectorOf(kind === 'ReplicationController' ? { matchLabels: spec.selector as Labels } : spec.selector),
+      ),
+    },
   } as Scale;
 }
 

@@ -24,6 +24,7 @@ import {
   watchDeadline,
 } from './etcd-trouble.ts';
 import { beginLease, takeLease, waitForLease } from './event-leases.ts';
+import { firstEndpoints } from './first-endpoints.ts';
 import { checkHealth, etcdAnswered, isHealthPath } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
 import { kubeletAnswer, passDown, passUp } from './kubelet-proxy.ts';
@@ -148,6 +149,8 @@ function serve(
     const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
     return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
   }
+  const first = resource.kind === 'Endpoints' ? firstEndpoints(state, user) : undefined;
+  if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
   if (verb === 'watch') {
     const opened = openWatch(state, env, from, request, info);
     return Array.isArray(opened)

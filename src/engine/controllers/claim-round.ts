@@ -20,8 +20,9 @@ export function beginClaims(
   owner: OwnerObject,
   path: string,
   store: Table<Pod>,
+  mayBelong = isActive,
 ): Outcome | undefined {
-  const pods = pendingClaims(claims, key, owner, store).filter(isActive);
+  const pods = pendingClaims(claims, key, owner, store).filter(mayBelong);
   if (pods.length === 0) return undefined;
   if (pods.every((pod) => controllerOf(pod) !== undefined)) return claimAll(pods, owner);
   return { calls: [{ method: 'GET', path }], progress: save({ stage: 'recheck', owner }) };
@@ -37,6 +38,7 @@ export function proceedClaims(
   round: ClaimRound,
   answers: readonly Answer[],
   store: Table<Pod>,
+  mayBelong = isActive,
 ): Outcome {
   const failed = answers.find((answer) => !isSuccess(answer));
   if (failed) return { retry: errorOf(failed) };
@@ -44,7 +46,7 @@ export function proceedClaims(
   const live = answers[0]?.body as KubernetesObject;
   if (live?.metadata?.uid !== round.owner.metadata.uid || isBeingDeleted(live))
     return { retry: `${key} is going away` };
-  const pods = pendingClaims(claims, key, round.owner, store).filter(isActive);
+  const pods = pendingClaims(claims, key, round.owner, store).filter(mayBelong);
   return pods.length > 0 ? claimAll(pods, round.owner) : { requeueAfterMs: 0 };
 }
 

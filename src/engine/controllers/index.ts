@@ -1,16 +1,24 @@
+import { certificateController } from './certificates/index.ts';
+import { cronJobController } from './cronjob/index.ts';
 import { daemonSetController } from './daemonset/index.ts';
 import { deploymentController } from './deployment/index.ts';
 import { disruptionController } from './disruption/index.ts';
+import { endpointsController } from './endpoints/index.ts';
+import { mirroringController } from './endpoints/mirroring.ts';
 import { endpointSliceController } from './endpointslice/index.ts';
 import { garbageCollector } from './garbage-collector/index.ts';
+import { jobController } from './job/index.ts';
+import { ttlAfterFinishedController } from './job/ttl.ts';
 import { controllerManager } from './manager.ts';
 import { namespaceController } from './namespace/index.ts';
 import { nodeIpamController } from './node-ipam/index.ts';
 import { nodeLifecycleController } from './node-lifecycle/index.ts';
 import { podGc } from './pod-gc/index.ts';
 import { replicaSetController } from './replicaset/index.ts';
+import { replicationController } from './replicaset/replication.ts';
 import { resourceQuotaController } from './resource-quota/index.ts';
 import { rootCAPublisher, serviceAccountController } from './service-account/index.ts';
+import { statefulSetController } from './statefulset/index.ts';
 import { taintEvictionController } from './taint-eviction/index.ts';
 
 /** One row each, in the order in which they see a change. */
@@ -29,4 +37,12 @@ export const definition = controllerManager({ component: 'controller-manager', n
   podGc,
   resourceQuotaController,
   disruptionController,
+  statefulSetController,
+  jobController,
+  cronJobController,
+  ttlAfterFinishedController,
+  replicationController,
+  endpointsController,
+  mirroringController,
+  certificateController,
 ]);

@@ -26,6 +26,7 @@ const ADDED_LATER: Record<string, string[]> = {
     'spec.containers[].volumeMounts[kube-api-access]',
     'spec.initContainers[].volumeMounts[kube-api-access]',
   ],
+  Job: ['metadata.uid'],
   Node: ['spec.taints'],
   PersistentVolumeClaim: ['metadata.finalizers'],
   PersistentVolume: ['metadata.finalizers', 'status.lastPhaseTransitionTime'],
@@ -76,7 +77,12 @@ describe('objects of the record as the server would store them', () => {
   )('%s', (_name, { sent, stored }) => {
     const decoded = decode(kindOf(sent)!, sent);
     if ('status' in decoded) throw new Error(decoded.status.message);
-    const object: KubernetesObject = prepareForCreate(applyDefaults(inNamespace(decoded.object)));
+    const defaulted = applyDefaults(inNamespace(decoded.object));
+    // A Job's selector is made of its uid, which the record has only there.
+    const uid = stored.metadata.labels?.['controller-uid'];
+    const object: KubernetesObject = prepareForCreate(
+      uid ? { ...defaulted, metadata: { ...defaulted.metadata, uid } } : defaulted,
+    );
     expect(decoded.warnings).toEqual([]);
     expect(withoutLater(sent.kind, object)).toEqual(withoutLater(sent.kind, stored));
     const isKnown = ({ field }: FieldError) => ADDED_LATER[sent.kind]?.includes(field) !== true;

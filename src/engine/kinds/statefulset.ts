@@ -18,6 +18,7 @@ import { created } from './columns.ts';
 import { internalForm } from './internal-form.ts';
 import { kind, SCALE, subresource } from './kind.ts';
 import { defaultPodTemplate } from './pod/defaults.ts';
+import { defaultClaim } from './storage/persistentvolumeclaim.ts';
 import { containerCells, validateParts, validatePods, workloadWarnings } from './workload.ts';
 
 export const statefulSet = kind<StatefulSet>('apps/v1', 'StatefulSet', {
@@ -72,14 +73,12 @@ function fillIn(set: StatefulSet): StatefulSet {
     whenScaled: 'Retain',
   });
   spec = put(put(spec, 'updateStrategy', strategy), 'persistentVolumeClaimRetentionPolicy', retention);
-  spec = mapField(spec, 'volumeClaimTemplates', (claims) => mapShared(claims, defaultClaim));
+  spec = mapField(spec, 'volumeClaimTemplates', (claims) => mapShared(claims, defaultTemplate));
   return put(set, 'spec', mapField(spec, 'template', defaultPodTemplate));
 }
 
-function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {
-  const typed = put(put(claim, 'apiVersion', 'v1'), 'kind', 'PersistentVolumeClaim');
-  const withMode = mapField(typed, 'spec', (spec) => fill(spec, { volumeMode: 'Filesystem' }));
-  return put(withMode, 'status', fill(claim.status ?? {}, { phase: 'Pending' }));
+function defaultTemplate(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+  return defaultClaim(put(put(claim, 'apiVersion', 'v1'), 'kind', 'PersistentVolumeClaim'));
 }
 
 /** Source: pkg/apis/apps/validation/validation.go (ValidateStatefulSetSpec) */

@@ -1,5 +1,6 @@
 import type { Fact } from '../../words/facts.ts';
-import type { Pod, Service } from '../api/generated/types.ts';
+import { endpointsSoFar } from '../api/endpoints.ts';
+import type { EndpointSlice, Pod, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { collectionPath } from '../api/resources.ts';
 import { storageKey } from '../api/storage-keys.ts';
@@ -42,6 +43,8 @@ export class Reading {
   }
 
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
+    if (kind === 'Endpoints')
+      return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
     const resource = kindNamed(kind);
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
     return kv && objectOf(kv);
@@ -51,6 +54,8 @@ export class Reading {
     const resource = kindNamed(kind);
     const store = this.store();
     if (resource === undefined || store === undefined) return [];
+    if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
+      return this.unwrittenEndpoints(namespace);
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const known = this.listed.get(prefix);
     if (known?.store === store && known.revision === store.revision) return known.objects.slice();
@@ -59,6 +64,15 @@ export class Reading {
       .map((key) => objectOf(store.keys.get(key) as KeyValue));
     this.listed.set(prefix, { store, revision: store.revision, objects });
     return objects.slice();
+  }
+
+  /** What the API server would write if it were asked for Endpoints now. */
+  private unwrittenEndpoints(namespace: string | undefined): KubernetesObject[] {
+    const servers = this.get('EndpointSlice', 'default', 'kubernetes') as EndpointSlice | undefined;
+    const all = servers
+      ? endpointsSoFar(servers, this.list('Service', namespace) as Service[], (of) => this.list('Pod', of) as Pod[])
+      : [];
+    return all.filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace);
   }
 
   /** etcd's data: of the member that has applied most, on its disk if it does not run. */

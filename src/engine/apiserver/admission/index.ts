@@ -1,6 +1,7 @@
 import type { Status } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { Handling } from '../server.ts';
+import { certificates } from './certificates.ts';
 import { defaultIngressClass } from './default-ingress-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { limitRangerChecks, limitRangerDefaults } from './limit-ranger.ts';
@@ -29,6 +30,7 @@ const MUTATING: readonly Plugin[] = [
   defaultStorageClass,
   storageObjectInUseProtection,
   runtimeClass,
+  certificates,
   defaultIngressClass,
 ];
 

@@ -12,6 +12,7 @@ import {
   expectPods,
   forgetExpectations,
 } from '../expectations.ts';
+import { HASH_LABEL, historyOf, isOf } from '../history.ts';
 import {
   createPodCall,
   deletePodCall,
@@ -23,7 +24,7 @@ import {
 } from '../pod-control.ts';
 import { type Plan, planManage, planRollout } from './manage.ts';
 import { affinityTo } from './placement.ts';
-import { expiredRevisions, HASH_LABEL, historyOf, isOf, newRevision, podTemplate } from './revisions.ts';
+import { expiredRevisions, newRevision, podTemplate } from './revisions.ts';
 import type { Spot } from './spot.ts';
 import { type DaemonSetState, hasPodsOf, refresh, totalsOf } from './state.ts';
 

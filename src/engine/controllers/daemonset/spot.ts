@@ -1,7 +1,8 @@
 import type { DaemonSet, IntOrString, Node, Pod } from '../../api/generated/types.ts';
+import { HASH_LABEL } from '../history.ts';
 import { isAvailable, isFinished, isReady, readySince } from '../pod-control.ts';
 import { fitOf } from './placement.ts';
-import { HASH_LABEL, isUpdated, templateGeneration } from './revisions.ts';
+import { isUpdated, templateGeneration } from './revisions.ts';
 
 /** What one DaemonSet has on one node, and what it has to do there. */
 export interface Spot {

@@ -8,8 +8,9 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Claims, newClaims } from '../claims.ts';
 import type { ControllerContext } from '../controller.ts';
 import { type Expectations, forgetExpectations, newExpectations } from '../expectations.ts';
+import { HASH_LABEL } from '../history.ts';
 import { isSamePlace, targetNode } from './placement.ts';
-import { HASH_LABEL, templateGeneration } from './revisions.ts';
+import { templateGeneration } from './revisions.ts';
 import { type Spot, spotOf } from './spot.ts';
 
 interface DaemonPod {

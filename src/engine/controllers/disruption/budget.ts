@@ -5,16 +5,21 @@ import type {
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
+  ReplicationController,
+  StatefulSet,
 } from '../../api/generated/types.ts';
-import { controllerOf } from '../../api/object.ts';
+import { controllerOf, groupOf } from '../../api/object.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../api/time.ts';
 import type { Table } from '../../kernel/table.ts';
 
 /** For so long the eviction of a pod counts as under way (DeletionTimeout). */
 export const DELETION_TIMEOUT_MS = 120_000;
 
+export type Scalable = ReplicaSet | StatefulSet | ReplicationController;
+
 export interface Owners {
-  readonly replicaSets: Table<ReplicaSet>;
+  /** Those who own pods and have replicas, by kind. */
+  readonly scalable: ReadonlyMap<string, Table<Scalable>>;
   readonly deployments: Table<Deployment>;
 }
 
@@ -58,10 +63,11 @@ function expectedScale(pods: readonly Pod[], owners: Owners): { expected: number
       continue;
     }
     if (scales.has(owner.uid)) continue;
-    if (owner.kind !== 'ReplicaSet')
-      return `${owner.kind.toLowerCase()}s.apps does not implement the scale subresource`;
+    const store = owners.scalable.get(owner.kind);
+    if (store === undefined)
+      return `${owner.kind.toLowerCase()}s.${groupOf(owner.apiVersion)} does not implement the scale subresource`;
     const namespace = pod.metadata.namespace;
-    const replicaSet = owners.replicaSets.get(`${namespace}/${owner.name}`);
+    const replicaSet = store.get(`${namespace}/${owner.name}`);
     if (replicaSet?.metadata.uid !== owner.uid) return `found no controllers for pod "${pod.metadata.name}"`;
     const above = controllerOf(replicaSet);
     const deployment = above?.kind === 'Deployment' ? owners.deployments.get(`${namespace}/${above.name}`) : undefined;

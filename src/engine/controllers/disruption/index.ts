@@ -1,10 +1,18 @@
-import type { Deployment, Pod, PodDisruptionBudget, ReplicaSet } from '../../api/generated/types.ts';
+import type { Deployment, Pod, PodDisruptionBudget } from '../../api/generated/types.ts';
 import { matches, selectorOf, selectorText } from '../../api/selectors.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../api/time.ts';
 import { objectKey } from '../../client/informer.ts';
 import type { Delta } from '../../client/state.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
-import { DELETION_TIMEOUT_MS, disruptedPods, expectationOf, healthyPods, statusOf, withCondition } from './budget.ts';
+import {
+  DELETION_TIMEOUT_MS,
+  disruptedPods,
+  expectationOf,
+  healthyPods,
+  type Scalable,
+  statusOf,
+  withCondition,
+} from './budget.ts';
 
 const STALE = 'stale/';
 
@@ -16,7 +24,7 @@ export const disruptionController: Controller = {
   name: 'disruption-controller',
   eventSource: 'controllermanager',
   watches: ['poddisruptionbudgets', 'pods'],
-  reads: ['deployments', 'replicasets'],
+  reads: ['deployments', 'replicasets', 'statefulsets', 'replicationcontrollers'],
   workers: 1,
   create: () => ({}),
   observe(_state, delta, context) {
@@ -75,7 +83,11 @@ function updateStatus(budget: PodDisruptionBudget, context: ControllerContext): 
   const pods = podsOf(budget, context);
   if (pods.length === 0) context.event(budget, 'Normal', 'NoPods', 'No matching pods found');
   const owners = {
-    replicaSets: context.store<ReplicaSet>('replicasets'),
+    scalable: new Map([
+      ['ReplicaSet', context.store<Scalable>('replicasets')],
+      ['StatefulSet', context.store<Scalable>('statefulsets')],
+      ['ReplicationController', context.store<Scalable>('replicationcontrollers')],
+    ]),
     deployments: context.store<Deployment>('deployments'),
   };
   const expectation = expectationOf(budget, pods, owners);

@@ -1,4 +1,5 @@
-import type { Endpoint, EndpointPort, Node, Pod, Service, ServicePort } from '../../api/generated/types.ts';
+import type { Endpoint, EndpointPort, Node, Pod, Service } from '../../api/generated/types.ts';
+import { isListed } from '../../api/service-pods.ts';
 
 export type AddressType = 'IPv4' | 'IPv6';
 
@@ -11,17 +12,6 @@ export function readyCondition(pod: Pod): { status: string; lastTransitionTime?:
 
 export function zoneOf(node: Node | undefined): string | undefined {
   return node?.metadata.labels?.[ZONE_LABEL];
-}
-
-/**
- * Whether a pod is listed at all: it has an address and has not ended. A terminating pod stays.
- * Source: staging/src/k8s.io/endpointslice/util/controller_utils.go (ShouldPodBeInEndpoints)
- */
-export function isListed(pod: Pod): boolean {
-  const status = pod.status;
-  return (
-    status?.podIP !== undefined && status.podIP !== '' && status.phase !== 'Succeeded' && status.phase !== 'Failed'
-  );
 }
 
 /** What of a pod may change its endpoints; labels are compared by the caller. */
@@ -96,37 +86,6 @@ export function endpointsEqual(a: Endpoint, b: Endpoint): boolean {
     a.hints?.forZones?.[0]?.name === b.hints?.forZones?.[0]?.name &&
     a.hints?.forNodes?.[0]?.name === b.hints?.forNodes?.[0]?.name
   );
-}
-
-/**
- * The ports behind a Service's ports on one pod: a named target port is looked up in the pod's containers, and a Service
- * port without a match is left out. Source: staging/src/k8s.io/endpointslice/utils.go (getEndpointPorts)
- */
-export function portsOf(service: Service, pod: Pod): EndpointPort[] {
-  const ports: EndpointPort[] = [];
-  for (const port of service.spec.ports ?? []) {
-    const number = targetOf(port, pod);
-    if (number === undefined) continue;
-    const { name = '', protocol = 'TCP', appProtocol } = port;
-    ports.push({ name, port: number, protocol, ...(appProtocol !== undefined && { appProtocol }) });
-  }
-  return ports;
-}
-
-export function hasNamedTarget(service: Service): boolean {
-  return service.spec.ports?.some((port) => typeof port.targetPort === 'string') ?? false;
-}
-
-function targetOf(port: ServicePort, pod: Pod): number | undefined {
-  const target = port.targetPort ?? port.port;
-  if (typeof target === 'number') return target === 0 ? port.port : target;
-  const restartable = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
-  for (const container of [...(pod.spec?.containers ?? []), ...restartable]) {
-    for (const { name, containerPort, protocol = 'TCP' } of container.ports ?? []) {
-      if (name === target && protocol === (port.protocol ?? 'TCP')) return containerPort;
-    }
-  }
-  return undefined;
 }
 
 /** One text for equal address families and ports, in whatever order the ports stand. */

@@ -1,17 +1,9 @@
 import type { Endpoint, EndpointPort, EndpointSlice, Node, Pod, Service } from '../../api/generated/types.ts';
 import { controllerReference } from '../../api/object.ts';
+import { hasNamedTarget, isListed, portsOf } from '../../api/service-pods.ts';
 import type { Call } from '../../client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
-import {
-  type AddressType,
-  endpointOf,
-  endpointsEqual,
-  groupOf,
-  hasNamedTarget,
-  isListed,
-  portsOf,
-  readyCondition,
-} from './endpoint.ts';
+import { type AddressType, endpointOf, endpointsEqual, groupOf, readyCondition } from './endpoint.ts';
 import type { EndpointSliceState, KnownSlice } from './state.ts';
 
 export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';

@@ -7,7 +7,7 @@ import { observeOwner, observePod } from '../claims.ts';
 import type { Controller, ControllerContext } from '../controller.ts';
 import { creationObserved, deletionObserved, forgetExpectations } from '../expectations.ts';
 import { proceed, type Round, reconcile } from './reconcile.ts';
-import { countPod, createState, observeSet, ownerKeyOf, type ReplicaSetState } from './state.ts';
+import { countPod, createState, observeSet, ownerKeyOf, type ReplicaSetState, setsOf } from './state.ts';
 
 /**
  * Keeps as many pods as each ReplicaSet asks for. Source: pkg/controller/replicaset/replica_set.go
@@ -41,19 +41,25 @@ function takeSet(state: ReplicaSetState, delta: Delta, context: ControllerContex
 
 function takePod(state: ReplicaSetState, delta: Delta, context: ControllerContext): void {
   const pod = delta.object as Pod;
-  const sets = context.store<ReplicaSet>('replicasets');
+  const sets = setsOf(state, context);
   countPod(state, delta, sets);
   for (const key of observePod(state.claims, delta)) context.enqueue(key);
   const isGoing = delta.type === 'delete' || isBeingDeleted(pod);
   if (isGoing) deletionObserved(state.expectations, objectKey(pod));
-  const owner = wake(pod, sets, context);
+  const owner = wake(state, pod, sets, context);
   if (owner !== undefined && delta.type === 'add' && !isGoing) creationObserved(state.expectations, owner);
-  if (delta.old && controllerOf(delta.old)?.uid !== controllerOf(pod)?.uid) wake(delta.old as Pod, sets, context);
+  if (delta.old && controllerOf(delta.old)?.uid !== controllerOf(pod)?.uid)
+    wake(state, delta.old as Pod, sets, context);
 }
 
 /** Puts the ReplicaSet that controls the pod into the queue; gives its key. */
-function wake(pod: Pod, sets: Table<ReplicaSet>, context: ControllerContext): string | undefined {
-  const key = ownerKeyOf(pod);
+function wake(
+  state: ReplicaSetState,
+  pod: Pod,
+  sets: Table<ReplicaSet>,
+  context: ControllerContext,
+): string | undefined {
+  const key = ownerKeyOf(state, pod);
   if (key === undefined || sets.get(key)?.metadata.uid !== controllerOf(pod)?.uid) return undefined;
   context.enqueue(key);
   return key;

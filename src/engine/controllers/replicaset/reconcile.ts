@@ -1,5 +1,6 @@
 import type { Pod, ReplicaSet, ReplicaSetStatus } from '../../api/generated/types.ts';
 import { controllerOf, isBeingDeleted } from '../../api/object.ts';
+import { without } from '../../api/share.ts';
 import { objectKey } from '../../client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
@@ -13,6 +14,7 @@ import {
   expectPods,
   forgetExpectations,
 } from '../expectations.ts';
+import { pathOf, statusCall } from '../object-calls.ts';
 import {
   BURST_REPLICAS,
   createPodCall,
@@ -25,7 +27,7 @@ import {
   SLOW_START_BATCH,
 } from '../pod-control.ts';
 import { podsToDelete } from '../pod-ranking.ts';
-import { type Counts, claimedPods, type ReplicaSetState } from './state.ts';
+import { type Counts, claimedPods, type ReplicaSetState, setsOf } from './state.ts';
 import { availabilityOf, isStatusCurrent, statusOf } from './status.ts';
 
 /** What a round under way knows: the ReplicaSet and its pods as they were when it began. */
@@ -47,7 +49,7 @@ export type Round =
 
 /** Compares the pods that a ReplicaSet has with those that it asks for. Source: pkg/controller/replicaset/replica_set.go */
 export function reconcile(state: ReplicaSetState, key: string, context: ControllerContext): Outcome {
-  const set = context.store<ReplicaSet>('replicasets').get(key);
+  const set = setsOf(state, context).get(key);
   const counts = state.counts.get(key);
   if (set === undefined || counts === undefined) {
     // A sync that was under way when it was deleted may have expected more.
@@ -143,7 +145,7 @@ function deletePods(state: ReplicaSetState, seen: Seen, count: number, context: 
   const { set } = seen;
   const pods = context.store<Pod>('pods');
   const active = claimedPods(set, pods).filter(isActive);
-  const doomed = podsToDelete(active, relatedPods(set, pods, context.store('replicasets')), count, context.wallNow);
+  const doomed = podsToDelete(active, relatedPods(set, pods, setsOf(state, context)), count, context.wallNow);
   expectPods(state.expectations, objectKey(set), 0, doomed.map(objectKey), context.now);
   const names = doomed.map((pod) => pod.metadata.name);
   const calls = names.map((name) => deletePodCall(set, name));
@@ -190,11 +192,8 @@ function finish(seen: Seen, failure: string | undefined, context: ControllerCont
 }
 
 function putStatus(set: ReplicaSet, status: ReplicaSetStatus): Call {
-  return { method: 'PUT', path: `${pathOf(set)}/status`, body: { ...set, status } };
-}
-
-function pathOf(set: ReplicaSet): string {
-  return `/apis/apps/v1/namespaces/${set.metadata.namespace}/replicasets/${set.metadata.name}`;
+  // A converted spec is not one that the server could read, and it takes none from here anyway.
+  return statusCall(set.kind === 'ReplicaSet' ? set : without(set, 'spec'), status);
 }
 
 const save = (round: Round): Progress => round as unknown as Progress;

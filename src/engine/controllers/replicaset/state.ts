@@ -6,6 +6,7 @@ import { objectKey } from '../../client/informer.ts';
 import type { Delta } from '../../client/state.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Claims, newClaims } from '../claims.ts';
+import type { ControllerContext } from '../controller.ts';
 import { type Expectations, newExpectations } from '../expectations.ts';
 import { isActive, isFinished, isReady, readySince } from '../pod-control.ts';
 
@@ -24,18 +25,25 @@ export interface ReplicaSetState {
   readonly counts: Table<Counts>;
   readonly expectations: Expectations;
   readonly claims: Claims;
+  /** Of the replication controller: its objects, with their selectors as a ReplicaSet has them. */
+  readonly converted?: Table<ReplicaSet>;
 }
 
 const newCountsTable = defineTable<Counts>('replicaset/counts');
 
-export function createState(): ReplicaSetState {
-  return { counts: newCountsTable(), expectations: newExpectations(), claims: newClaims('ReplicaSet') };
+export function createState(kind = 'ReplicaSet'): ReplicaSetState {
+  return { counts: newCountsTable(), expectations: newExpectations(), claims: newClaims(kind) };
+}
+
+/** The objects that this controller looks after. */
+export function setsOf(state: ReplicaSetState, context: ControllerContext): Table<ReplicaSet> {
+  return state.converted ?? context.store('replicasets');
 }
 
 /** Key of the ReplicaSet that controls the object, by name; its uid must still be compared. */
-export function ownerKeyOf(object: KubernetesObject): string | undefined {
+export function ownerKeyOf({ claims }: ReplicaSetState, object: KubernetesObject): string | undefined {
   const controller = controllerOf(object);
-  return controller?.kind === 'ReplicaSet' ? `${object.metadata.namespace}/${controller.name}` : undefined;
+  return controller?.kind === claims.kind ? `${object.metadata.namespace}/${controller.name}` : undefined;
 }
 
 /** Pods that the ReplicaSet controls and selects. */
@@ -70,7 +78,7 @@ export function countPod(state: ReplicaSetState, delta: Delta, sets: Table<Repli
 }
 
 function addTo(state: ReplicaSetState, sets: Table<ReplicaSet>, pod: Pod, sign: 1 | -1): void {
-  const key = ownerKeyOf(pod);
+  const key = ownerKeyOf(state, pod);
   const counts = key === undefined ? undefined : state.counts.get(key);
   if (key === undefined || counts === undefined || counts.uid !== controllerOf(pod)?.uid) return;
   const next = add(counts, sets.get(key) as ReplicaSet, pod, sign);

@@ -45,7 +45,7 @@ export function statusOf(
     ...(counts.labeled > 0 && { fullyLabeledReplicas: counts.labeled }),
     ...(counts.ready > 0 && { readyReplicas: counts.ready }),
     ...(available > 0 && { availableReplicas: available }),
-    terminatingReplicas: counts.terminating,
+    ...(set.kind === 'ReplicaSet' && { terminatingReplicas: counts.terminating }),
     ...(generation !== undefined && { observedGeneration: generation }),
     ...(conditions && { conditions }),
   };
