@@ -3,6 +3,7 @@ import { definition as cloud } from './cloud/index.ts';
 import { definition as cni } from './cni/index.ts';
 import { definition as cloudControllerManager } from './controllers/cloud/index.ts';
 import { definition as controllerManager } from './controllers/index.ts';
+import { definition as localPath } from './controllers/local-path/index.ts';
 import { definition as coredns } from './coredns/index.ts';
 import { definition as etcd } from './etcd/index.ts';
 import { definition as etcdctl } from './etcdctl/index.ts';
@@ -35,6 +36,7 @@ const all = [
   kubectl,
   kubelet,
   loadBalancer,
+  localPath,
   machine,
   scheduler,
 ];

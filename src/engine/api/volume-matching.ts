@@ -2,6 +2,7 @@ import type { ObjectReference, PersistentVolume, PersistentVolumeClaim, Pod } fr
 import type { KubernetesObject } from './object.ts';
 import { compareQuantities } from './quantity.ts';
 import { selects } from './selectors.ts';
+import { without } from './share.ts';
 import { BIND_COMPLETED, BOUND_BY_CONTROLLER, claimNameOf, classNameOf, requestOf } from './volumes.ts';
 
 // Source: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
@@ -90,4 +91,9 @@ export function claimedBy(volume: PersistentVolume, claim: PersistentVolumeClaim
 /** The object with more annotations. */
 export function annotated<Any extends KubernetesObject>(object: Any, more: Readonly<Record<string, string>>): Any {
   return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...more } } };
+}
+
+/** The object without one annotation. */
+export function unannotated<Any extends KubernetesObject>(object: Any, name: string): Any {
+  return { ...object, metadata: { ...object.metadata, annotations: without(object.metadata.annotations ?? {}, name) } };
 }

@@ -1,4 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from './generated/types.ts';
+import { compareQuantities } from './quantity.ts';
 
 // Source: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
@@ -9,6 +10,11 @@ export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 export const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 export const CLAIM_PROTECTION = 'kubernetes.io/pvc-protection';
 export const VOLUME_PROTECTION = 'kubernetes.io/pv-protection';
+
+/** kind's provisioner, and where it runs. */
+export const LOCAL_PATH = 'rancher.io/local-path';
+export const LOCAL_PATH_NAMESPACE = 'local-path-storage';
+export const LOCAL_PATH_ACCOUNT = 'local-path-provisioner-service-account';
 
 /** The name of the class of a claim or a volume, '' for none; the old annotation wins over the field. */
 export function classNameOf({ metadata, spec }: PersistentVolume | PersistentVolumeClaim): string {
@@ -47,6 +53,11 @@ export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
 /** The size that a claim asks for. */
 export function requestOf({ spec }: PersistentVolumeClaim): string | undefined {
   return spec.resources?.requests?.storage;
+}
+
+/** Whether a bound claim asks for more than it has. */
+export function wantsMore(claim: PersistentVolumeClaim): boolean {
+  return claim.status?.phase === 'Bound' && compareQuantities(requestOf(claim), claim.status.capacity?.storage) > 0;
 }
 
 const SHORT_MODES = { ReadWriteOnce: 'RWO', ReadOnlyMany: 'ROX', ReadWriteMany: 'RWX', ReadWriteOncePod: 'RWOP' };

@@ -10,6 +10,7 @@ import { firstClusterIP } from './allocation.ts';
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES, rulesFrom } from './bootstrap-policy.ts';
 import { newUid } from './create.ts';
 import { followSlice } from './first-endpoints.ts';
+import { standardClass } from './local-path-addon.ts';
 import { trackUpdate, type Writer } from './managed-fields.ts';
 import { asStored, resetting, unchanged } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -51,6 +52,9 @@ function* contents(state: ApiServerState): Iterable<Content> {
   );
   yield* roles();
   yield serviceKubernetes(state);
+  const { provisioner } = state.config;
+  // Only a new cluster gets the class: one that was deleted stays so.
+  if (provisioner && !state.objects.has('/registry/namespaces/default')) yield { ...standardClass(provisioner) };
 }
 
 function priorityClass(name: string, value: number, purpose: string): Content {
@@ -120,7 +124,8 @@ function serviceKubernetes(state: ApiServerState): Content {
   };
 }
 
-function complete(content: Content, env: Env): KubernetesObject {
+/** An object that the server stores of its own accord, with what it says of every object. */
+export function complete(content: Content, env: Env): KubernetesObject {
   const metadata = {
     ...content.metadata,
     uid: uidOf(content, env),
@@ -133,9 +138,9 @@ function complete(content: Content, env: Env): KubernetesObject {
 const DRAWN =
   /^(cluster-admin|admin|edit|view|kubeadm:cluster-admins|system:(basic-user|node|node-proxier|kube-(scheduler|controller-manager|dns)|controller:((daemon-set|deployment|disruption|endpointslice|namespace|node|node-ipam|replicaset|resourcequota|service-account|service|taint-eviction|ttl)-controller|(generic|pod)-garbage-collector|root-ca-cert-publisher)))$/;
 
-/** Other roles get theirs from their names: one draw more would rename the pods of every saved run. */
+/** Other roles and the default class get theirs from their names: one draw more would rename the pods of every saved run. */
 function uidOf({ apiVersion, kind, metadata: { name = '' } }: Content, env: Env): string {
-  if (!apiVersion.startsWith(RBAC) || DRAWN.test(name)) return newUid(env);
+  if ((!apiVersion.startsWith(RBAC) && kind !== 'StorageClass') || DRAWN.test(name)) return newUid(env);
   return uidFrom(`${kind}/${name}`);
 }
 

@@ -9,6 +9,8 @@ import type { WatchFilter } from './watch-filter.ts';
 import type { Write } from './write.ts';
 
 export interface ApiServerConfig {
+  /** Who makes the volumes of the default class; without one a new cluster has no class. */
+  readonly provisioner?: string;
   /** `--etcd-servers`: it talks to one of them at a time; by default to that of its own host. */
   readonly etcd?: readonly Address[];
   /** Others serve the same cluster: its address is among the endpoints of Service `kubernetes` while it renews a lease. */

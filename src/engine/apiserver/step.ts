@@ -24,6 +24,7 @@ import {
   watchDeadline,
 } from './etcd-trouble.ts';
 import { beginLease, takeLease, waitForLease } from './event-leases.ts';
+import { withProvisioner } from './first-claim.ts';
 import { firstEndpoints } from './first-endpoints.ts';
 import { checkHealth, etcdAnswered, isHealthPath } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
@@ -158,7 +159,7 @@ function serve(
       : [respond(from, request, refuse(opened as Status), warnings)];
   }
   const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings };
-  const result = handle(handling);
+  const result = withProvisioner(handling, handle(handling));
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
 

@@ -28,7 +28,8 @@ export function sharedObject(state: ApiServerState, kv: KeyValue): KubernetesObj
   return written?.metadata.resourceVersion === version ? written : withRevision(kv);
 }
 
-const SELDOM = KINDS.filter(({ isSeldom }) => isSeldom).map(({ storage }) => storage);
+/** Every cluster has a StorageClass, which matters to nobody until there are claims: it is read with them. */
+const SELDOM = KINDS.filter(({ isSeldom, kind }) => isSeldom && kind !== 'StorageClass').map(({ storage }) => storage);
 const AT_START = KINDS.filter(({ isSeldom }) => !isSeldom).map(({ storage }) => storage);
 
 /** Reads resources from etcd: the server is ready when all have come. */
@@ -98,7 +99,9 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
   }
   const wasBroken = state.broken.delete(prefix);
   const effects: Effect[] =
-    response.filled?.flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
+    response.filled
+      ?.flatMap((one) => [...(resourceOfPrefix(one).readsAlso ?? []), one])
+      .flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
   for (const event of response.events) effects.push(...applyEvent(state, env, prefix, event));
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.

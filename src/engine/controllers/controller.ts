@@ -11,6 +11,8 @@ import type { InformerName } from './informers.ts';
 export interface ControllerManagerConfig {
   readonly server: Address;
   readonly identity: string;
+  /** Of an add-on that runs once: the user that it always asks as. It holds no election. */
+  readonly account?: string;
   readonly clusterCIDR?: string;
   readonly serviceCIDR?: string;
   /** Names of controllers that are switched off, as `--controllers=-name`. */

@@ -20,6 +20,7 @@ import { resourceQuotaController } from './resource-quota/index.ts';
 import { rootCAPublisher, serviceAccountController } from './service-account/index.ts';
 import { statefulSetController } from './statefulset/index.ts';
 import { taintEvictionController } from './taint-eviction/index.ts';
+import { VOLUME_CONTROLLERS } from './volume/index.ts';
 
 /** One row each, in the order in which they see a change. */
 export const definition = controllerManager({ component: 'controller-manager', name: 'kube-controller-manager' }, [
@@ -45,4 +46,5 @@ export const definition = controllerManager({ component: 'controller-manager', n
   endpointsController,
   mirroringController,
   certificateController,
+  ...VOLUME_CONTROLLERS,
 ]);

@@ -1,5 +1,7 @@
+import type { PersistentVolume } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { collectionPath } from '../api/resources.ts';
+import { claimKeyOf } from '../api/volume-matching.ts';
 import type { InformerSpec } from '../client/state.ts';
 import { defineTable, type IndexOf } from '../kernel/table.ts';
 import { KINDS, kinds, type Plural } from '../kinds/index.ts';
@@ -35,6 +37,10 @@ const byService: IndexOf<KubernetesObject> = (slice) => {
   return name && `${slice.metadata.namespace}/${name}`;
 };
 const slices = defineTable<KubernetesObject>('controllers/slices', { ...namespaced, service: byService });
+const volumes = defineTable<KubernetesObject>('controllers/volumes', {
+  ...owned,
+  claim: (volume) => claimKeyOf(volume as PersistentVolume),
+});
 
 export type InformerName = Plural;
 
@@ -59,6 +65,7 @@ const TABLES: Partial<Record<InformerName, InformerSpec['table']>> = {
   resourcequotas: plain,
   limitranges: plain,
   poddisruptionbudgets: plain,
+  persistentvolumes: volumes,
 };
 
 /** One watch per resource for all controllers of a process, as upstream's SharedInformerFactory. */

@@ -26,6 +26,10 @@ import {
 export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
   return ({ manager: state }, message, env) => {
     const { body } = message;
+    if (body.type === 'start' && state.config.account) {
+      state.election.leading = true;
+      return startInformers(state.client, env);
+    }
     if (body.type === 'start') return startElection(state.election, state.client, env);
     const received = receive(state.client, message, env);
     if (received) {

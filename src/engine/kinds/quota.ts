@@ -19,7 +19,13 @@ const COUNTED = new Set(KINDS.filter(isCounted).map((kind) => `count/${qualified
 /** Whether a quota can be kept for a name: others stay without a figure. */
 export function isQuotaResource(name: string): boolean {
   const isRequest = name.startsWith('requests.') || name.startsWith('limits.') || name.startsWith('hugepages-');
-  return PLAIN_COUNTS.has(name) || COMPUTE.has(name) || COUNTED.has(name) || isRequest;
+  return (
+    PLAIN_COUNTS.has(name) ||
+    COMPUTE.has(name) ||
+    COUNTED.has(name) ||
+    isRequest ||
+    name.includes('.storageclass.storage.k8s.io/')
+  );
 }
 
 /**

@@ -26,7 +26,7 @@ export interface PodWork {
 
 /** What the answer to a call of the kubelet means. */
 export interface Tag {
-  readonly to: 'status' | 'delete' | 'mirror' | 'mirror-delete' | 'node' | 'node-status' | 'lease';
+  readonly to: 'status' | 'delete' | 'mirror' | 'mirror-delete' | 'node' | 'node-status' | 'lease' | 'claim';
   readonly uid: string;
 }
 

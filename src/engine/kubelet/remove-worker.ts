@@ -2,6 +2,7 @@ import type { Answer } from '../client/index.ts';
 import type { RemovePodSandbox } from '../cri/messages.ts';
 import { cancel } from '../kernel/types.ts';
 import { release } from './admission.ts';
+import { releaseClaims } from './claims.ts';
 import { callRuntime, type Kubelet, update } from './kubelet.ts';
 import { releaseObjects } from './pod-objects.ts';
 import { stopProbes } from './probes.ts';
@@ -16,6 +17,7 @@ export function removeWorker(k: Kubelet, worker: PodWorker): void {
     callRuntime<RemovePodSandbox>(k, { type: 'removePodSandbox', podSandboxId }, { uid });
   }
   release(k, worker);
+  releaseClaims(k, worker);
   stopProbes(k, uid);
   state.pods.delete(uid);
   state.due.delete(uid);

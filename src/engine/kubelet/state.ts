@@ -1,4 +1,4 @@
-import type { Pod, PodStatus } from '../api/generated/types.ts';
+import type { PersistentVolume, PersistentVolumeClaim, Pod, PodStatus } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { type ClientState, type Limiter, newClient, newLimiter, newRecorder, type Recorder } from '../client/index.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../cri/messages.ts';
@@ -92,6 +92,16 @@ export interface Verdict {
   readonly message: string;
   readonly disruption?: { readonly reason: string; readonly message: string };
 }
+
+/** What is known so far of the claim behind one volume of a pod. */
+export interface ClaimLookup {
+  readonly pod: string;
+  readonly claim?: PersistentVolumeClaim;
+  readonly volume?: PersistentVolume;
+  readonly problem?: string;
+}
+
+export const newClaims = defineTable<ClaimLookup>('kubelet/claims', { pod: ({ pod }) => pod });
 
 /** A pod on this node and its worker. Rows are immutable. Source: pkg/kubelet/pod_workers.go */
 export interface PodWorker {
@@ -218,6 +228,8 @@ export interface NodeState {
 
 /** All that the process knows. It is changed in place; rows of its tables are not. */
 export interface KubeletState {
+  /** By `uid/volume`; absent until a pod has a claim. */
+  claims?: Table<ClaimLookup>;
   readonly config: KubeletConfig;
   /** Relists come at whole seconds after it. */
   startedAt: number;

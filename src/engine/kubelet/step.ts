@@ -3,6 +3,7 @@ import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../
 import type { KubeletRequest, StreamData, StreamInput } from '../client/kubelet-api.ts';
 import type { ContainerEvent, CriResponse, MemoryNotification, PullProgress, RuntimeStatus } from '../cri/messages.ts';
 import type { Body, ConnectionRefusedBody, Message, Step, TimerBody } from '../kernel/types.ts';
+import { claimAnswered } from './claims.ts';
 import { evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
 import type { Kubelet, Tag } from './kubelet.ts';
@@ -165,6 +166,9 @@ function answered(k: Kubelet, answer: Answer): void {
       break;
     case 'lease':
       leaseAnswered(k, uid, answer);
+      break;
+    case 'claim':
+      claimAnswered(k, uid, answer);
       break;
     case 'mirror-delete':
       break;

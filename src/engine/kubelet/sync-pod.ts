@@ -7,10 +7,12 @@ import type {
   RunPodSandboxResponse,
 } from '../cri/messages.ts';
 import { beginContainer } from './begin-container.ts';
+import { claimsAreKnown } from './claims.ts';
 import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';
 import { hashOf } from './hash.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
 import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
+import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { containersOf } from './resources.ts';
@@ -51,6 +53,11 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
     update(k, worker, { task: { at: 'objects' } });
     return;
   }
+  if (waitsForVictims(k, worker)) {
+    after(k, `mount/${worker.uid}`, MOUNT_RETRY_MS);
+    return;
+  }
+  if (!claimsAreKnown(k, worker)) return;
   const problem = mountProblem(k, worker);
   if (problem !== undefined) {
     podEvent(k, pod, 'Warning', 'FailedMount', problem);

@@ -2,6 +2,7 @@ import type { LifecycleHandler, Pod } from '../api/generated/types.ts';
 import type { ExecSync, NetworkProbe, RemoveContainer, StopContainer, StopPodSandbox } from '../cri/messages.ts';
 import { cancel } from '../kernel/types.ts';
 import { release } from './admission.ts';
+import { releaseClaims } from './claims.ts';
 import type { Kill } from './compute-pod-actions.ts';
 import { after, callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kubelet.ts';
 import { networkTarget, stopProbes } from './probes.ts';
@@ -221,6 +222,8 @@ export function sandboxStopped(k: Kubelet, worker: PodWorker): void {
     return;
   }
   stopProbes(k, worker.uid);
+  // Its room is free before anybody hears that it has ended: the scheduler may give it away at once.
+  release(k, stopped);
   const left = stopped.verdict?.reason === EVICTED ? withoutContainers(k, stopped) : stopped;
   refreshStatus(k, update(k, left, { task: null, plan: null, again: false, endedAt: k.env.now, stage: 'terminated' }));
   // The worker confirms after the next relist that nothing of the pod is left.
@@ -240,6 +243,7 @@ function withoutContainers(k: Kubelet, worker: PodWorker): PodWorker {
 /** Nothing of the pod runs any more: final status, and the end of a deleted object. Source: SyncTerminatedPod */
 export function syncTerminated(k: Kubelet, worker: PodWorker): void {
   release(k, worker);
+  releaseClaims(k, worker);
   if (worker.gone) {
     removeWorker(k, worker);
     return;

@@ -2,6 +2,7 @@ import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '.
 import { extended } from '../api/share.ts';
 import type { Mount, WriteVolume } from '../cri/messages.ts';
 import { type Body, send } from '../kernel/types.ts';
+import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
 import { after, type Kubelet } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
@@ -33,14 +34,11 @@ export function refreshVolumes(k: Kubelet, worker: PodWorker): void {
 
 /** Why the pod's volumes cannot be set up, as the FailedMount event says it. */
 export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined {
-  const { spec, metadata } = worker.pod;
+  const { spec } = worker.pod;
   for (const volume of spec?.volumes ?? []) {
-    const { name, ephemeral, persistentVolumeClaim } = volume;
-    const claim = persistentVolumeClaim?.claimName ?? (ephemeral && `${metadata.name}-${name}`);
-    // Claims are not served, so none is ever found.
-    if (claim) {
-      return `Unable to attach or mount volumes: unmounted volumes=[${name}], unattached volumes=[], failed to process volumes=[${name}]: error processing PVC ${metadata.namespace}/${claim}: failed to fetch PVC from API server: persistentvolumeclaims "${claim}" not found`;
-    }
+    const { name } = volume;
+    const unclaimed = claimProblem(k, worker, volume);
+    if (unclaimed) return unclaimed;
     const content = filesOf(k, worker, volume);
     if (typeof content === 'string') return `MountVolume.SetUp failed for volume "${name}" : ${content}`;
   }
@@ -161,9 +159,13 @@ export function mountsOf(
     const volume = worker.pod.spec?.volumes?.find((one) => one.name === name);
     if (volume === undefined) continue;
     const below = subPath ?? (subPathExpr && expand(subPathExpr, value));
-    const path = hostPathOf(worker, volume);
+    const path = claimPathOf(k, worker, volume) ?? hostPathOf(worker, volume);
     const files = filesOf(k, worker, volume);
-    const mount = { containerPath: mountPath, hostPath: below ? `${path}/${below}` : path, readonly: readOnly };
+    const mount = {
+      containerPath: mountPath,
+      hostPath: below ? `${path}/${below}` : path,
+      readonly: readOnly || volume.persistentVolumeClaim?.readOnly === true,
+    };
     mounts.push(
       files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),
     );

@@ -1,8 +1,9 @@
 import type { Pod } from '../api/generated/types.ts';
 import { deepEqual } from '../api/share.ts';
 import { timeOf } from '../api/time.ts';
-import { admissionRefusal, reserve } from './admission.ts';
+import { reserve } from './admission.ts';
 import { after, EMPTY_STATUS, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
+import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
 import { qosClass } from './resources.ts';
 import { type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
@@ -58,11 +59,12 @@ export function addPod(k: Kubelet, pod: Pod, isStatic: boolean): void {
     return;
   }
   if (pod.metadata.deletionTimestamp === undefined) {
-    const refusal = known ? undefined : admissionRefusal(k, pod);
-    if (refusal) {
-      reject(k, worker, refusal);
+    const admitted = known ? [] : admitOrPreempt(k, pod);
+    if ('reason' in admitted) {
+      reject(k, worker, admitted);
       return;
     }
+    for (const victim of admitted) endByVerdict(k, victim, PREEMPTED, undefined);
     reserve(k, pod);
     const { activeDeadlineSeconds } = pod.spec ?? {};
     if (activeDeadlineSeconds !== undefined) {

@@ -1,6 +1,14 @@
 import { GO, type Image, make, type Row } from './image.ts';
 
 const CONTROL_PLANE: Row = { ...GO, versions: '1.36', onTerm: 0, startMs: 700, cpuMillis: 30 };
+const LOCAL_PATH: Row = {
+  ...GO,
+  mb: 20,
+  versions: '',
+  onTerm: 0,
+  entrypoint: ['local-path-provisioner'],
+  component: 'local-path-provisioner',
+};
 
 const ROWS: Record<string, Row> = {
   'registry.k8s.io/pause': {
@@ -104,7 +112,9 @@ const ROWS: Record<string, Row> = {
     entrypoint: ['/bin/kindnetd'],
     component: 'kindnet',
   },
-  'kindest/local-path-provisioner': { ...GO, mb: 20, versions: '', onTerm: 0, entrypoint: ['local-path-provisioner'] },
+  'kindest/local-path-provisioner': LOCAL_PATH,
+  'rancher/local-path-provisioner': { ...LOCAL_PATH, ports: [8080], http: 'health' },
+  'kindest/local-path-helper': { mb: 3, mib: 1, versions: '', hasShell: true, entrypoint: ['sh'] },
 };
 
 /** The image of a part of the cluster itself, by its short name. */

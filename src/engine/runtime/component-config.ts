@@ -1,3 +1,4 @@
+import { LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from '../api/volumes.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 
 /**
@@ -29,6 +30,7 @@ export function componentProcess(
           serviceSubnet: flag('service-cluster-ip-range', machine.serviceSubnet),
           etcd: etcdServers(flag('etcd-servers', ''), machine),
           ...(machine.apiServer !== local && { isOneOfMany: true }),
+          provisioner: LOCAL_PATH,
         },
       };
     case 'kube-controller-manager':
@@ -74,6 +76,10 @@ export function componentProcess(
           ...((machine.manyNodes || machine.isInCloud) && { manyNodes: true }),
         },
       };
+    case 'local-path-provisioner': {
+      const account = `system:serviceaccount:${LOCAL_PATH_NAMESPACE}:${LOCAL_PATH_ACCOUNT}`;
+      return { component: image, config: { server: machine.apiServer, identity, account } };
+    }
     case 'coredns':
       return { component: 'coredns', config: { server: machine.apiServer } };
     case 'ingress-nginx':

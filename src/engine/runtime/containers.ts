@@ -81,7 +81,7 @@ export function createContainer(
 }
 
 /** What people install into a cluster, wherever that is. */
-const INSTALLED = new Set(['ingress-nginx']);
+const INSTALLED = new Set(['ingress-nginx', 'local-path-provisioner']);
 
 // Images of the cluster's components in somebody's own pod are just programs.
 function withoutForeignComponent(

@@ -311,6 +311,7 @@ function preloadedImages(version: string): string[] {
     'registry.k8s.io/coredns/coredns:v1.13.1',
     'registry.k8s.io/pause:3.10.1',
     'docker.io/kindest/kindnetd:v20250512-df8de77b',
+    'docker.io/kindest/local-path-helper:v20241212-8ac705d0',
     'docker.io/kindest/local-path-provisioner:v20250214-acbabc1a',
   ];
 }

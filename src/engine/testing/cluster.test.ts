@@ -309,35 +309,11 @@ describe('what the page is told', () => {
 });
 
 describe('what cannot run', () => {
-  const told = (cluster: SimulatedCluster, name: string): string[] =>
-    (cluster.eventsOf({ kind: 'Pod', namespace: 'default', name }) as unknown as Told[]).map(({ message }) => message);
   const pod = (name: string, spec: object, container: object = {}) => ({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name },
     spec: { ...spec, containers: [{ name: 'c', image: 'nginx', ...container }] },
-  });
-
-  it('waits for a claim that nobody can make', () => {
-    const cluster = createCluster();
-    const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }];
-    const template = { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
-    cluster.apply([
-      pod('claim', { volumes }),
-      pod('ephemeral', { volumes: [{ name: 'v', ephemeral: { volumeClaimTemplate: template } }] }),
-      pod('bound', { volumes, nodeName: 'kind-worker' }),
-    ]);
-    cluster.advance(20_000);
-    const rest = 'not found';
-    expect(told(cluster, 'claim')).toEqual([
-      `0/4 nodes are available: persistentvolumeclaim "data" not found. ${rest}`,
-    ]);
-    expect(told(cluster, 'ephemeral')).toEqual([
-      `0/4 nodes are available: waiting for ephemeral volume controller to create the persistentvolumeclaim "ephemeral-v". ${rest}`,
-    ]);
-    expect(told(cluster, 'bound')).toEqual([
-      'Unable to attach or mount volumes: unmounted volumes=[v], unattached volumes=[], failed to process volumes=[v]: error processing PVC default/data: failed to fetch PVC from API server: persistentvolumeclaims "data" not found',
-    ]);
   });
 
   it('is an image of root where only others may run', () => {

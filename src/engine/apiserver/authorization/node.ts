@@ -1,5 +1,6 @@
-import type { Pod } from '../../api/generated/types.ts';
+import type { PersistentVolume, Pod } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
+import { claimKeyOf, claimKeysOf } from '../../api/volume-matching.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { Attributes } from '../request-info.ts';
 
@@ -29,7 +30,7 @@ const allowed = new Set(
 
 /**
  * Whether the Node authorizer lets a kubelet do this: the rules above; its own Lease; the pods of its node; and the
- * ConfigMaps and Secrets that those pods use.
+ * ConfigMaps, Secrets, claims and volumes that those pods use.
  * Source: plugin/pkg/auth/authorizer/node/node_authorizer.go
  */
 export function isAllowedForNode(
@@ -51,9 +52,20 @@ export function isAllowedForNode(
     case 'configmaps':
     case 'secrets':
       return READ.includes(verb) && name !== '' && isUsedOn(objects, node, namespace, wanted, name);
+    case 'persistentvolumeclaims':
+    case 'persistentvolumeclaims/status':
+      return (verb === 'get' || subresource !== '') && isClaimedOn(objects, node, `${namespace}/${name}`);
+    case 'persistentvolumes': {
+      const volume = objects.get(`/registry/persistentvolumes/${name}`) as PersistentVolume | undefined;
+      return verb === 'get' && volume !== undefined && isClaimedOn(objects, node, claimKeyOf(volume));
+    }
     default:
       return false;
   }
+}
+
+function isClaimedOn(objects: Table<KubernetesObject>, node: string, claim: string): boolean {
+  return objects.by('node', node).some((pod) => claimKeysOf(pod as Pod).includes(claim));
 }
 
 function isUsedOn(
