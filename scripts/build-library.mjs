@@ -12,6 +12,7 @@ const ENTRIES = {
   index: 'src/engine/index.ts',
   bridge: 'src/server/bridge/pages.ts',
   headless: 'src/server/bridge/headless.ts',
+  broker: 'src/server/classroom/broker.ts',
 };
 
 rmSync(join(root, 'lib'), { recursive: true, force: true });

@@ -202,6 +202,10 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
       : 'lessons know no worker and no page';
   if (target !== undefined && isIn(target, 'lessons')) return undefined;
   if (area === 'server') return target !== undefined && isIn(target, 'ui') ? 'a server does not know ui' : undefined;
+  if (area === 'classroom')
+    return target === undefined || isType || isIn(target, area)
+      ? undefined
+      : 'a classroom knows only the types of what it carries';
   if (area === 'worker') {
     if (target === undefined)
       return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
@@ -217,6 +221,7 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
   // What is left is the page: ui/ and the entries beside it.
   if (target === undefined || isIn(target, 'ui') || isIn(target, 'words')) return undefined;
   if (['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'].includes(target)) return undefined;
+  if (isIn(target, 'classroom') || target === 'worker/lead') return undefined;
   if (isIn(target, 'worker')) return `the page knows worker/client, worker/protocol and worker/run-file, not ${target}`;
   // A button says which command line it stands for.
   if (target === 'engine/acts/acts') return undefined;

@@ -4,7 +4,7 @@ import type { Query, QueryAnswers, Run } from './protocol.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
 export function answerOf(
-  query: Exclude<Query, { ask: 'lesson' }>,
+  query: Exclude<Query, { ask: 'acts' | 'lesson' }>,
   cluster: SimulatedCluster,
   run: () => Run,
 ): QueryAnswers[keyof QueryAnswers] {
@@ -36,4 +36,10 @@ export function answerOf(
     case 'digest':
       return digestOf(cluster);
   }
+}
+
+/** What of the present branch is news to somebody who knows so much. */
+export function actsOf(known: Query & { ask: 'acts' }, branch: string, { options, inputs }: Run): QueryAnswers['acts'] {
+  const from = known.branch === branch ? known.from : 0;
+  return { branch, options, from, inputs: inputs.slice(from) };
 }

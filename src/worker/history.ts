@@ -126,7 +126,7 @@ export class History {
       return undefined;
     }
     const isNew = this.isPast;
-    if (isNew) this.fork(position, input);
+    if (isNew) this.fork(position, titleOf(input));
     const entered: Entered = { ...position, input, reply };
     this.current.inputs.push(entered);
     this.current.end = position;
@@ -223,16 +223,22 @@ export class History {
 
   // --- branches --------------------------------------------------------------------------------------------------
 
-  private fork(at: Position, input: Input): void {
+  /** Shows the end of a new branch, which is this one up to there and with only so many inputs. */
+  cut(entered: number, { at, after }: Position): void {
+    this.fork({ at, after }, 'class', entered);
+    this.head = this.at(this.current, at);
+  }
+
+  private fork(at: Position, title: string, entered = this.head.entered): void {
     const parent = this.current;
     const id = this.nextId++;
     this.current = {
       id,
-      name: nameOf(input, this.all),
+      name: nameOf(title, this.all),
       parent: parent.id,
       forkedAt: at.at,
-      inputs: parent.inputs.slice(0, this.head.entered),
-      kept: parent.kept.filter((kept) => !isBefore(at, kept) && kept.entered <= this.head.entered),
+      inputs: parent.inputs.slice(0, entered),
+      kept: parent.kept.filter((kept) => !isBefore(at, kept) && kept.entered <= entered),
       end: at,
     };
     this.all.push(this.current);
@@ -357,8 +363,8 @@ export class History {
 }
 
 /** A name for the branch that begins with an act. */
-function nameOf(input: Input, known: readonly Branch[]): string {
-  const name = titleOf(input).slice(0, 40);
+function nameOf(title: string, known: readonly Branch[]): string {
+  const name = title.slice(0, 40);
   let n = 1;
   while (known.some((branch) => branch.name === (n === 1 ? name : `${name} (${n})`))) n++;
   return n === 1 ? name : `${name} (${n})`;

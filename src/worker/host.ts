@@ -1,7 +1,8 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
-import { answerOf } from './answers.ts';
+import { actsOf, answerOf } from './answers.ts';
 import { digestOf } from './digest.ts';
+import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
 import { Player } from './player.ts';
@@ -20,6 +21,9 @@ const MAX_TICK_MS = 100;
 const BUDGET_MS = 24;
 /** How often the budget is looked at. */
 const CHECK_EVERY = 64;
+
+/** Anything else is the user's own wish, with which following another page ends. */
+const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible']);
 
 type Post = (message: FromWorker) => void;
 
@@ -47,6 +51,7 @@ export class Host {
   private visible = true;
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.run, ...part }));
   private readonly visitors: Visitors;
+  private follower: Follower | undefined;
   private lastTick = 0;
   private ticking = false;
   private unobserve: (() => void) | undefined;
@@ -76,6 +81,7 @@ export class Host {
   }
 
   private handle(message: ToWorker): void {
+    if (!WHILE_LED.has(message.type)) this.follower = undefined;
     switch (message.type) {
       case 'create':
         this.player.playing = message.playing;
@@ -128,6 +134,15 @@ export class Host {
       case 'compare':
         this.compare(message.what);
         break;
+      case 'follow':
+        this.player.pause();
+        this.follower ??= new Follower({
+          story: this.player.story,
+          create: (options) => this.create(options),
+          show: () => this.show(),
+        });
+        this.follower.hear(message.lead, message.run);
+        break;
       case 'visit':
         this.visitors.receive(message.visit);
         break;
@@ -145,13 +160,14 @@ export class Host {
   private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
     const { history } = this;
     if (history === undefined) return null;
+    if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, this.asRun());
     if (query.ask !== 'lesson') return answerOf(query, history.cluster, () => this.wholeRun()) ?? null;
     const reply = serveLesson(query, history, this.player);
     this.tellHistory();
     return reply;
   }
 
-  private create(options: ClusterOptions): void {
+  private create(options: ClusterOptions): History {
     const before = this.history;
     this.history = this.historyOf(createCluster(options));
     this.options = options;
@@ -162,6 +178,7 @@ export class Host {
     this.told = -1;
     this.show();
     before?.close();
+    return this.history;
   }
 
   private historyOf(cluster: SimulatedCluster): History {
@@ -184,7 +201,7 @@ export class Host {
 
   private get moving(): boolean {
     if (this.loading !== undefined || this.comparison?.isBehind) return true;
-    return this.history !== undefined && this.visible && this.player.isGoing(this.history);
+    return this.history !== undefined && this.visible && (this.follower?.isBusy || this.player.isGoing(this.history));
   }
 
   private keepTicking(): void {
@@ -201,7 +218,7 @@ export class Host {
     this.work((stop) => {
       if (this.loading !== undefined) this.loadOn();
       else if (this.comparison?.isBehind) this.comparison.follow(stop, this.player.playing);
-      else this.player.advance(this.history as History, real, stop);
+      else (this.follower?.isBusy ? this.follower : this.player).advance(this.history as History, real, stop);
     });
   }
 
@@ -296,7 +313,7 @@ export class Host {
         type: 'frame',
         epoch,
         frame: this.visitors.echoes.over(frame),
-        playback: this.player.playback(this.history as History),
+        playback: (this.follower ?? this.player).playback(this.history as History),
         place,
       } as const;
       this.post(first === undefined ? message : { ...message, record: first });

@@ -22,6 +22,7 @@ import type {
 import type { Beat, Telling, Told } from '../engine/story/beat.ts';
 import type { LessonCall, LessonReply } from '../lessons/results.ts';
 import type { Fact } from '../words/facts.ts';
+import type { Acts, Lead } from './lead.ts';
 import type { Visit, VisitPiece } from './visit.ts';
 
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
@@ -36,6 +37,8 @@ export interface Playback {
   readonly skipped?: { readonly from: number; readonly to: number };
   /** Where in the newest story that was sent the cluster is; absent when this time is told by none. */
   readonly told?: Told;
+  /** It follows another page; `roughly` when that runs another version of the engine. */
+  readonly led?: 'exactly' | 'roughly';
 }
 
 export type { ToPage, Visit, VisitPiece } from './visit.ts';
@@ -59,6 +62,8 @@ export type Query =
   /** For the runner of lessons; only these may act, and move time. */
   | ({ readonly ask: 'lesson' } & LessonCall)
   | { readonly ask: 'faultKinds' }
+  /** Inputs from that place on, if that is still the branch; otherwise all. */
+  | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
   | { readonly ask: 'run' }
   | { readonly ask: 'digest' };
 
@@ -85,6 +90,7 @@ export interface QueryAnswers {
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */
   readonly run: Run;
+  readonly acts: RunActs;
   readonly digest: string;
 }
 
@@ -109,6 +115,11 @@ export interface Run {
   /** Of the cluster at `until`; absent when the engine could not go there any more. */
   readonly digest?: string;
 }
+
+export type RunActs = Acts<RunInput>;
+
+/** What a follower needs of a run. */
+export type LedRun = Pick<Run, 'options' | 'inputs'>;
 
 /** An act of a saved run that cannot be done any more. */
 export interface Missed {
@@ -203,6 +214,8 @@ export type ToWorker =
   | { readonly type: 'load'; readonly run: Run }
   /** Put another cluster beside the shown one, on the same clock; null ends it. */
   | { readonly type: 'compare'; readonly what: CompareWith | null }
+  /** Keep in step with another page, until the user does something; `run` comes first and when it has changed. */
+  | { readonly type: 'follow'; readonly lead: Lead; readonly run?: LedRun }
   /** From a real program, through the bridge; null: none may visit any more. */
   | { readonly type: 'visit'; readonly visit: Visit | null }
   | { readonly type: 'query'; readonly id: number; readonly query: Query };

@@ -121,7 +121,7 @@ export class Storyteller {
   }
 
   /** Looks at what follows from a moment of this branch: that is the present story now. */
-  private tellFrom(history: History, since: number): void {
+  tellFrom(history: History, since: number): void {
     const { copy, until } = history.ahead(since);
     const line: Line = {
       id: this.nextId++,

@@ -38,6 +38,7 @@ beforeEach(() => {
     deleteBranch: () => {},
     load: () => {},
     compare: () => {},
+    follow: () => {},
     visit: () => {},
   });
 });

@@ -2,10 +2,12 @@ import type { Outcome as InputResult } from '../../engine/acts/act.ts';
 import type { ClusterOptions, MessageView } from '../../engine/door.ts';
 import type { Telling } from '../../engine/story/beat.ts';
 import type { Compared, Crashed, Frames, Loading, OtherFrame } from '../../worker/client.ts';
+import type { Lead } from '../../worker/lead.ts';
 import type {
   CompareWith,
   HistoryView,
   Input,
+  LedRun,
   Query,
   QueryAnswers,
   Run,
@@ -43,6 +45,8 @@ export interface ClusterClient {
   deleteBranch(branch: number): void;
   load(run: Run): void;
   compare(what: CompareWith | null): void;
+  /** Keeps in step with another page, until anything else is asked for. */
+  follow(lead: Lead, run?: LedRun): void;
   /** From a real program; null: none may visit any more. `hear` gets what the cluster says to all of them. */
   visit(visit: Visit | null, hear?: (piece: VisitPiece) => void): void;
 }
@@ -101,6 +105,7 @@ export const clusterListener: ClusterListener = {
     playback.setState({
       ...state,
       told,
+      led: state.led,
       skips: skipped ? [...skips.slice(-KEPT_SKIPS), skipped] : skips,
       ...at,
     });

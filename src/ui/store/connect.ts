@@ -57,6 +57,7 @@ export function connectEngine({ options, playing, speed, inPage }: Start): void 
       hearVisited = hear;
       engine.send({ type: 'visit', visit });
     },
+    follow: (lead, run) => engine.send({ type: 'follow', lead, run }),
     load: (run) => engine.send({ type: 'load', run }),
   });
   engine.send({ type: 'create', options, playing, speed });

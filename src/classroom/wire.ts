@@ -1,0 +1,59 @@
+/** What travels between a teacher and a class: MQTT 3.1.1 at QoS 0, with nothing retained. See docs/teaching.md. */
+import type { Lead } from '../worker/lead.ts';
+import type { RunActs } from '../worker/protocol.ts';
+
+/**
+ * `stage`: the teacher's news, for all. `run`: the same with every act so far, for those who are behind. `seats`: what
+ * students say.
+ */
+export const topicOf = (room: string, part: 'stage' | 'run' | 'seats'): string => `orrery/1/${room}/${part}`;
+
+/** The teacher speaks at least so often, and each student. */
+export const HEARTBEAT_MS = 2_000;
+export const SEAT_MS = 15_000;
+export const MAX_SEAT_BYTES = 256;
+export const MAX_BULLETIN_BYTES = 8 * 1024 * 1024;
+
+/** What is new on a stage. `Scene` is what it shows besides the run. */
+export interface News<Scene> {
+  readonly acts: RunActs;
+  readonly lead: Lead;
+  readonly scene: Scene;
+}
+
+export interface Bulletin<Scene> extends News<Scene> {
+  /** Grows whenever a page begins to teach the room: the newest one counts. */
+  readonly term: number;
+  readonly seq: number;
+  readonly isOver?: boolean;
+}
+
+export interface Vote {
+  readonly question: string;
+  readonly answer: number;
+}
+
+/** All that a student says; the id is random. */
+export interface Seat {
+  readonly id: string;
+  readonly vote?: Vote;
+  readonly isBehind?: boolean;
+  readonly isGone?: boolean;
+}
+
+/** All acts, after some more; the same object when none is new, undefined when some are missing in between. */
+export function joined(known: RunActs | undefined, more: RunActs): RunActs | undefined {
+  if (known?.branch !== more.branch) return more.from === 0 ? more : undefined;
+  if (more.from > known.inputs.length) return undefined;
+  const fresh = more.inputs.slice(known.inputs.length - more.from);
+  return fresh.length === 0 ? known : { ...known, inputs: [...known.inputs, ...fresh] };
+}
+
+/** The same news without what has been said: no acts, and only the present time. */
+export function repeated<Scene>({ acts, lead, scene }: News<Scene>): News<Scene> {
+  return {
+    acts: { ...acts, from: acts.from + acts.inputs.length, inputs: [] },
+    lead: { ...lead, times: lead.times.slice(-1) },
+    scene,
+  };
+}

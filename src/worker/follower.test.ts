@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import web from '../ui/examples/web.yaml?raw';
+import type { Query, QueryAnswers } from './protocol.ts';
+import { TestHost } from './test-host.ts';
+
+const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
+
+function ask<Q extends Query>(host: TestHost, query: Q): QueryAnswers[Q['ask']] {
+  host.send({ type: 'query', id: 0, query });
+  return host.said.findLast((message) => message.type === 'answer')?.answer as never;
+}
+
+function follow(student: TestHost, teacher: TestHost): void {
+  const story = teacher.said.filter((one) => one.type === 'story').findLast(({ id }) => id === teacher.told?.story);
+  const told = story && teacher.told && { ...teacher.told, since: story.since, telling: story.telling };
+  student.send({
+    type: 'follow',
+    lead: { times: [teacher.now], told },
+    run: ask(teacher, { ask: 'acts', branch: '', from: 0 }),
+  });
+  student.pass();
+  const seen = (host: TestHost) => [host.now, ask(host, { ask: 'digest' }), host.beats[host.told?.beat ?? -1]?.fact];
+  expect(seen(student)).toEqual(seen(teacher));
+  expect(student.frame.playback.led).toBe('exactly');
+}
+
+function tell(host: TestHost, to: number, ms?: number): void {
+  host.send({ type: 'beat', to });
+  host.pass(ms);
+}
+
+it('a follower has the same cluster and beat: late, in motion, backwards, in another future, and after its own acts', () => {
+  const teacher = new TestHost({ seed: 2, workers: 2 }, { playing: false });
+  const student = new TestHost();
+  teacher.input({ act: 'apply', text: web });
+  tell(teacher, 2);
+  follow(student, teacher);
+  expect(student.told).toMatchObject({ beat: 2, isShown: true });
+  tell(teacher, 5, 300);
+  follow(student, teacher);
+  tell(teacher, 1);
+  follow(student, teacher);
+  teacher.input({ act: 'scale', ref, replicas: 1 });
+  tell(teacher, 1);
+  follow(student, teacher);
+
+  student.input({ act: 'delete', ref });
+  tell(student, 2);
+  expect(student.frame.playback.led).toBeUndefined();
+  follow(student, teacher);
+  teacher.input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
+  tell(teacher, 3);
+  follow(student, teacher);
+});

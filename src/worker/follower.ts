@@ -1,0 +1,135 @@
+import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
+import type { History } from './history.ts';
+import { type Lead, SAMPLE_MS } from './lead.ts';
+import { isBefore } from './playhead.ts';
+import type { LedRun, Playback, RunInput } from './protocol.ts';
+import type { Storyteller } from './storyteller.ts';
+
+/** What a follower needs of whoever runs the cluster. */
+interface House {
+  readonly story: Storyteller;
+  create(options: ClusterOptions): History;
+  /** The history has come to another cluster. */
+  show(): void;
+}
+
+/** Who is further behind than so many times leaves the oldest out. */
+const MOST_TIMES = 10;
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+/** Keeps a cluster in step with one on another page: the same acts at the same places, the same time, the same beat. */
+export class Follower {
+  private readonly house: House;
+  /** Until all of its inputs have been entered. */
+  private run: LedRun | undefined;
+  private isJoined = false;
+  private times: number[] = [];
+  /** Real time that the way to the first of them has had. */
+  private spentMs = 0;
+  private rate = 0;
+  private told: Lead['told'];
+  /** Which story is told here for that. */
+  private story: string | undefined;
+
+  constructor(house: House) {
+    this.house = house;
+  }
+
+  get isBusy(): boolean {
+    return this.times.length > 0;
+  }
+
+  /** `run` comes with the first lead, and whenever it has changed. */
+  hear({ times, told }: Lead, run: LedRun | undefined): void {
+    if (run !== undefined) {
+      this.run = run;
+      this.isJoined = false;
+    }
+    this.times = [...this.times, ...times.map(nearestTick)].slice(-MOST_TIMES);
+    this.told = told;
+  }
+
+  /** Moves on by what belongs to so much real time. */
+  advance(before: History, realMs: number, stop: () => boolean): void {
+    const history = this.run === undefined || this.isJoined ? before : this.join(before, this.run);
+    const end = this.run?.inputs.at(-1);
+    if (this.run !== undefined && end !== undefined && history.script.inputs.length < this.run.inputs.length) {
+      history.load({ inputs: this.run.inputs, end }, stop);
+      this.story = undefined;
+      return;
+    }
+    this.run = undefined;
+    this.move(history, realMs, stop);
+    this.tell(history);
+    this.house.story.advance(history, 0, stop);
+    if (!this.isBusy) history.cluster.publish();
+  }
+
+  /** What the page is told with a frame. */
+  playback(history: History): Playback {
+    const story = this.house.story.position?.story;
+    const isTold = this.told !== undefined && story !== undefined && this.story === this.storyKey;
+    const told = isTold && this.told ? { story, beat: this.told.beat, isShown: this.told.isShown } : undefined;
+    const led = history.differs === undefined ? 'exactly' : 'roughly';
+    return { playing: false, speed: 'story', rate: this.isBusy ? this.rate : 0, told, led };
+  }
+
+  /** Keeps what this run has in common with that one, and stands at the end of that. */
+  private join(history: History, { options, inputs }: LedRun): History {
+    this.isJoined = true;
+    if (!isSame(options, history.cluster.options)) return this.house.create(options);
+    const { inputs: own, end } = history.script;
+    const isShared = (one: RunInput, i: number): boolean =>
+      one.at === inputs[i]?.at && isSame(one.input, inputs[i].input);
+    const other = own.findIndex((one, i) => !isShared(one, i));
+    const shared = other < 0 ? own.length : other;
+    const [mine = end, theirs = end] = [own[shared], inputs[shared]];
+    if (other >= 0 || isBefore(theirs, end)) {
+      const left = history.branch;
+      history.cut(shared, isBefore(theirs, mine) ? theirs : mine);
+      this.house.show();
+      // What the user has done in it is theirs to keep.
+      if (other < 0) history.remove(left);
+    } else if (history.isPast && shared < inputs.length) this.seek(history, Number.MAX_VALUE);
+    return history;
+  }
+
+  private move(history: History, realMs: number, stop: () => boolean): void {
+    const last = this.times.at(-1) as number;
+    if (last < history.cluster.now) this.seek(history, last);
+    let target = history.cluster.now;
+    for (let left = realMs; left > 0 && this.times.length > 0; ) {
+      const next = Math.max(target, Math.min(this.times[0] as number, last));
+      const ms = Math.min(left, SAMPLE_MS - this.spentMs);
+      this.rate = (next - target) / (SAMPLE_MS - this.spentMs);
+      target += this.rate * ms;
+      left -= ms;
+      this.spentMs += ms;
+      if (this.spentMs < SAMPLE_MS) break;
+      this.spentMs = 0;
+      this.times.shift();
+    }
+    if (!history.advanceTo(this.isBusy ? target : last, stop) && !this.isBusy) this.times = [last];
+  }
+
+  private seek(history: History, at: number): void {
+    history.seek(at);
+    this.house.show();
+  }
+
+  private get storyKey(): string {
+    return `${this.house.story.position?.story} ${this.told?.since} ${this.told?.telling}`;
+  }
+
+  private tell(history: History): void {
+    const { story } = this.house;
+    if (this.told === undefined || history.cluster.now < this.told.since) return;
+    if (this.story !== this.storyKey) {
+      story.tell(this.told.telling, undefined);
+      story.tellFrom(history, this.told.since);
+      this.story = this.storyKey;
+    }
+    story.standAt(this.told.beat);
+  }
+}

@@ -1,0 +1,27 @@
+import type { ClusterOptions } from '../engine/door.ts';
+import type { Telling } from '../engine/story/beat.ts';
+
+/** Real time between two of the virtual times of a `Lead`. */
+export const SAMPLE_MS = 50;
+
+/** Where a stage is that others follow. */
+export interface Lead {
+  /** Its virtual times since it last said so, the present one last: who replays them moves as it did. */
+  readonly times: readonly number[];
+  /** The beat that it tells, of the story that began `since`. */
+  readonly told?: {
+    readonly since: number;
+    readonly telling: Telling;
+    readonly beat: number;
+    readonly isShown: boolean;
+  };
+}
+
+/** The inputs of a branch from some place on. */
+export interface Acts<Entered> {
+  /** Another one for another run or branch. */
+  readonly branch: string;
+  readonly options: ClusterOptions;
+  readonly from: number;
+  readonly inputs: readonly Entered[];
+}
