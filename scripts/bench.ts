@@ -1,6 +1,7 @@
 // How fast and how large the engine is, without a page around it: `npm run bench [-- name ...]`.
 // One line of JSON per figure. Each is measured in a process of its own, so that none warms up another; CPU time, not
 // wall time: the garbage collector's and the compiler's threads count too.
+import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,6 +51,10 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'sim-hours': { unit: 'cluster-hours per core-hour', target: 3_600, moreIsBetter: true, measure: simHours },
   'scheduling-1000': { unit: 'pods/CPU s', target: 4_000, moreIsBetter: true, measure: () => scheduling(1_000) },
   'scheduling-5000': { unit: 'pods/CPU s', target: 4_000, moreIsBetter: true, measure: () => scheduling(5_000) },
+  'proxy-first-sync': { unit: 'CPU ms', target: 150, measure: () => firstSync(cpuSeconds) },
+  'proxy-change': { unit: 'CPU ms', target: 2, measure: () => endpointChange(cpuSeconds) },
+  packets: { unit: 'packets/CPU s', target: 200_000, moreIsBetter: true, measure: () => packetRate(cpuSeconds) },
+  'requests-1000': { unit: 'virtual s per CPU s', target: 10, moreIsBetter: true, measure: () => requestRate(cpuSeconds, manifests(10)) },
   'seek-p50': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 50) },
   'seek-max': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 100) },
   'history-hour': { unit: 'MB of heap per busy virtual hour', target: 96, measure: () => historyHour().heap },

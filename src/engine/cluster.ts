@@ -3,6 +3,8 @@
  * programs in Node it is index.ts.
  */
 
+import { viewRules } from './packets/rules-view.ts';
+import { networkOf } from './packets/machine-network.ts';
 import type { Fact } from '../words/facts.ts';
 import { Refusal, type Stage } from './acts/act.ts';
 import { deletionOf } from './acts/acts.ts';
@@ -31,7 +33,7 @@ import type {
   Mark,
   MessageView,
   ObjectRef,
-  RequestLike,
+  RequestLike, NodeRules, RuleCounts,
   Status,
   Tally,
   TerminalView,
@@ -48,6 +50,7 @@ import type { Body, Message } from './kernel/types.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './kubectl/state.ts';
 import { hasLaptop } from './laptop/part.ts';
 import { viewTerminal } from './laptop/screen.ts';
+import type { Connect } from './network/messages.ts';
 import { FrameBuilder } from './observing/frames.ts';
 import { lightBody } from './observing/light-body.ts';
 import { Reading } from './observing/reading.ts';
@@ -61,6 +64,7 @@ import { beginUsers, endUsers } from './users/begin.ts';
 import { newUsersBook } from './users/book.ts';
 import { sumOf } from './users/counting.ts';
 import { followRequest } from './users/following.ts';
+import { isAskingAt } from './users/scripts.ts';
 import { checkUsers } from './users/target.ts';
 import { viewUsers } from './users/viewing.ts';
 
@@ -279,11 +283,13 @@ export class SimulatedCluster implements Stage {
   /** Users begin to ask. Throws a `Refusal` that says what makes no sense. */
   ask(users: UsersSpec): void {
     checkUsers(users, this.kernel);
-    this.actOfUsers({ type: 'usersAsk', users }, () => {
-      this.more.users ??= newUsersBook();
-      beginUsers(this.more.users, users, this.now);
-      this.course.asking ??= new Asking(this.more.users, this.site);
-    });
+    this.actOfUsers({ type: 'usersAsk', users }, () => beginUsers(this.asking().book, users, this.now));
+  }
+
+  private asking(): Asking {
+    this.more.users ??= newUsersBook();
+    this.course.asking ??= new Asking(this.more.users, this.site);
+    return this.course.asking;
   }
 
   /** Users stop asking: those of that name, or all. What is on its way comes to its end. */
@@ -299,7 +305,7 @@ export class SimulatedCluster implements Stage {
 
   /** Whether users send requests just now. */
   get isAsked(): boolean {
-    return this.more.users?.users.some(({ isAsking }) => isAsking) ?? false;
+    return this.more.users?.users.some((users) => isAskingAt(users, this.now)) ?? false;
   }
 
   /** Whether a command runs in a terminal, or has just been typed. */
@@ -427,6 +433,16 @@ export class SimulatedCluster implements Stage {
     return this.reading.iptablesSave(node);
   }
 
+  /** The node's rules by Service and as text, in kube-proxy's mode; undefined for a machine that does not exist. */
+  rules(node: string): NodeRules | undefined {
+    return this.kernel.machines.has(node) ? viewRules(this.kernel, node) : undefined;
+  }
+
+  ruleCounts(node: string): RuleCounts {
+    const counters = this.kernel.machines.has(node) ? networkOf(this.kernel, node).state?.counters : undefined;
+    return Object.fromEntries(counters?.entries() ?? []);
+  }
+
   /** Events about an object, oldest first. */
   eventsOf(ref: ObjectRef): KubernetesObject[] {
     return this.reading.eventsOf(ref);
@@ -506,6 +522,7 @@ export class SimulatedCluster implements Stage {
 
   private delivered(message: Message): void {
     followGroupChange(this.kernel, message);
+    if (message.body.type === 'connect') this.asking().take(message as Message<Connect>);
     if (this.isReliving) return;
     for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

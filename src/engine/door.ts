@@ -8,6 +8,7 @@ export type { Status } from './api/generated/types.ts';
 export type { BalancerView, CloudView } from './cloud/view.ts';
 export type { Match, Packet } from './packets/packet.ts';
 export type * from './users/view.ts';
+export type * from './packets/node-rules.ts';
 
 /** `etcd`: only an etcd member runs there; `outside`: not a part of the cluster (the load balancer, a hosted control plane). */
 export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'outside';
@@ -47,6 +48,7 @@ export interface ClusterOptions {
   readonly podSubnet?: string;
   readonly serviceSubnet?: string;
   readonly schedulerConfig?: object;
+  /** A KubeProxyConfiguration, for example `{ mode: 'nftables' }`. */
   readonly proxyConfig?: object;
   /** True (default): already bootstrapped and settled at now = 0. */
   readonly ready?: boolean;

@@ -58,9 +58,10 @@ export interface RuleFacts {
   /** The mark that says so is set, or taken off again. */
   'rule-mark': { isSet: boolean };
   'rule-masquerades': object;
+  'rule-wrong-port': { service: string };
   'rule-refuses': { service: string };
   /** `far`: pods on other machines do not count; `source`: not from that address. */
-  'rule-drops': { service?: string; because: 'far' | 'source' | 'other' };
+  'rule-drops': { service?: string; because: 'far' | 'source' | 'unallocated' | 'other' };
   'rule-accepts': object;
   'rule-leads': { chain: string };
 }
@@ -320,7 +321,7 @@ export type Kept = { readonly kind: string; readonly name: string } | { readonly
 
 export type Change = 'new' | 'changed' | 'gone';
 
-export type ReplyOutcome = 'done' | 'refused' | 'lost' | 'no-way' | 'no-name' | 'no-answer';
+export type ReplyOutcome = 'done' | 'refused' | 'no-name' | 'no-answer';
 
 /** Messages of the Raft protocol. */
 export type RaftKind =
@@ -379,10 +380,7 @@ export type Call =
   | 'cniAdd'
   | 'cniDel'
   | 'cniConfig'
-  | 'routePacket'
-  | 'findRoute'
   | 'replaceRoutes'
-  | 'dnsQuery'
   | 'connect'
   | 'iptablesRestore'
   | 'leaseGrant'

@@ -19,8 +19,10 @@ export function answerOf(
       return cluster.message(query.id) ?? null;
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
-    case 'iptables':
-      return cluster.iptablesSave(query.node);
+    case 'rules':
+ return cluster.rules(query.node) ?? null;
+ case 'ruleCounts':
+ return cluster.ruleCounts(query.node);
     case 'events':
       return cluster.eventsOf(query.ref);
     case 'logs':

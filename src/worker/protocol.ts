@@ -15,7 +15,7 @@ import type {
   Mark,
   MessageView,
   ObjectRef,
-  RequestLike,
+  RequestLike, NodeRules, RuleCounts,
   TerminalView,
   Trace,
 } from '../engine/door.ts';
@@ -52,7 +52,8 @@ export type Query =
   | { readonly ask: 'trace'; readonly target: ObjectRef | number }
   | { readonly ask: 'message'; readonly id: number }
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
-  | { readonly ask: 'iptables'; readonly node: string }
+  | { readonly ask: 'rules'; readonly node: string }
+ | { readonly ask: 'ruleCounts'; readonly node: string }
   | { readonly ask: 'events'; readonly ref: ObjectRef }
   | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
   /** A request of users with its whole way; without an id the newest that is over. */
@@ -80,7 +81,8 @@ export interface QueryAnswers {
   readonly trace: Trace | null;
   readonly message: MessageDetail | null;
   readonly schedulingDecision: object | null;
-  readonly iptables: string;
+  readonly rules: NodeRules | null;
+ readonly ruleCounts: RuleCounts;
   readonly events: readonly KubernetesObject[];
   readonly logs: string;
   readonly lesson: LessonReply | null;

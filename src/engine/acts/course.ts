@@ -54,10 +54,17 @@ export class Course {
   advanceTo(asked: number, stop?: (message: Message) => boolean): boolean {
     const { kernel } = this;
     const target = nearestTick(asked);
+    let isStopped = false;
+    // After the request of a script something is due that was not before.
+    const pauses = (message: Message): boolean => {
+      isStopped = stop?.(message) === true;
+      return isStopped || message.body.type === 'connect';
+    };
     for (;;) {
       const deed = this.next();
       const until = deed === undefined || deed.at > target ? target : deed.at;
-      let goesOn = kernel.advanceTo(until, stop);
+      let goesOn = kernel.advanceTo(until, pauses);
+      if (!goesOn && !isStopped) continue;
       if (goesOn) {
         if (deed === undefined || deed.at > target) return true;
         const done = deed.run();

@@ -1,5 +1,6 @@
-import type { EndpointSlice, Service } from '../api/generated/types.ts';
+import type { EndpointSlice, Service, ServicePort } from '../api/generated/types.ts';
 import type { ClientState } from '../client/index.ts';
+import type { RecordType } from '../network/messages.ts';
 import { outsideAddresses } from '../network/outside-names.ts';
 
 const ZONE = 'cluster.local';
@@ -9,10 +10,11 @@ const MAX_ALIASES = 8;
 /** Weights of SRV records add up to this. */
 const WHOLE_WEIGHT = 100;
 
-export type RecordType = 'A' | 'AAAA' | 'SRV' | 'PTR';
+/** Whether CoreDNS answers for a name itself, without asking the world outside. */
+export const isOwnName = (name: string): boolean => name.toLowerCase().endsWith(`.${ZONE}`) || name.endsWith(REVERSE);
 
 /** The data of one record, as `dig +short` prints it: an address, `0 100 80 web.shop.svc.cluster.local`, a name. */
-export type Records = readonly string[];
+type Records = readonly string[];
 
 /**
  * The records of a full name; undefined when it does not exist. A name that has others only gets none.
@@ -25,6 +27,7 @@ export function recordsOf(client: ClientState, asked: string, type: RecordType):
   const ports = portRecords(client, name);
   if (ports !== undefined) return type === 'SRV' ? ports : [];
   const addresses = resolve(client, name);
+  if (type === 'SRV' && addresses !== undefined && isOwnName(name)) return srvRecords(client, name, () => true) ?? [];
   return type === 'A' || addresses === undefined ? addresses : [];
 }
 
@@ -71,7 +74,7 @@ interface PodBehind {
 function podsBehind({ informers }: ClientState, key: string, unready: boolean): PodBehind[] {
   const slices = (informers.endpointslices?.objects.by('service', key) ?? []) as unknown as EndpointSlice[];
   return slices.flatMap(({ endpoints, ports: all }) => {
-    const ports = new Map((all ?? []).map(({ name, protocol, port }) => [`${name} ${protocol}`, port ?? 0]));
+    const ports = new Map((all ?? []).map(({ name = '', protocol, port }) => [`${name} ${protocol}`, port ?? 0]));
     return (endpoints ?? []).flatMap(({ addresses: [ip], conditions, hostname }): PodBehind[] => {
       if (ip === undefined || !(unready || (conditions?.ready ?? true))) return [];
       return [{ ip, host: hostname ?? ip.replaceAll('.', '-'), ports }];
@@ -83,14 +86,20 @@ function podsBehind({ informers }: ClientState, key: string, unready: boolean): 
 function portRecords(client: ClientState, name: string): Records | undefined {
   const [, port, protocol = '', rest = ''] = /^_([^.]+)\._([^.]+)\.(.+)$/.exec(name) ?? [];
   if (port === undefined || !rest.endsWith(`.${ZONE}`)) return undefined;
-  const { namespace, service, found } = partsOf(client, rest);
-  const wanted = protocol.toUpperCase();
-  const line = found?.spec?.ports?.find((one) => one.name === port && (one.protocol ?? 'TCP') === wanted);
-  if (line === undefined) return undefined;
-  if (found?.spec?.clusterIP !== 'None') return [`0 ${WHOLE_WEIGHT} ${line.port} ${rest}`];
-  const pods = podsBehind(client, `${namespace}/${service}`, found.spec.publishNotReadyAddresses === true);
-  const weight = Math.floor(WHOLE_WEIGHT / Math.max(1, pods.length));
-  return pods.map(({ host, ports }) => `0 ${weight} ${ports.get(`${port} ${wanted}`)} ${host}.${rest}`);
+  return srvRecords(client, rest, (line) => line.name === port && (line.protocol ?? 'TCP') === protocol.toUpperCase());
+}
+
+/** For those ports of a Service: one record each, or of a headless one, one for each of its pods. */
+function srvRecords(client: ClientState, name: string, isMeant: (line: ServicePort) => boolean): Records | undefined {
+  const { namespace, service, found } = partsOf(client, name);
+  const lines = found?.spec?.ports?.filter(isMeant) ?? [];
+  if (lines.length === 0) return undefined;
+  const targets = lines.flatMap(({ name: port = '', protocol = 'TCP', port: number }) => {
+    if (found?.spec?.clusterIP !== 'None') return [`${number} ${name}`];
+    const pods = podsBehind(client, `${namespace}/${service}`, found.spec.publishNotReadyAddresses === true);
+    return pods.map(({ host, ports }) => `${ports.get(`${port} ${protocol}`)} ${host}.${name}`);
+  });
+  return targets.map((target) => `0 ${Math.floor(WHOLE_WEIGHT / targets.length)} ${target}`);
 }
 
 /** Who has an address, by `5.20.96.10.in-addr.arpa`: a Service, or the pods behind one. */

@@ -1,7 +1,7 @@
 import type { EndpointSlice } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { type ClientState, newClient } from '../client/index.ts';
-import { defineTable } from '../kernel/table.ts';
+import { defineTable, type Table } from '../kernel/table.ts';
 import type { Address } from '../kernel/types.ts';
 
 export interface CoreDnsConfig {
@@ -12,12 +12,15 @@ export interface CoreDnsConfig {
 export interface CoreDnsState {
   readonly client: ClientState;
   answered: number;
+  /** Until when answers of the world outside are kept, by type and name. */
+  readonly cache: Table<number>;
 }
 
 const newServices = defineTable<KubernetesObject>('coredns/services');
 const newSlices = defineTable<KubernetesObject>('coredns/endpointslices', {
   service: (object) => serviceOf(object as unknown as EndpointSlice),
 });
+const newCache = defineTable<number>('coredns/cache');
 const newNamespaces = defineTable<KubernetesObject>('coredns/namespaces');
 
 function serviceOf({ metadata }: Pick<EndpointSlice, 'metadata'>): string | undefined {
@@ -31,5 +34,5 @@ export function createCoreDns({ server }: CoreDnsConfig): CoreDnsState {
     endpointslices: { path: '/apis/discovery.k8s.io/v1/endpointslices', table: newSlices },
     namespaces: { path: '/api/v1/namespaces', table: newNamespaces },
   });
-  return { client, answered: 0 };
+  return { client, answered: 0, cache: newCache() };
 }

@@ -61,6 +61,7 @@ describe('CoreDNS', () => {
   it.each([
     ['_http._tcp.site.shop.svc.cluster.local', 'SRV', ['0 100 80 site.shop.svc.cluster.local']],
     ['_sql._tcp.db.shop.svc.cluster.local', 'SRV', ['0 100 5432 db-0.db.shop.svc.cluster.local']],
+    ['db.shop.svc.cluster.local', 'SRV', ['0 100 5432 db-0.db.shop.svc.cluster.local']],
     ['_http._udp.site.shop.svc.cluster.local', 'SRV', undefined],
     ['_http._tcp.web.shop.svc.cluster.local', 'SRV', undefined],
     ['web.shop.svc.cluster.local', 'AAAA', []],

@@ -420,7 +420,7 @@ describe('every kind of fault', () => {
     'probe-fail': { target: 'default/p' },
     chaos: { everyMs: 5_000 },
   };
-  const kinds = Object.keys(FAULT_KINDS).filter((kind) => !FAULT_KINDS[kind]?.refused);
+  const kinds = Object.keys(FAULT_KINDS).filter((kind) => !FAULT_KINDS[kind]?.needsCloud);
 
   it.each(kinds)('%s: a snapshot in the middle of it continues exactly, also through its end', (kind) => {
     const cluster = withPod();

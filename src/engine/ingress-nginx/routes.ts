@@ -80,3 +80,16 @@ function behind({ client }: IngressNginxState, { metadata }: Ingress, { service 
   });
   return addresses.length > 0 ? { addresses } : { status: 503 };
 }
+
+const TITLES: Readonly<Record<number, string>> = {
+  404: 'Not Found',
+  502: 'Bad Gateway',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+};
+
+/** The page with which NGINX says a status of its own. */
+export function errorPage(status: number): string {
+  const title = `${status} ${TITLES[status] ?? ''}`;
+  return `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>nginx</center>\n</body>\n</html>\n`;
+}

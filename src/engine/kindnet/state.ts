@@ -7,45 +7,39 @@ import type { NodeRoute } from '../network/routes.ts';
 export interface KindnetConfig {
   readonly server: Address;
   readonly nodeName: string;
-  /** Watches its own node only, and looks at the others when a way is missing. */
-  readonly manyNodes?: boolean;
+  /** Watches its own node only, and sets no routes: there are too many nodes, or a cloud has them. */
+  readonly ownNodeOnly?: boolean;
 }
 
 /** kindnetd: tells the container runtime which addresses this node's pods get, and the kernel the ways to other nodes' pods. */
 export interface KindnetState {
   readonly client: ClientState;
   readonly nodeName: string;
-  readonly manyNodes: boolean;
+  readonly ownNodeOnly: boolean;
   podCIDR: string;
-  /** What is known of other nodes, by their pods' addresses as `10.244.1.`; among many nodes also by an address of their own. */
+  /** What is known of other nodes, by their pods' addresses as `10.244.1.`. */
   readonly routes: Table<NodeRoute>;
   /** Routes that the kernel is yet to be told. */
   fresh: NodeRoute[];
-  /** When its loop over all nodes began; null: not yet, or among many nodes never. */
+  /** When its loop over all nodes began; null: not yet, or never. */
   loopsSince: number | null;
-  /** When all nodes were looked at, among many. */
-  learntAt: number;
 }
-
-/** What is known of other nodes is believed for so long, among many. */
-export const FRESH_MS = 60_000;
 
 const newNodes = defineTable<KubernetesObject>('kindnet/nodes');
 const newRoutes = defineTable<NodeRoute>('kindnet/routes');
 
-export function createKindnet({ server, nodeName, manyNodes = false }: KindnetConfig): KindnetState {
-  const own = manyNodes && { query: { fieldSelector: `metadata.name=${nodeName}` } };
+export function createKindnet({ server, nodeName, ownNodeOnly = false }: KindnetConfig): KindnetState {
+  const own = ownNodeOnly && { query: { fieldSelector: `metadata.name=${nodeName}` } };
   const client = newClient(server, 'system:serviceaccount:kube-system:kindnet', 'kindnetd', {
     nodes: { path: '/api/v1/nodes', ...own, table: newNodes },
   });
   return {
     client,
     nodeName,
-    manyNodes,
+    ownNodeOnly,
     podCIDR: '',
     routes: newRoutes(),
     fresh: [],
     loopsSince: null,
-    learntAt: -FRESH_MS,
   };
 }

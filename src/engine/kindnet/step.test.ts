@@ -28,8 +28,8 @@ const node = (name: string, version: string, podCIDR?: string, ip = `172.18.0.${
     status: { addresses: [{ type: 'InternalIP', address: ip }] },
   }) as KubernetesObject;
 
-function kindnet(manyNodes = false) {
-  const state = createKindnet({ server: 'apiserver@cp', nodeName: 'n', manyNodes });
+function kindnet(ownNodeOnly = false) {
+  const state = createKindnet({ server: 'apiserver@cp', nodeName: 'n', ownNodeOnly });
   const [list] = step(state, message({ type: 'start' }), env);
   return {
     list,
@@ -56,17 +56,20 @@ const routes = (...of: object[]) => ({
 const sends = (effects: Effect[]) =>
   effects.filter((effect) => effect.effect === 'send' && effect.to !== 'apiserver@cp');
 
-it.each([false, true])('tells containerd the range of the node, once it is known (many nodes: %s)', (manyNodes) => {
-  const { list, listed, sees } = kindnet(manyNodes);
-  const query = manyNodes ? { fieldSelector: 'metadata.name=n' } : {};
-  expect(list).toMatchObject({ to: 'apiserver@cp', body: { path: '/api/v1/nodes', query } });
-  expect(list).toHaveProperty('body.query', { ...query, resourceVersion: '0' });
-  expect(sends(listed(node('n', '5')))).toEqual([]);
-  expect(sees(node('n', '6', '10.244.3.0/24'))).toEqual([
-    { effect: 'send', to: 'containerd@n', body: { type: 'cniConfig', subnet: '10.244.3.0/24' }, periodic: false },
-  ]);
-  expect(sees(node('n', '7', '10.244.3.0/24'))).toEqual([]);
-});
+it.each([false, true])(
+  'tells containerd the range of the node, once it is known (own node only: %s)',
+  (ownNodeOnly) => {
+    const { list, listed, sees } = kindnet(ownNodeOnly);
+    const query = ownNodeOnly ? { fieldSelector: 'metadata.name=n' } : {};
+    expect(list).toMatchObject({ to: 'apiserver@cp', body: { path: '/api/v1/nodes', query } });
+    expect(list).toHaveProperty('body.query', { ...query, resourceVersion: '0' });
+    expect(sends(listed(node('n', '5')))).toEqual([]);
+    expect(sees(node('n', '6', '10.244.3.0/24'))).toEqual([
+      { effect: 'send', to: 'containerd@n', body: { type: 'cniConfig', subnet: '10.244.3.0/24' }, periodic: false },
+    ]);
+    expect(sees(node('n', '7', '10.244.3.0/24'))).toEqual([]);
+  },
+);
 
 it('gives the kernel a route to the pods of each other node, in a loop of 10 s', () => {
   const { listed, sees, fires } = kindnet();

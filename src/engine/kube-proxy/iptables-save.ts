@@ -1,13 +1,13 @@
+import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
 import { cidrContains } from '../api/cidr.ts';
 import { toRFC3339 } from '../api/time.ts';
-import { type PortFragment, type ProxyNode, serviceFragments } from '../network/fragments.ts';
+import type { ProxyNode } from '../network/fragments.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
 import {
   type Chain,
   DEFAULT_RULE_CONFIG,
   type Match,
   type PortRules,
-  portRules,
   type Rule,
   type RuleConfig,
 } from './rules.ts';
@@ -50,18 +50,12 @@ export function iptablesSave(
   kubelet = true,
   cni: readonly Chain[] = [],
 ): string {
-  const fragments: PortFragment[] = [];
-  for (const { service, slices } of filter?.services.values() ?? [])
-    fragments.push(...serviceFragments(service, slices, (filter as PacketFilter).node));
-  fragments.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
+  const proxy = filter !== null && filter.config.mode !== 'nftables';
+  const fragments = proxy ? fragmentsOf(filter) : [];
   const config = filter?.config ?? DEFAULT_RULE_CONFIG;
-  const rules = fragments.map((fragment) => portRules(fragment, config, filter?.large));
+  const rules = fragments.map((fragment) => rulesFor(fragment, config, filter?.large));
   const node = filter?.node ?? { name: '', ip: '', zone: '' };
-  return saveText(nodeTables(rules, { config, node, proxy: filter !== null, kubelet, cni }), dateText(now));
-}
-
-function sortKey({ port }: PortFragment): string {
-  return `${port.name} ${port.protocol}`;
+  return saveText(nodeTables(rules, { config, node, proxy, kubelet, cni }), dateText(now));
 }
 
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
@@ -92,20 +86,16 @@ export function saveText(tables: readonly Table[], date: string): string {
 }
 
 /** The lines that one Service port contributes, for showing what a sync changed. */
-export function portLines(rules: PortRules): readonly string[] {
+export function portLines(rules: PortRules, config = DEFAULT_RULE_CONFIG): readonly string[] {
   const lines: string[] = [];
-  appendChain(lines, { name: 'KUBE-SERVICES', rules: rules.natServices });
-  appendChain(lines, { name: 'KUBE-NODEPORTS', rules: rules.natNodePorts });
-  for (const chain of rules.natChains) appendChain(lines, chain);
-  appendChain(lines, { name: 'KUBE-SERVICES', rules: rules.filterServices });
-  appendChain(lines, { name: 'KUBE-EXTERNAL-SERVICES', rules: rules.filterExternal });
-  appendChain(lines, { name: 'KUBE-NODEPORTS', rules: rules.filterNodePorts });
-  appendChain(lines, { name: 'KUBE-PROXY-FIREWALL', rules: rules.filterFirewall });
+  const shared = (wanted: string): Chain[] => sharedChains(rules, config).filter(({ table }) => table === wanted);
+  for (const chain of [...shared('nat'), ...rules.natChains, ...shared('filter')]) appendChain(lines, chain);
   return lines;
 }
 
-/** One rule as iptables-save prints it. */
+/** One rule as iptables-save prints it, or one of nftables behind the name of its chain or map. */
 export function ruleText(chain: string, rule: Rule): string {
+  if (rule.nft) return `${chain}: ${rule.nft.text}`;
   let text = `-A ${chain}`;
   if (rule.source) text += ` -s ${withMask(rule.source)}`;
   else if (rule.notSource) text += ` ! -s ${withMask(rule.notSource)}`;

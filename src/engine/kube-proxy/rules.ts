@@ -1,3 +1,4 @@
+import type { RuleFact } from '../../words/facts.ts';
 import { isExternallyAccessible, type PortFragment } from '../network/fragments.ts';
 import type { RuleConfig } from '../network/packet-filter.ts';
 import type { Endpoint, ServicePort } from '../network/service-ports.ts';
@@ -22,6 +23,11 @@ export interface Rule {
   readonly bit?: Bit;
   /** Of a MASQUERADE: whether the sender's port is any (`--random-fully`). */
   readonly isFullyRandom?: boolean;
+  /** Of nftables: the source is in none of these ranges. */
+  readonly notSources?: readonly string[];
+  /** Of nftables: one number below `mod` is drawn for a row of rules, and this is the one for `is`. */
+  readonly numgen?: { readonly mod: number; readonly is: number };
+  readonly nft?: { readonly text: string; readonly fact?: RuleFact };
 }
 
 export type Match =
@@ -51,6 +57,8 @@ export interface PortRules {
   readonly filterExternal: readonly Rule[];
   readonly filterNodePorts: readonly Rule[];
   readonly filterFirewall: readonly Rule[];
+  /** Of nftables: what comes to a port that the Service does not have. */
+  readonly clusterIPs?: readonly Rule[];
 }
 
 export const DEFAULT_RULE_CONFIG: RuleConfig = {
@@ -63,21 +71,11 @@ export const DEFAULT_RULE_CONFIG: RuleConfig = {
 /** Above this many endpoints in the cluster, comments of endpoint rules are left out. */
 export const LARGE_CLUSTER_ENDPOINTS = 1000;
 
-const cache = new WeakMap<PortFragment, { config: RuleConfig; large: boolean; rules: PortRules }>();
-
 /**
  * The rules of one Service port.
  * Source: kubernetes/pkg/proxy/iptables/proxier.go (syncProxyRules).
  */
 export function portRules(fragment: PortFragment, config: RuleConfig, large = false): PortRules {
-  const known = cache.get(fragment);
-  if (known && known.config === config && known.large === large) return known.rules;
-  const rules = makeRules(fragment, config, large);
-  cache.set(fragment, { config, large, rules });
-  return rules;
-}
-
-function makeRules(fragment: PortFragment, config: RuleConfig, large: boolean): PortRules {
   const { port, hasEndpoints } = fragment;
   const names = chainNames(port);
   const inside = port.internalLocal ? names.local : names.cluster;

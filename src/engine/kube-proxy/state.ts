@@ -11,6 +11,7 @@ export interface KubeProxyConfig {
   readonly nodeName: string;
   readonly nodeIP: string;
   readonly clusterCIDR: string;
+  readonly serviceCIDR?: string;
   /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1). */
   readonly config?: object;
 }
@@ -20,6 +21,7 @@ interface ProxyConfiguration {
   readonly mode?: string;
   readonly clusterCIDR?: string;
   readonly nodePortAddresses?: readonly string[];
+  readonly nftables?: ProxyConfiguration['iptables'];
   readonly iptables?: {
     readonly masqueradeAll?: boolean;
     readonly localhostNodePorts?: boolean;
@@ -58,7 +60,7 @@ export interface KubeProxyState {
   readonly nodeIP: string;
   readonly minSyncMs: number;
   readonly retryMs: number;
-  /** Mode that was asked for; anything but iptables is not modelled. */
+  /** Mode that was asked for; ipvs is not modelled, and gets the rules of iptables. */
   readonly mode: string;
   zone: string;
   /** The node's own condition for load balancers: not being deleted. */
@@ -104,6 +106,8 @@ export function serviceKeyOf({ metadata }: Pick<EndpointSlice, 'metadata'>): str
 export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
   const { server, nodeName, nodeIP } = process;
   const given = (process.config ?? {}) as ProxyConfiguration;
+  const isNft = given.mode === 'nftables';
+  const ofMode = isNft ? given.nftables : given.iptables;
   // Source: kubernetes/cmd/kube-proxy/app/server.go (the selectors of its informers).
   const labelSelector = `!${LABEL_HEADLESS},!${LABEL_SERVICE_PROXY_NAME}`;
   const client = newClient(server, 'system:serviceaccount:kube-system:kube-proxy', 'kube-proxy', {
@@ -120,14 +124,15 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
     recorder: newRecorder('kube-proxy', nodeName),
     rules: {
       clusterCIDR: given.clusterCIDR ?? process.clusterCIDR,
-      masqueradeAll: given.iptables?.masqueradeAll ?? false,
+      masqueradeAll: ofMode?.masqueradeAll ?? false,
       nodePortAddresses: given.nodePortAddresses ?? [],
       localhostNodePorts: given.iptables?.localhostNodePorts ?? true,
+...(isNft && { mode: 'nftables', serviceCIDR: process.serviceCIDR ?? '' }),
     },
     nodeName,
     nodeIP,
-    minSyncMs: durationMs(given.iptables?.minSyncPeriod, MIN_SYNC_MS),
-    retryMs: durationMs(given.iptables?.syncPeriod, SYNC_PERIOD_MS),
+    minSyncMs: durationMs(ofMode?.minSyncPeriod, MIN_SYNC_MS),
+    retryMs: durationMs(ofMode?.syncPeriod, SYNC_PERIOD_MS),
     mode: given.mode || 'iptables',
     zone: '',
     nodeEligible: true,

@@ -1,3 +1,4 @@
+import { rulesFor } from './port-rules.ts';
 import type { EndpointSlice, Node, Service } from '../api/generated/types.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../client/index.ts';
 import { plain } from '../kernel/plain.ts';
@@ -7,7 +8,7 @@ import type { HealthCheck, HealthChecked } from '../network/messages.ts';
 import type { RuleChange, ServiceRules } from '../network/packet-filter.ts';
 import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
-import { LARGE_CLUSTER_ENDPOINTS, portRules } from './rules.ts';
+import { LARGE_CLUSTER_ENDPOINTS } from './rules.ts';
 import { isCurrent, type KubeProxyState, type SyncChange, serviceKeyOf } from './state.ts';
 
 /** A full sync at least this often, whatever has changed. Source: kubernetes/pkg/proxy/util (FullSyncPeriod). */
@@ -16,7 +17,7 @@ const FULL_SYNC_MS = 3_600_000;
 const CHANGES_SHOWN = 8;
 
 /**
- * kube-proxy in iptables mode: turns Services and EndpointSlices into rules of this node's packet filter.
+ * kube-proxy: turns Services and EndpointSlices into rules of this node's packet filter.
  * Source: kubernetes/pkg/proxy/iptables/proxier.go, pkg/proxy/runner/bounded_frequency_runner.go.
  */
 export const step: Step<KubeProxyState, Body> = (state, message, env) => {
@@ -146,7 +147,7 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
     set,
     remove,
   };
-  const body = { type: 'iptablesRestore', requestId: state.restoring, rules } as Body;
+  const body = { type: 'iptablesRestore', requestId: state.restoring, rules, ...(state.rules.mode && { isNft: true }) } as Body;
   return [send(`machine@${env.host}`, body, cause === undefined ? undefined : { cause })];
 }
 
@@ -215,6 +216,7 @@ export function view(state: KubeProxyState, now: number): object {
       at: last.at,
       full: last.full,
       services: last.services,
+      isCut: last.services > CHANGES_SHOWN || Math.max(added.length, removed.length) > LINES_SHOWN,
       added: added.slice(0, LINES_SHOWN),
       removed: removed.slice(0, LINES_SHOWN),
     },
@@ -227,5 +229,5 @@ function linesOf(state: KubeProxyState, rules: ServiceRules | null, node: ProxyN
   if (!rules) return [];
   const large = state.endpoints > LARGE_CLUSTER_ENDPOINTS;
   const fragments = serviceFragments(rules.service, rules.slices, node);
-  return fragments.flatMap((fragment) => [...portLines(portRules(fragment, state.rules, large))]);
+  return fragments.flatMap((fragment) => [...portLines(rulesFor(fragment, state.rules, large), state.rules)]);
 }

@@ -1,3 +1,4 @@
+import { proxyModeOf } from '../setup/options.ts';
 import type { ClusterOptions } from '../door.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Definitions } from '../kernel/types.ts';
@@ -19,7 +20,7 @@ export function bootstrap(definitions: Definitions, plan: Plan, options: Cluster
   const { server } = plan;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
-  const pods = withAddons ? addons(plan.podSubnet, dnsAddress(plan.serviceSubnet)) : [];
+  const pods = withAddons ? addons(plan.podSubnet, dnsAddress(plan.serviceSubnet), proxyModeOf(options)) : [];
   const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
   kernel.spawn('kubeadm', LAPTOP, { server, objects }, undefined, '');
   for (const machine of plan.machines) kernel.addMachine(machine.name, machine);

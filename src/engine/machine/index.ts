@@ -1,7 +1,7 @@
 import type { ComponentDefinition } from '../kernel/types.ts';
 import { newRoutes, routeText } from '../network/routes.ts';
 import type { MachineConfig } from './messages.ts';
-import { type MachineState, newRecent } from './state.ts';
+import { type MachineState, newCounters, newRecent } from './state.ts';
 import { step } from './step.ts';
 
 export const definition: ComponentDefinition<MachineState, never, MachineConfig> = {
@@ -16,6 +16,7 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
     packetFilterAt: 0,
     routes: newRoutes(),
     recent: newRecent(),
+counters: newCounters(),
   }),
   step,
   view: ({ booted, services, packetFilterAt, routes, config }) => ({

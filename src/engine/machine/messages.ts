@@ -54,6 +54,8 @@ export interface IptablesRestore extends Body {
   readonly type: 'iptablesRestore';
   readonly requestId: number;
   readonly rules: RuleChange;
+  /** By `nft` instead. */
+  readonly isNft?: true;
 }
 
 export interface IptablesRestored extends Body {

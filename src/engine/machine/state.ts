@@ -19,6 +19,9 @@ export interface MachineState {
    * address, until when it has had all refusals that it may get.
    */
   readonly recent: Table<number>;
+  /** How many connections each rule has matched, by its text. */
+  readonly counters: Table<number>;
 }
 
 export const newRecent = defineTable<number>('machine/recent');
+export const newCounters = defineTable<number>('machine/counters');

@@ -1,7 +1,7 @@
 import { cidrContains } from '../api/cidr.ts';
 import type { Match as Condition, Rule } from '../kube-proxy/rules.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { Chains, type CniPart, type FixedChains, matchOf, type TableName } from './chains.ts';
+import { type Chains, chainsFor, type CniPart, type Line, type TableName } from './chains.ts';
 import type { Match, Packet } from './packet.ts';
 
 /** What the filter of a machine asks of the machine. */
@@ -17,7 +17,7 @@ export interface FilterHost extends CniPart {
 
 export type Verdict = 'ACCEPT' | 'DROP' | 'REJECT';
 
-type Hook = 'PREROUTING' | 'INPUT' | 'FORWARD' | 'OUTPUT' | 'POSTROUTING';
+type Hook = 'PREROUTING' | 'INPUT' | 'FORWARD' | 'OUTPUT' | 'POSTROUTING' | `${'PREROUTING' | 'OUTPUT'}-PRE-DNAT`;
 
 /** What was drawn on the way to a match. */
 type Drawn = Omit<Match, 'rule'>;
@@ -31,28 +31,18 @@ export class Passage {
   isMasqueraded = false;
   isFullyRandom = false;
   readonly matches: Match[] = [];
-  private readonly marks = new Set<string>();
+  /** Texts of all rules that it has matched, also of those that made no difference. */
+  readonly counted: string[] = [];
+  private mark = 0;
+  /** What `numgen` has drawn last. */
+  private chance = 0;
   private readonly host: FilterHost;
   private readonly chains: Chains;
 
   constructor(host: FilterHost, filter: PacketFilter | null, packet: Packet) {
     this.host = host;
     this.packet = packet;
-    this.chains = new Chains(filter, host, packet);
-  }
-
-  /** What a packet meets on its way to a pod when no Service is about it: the same every time. */
-  wayThrough(): readonly Match[] | undefined {
-    if (!this.chains.isPlain) return undefined;
-    let known = plain.get(this.chains.kept);
-    if (known === undefined) {
-      this.through('nat', 'PREROUTING');
-      this.through('filter', 'FORWARD');
-      this.through('nat', 'POSTROUTING');
-      known = Object.freeze(this.matches);
-      plain.set(this.chains.kept, known);
-    }
-    return known;
+    this.chains = chainsFor(filter, host, packet);
   }
 
   /** Goes through a built-in chain and those that it leads to; whoever comes to its end is let through. */
@@ -61,20 +51,19 @@ export class Passage {
   }
 
   private follow(table: TableName, chain: string): Verdict | undefined {
-    for (const rules of this.chains.rules(table, chain)) {
-      for (const rule of rules) {
-        const drawn = this.meets(rule);
-        if (drawn === undefined || rule.jump === undefined) continue;
-        if (rule.jump === 'RETURN') return undefined;
-        const met = matchOf(table, chain, rule);
-        this.matches.push(drawn === NOTHING_DRAWN ? met : { ...met, ...drawn });
-        if (drawn.missed) continue;
-        const before = this.matches.length;
-        const verdict = this.take(table, rule, rule.jump);
-        if (verdict !== undefined) return verdict;
-        // A chain that had nothing to say to the packet is not worth telling of.
-        if (this.matches.length === before && !OWN_TARGETS.has(rule.jump)) this.matches.pop();
-      }
+    for (const { rule, met } of this.chains[table].get(chain) ?? NO_LINES) {
+      const drawn = this.meets(rule);
+      if (drawn === undefined) continue;
+      if (!drawn.missed) this.counted.push(met.rule.text);
+      if (rule.jump === undefined) continue;
+      if (rule.jump === 'RETURN') return undefined;
+      this.matches.push(drawn === NOTHING_DRAWN ? met : { rule: met.rule, ...drawn });
+      if (drawn.missed) continue;
+      const before = this.matches.length;
+      const verdict = this.take(table, rule, rule.jump);
+      if (verdict !== undefined) return verdict;
+      // A chain that had nothing to say to the packet is not worth telling of.
+      if (this.matches.length === before && rule.jump !== 'MARK') this.matches.pop();
     }
     return undefined;
   }
@@ -86,8 +75,8 @@ export class Passage {
       case 'REJECT':
         return jump;
       case 'MARK':
-        if (rule.mark === 'set') this.marks.add(rule.bit ?? KUBE);
-        else this.marks.delete(rule.bit ?? KUBE);
+        if (rule.mark === 'set') this.mark |= bitOf(rule);
+        else this.mark &= ~bitOf(rule);
         return undefined;
       case 'MASQUERADE':
         this.isMasqueraded = true;
@@ -112,6 +101,12 @@ export class Passage {
     if (rule.source !== undefined && !isIn(rule.source, source)) return undefined;
     if (rule.notSource !== undefined && isIn(rule.notSource, source)) return undefined;
     if (rule.notDestination !== undefined && isIn(rule.notDestination, destination)) return undefined;
+    if (rule.notSources?.some((range) => isIn(range, source))) return undefined;
+    if (rule.numgen !== undefined) {
+      const { mod, is } = rule.numgen;
+      if (is === 0) this.chance = this.host.draw();
+      return this.chance < (is + 1) / mod ? { drawn: this.chance, below: (is + 1) / mod } : undefined;
+    }
     let drawn = NOTHING_DRAWN;
     for (const condition of rule.matches ?? []) {
       if (condition.match === 'statistic') {
@@ -130,13 +125,13 @@ export class Passage {
       case 'port':
         return condition.protocol === protocol && (condition.dport === undefined || condition.dport === port);
       case 'mark':
-        return this.marks.has(condition.bit ?? KUBE) !== (condition.not === true);
+        return ((this.mark & bitOf(condition)) !== 0) !== (condition.not === true);
       case 'addrtype':
         return this.host.isLocal(condition.side === 'dst' ? destination : source) !== (condition.not === true);
       case 'multiport':
         return condition.dport === port;
       case 'conntrack': {
-        const states = condition.states.split(',');
+        const { states } = condition;
         const isOne = states.includes('NEW') || (this.isTranslated && states.includes('DNAT'));
         return isOne !== (condition.not === true);
       }
@@ -148,13 +143,10 @@ export class Passage {
   }
 }
 
-/** What is done to the packet itself, and lets it go on. */
-const OWN_TARGETS = new Set(['MARK']);
+const NO_LINES: readonly Line[] = [];
 
-const plain = new WeakMap<FixedChains, readonly Match[]>();
-
-/** The bit of a packet's mark that is kube-proxy's. */
-const KUBE = '0x4000';
+/** The bit of a packet's mark that is meant: kube-proxy's, unless another is named. */
+const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : Number(bit));
 
 const isIn = (range: string, address: string): boolean =>
   range.includes('/') ? cidrContains(range, address) : range === address;

@@ -133,6 +133,14 @@ export class MachineNetwork implements FilterHost {
     return true;
   }
 
+  /** A connection has matched these rules. */
+  count(rules: readonly string[]): void {
+    const counters = this.state?.counters;
+    if (counters === undefined) return;
+    for (const text of rules) counters.set(text, (counters.get(text) ?? 0) + 1);
+    while (counters.size > MAX_COUNTERS) counters.delete(counters.firstKey() as string);
+  }
+
   draw(): number {
     return this.kernel.randomOf(this.chances);
   }
@@ -146,6 +154,9 @@ export class MachineNetwork implements FilterHost {
     this.state?.recent.set(`${list} ${source}`, this.kernel.now);
   }
 }
+
+/** Counters outlive their rules; with more than so many the oldest begin anew. */
+const MAX_COUNTERS = 50_000;
 
 const networks = new WeakMap<Kernel, Map<string, MachineNetwork>>();
 
@@ -180,7 +191,7 @@ function ownersIn(kernel: Kernel): Map<string, string> {
 export const machineWith = (kernel: Kernel, address: string): string | undefined => ownersIn(kernel).get(address);
 
 /** The machine whose pods have such addresses. Among many nodes this stands for a table of routes on each of them. */
-export function machineWithRange(kernel: Kernel, address: string): string | undefined {
+function machineWithRange(kernel: Kernel, address: string): string | undefined {
   const names = ownersIn(kernel);
   const prefix = prefixOf(address);
   const has = (name: string): boolean => {

@@ -1,8 +1,10 @@
 import { hasSynced } from '../client/index.ts';
-import { type Records, type RecordType, recordsOf } from '../coredns/records.ts';
+import { isOwnName, recordsOf } from '../coredns/records.ts';
 import { shuffled } from '../coredns/shuffle.ts';
 import type { CoreDnsState } from '../coredns/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { RecordType } from '../network/messages.ts';
+import { outsideAddresses } from '../network/outside-names.ts';
 
 /** What a resolver wants to know: the first of the names that exists. */
 export interface Question {
@@ -11,25 +13,54 @@ export interface Question {
   readonly type: RecordType;
 }
 
-/** What it was told, and after how many queries. `name` is absent when none of them exists. */
-export interface NameAnswer {
-  readonly queries: number;
+/** Answers of a name server: `records` as `dig +short` prints them. */
+export interface LookUp {
+  readonly server: string;
+  /** The full name that exists; absent when there is none, or no answer. */
   readonly name?: string;
-  readonly records: Records;
+  readonly records: readonly string[];
+  /** Names that were asked for, one after the other; 0 when the client has kept an earlier answer. */
+  readonly queries: number;
+  /** For how many seconds the answer may be kept. */
+  readonly ttl: number;
+  /** The server had to ask the world outside. */
+  readonly isForwarded?: true;
 }
 
+/** `ttl 30` and `cache 30` of kubeadm's Corefile; that cache leaves the cluster's own names out. */
+const TTL_MS = 30_000;
+const MAX_CACHED = 1_000;
+
 /** CoreDNS on that machine answers; undefined when none runs there. Before it has seen the cluster it knows no name. */
-export function askNameServer(kernel: Kernel, machine: string, { names, type }: Question): NameAnswer | undefined {
-  const process = kernel.processes.get(`coredns@${machine}`);
-  if (process === undefined) return undefined;
-  const state = process.state as CoreDnsState;
-  process.state = { ...state, answered: state.answered + 1 };
-  let queries = 0;
-  for (const name of hasSynced(state.client) ? names : []) {
-    queries++;
+export function askNameServer(kernel: Kernel, machine: string, { server, names, type }: Question): LookUp | undefined {
+  const state = kernel.state<CoreDnsState>(`coredns@${machine}`);
+  if (state === undefined) return undefined;
+  let answer: LookUp = { server, queries: 1, records: [], ttl: 0 };
+  for (const [i, name] of (hasSynced(state.client) ? names : []).entries()) {
+    state.answered++;
+    const kept = isOwnName(name) ? { ttl: TTL_MS / 1000 } : throughCache(state, `${type} ${name}`, kernel.now);
+    answer = { ...answer, queries: i + 1, ...kept };
     const records = recordsOf(state.client, name, type);
     if (records !== undefined)
-      return { queries, name, records: shuffled(records, () => kernel.randomOf(`dns@${machine}`)) };
+      return { ...answer, name, records: shuffled(records, () => kernel.randomOf(`dns@${machine}`)) };
   }
-  return { queries: Math.max(1, queries), records: [] };
+  return answer;
+}
+
+/** Source: coredns plugin/cache, plugin/forward. */
+function throughCache({ cache }: CoreDnsState, key: string, now: number): Pick<LookUp, 'ttl' | 'isForwarded'> {
+  const until = cache.get(key) ?? now;
+  if (until > now) return { ttl: Math.floor((until - now) / 1000) };
+  cache.set(key, now + TTL_MS);
+  if (cache.size > MAX_CACHED) cache.delete(cache.firstKey() as string);
+  return { ttl: TTL_MS / 1000, isForwarded: true };
+}
+
+/** The name server of the machines themselves answers: it knows the world, and nothing of Services. */
+export function askOutside({ server, names, type }: Question): LookUp {
+  const at = names.findIndex((one) => outsideAddresses(one) !== undefined);
+  const name = names[at];
+  const common = { server, ttl: TTL_MS / 1000, isForwarded: true } as const;
+  if (name === undefined) return { ...common, queries: names.length, records: [] };
+  return { ...common, queries: at + 1, name, records: type === 'A' ? (outsideAddresses(name) ?? []) : [] };
 }

@@ -10,7 +10,7 @@ import type { Container, ContainerdState } from '../runtime/state.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */
-interface Asked {
+export interface Asked {
   readonly host: string;
   readonly path: string;
   /** Where it comes from, as the process sees it. */

@@ -11,6 +11,7 @@ import { crossing } from './wires.ts';
 
 /** A packet goes over so many machines at most: routes may lead in a circle. */
 const MAX_MACHINES = 8;
+const LOOPBACK = '127.0.0.1';
 
 /**
  * Sends the first packet of a connection from outside or from a machine (from one of its pods, when the packet has a
@@ -18,11 +19,16 @@ const MAX_MACHINES = 8;
  */
 export function openWay(site: Site, packet: Packet, from: string, first: string, afterMs = 0): Way {
   const { kernel } = site;
+  const itself =
+    packet.source === packet.destination && from === first ? networkOf(kernel, first).podAt(packet.source) : undefined;
+  // What a pod sends to its own address meets no rule and no policy.
+  if (itself !== undefined)
+    return { hops: [first, itself].map((place) => ({ place, afterMs, came: packet, goes: packet, matches: [] })) };
   const hops: Hop[] = [];
   let at = afterMs;
   let here = from;
   let next: string | undefined = first;
-  let goes = packet;
+  let goes = from === first && packet.destination === LOOPBACK ? { ...packet, source: LOOPBACK } : packet;
   while (next !== undefined && hops.length < MAX_MACHINES) {
     const ms = crossing(kernel, here, next, true);
     if (typeof ms !== 'number') return { hops, obstacle: ms };
@@ -54,21 +60,25 @@ interface Passed extends Pick<Hop, 'goes' | 'matches'> {
   readonly obstacle?: Obstacle;
 }
 
-/** From the wire or a pod a packet meets PREROUTING first, from a process of the machine itself OUTPUT. */
 function pass(site: Site, machine: MachineNetwork, packet: Packet, isOwn: boolean): Passed {
-  const { name } = machine;
   const passage = new Passage(machine, machine.state?.packetFilter ?? null, packet);
-  const known = !isOwn && machine.isOfPods(packet.destination) ? passage.wayThrough() : undefined;
-  if (known !== undefined) return leave(site, machine, packet, known);
-  const { matches } = passage;
-  passage.through('nat', isOwn ? 'OUTPUT' : 'PREROUTING');
-  const { destination } = passage.packet;
-  const isForMachine = machine.isLocal(destination);
-  const verdict = passage.through('filter', isOwn ? 'OUTPUT' : isForMachine ? 'INPUT' : 'FORWARD');
+  const passed = throughHooks(site, machine, passage, isOwn);
+  machine.count(passage.counted);
+  return passed;
+}
+
+/** From the wire or a pod a packet meets PREROUTING first, from a process of the machine itself OUTPUT. */
+function throughHooks(site: Site, machine: MachineNetwork, passage: Passage, isOwn: boolean): Passed {
+  const { name } = machine;
+  const { matches, packet } = passage;
+  let verdict = passage.through('filter', isOwn ? 'OUTPUT-PRE-DNAT' : 'PREROUTING-PRE-DNAT');
+  if (verdict === 'ACCEPT') passage.through('nat', isOwn ? 'OUTPUT' : 'PREROUTING');
+  const isForMachine = machine.isLocal(passage.packet.destination);
+  if (verdict === 'ACCEPT') verdict = passage.through('filter', isOwn ? 'OUTPUT' : isForMachine ? 'INPUT' : 'FORWARD');
   const stopped = (obstacle: Obstacle): Passed => ({ goes: passage.packet, matches, obstacle });
   if (verdict !== 'ACCEPT') {
     const { fact } = (matches.at(-1) as Match).rule;
-    const service = 'service' in fact ? fact.service?.split(':')[0] : undefined;
+    const service = 'service' in fact && fact.say !== 'rule-wrong-port' ? fact.service?.split(':')[0] : undefined;
     const because = verdict === 'DROP' ? 'dropped' : 'rejected';
     const isUntold = verdict === 'REJECT' && !machine.tellsRefusal(packet.source);
     return stopped({ because, machine: name, ...(service && { service }), ...(isUntold && { isUntold }) });

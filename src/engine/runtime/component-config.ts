@@ -64,7 +64,7 @@ export function componentProcess(
           nodeName: machine.name,
           nodeIP: machine.internalIP,
           clusterCIDR: machine.podSubnet,
-          ...(machine.proxyConfig !== undefined && { config: machine.proxyConfig }),
+          ...(machine.proxyConfig !== undefined && { config: machine.proxyConfig, serviceCIDR: machine.serviceSubnet }),
         },
       };
     case 'kindnet':
@@ -73,7 +73,7 @@ export function componentProcess(
         config: {
           server: machine.apiServer,
           nodeName: machine.name,
-          ...((machine.manyNodes || machine.isInCloud) && { manyNodes: true }),
+          ...((machine.manyNodes || machine.isInCloud) && { ownNodeOnly: true }),
         },
       };
     case 'local-path-provisioner': {

@@ -13,7 +13,7 @@ import type {
 import { defineTable, type Table } from '../kernel/table.ts';
 import type { Address, KernelBody } from '../kernel/types.ts';
 import type { MachineConfig } from '../machine/messages.ts';
-import type { NetworkBody } from '../network/messages.ts';
+import type { ConnectAnswer } from '../network/messages.ts';
 import type { ShellState, ShellWait } from '../shell/state.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { imageDigest, imageOf } from './images.ts';
@@ -134,7 +134,7 @@ export interface ContainerdState {
   readonly logs: Table<LogChunk>;
   /** Lines written so far, by container. */
   readonly logLengths: Table<number>;
-  /** What the answers of CNI and CoreDNS belong to, by request id. */
+  /** What the answers of CNI and probes belong to, by request id. */
   readonly asked: Table<Asked>;
   readonly asks: Table<Ask>;
   /** Range of pod addresses from the CNI configuration; '' without one. */
@@ -157,7 +157,7 @@ export interface ProbeFault {
 
 export type Asked =
   | { readonly for: 'sandbox'; readonly id: string; readonly from: Address; readonly requestId: number }
-  | { readonly for: 'teardown' | 'dns'; readonly from: Address; readonly requestId: number }
+  | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
 
 /** A script's question to the network, on its way. */
@@ -166,12 +166,8 @@ export interface Ask {
   /** Id of the container, or key of the exec. */
   readonly key: string;
   readonly question: ShellWait & { readonly for: 'lookup' | 'http' };
-  readonly stage: 'dns-route' | 'dns-find' | 'dns' | 'route' | 'find' | 'connect';
-  /** Where a request goes, once its name is resolved. */
+  /** Where it goes, when no name server is needed for that. */
   readonly address?: string;
-  /** Address of the pod that asks. */
-  readonly source: string;
-  readonly sandbox: string;
 }
 
 export type ContainerdBody =
@@ -180,7 +176,7 @@ export type ContainerdBody =
   | RuntimeFault
   | CniResult
   | CniConfig
-  | NetworkBody
+  | ConnectAnswer
   | StreamInput
   | ApiResponse
   | KernelBody;

@@ -22,16 +22,7 @@ import {
 import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { listPodStats } from './memory.ts';
-import {
-  connectAnswered,
-  connectTo,
-  dnsAnswered,
-  localAnswer,
-  type NetworkStep,
-  networkRefused,
-  networkTimeout,
-  packetRouted,
-} from './network.ts';
+import { type NetworkStep, networkAnswered } from './network.ts';
 import { endProbes, networkProbe, probeAnswered } from './probes.ts';
 import { waitTimer } from './processes.ts';
 import { answerStatus, imageStatus, pullImage, pullTimer, statusEffects } from './pulls.ts';
@@ -106,27 +97,14 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       const asked = state.asked.delete(String(body.requestId));
       return asked ? cniResult(state, asked, body) : [];
     }
-    case 'routePacket':
-    case 'replaceRoutes':
-    case 'findRoute':
-    case 'dnsQuery':
-      return [];
-    case 'packetRouted':
-      return network(state, packetRouted(state, body, env), env);
-    case 'connect':
-      return connectTo(state, body, message, env);
     case 'connectAnswer':
-      return network(state, connectAnswered(state, body, env), env);
-    case 'dnsAnswer': {
-      const asked = state.asked.delete(String(body.requestId));
-      return asked?.for === 'dns' ? dnsAnswered(asked, body) : [];
-    }
+      return network(state, networkAnswered(state, body.requestId, body), env);
     case 'apiResponse': {
       const asked = state.asked.delete(String(body.requestId));
       return asked?.for === 'probe' ? probeAnswered(asked, body.status, body.body) : [];
     }
     case 'connectionRefused':
-      return refused(state, body.requestId, env);
+      return refused(state, body.requestId);
     case 'connectionLost':
       return [
         ...endProbes(state, body.peer as string),
@@ -172,11 +150,7 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
     case 'exec-timeout':
       return execTimeout(state, id);
     case 'net':
-      return network(state, networkTimeout(state, Number(id)), env);
-    case 'answer': {
-      const [number = '', address = ''] = id.split('/');
-      return network(state, localAnswer(state, Number(number), address, env), env);
-    }
+      return network(state, networkAnswered(state, Number(id)), env);
     default:
       return containerTimer(state, kind, id, env);
   }
@@ -191,12 +165,11 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
   return row?.state === 'RUNNING' ? [...effects, ...advance(state, row, env, answer)] : effects;
 }
 
-function refused(state: ContainerdState, requestId: number, env: Env): Effect[] {
+function refused(state: ContainerdState, requestId: number): Effect[] {
   const asked = state.asked.delete(String(requestId));
-  if (asked?.for === 'dns') return [send(asked.from, reply('connectAnswer', asked.requestId, { outcome: 'refused' }))];
   if (asked?.for === 'probe') return probeAnswered(asked, undefined, '');
   if (asked) return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
-  return network(state, networkRefused(state, requestId), env);
+  return [];
 }
 
 function cniConfig(state: ContainerdState, subnet: string): Effect[] {

@@ -18,7 +18,7 @@ const POD_SUBNET = '10.244.0.0/16';
 /** Each node takes a /24: more than 256 nodes need more room than kind gives. */
 const LARGE_POD_SUBNET = '10.128.0.0/11';
 const MAX_KIND_NODES = 256;
-/** Larger clusters have a kindnet that looks at other nodes only when it must: each watching all would be most of the traffic. */
+/** Larger clusters have a kindnet that does not look at other nodes: each watching all would be most of the traffic. */
 const MAX_WATCHED_NODES = 64;
 const SERVICE_SUBNET = '10.96.0.0/16';
 const DEFAULT_SIZE = { cpu: '4', memory: '8Gi', ephemeralStorage: '100Gi', pods: '110' };
@@ -145,11 +145,11 @@ function agents(
   options: ClusterOptions,
   manyNodes: object | false,
 ) {
-  const proxy = { server, nodeName, nodeIP, clusterCIDR, config: options.proxyConfig };
+  const proxy = { server, nodeName, nodeIP, clusterCIDR, serviceCIDR: options.serviceSubnet ?? SERVICE_SUBNET, config: options.proxyConfig };
   return [
     {
       component: 'kindnet',
-      config: { server, nodeName, ...manyNodes, ...(options.profile === 'cloud' && { manyNodes: true }) },
+      config: { server, nodeName, ...((manyNodes || options.profile === 'cloud') && { ownNodeOnly: true }) },
     },
     { component: 'kube-proxy', config: proxy },
   ];

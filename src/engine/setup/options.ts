@@ -33,6 +33,7 @@ export function checkOptions(options: ClusterOptions): void {
     if (subnet !== undefined && !isCIDR(subnet))
       throw new OptionsError(`${name} has to be a network such as 10.244.0.0/16, not ${subnet}`);
   }
+  checkProxyMode(proxyModeOf(options));
   checkSizes('nodeResources', nodeResources);
   const names = new Set<string>();
   for (const [i, machine] of machines.entries()) {
@@ -51,6 +52,15 @@ export function checkOptions(options: ClusterOptions): void {
   if (etcdMembers !== undefined && etcdMembers !== 1) {
     throw new OptionsError(`a control plane outside the cluster's nodes has one etcd member, not ${etcdMembers}`);
   }
+}
+
+/** How kube-proxy is asked to write its rules. */
+export const proxyModeOf = ({ proxyConfig }: ClusterOptions): string => (proxyConfig as { mode?: string } | undefined)?.mode || 'iptables';
+
+function checkProxyMode(mode: string): void {
+  if (['iptables', 'nftables', 'ipvs'].includes(mode)) return;
+  const why = mode === 'userspace' ? 'userspace was removed in Kubernetes 1.26' : `there is no mode named ${mode}`;
+  throw new OptionsError(`proxyConfig.mode: ${why}; use iptables or nftables`);
 }
 
 function checkSizes(at: string, sizes: object | undefined): void {

@@ -1,29 +1,33 @@
 import { CLOUD_HOST } from '../client/cloud-api.ts';
-import type { Route } from '../ingress-nginx/routes.ts';
+import { errorPage, type Route } from '../ingress-nginx/routes.ts';
 import { DueHeap } from '../kernel/heap.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
+import type { Message } from '../kernel/types.ts';
+import type { Connect } from '../network/messages.ts';
+import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { outageAt } from '../packets/cloud-network.ts';
-import { askNameServer, type Question } from '../packets/name-server.ts';
-import type { Hop, Obstacle, Packet } from '../packets/packet.ts';
-import { answerOf, isServing, routeAt, serverAt } from '../packets/servers.ts';
+import { askNameServer, askOutside, type Question } from '../packets/name-server.ts';
+import type { Obstacle, Packet } from '../packets/packet.ts';
+import { answerOf, routeAt, serverAt } from '../packets/servers.ts';
 import type { Site } from '../packets/site.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../packets/way.ts';
 import { isOn } from '../packets/wires.ts';
 import type { Due, Request, Users, UsersBook } from './book.ts';
-import { countEnd, countEndpoint, countSent } from './counting.ts';
-import { countTime } from './latency.ts';
+import { bootsOn, isTracked } from './connections.ts';
+import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
+import { answeredWith, arrivedAs, askedBy, newRequest, placesOf } from './request.ts';
+import { answerScript, targetOfScript, usersOfScript } from './scripts.ts';
 import { type Target, targetOf } from './target.ts';
 import type { Failure } from './view.ts';
 import { isOpenFor } from './waiting.ts';
 
-/** Ports that connections come from (Linux: ip_local_port_range). */
-export const FIRST_PORT = 32_768;
-const LAST_PORT = 60_999;
 /** A packet that was lost is sent again after a second, then after two, four ... (Linux: TCP_TIMEOUT_INIT). */
 const AGAIN_MS = 1_000;
 /** A resolver asks again after this (`options timeout`). */
 const ASK_AGAIN_MS = 5_000;
+/** The world outside takes so long to say an address. */
+const FORWARD_MS = 20;
 /** Whoever finds no address knows it after this. */
 const GIVEN_UP_MS = 1;
 /** An Ingress controller waits so long for a pod (`proxy-connect-timeout`). */
@@ -39,7 +43,7 @@ const OVER_KEPT = 1_000;
 /** Users at work: sends what is to be sent, and takes each request to its end, in virtual time. */
 export class Asking {
   private readonly kernel: Kernel;
-  private readonly book: UsersBook;
+  readonly book: UsersBook;
   private readonly site: Site;
   private readonly queue = new DueHeap<Due>();
 
@@ -82,40 +86,33 @@ export class Asking {
     if (spec.times !== undefined && total.sent >= spec.times) users.isAsking = false;
     const target = targetOf(spec, this.site);
     const isUnsent = 'because' in target;
-    const { source, destination, port, question } = isUnsent ? NOWHERE : target;
-    const request: Request = {
-      id: this.book.nextId++,
-      users: users.id,
-      sentAt: now,
-      until: now + (spec.patienceMs ?? PATIENCE_MS),
-      target: isUnsent ? NOWHERE : target,
-      packet: { protocol: question ? 'udp' : 'tcp', source, sourcePort: nextPort(users), destination, port },
-      way: { hops: [] },
-      isOpen: false,
-      isKept: false,
-      tries: 1,
-      beganAt: now,
-      endpoint: null,
-      server: '',
-      isLost: false,
-    };
+    const request = newRequest(this.book, users, isUnsent ? NOWHERE : target, now, spec.patienceMs ?? PATIENCE_MS);
+    if (users.connection !== null && !isTracked(this.kernel, users.connection)) users.connection = null;
+    const { connection, known } = users;
     if (isUnsent) this.refuse(request, target, GIVEN_UP_MS / 2);
-    else this.send(this.overOpenConnection(users, request));
+    else if (connection !== null) {
+      const { way, server, endpoint, packet } = connection;
+      const kept = { ...request, way, server, endpoint, packet, isOpen: true, isKept: true };
+      countEndpoint(users, kept, 'sent');
+      this.send(kept);
+    } else if (known !== undefined && known.until > now) this.goOnByName({ ...request, lookUp: known.lookUp });
+    else this.begin(request);
   }
 
-  /** Over the connection that is kept, if there is one whose other end has not closed it. */
-  private overOpenConnection(users: Users, request: Request): Request {
-    const { connection } = users;
-    if (connection === null) return request;
-    const { way, server, endpoint } = connection;
-    const machine = machineOf(way);
-    if (isOn(this.kernel, machine) && !isServing(this.kernel, machine, server)) {
-      users.connection = null;
-      return request;
-    }
-    const later = { ...request, way, server, endpoint, isOpen: true, isKept: true };
-    countEndpoint(users, later, 'sent');
-    return later;
+  /** A program in a container has handed its machine a request. */
+  take(message: Message<Connect>): void {
+    const { now } = this.kernel;
+    const { id: cause, periodic, body } = message;
+    const users = usersOfScript(this.book, body, now);
+    if (users) countSent(users, now);
+    const request = newRequest(this.book, users, targetOfScript(message), now, body.patienceMs);
+    this.begin({ ...request, script: { requestId: body.requestId, cause, periodic } });
+  }
+
+  private begin(request: Request): void {
+    const { question } = request.target;
+    if (question?.server !== NODE_NAME_SERVER) this.send(request);
+    else this.later('named', FORWARD_MS, { ...request, lookUp: askOutside(question) });
   }
 
   private goOn({ what, id }: Due): void {
@@ -139,8 +136,9 @@ export class Asking {
     if (isOpen) {
       const outage = target.first === CLOUD_HOST ? outageAt(kernel, packet.destination) : undefined;
       const ms = outage ?? travel(kernel, placesOf(request));
-      if (typeof ms === 'number') this.later('serve', ms, request);
-      else this.lose(request, ms);
+      if (typeof ms !== 'number') this.lose(request, ms);
+      else if (packet.protocol === 'udp') this.connect(request, ms);
+      else this.later('serve', ms, request);
       return;
     }
     const sinceMs = kernel.now - request.beganAt;
@@ -181,16 +179,14 @@ export class Asking {
       this.refuse(request, { because: 'nobody-listens', machine, address, port }, ms);
       return;
     }
-    if (request.packet.protocol === 'udp') {
-      this.lookUp(this.unlost(request), machine, ms);
-      return;
-    }
-    const { way, endpoint } = request;
-    const connection = { way, server, endpoint };
+    const { way, endpoint, packet, target } = request;
+    const isName = packet.protocol === 'udp';
     const users = this.usersOf(request);
-    if (users?.spec.keepAlive) users.connection ??= connection;
+    if (users?.spec.keepAlive && !(isName && target.portThen !== undefined))
+      users.connection ??= { way, server, endpoint, packet, boots: bootsOn(this.kernel, way) };
+    if (isName) this.lookUp(this.unlost(request), machine, ms);
     // There, back, and there again with the request itself.
-    this.later('serve', 3 * ms, this.unlost({ ...request, ...connection, isOpen: true }));
+    else this.later('serve', 3 * ms, this.unlost({ ...request, server, isOpen: true }));
   }
 
   /** A name server has got the question. Each name of the search list is a question of its own. */
@@ -201,13 +197,19 @@ export class Asking {
       this.refuse(request, { because: 'nobody-listens', machine, address: question.server, port: 53 }, ms);
       return;
     }
-    this.later('named', 2 * ms * answer.queries, { ...request, lookUp: { server: question.server, ...answer } });
+    this.later('named', 2 * ms * answer.queries + (answer.isForwarded ? FORWARD_MS : 0), {
+      ...request,
+      lookUp: answer,
+    });
   }
 
   /** The name is known: on to the address. */
   private goOnByName(request: Request): void {
     const { target, lookUp, packet } = request;
     const [destination] = lookUp?.records ?? [];
+    const users = this.usersOf(request);
+    if (users?.spec.keepsNames && lookUp?.queries)
+      users.known = { lookUp: { ...lookUp, queries: 0 }, until: this.kernel.now + lookUp.ttl * 1000 };
     if (target.portThen === undefined) this.finish({ ...request, end: 'answered' });
     else if (destination === undefined) {
       this.finish({ ...request, end: 'refused', failure: { because: 'no-name', name: target.host } });
@@ -234,9 +236,8 @@ export class Asking {
       this.relay(served, machine, route);
       return;
     }
-    const status = answerOf(kernel, machine, request.server, askedBy(request))?.status;
-    if (status !== undefined)
-      this.endLater(WORK_MS + back, { ...served, status, end: status >= 500 ? 'failed' : 'answered' });
+    const answer = answerOf(kernel, machine, request.server, askedBy(request));
+    if (answer !== undefined) this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body));
     else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }
 
@@ -246,36 +247,19 @@ export class Asking {
     const back = travel(kernel, placesOf(request).reverse());
     const backMs = typeof back === 'number' ? back : 0;
     if ('status' in route) {
-      this.endLater(WORK_MS + backMs, {
-        ...request,
-        status: route.status,
-        end: route.status >= 500 ? 'failed' : 'answered',
-      });
+      this.endLater(WORK_MS + backMs, answeredWith(request, route.status, errorPage(route.status)));
       return;
     }
     const chosen = route.addresses[Math.floor(kernel.randomOf(`ingress-nginx@${machine}`) * route.addresses.length)];
     const [destination = '', port] = (chosen as string).split(':');
     const { destination: source } = arrivedAs(request);
-    const packet: Packet = {
-      protocol: 'tcp',
-      source,
-      sourcePort: FIRST_PORT + (request.id % FIRST_PORT),
-      destination,
-      port: Number(port),
-    };
+    const { sender, host, path } = request.target;
+    const target = { sender, host, path, from: machine, first: machine, source, destination, port: Number(port) };
+    const patienceMs = Math.min(request.until - kernel.now, RELAY_PATIENCE_MS);
     this.send({
-      ...request,
-      id: this.book.nextId++,
+      ...newRequest(this.book, undefined, target, kernel.now, patienceMs),
+      users: request.users,
       outer: request,
-      target: { ...request.target, from: machine, first: machine },
-      packet,
-      way: { hops: [] },
-      until: Math.min(request.until, kernel.now + RELAY_PATIENCE_MS),
-      beganAt: kernel.now,
-      isOpen: false,
-      isKept: false,
-      tries: 1,
-      endpoint: null,
     });
   }
 
@@ -285,7 +269,11 @@ export class Asking {
     const back = travel(this.kernel, placesOf(outer).reverse());
     const status = inner.status ?? (end === 'refused' ? 502 : 504);
     const { outer: _, ...kept } = inner;
-    const answered: Request = { ...outer, endpoint, inner: kept, status, end: status >= 500 ? 'failed' : 'answered' };
+    const answered: Request = answeredWith(
+      { ...outer, endpoint, inner: kept },
+      status,
+      inner.body ?? errorPage(status),
+    );
     const users = this.usersOf(outer);
     if (users !== undefined && endpoint !== null) {
       countEndpoint(users, outer, 'sent', -1);
@@ -334,10 +322,12 @@ export class Asking {
     const users = this.usersOf(request);
     if (users !== undefined) {
       if (!isLost) countEnd(users, request, end);
-      if (end === 'answered' || end === 'failed') countTime(users.took, now - request.sentAt);
-      // Whoever was cut off, or has waited in vain, begins anew.
-      else if (users.connection?.server === server) users.connection = null;
+      if (end === 'answered' || end === 'failed') countWait(users, request, now - request.sentAt);
+      // Whoever was cut off, or has waited in vain, begins anew; a UDP socket stays the same.
+      else if (users.connection?.server === server && request.packet.protocol === 'tcp') users.connection = null;
     }
+    answerScript(this.kernel, request, users);
+    if (request.users === 0) return;
     const { over } = this.book;
     over.set(String(request.id), { ...request, endsAt: now });
     if (over.size > OVER_KEPT) over.delete(over.firstKey() as string);
@@ -350,19 +340,3 @@ export class Asking {
 }
 
 const NOWHERE: Target = { sender: '', from: '', first: '', source: '', destination: '', port: 0, host: '', path: '' };
-
-function nextPort(users: Users): number {
-  const port = users.nextPort;
-  users.nextPort = port === LAST_PORT ? FIRST_PORT : port + 1;
-  return port;
-}
-
-/** The packet as the last place of its way has got it. */
-const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).goes;
-
-const askedBy = (request: Request): Parameters<typeof answerOf>[3] => {
-  const { source, sourcePort } = arrivedAs(request);
-  return { host: request.target.host, path: request.target.path, client: `${source}:${sourcePort}` };
-};
-
-const placesOf = ({ target, way }: Request): string[] => [target.from, ...way.hops.map(({ place }) => place)];

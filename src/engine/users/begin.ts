@@ -1,6 +1,5 @@
 import { Refusal } from '../acts/act.ts';
-import { FIRST_PORT } from './asking.ts';
-import { newCount, type UsersBook } from './book.ts';
+import { newUsers, type UsersBook } from './book.ts';
 import type { UsersSpec } from './view.ts';
 
 const DEFAULT_NAME = 'users';
@@ -16,19 +15,11 @@ export function beginUsers(book: UsersBook, spec: UsersSpec, now: number): void 
   const place = book.users.findIndex((one) => one.name === name);
   const before = book.users[place];
   const isSameWay = before?.spec.to === spec.to && before.spec.from === spec.from && spec.keepAlive;
-  if (place < 0 && book.users.length >= MAX_USERS) throw new Refusal(`there are ${MAX_USERS} users already`);
-  book.users.splice(place < 0 ? book.users.length : place, place < 0 ? 0 : 1, {
-    id: book.nextId++,
-    name,
-    spec,
-    since: now,
-    isAsking: true,
-    nextAt: now,
-    nextPort: FIRST_PORT,
-    total: newCount(),
-    seconds: [],
-    endpoints: {},
-    took: [],
+  // Scripts come after all others.
+  const others = book.users.filter(({ script }) => script === undefined).length;
+  if (place < 0 && others >= MAX_USERS) throw new Refusal(`there are ${MAX_USERS} users already`);
+  book.users.splice(place < 0 ? others : place, place < 0 ? 0 : 1, {
+    ...newUsers(book, name, spec, now),
     connection: isSameWay ? (before?.connection ?? null) : null,
   });
 }

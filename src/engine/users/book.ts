@@ -12,6 +12,8 @@ export const newCount = (): Count => ({ sent: 0, answered: 0, failed: 0, refused
 export interface Second {
   readonly at: number;
   readonly all: Count;
+  /** How long its answers took, all together. */
+  tookMs: number;
   readonly byEndpoint: Record<string, Count>;
 }
 
@@ -19,7 +21,11 @@ export interface Second {
 export interface Users {
   readonly id: number;
   readonly name: string;
-  readonly spec: UsersSpec;
+  spec: UsersSpec;
+  /** Of the programs of a pod, which ask when they like: when they last did, and which Service. */
+  script?: { readonly lastAt: number; readonly service?: string };
+  /** What a name server has said, for as long as they keep it. */
+  known?: { readonly lookUp: LookUp; readonly until: number };
   since: number;
   isAsking: boolean;
   /** When they ask next. */
@@ -38,6 +44,9 @@ export interface Users {
 
 /** An open connection: its packets go the way of the first one, to the process that took it. */
 export interface Connection {
+  readonly packet: Packet;
+  /** Of the machines on its way, when it was made. */
+  readonly boots: number;
   readonly way: Way;
   readonly server: string;
   readonly endpoint: Endpoint | null;
@@ -76,6 +85,9 @@ export interface Request {
   readonly endsAt?: number;
   readonly end?: RequestEnd;
   readonly status?: number;
+  readonly body?: string;
+  /** The message with which a program in a container has asked. */
+  readonly script?: { readonly requestId: number; readonly cause: number; readonly periodic: boolean };
   readonly failure?: Failure;
 }
 
@@ -107,4 +119,23 @@ export const newUsersBook = (): UsersBook => ({
   queue: [],
   underWay: newUnderWay(),
   over: newOver(),
+});
+
+/** Ports that connections come from begin here (Linux: ip_local_port_range). */
+export const FIRST_PORT = 32_768;
+
+/** Users who have asked for nothing yet. */
+export const newUsers = (book: UsersBook, name: string, spec: UsersSpec, now: number): Users => ({
+  id: book.nextId++,
+  name,
+  spec,
+  since: now,
+  isAsking: true,
+  nextAt: now,
+  nextPort: FIRST_PORT,
+  total: newCount(),
+  seconds: [],
+  endpoints: {},
+  took: [],
+  connection: null,
 });

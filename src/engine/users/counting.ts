@@ -1,5 +1,6 @@
 import type { Endpoint } from '../packets/packet.ts';
 import { type Count, newCount, type Request, type Second, type Users } from './book.ts';
+import { countTime } from './latency.ts';
 import type { RequestEnd } from './view.ts';
 
 /** So many seconds are told one by one. */
@@ -11,7 +12,7 @@ export function countSent(users: Users, now: number): void {
   const at = Math.floor(now / SECOND_MS) * SECOND_MS;
   let second = users.seconds.at(-1);
   if (second?.at !== at) {
-    second = { at, all: newCount(), byEndpoint: {} };
+    second = { at, all: newCount(), tookMs: 0, byEndpoint: {} };
     users.seconds.push(second);
     while ((users.seconds[0] as Second).at <= at - SECONDS_KEPT * SECOND_MS) users.seconds.shift();
   }
@@ -25,6 +26,13 @@ export function countEnd(users: Users, request: Request, end: RequestEnd, by: 1 
   users.total[end] += by;
   if (second) second.all[end] += by;
   countEndpoint(users, request, end, by);
+}
+
+/** Counts how long an answer took. */
+export function countWait(users: Users, request: Request, ms: number): void {
+  countTime(users.took, ms);
+  const second = secondOf(users, request);
+  if (second) second.tookMs += ms;
 }
 
 /** Counts for the endpoint alone: that it was to answer, or what became of that. */

@@ -1,10 +1,11 @@
 import { Refusal } from '../acts/act.ts';
 import type { Pod, Service, ServicePort } from '../api/generated/types.ts';
 import { CLOUD_HOST } from '../client/cloud-api.ts';
-import type { RecordType } from '../coredns/records.ts';
 import { candidates } from '../coredns/search-list.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MachineConfig } from '../machine/messages.ts';
+import type { RecordType } from '../network/messages.ts';
+import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { isPublic } from '../packets/cloud-network.ts';
 import { machineWith, networkOf } from '../packets/machine-network.ts';
 import type { Question } from '../packets/name-server.ts';
@@ -95,7 +96,7 @@ export function checkUsers(spec: UsersSpec, kernel: Kernel): void {
 }
 
 /** The machine by whose address users come in when they name none: the second worker, if there is one. */
-export function entryOf(kernel: Kernel): string {
+function entryOf(kernel: Kernel): string {
   let entry = entries.get(kernel);
   if (entry === undefined) {
     entry = chooseEntry(kernel);
@@ -116,6 +117,15 @@ function chooseEntry(kernel: Kernel): string {
 export function addressOfUsers({ from = OUTSIDE }: UsersSpec, site: Site): string {
   const sender = senderOf(from, site);
   return 'because' in sender ? '' : sender.source;
+}
+
+/** The machine where the packets of users begin or come in. */
+export function firstMachineOf(spec: UsersSpec, site: Site): string | undefined {
+  const sender = senderOf(spec.from ?? OUTSIDE, site);
+  if ('because' in sender) return undefined;
+  if (sender.from !== OUTSIDE) return sender.from;
+  const target = targetOf(spec, site);
+  return 'because' in target ? (spec.via ?? entryOf(site.kernel)) : target.first;
 }
 
 type Sender = Pick<Target, 'sender' | 'from' | 'source'>;
@@ -172,7 +182,7 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
 }
 
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
-const DNS_PORT = 53;
+export const DNS_PORT = 53;
 
 /** A name is asked of the name server of the pod; outside of pods nobody knows the cluster's. */
 function named(
@@ -183,7 +193,10 @@ function named(
   kernel: Kernel,
 ): Target | Failure {
   const { from, source } = sender;
-  const resolver = from === OUTSIDE ? undefined : networkOf(kernel, from).resolverAt(source);
+  const resolver =
+    from === OUTSIDE
+      ? undefined
+      : (networkOf(kernel, from).resolverAt(source) ?? { server: NODE_NAME_SERVER, searches: [] });
   if (resolver === undefined) return { because: 'no-name', name };
   const question = { server: resolver.server, names: candidates(name, resolver.searches), type: type ?? 'A' };
   const then = type === undefined && { portThen };

@@ -1,3 +1,4 @@
+import type { LookUp } from '../packets/name-server.ts';
 import type { Match, Obstacle, Packet } from '../packets/packet.ts';
 
 /**
@@ -20,7 +21,7 @@ export interface UsersSpec {
   readonly perSecond?: number;
   /** They stop after so many. */
   readonly times?: number;
-  /** All requests over one connection, as long as it lives. */
+  /** All requests over one connection, as long as it lives; all look-ups from one UDP socket. */
   readonly keepAlive?: boolean;
   /** The Host header, when it is not the address. */
   readonly host?: string;
@@ -28,6 +29,8 @@ export interface UsersSpec {
   readonly patienceMs?: number;
   /** They send and count nothing until the Service has an address, and rules that lead to a ready pod. */
   readonly waits?: boolean;
+  /** They keep the address of a name for as long as its answer allows, as Java and nginx do. */
+  readonly keepsNames?: boolean;
 }
 
 /**
@@ -45,6 +48,8 @@ export interface Tally extends Readonly<Record<RequestEnd, number>> {
 export interface SecondTally extends Tally {
   /** When it began: a multiple of 1,000. */
   readonly at: number;
+  /** How long its answers took on average; absent without one. */
+  readonly meanMs?: number;
 }
 
 /** Who was to answer, by the rules. */
@@ -57,6 +62,8 @@ export interface EndpointTally extends Tally {
   readonly node: string;
   /** Of the last ten seconds. */
   readonly lately: Tally;
+  /** The latest second of the last minute of which a request for it has ended. */
+  readonly newest?: SecondTally;
 }
 
 /** How long answers took, in ms: half of them at most so long, and so on. */
@@ -92,6 +99,8 @@ export interface UsersView {
   readonly name: string;
   readonly spec: UsersSpec;
   readonly isAsking: boolean;
+  /** The programs in the pod of that name: no act starts or stops them. */
+  readonly isScript?: true;
   readonly since: number;
   /** Their own address. */
   readonly address: string;
@@ -103,6 +112,8 @@ export interface UsersView {
   /** Of the last minute, oldest first; seconds without a request are not in it. */
   readonly seconds: readonly SecondTally[];
   readonly endpoints: readonly EndpointTally[];
+  /** The same by the machine of the endpoint. */
+  readonly nodes?: Readonly<Record<string, Tally>>;
   /** Absent before the first answer. */
   readonly latency?: Latency;
   /** A sample of what is on its way. */
@@ -122,15 +133,7 @@ export interface Stop {
   readonly matches: readonly Match[];
 }
 
-/** Answers of a name server: `records` as `dig +short` prints them. */
-export interface LookUp {
-  readonly server: string;
-  /** The full name that exists; absent when there is none, or no answer. */
-  readonly name?: string;
-  readonly records: readonly string[];
-  /** Names that were asked for, one after the other. */
-  readonly queries: number;
-}
+export type { LookUp };
 
 /** Which request is meant: the newest for that endpoint, or the newest that got no good answer. */
 export interface RequestLike {

@@ -1,9 +1,9 @@
 import type { Site } from '../packets/site.ts';
-import { OUTSIDE } from '../packets/wires.ts';
-import type { Request, Users, UsersBook } from './book.ts';
+import type { Count, Request, Users, UsersBook } from './book.ts';
 import { sumOf } from './counting.ts';
 import { latencyOf } from './latency.ts';
-import { addressOfUsers, entryOf, targetOf, wantedBy } from './target.ts';
+import { isAskingAt } from './scripts.ts';
+import { addressOfUsers, firstMachineOf, wantedBy } from './target.ts';
 import { stopsOf } from './times.ts';
 import type { EndpointTally, Failure, Flight, UsersView } from './view.ts';
 
@@ -18,27 +18,34 @@ export function viewUsers(book: UsersBook, site: Site, since: number): UsersView
 }
 
 function viewOf(of: Users, { underWay, over }: UsersBook, site: Site, since: number): UsersView {
-  const { id, name, spec, isAsking, total, seconds } = of;
+  const { id, name, spec, script, total, seconds } = of;
   const { kernel } = site;
-  const { service } = wantedBy(spec);
+  const service = script ? script.service : wantedBy(spec).service?.join('/');
+  const endpoints = endpointsOf(of, kernel.now);
+  const nodes: Record<string, Count> = {};
+  for (const { endpoint, count } of Object.values(of.endpoints))
+    nodes[endpoint.node] = sumOf([nodes[endpoint.node], count]);
   const latency = latencyOf(of.took);
-  const { from = OUTSIDE } = spec;
-  const target = targetOf(spec, site);
-  const usual = from === OUTSIDE ? (spec.via ?? entryOf(kernel)) : undefined;
-  const entry = 'because' in target ? usual : target.first;
+  const entry = firstMachineOf(spec, site);
   const ended: Request[] = [];
   for (const request of over.values()) if ((request.endsAt ?? 0) > since && request.users === id) ended.push(request);
   return {
     name,
     spec,
-    isAsking,
+    isAsking: isAskingAt(of, kernel.now),
+    ...(script && { isScript: true }),
     since: of.since,
     address: addressOfUsers(spec, site),
-    ...(service && { service: `Service/${service.join('/')}` }),
+    ...(service && { service: `Service/${service}` }),
     ...(entry && { entry }),
     total: { ...total },
-    seconds: seconds.map(({ at, all }) => ({ at, ...all })),
-    endpoints: endpointsOf(of, kernel.now),
+    seconds: seconds.map(({ at, all, tookMs }) => ({
+      at,
+      ...all,
+      ...(tookMs > 0 && { meanMs: tookMs / (all.answered + all.failed) }),
+    })),
+    endpoints,
+    nodes,
     ...(latency && { latency }),
     inFlight: [...underWay.values()]
       .filter(({ users }) => users === id)
@@ -53,7 +60,9 @@ function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[
   const tallies = Object.values(endpoints).map(({ endpoint, count }): EndpointTally => {
     const { address, node, pod } = endpoint;
     const lately = sumOf(recent.map(({ byEndpoint }) => byEndpoint[address]));
-    return { address, node, ...(pod && { pod }), ...count, lately };
+    const last = seconds.findLast(({ byEndpoint }) => hasEnds(byEndpoint[address]));
+    const newest = last && { at: last.at, ...(last.byEndpoint[address] as Count) };
+    return { address, node, ...(pod && { pod }), ...count, lately, ...(newest && { newest }) };
   });
   // What an Ingress controller has handed on is its pod's no more.
   return tallies.filter(({ sent }) => sent > 0).sort((a, b) => (a.address < b.address ? -1 : 1));
@@ -74,5 +83,8 @@ function flightOf(request: Request): Flight {
     ...(status !== undefined && { status }),
   };
 }
+
+const hasEnds = (count: Count | undefined): boolean =>
+  count !== undefined && count.answered + count.failed + count.refused + count.lost > 0;
 
 const placeOf = (failure: Failure): string | undefined => ('machine' in failure ? failure.machine : undefined);

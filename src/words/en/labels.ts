@@ -154,10 +154,7 @@ const ASKED: Readonly<Record<Call, string>> = {
   cniAdd: 'asks for an address',
   cniDel: 'gives an address back',
   cniConfig: 'how pods connect',
-  routePacket: 'where does this go?',
-  findRoute: 'who has this address?',
   replaceRoutes: 'ways to the other pods',
-  dnsQuery: 'what address has this name?',
   connect: 'a request',
   iptablesRestore: 'new rules',
   leaseGrant: 'asks for a lease',
@@ -181,8 +178,6 @@ const DONE: Readonly<Partial<Record<Call, string>>> = {
 const OUTCOMES: Readonly<Record<ReplyOutcome, string>> = {
   done: 'done',
   refused: 'refused',
-  lost: 'lost',
-  'no-way': 'no way there',
   'no-name': 'nobody has this name',
   'no-answer': 'no answer',
 };

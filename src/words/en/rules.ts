@@ -7,6 +7,7 @@ const nameOf = (service: string): string => service.replace(/^[^/]*\//, '').repl
 const DROPPED: Readonly<Record<RuleFacts['rule-drops']['because'], string>> = {
   far: 'no pod of it runs on this machine, and only those may answer',
   source: 'its load balancer takes nothing from that address',
+  unallocated: 'no Service has that address',
   other: 'nothing may come to such an address from there',
 };
 
@@ -26,9 +27,10 @@ export const RULES: Words<RuleFacts> = {
       : "The sender is no pod: it gets this machine's address as sender, so that the answer comes back here.",
   'rule-mark': ({ isSet }) => (isSet ? 'Mark it for that.' : 'Take the mark off.'),
   'rule-masquerades': () => "It leaves with this machine's address as sender.",
+  'rule-wrong-port': ({ service }) => `Service ${nameOf(service)} has no such port: refuse it at once.`,
   'rule-refuses': ({ service }) => `Nobody stands behind Service ${nameOf(service)}: refuse it at once.`,
   'rule-drops': ({ service, because }) =>
     `${service === undefined ? 'Lose it' : `Service ${nameOf(service)}: lose it`} without a word, for ${DROPPED[because]}.`,
   'rule-accepts': () => 'Let it through.',
-  'rule-leads': ({ chain }) => `Go on in ${chain}.`,
+  'rule-leads': ({ chain }) => (chain.startsWith('@') ? `Look it up in ${chain.slice(1)}.` : `Go on in ${chain}.`),
 };

@@ -7,12 +7,13 @@ const OUTSIDE = 'outside';
 const OUTSIDE_ADDRESS = '172.18.0.1';
 
 /** What is missing here for real namespaces with real rules; undefined: nothing. */
-export function whyNot(): string | undefined {
+export function whyNot(mode: string): string | undefined {
   if (process.platform !== 'linux') return 'needs Linux';
   if (process.getuid?.() !== 0) return 'needs root';
   for (const [program, of] of [
     ['ip', 'iproute2'],
     ['iptables-restore', 'iptables'],
+    ...(mode === 'nftables' ? [['nft', 'nftables'] as const] : []),
   ] as const)
     if (spawnSync(program, ['--version']).error !== undefined) return `needs ${of}`;
   const name = `orrery-${process.pid}-probe`;
@@ -43,7 +44,7 @@ export class Namespaces {
     const nodes = cluster.list('Node') as Node[];
     for (const node of nodes) this.addNode(node, nodes);
     for (const pod of cluster.list('Pod', 'default') as Pod[]) this.addPod(pod);
-    for (const { metadata } of nodes) this.restore(metadata.name, cluster.iptablesSave(metadata.name));
+    for (const { metadata } of nodes) this.restore(metadata.name, cluster);
   }
 
   private add(name: string): void {
@@ -63,6 +64,8 @@ export class Namespaces {
       `ip route add default via ${OUTSIDE_ADDRESS}`,
     );
     for (const setting of ['ip_forward', 'conf.all.route_localnet']) this.run(name, `sysctl -qw net.ipv4.${setting}=1`);
+    // Redirects would use up what may be sent of refusals.
+    this.run(name, 'sysctl -qw net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.eth0.send_redirects=0');
     for (const other of nodes)
       if (other.spec?.podCIDR !== spec?.podCIDR)
         this.run(name, `ip route add ${other.spec?.podCIDR} via ${addressOf(other.status)}`);
@@ -100,8 +103,11 @@ export class Namespaces {
     execute('ip', ['netns', 'exec', this.prefix + name, 'sh', '-ec', commands.join('\n')]);
   }
 
-  private restore(node: string, rules: string): void {
-    execute('ip', ['netns', 'exec', this.prefix + node, 'iptables-restore'], rules);
+  private restore(node: string, cluster: SimulatedCluster): void {
+    execute('ip', ['netns', 'exec', this.prefix + node, 'iptables-restore'], cluster.iptablesSave(node));
+ const rules = cluster.rules(node);
+ // nft reads a pipe, but not the socket that Node gives it.
+ if (rules?.mode === 'nftables') execute('ip', ['netns', 'exec', this.prefix + node, 'sh', '-c', 'cat | nft -f -'], rules.text);
   }
 
   /** The rules as the kernel of this computer gives them back, without the lines with date and version. */
@@ -156,7 +162,7 @@ const ask = (left) => {
 ask(Number(times));`;
 
 export const linesOf = (rules: string): string[] =>
-  rules.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+  rules.replace(/\[\d+:\d+\]/g, '').split('\n').filter((line) => line !== '' && !line.startsWith('#'));
 
 export const addressOf = (status: Node['status']): string =>
   status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';

@@ -1,6 +1,7 @@
+import { whoAnswers } from '../who-answers.ts';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../api/generated/types.ts';
-import { createCluster, type FollowedRequest, type SimulatedCluster } from '../../index.ts';
+import { createCluster, type SimulatedCluster } from '../../index.ts';
 import { addressOf, linesOf, Namespaces, whyNot } from './namespaces.ts';
 
 /** Three web servers and a client on two workers, and Services of many kinds in front of them. */
@@ -43,6 +44,7 @@ const CONNECTIONS = [
   ['kind-worker', '127.0.0.1:30080', 30],
   ['client', '198.51.100.7:80', 30],
   ['client', '10.96.1.4:80', 2],
+  ['web-c', '10.96.1.1:81', 1],
   ['outside', 'kind-worker:30081', 2],
   ['outside', 'kind-worker2:30082', 10],
   ['outside', 'kind-control-plane:30082', 1],
@@ -50,16 +52,15 @@ const CONNECTIONS = [
   ['kind-control-plane', '10.96.1.6:80', 1],
 ] as const;
 
-const missing = whyNot();
-
+for (const [mode, missing] of ['iptables', 'nftables'].map((one) => [one, whyNot(one)]))
 describe.skipIf(missing !== undefined)(
-  `the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
+  `${mode}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
   () => {
     let cluster: SimulatedCluster;
     let real: Namespaces;
 
     beforeAll(async () => {
-      cluster = createCluster({ workers: 2, seed: 1 });
+      cluster = createCluster({ workers: 2, seed: 1, proxyConfig: { mode } });
       cluster.apply(APP);
       cluster.advance(30_000);
       real = new Namespaces(cluster);
@@ -80,7 +81,7 @@ describe.skipIf(missing !== undefined)(
       const node = cluster.get('Node', '', host) as Node | undefined;
       const address = node === undefined ? host : addressOf(node.status);
       const there = real.ask(from, address, Number(port), times);
-      const here = modelled(cluster, from, `${address}:${port}`, times);
+      const here = whoAnswers(cluster, from, `${address}:${port}`, times);
       if (to.startsWith('10.96.1.2')) {
         // Who it is was drawn by each on its own.
         expect([Object.keys(there).length, Object.keys(here).length]).toEqual([1, 1]);
@@ -95,30 +96,3 @@ describe.skipIf(missing !== undefined)(
     });
   },
 );
-
-/** What the model's own packets do, in the words of the real listeners. */
-function modelled(cluster: SimulatedCluster, from: string, to: string, times: number): Record<string, number> {
-  const heard: Record<string, number> = {};
-  const isPod = cluster.get('Pod', 'default', from) !== undefined;
-  // As the client of the real ones: no patience, one after the other.
-  cluster.ask({
-    from: isPod ? `Pod/default/${from}` : from,
-    to: `http://${to}`,
-    times,
-    perSecond: 20,
-    patienceMs: 700,
-  });
-  // A look shows some of the newest: one a second misses none.
-  for (let left = times + 20; left > 0; left -= 20) {
-    const since = cluster.now;
-    cluster.advance(1_000);
-    for (const { id } of cluster.users(since)[0]?.ended ?? []) {
-      const { end, stops } = cluster.follow(id) as FollowedRequest;
-      const last = stops.findLast(({ isBack }) => !isBack);
-      const answer = `${last?.place.split('/')[2]} saw ${last?.came.source}`;
-      const what = end === 'answered' ? answer : end === 'lost' ? 'silence' : 'refused';
-      heard[what] = (heard[what] ?? 0) + 1;
-    }
-  }
-  return heard;
-}

@@ -1,3 +1,4 @@
+import { Packets } from './packets.ts';
 import type { EtcdState } from '../../etcd/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -44,10 +45,12 @@ export class Checker {
     );
     this.raft = new RaftInvariants(kernel);
     this.raft.checkAll();
+    const packets = new Packets(cluster);
     const { tap } = kernel;
     kernel.tap = (message) => {
       tap?.(message);
       this.check(message);
+packets.check(message);
     };
   }
 

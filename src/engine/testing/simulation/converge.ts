@@ -1,3 +1,4 @@
+import { wrongInCloud } from './cloud.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Act } from './acts.ts';
 import { wrongMembers } from './members.ts';
@@ -38,5 +39,6 @@ export function converge(
 function* wrongNow(cluster: SimulatedCluster): Generator<string> {
   yield* wrongMembers(cluster);
   yield* unmet(cluster);
+ yield* wrongInCloud(cluster);
   yield* wrongAtRest(cluster);
 }

@@ -18,7 +18,9 @@ const LONGEST_MS = 300_000;
 /** A fault of this kind, made from what the catalogue says of it; mostly with an end of its own. */
 export function randomFault(dice: Dice, kind: string, parts: Parts): Fault {
   const { on, options = {}, lasts } = FAULT_KINDS[kind] as (typeof FAULT_KINDS)[string];
-  const fault: Record<string, unknown> = { kind, ...randomTarget(dice, on, parts) };
+  // A control plane that is gone takes etcd's data with it.
+  const among = kind === 'cloud-vm-gone' ? { ...parts, machines: parts.workers } : parts;
+  const fault: Record<string, unknown> = { kind, ...randomTarget(dice, on, among) };
   for (const [name, option] of Object.entries(options)) {
     const value = randomOption(dice, option);
     if (value !== undefined) fault[name] = value;
@@ -66,7 +68,7 @@ function randomOption(dice: Dice, { type, default: usual, min = 0, max = 1, choi
       const middle = typeof usual === 'number' && usual > 0 ? usual : 100;
       // A clock that was far ahead makes a kubelet wait as long for the end of a back-off, as upstream's does.
       if (min < 0) return dice.spread(1_000, middle) * (dice.chance(0.3) ? -1 : 1);
-      const size = middle < 1 ? middle * (0.1 + 2 * dice.next()) : dice.spread(Math.max(1, middle / 10), middle * 10);
+      const size = max <= 1 ? middle * (0.1 + 2 * dice.next()) : dice.spread(Math.max(1, middle / 10), middle * 10);
       return Math.min(max, Math.max(min, size));
     }
     default:

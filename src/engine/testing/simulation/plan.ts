@@ -1,14 +1,14 @@
 import type { ClusterOptions } from '../../door.ts';
-import { INJECTABLE } from '../../faults/catalogue.ts';
+import { FAULT_KINDS, INJECTABLE } from '../../faults/catalogue.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { planMachines } from '../../setup/machines.ts';
 import type { Act } from './acts.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
-import { randomUsers } from './requests.ts';
+import { randomBalancing, randomUsers } from './requests.ts';
 import { randomChange, randomUse } from './workload.ts';
 
-export type Profile = 'kind' | 'ha';
+export type Profile = 'kind' | 'ha' | 'cloud';
 
 /** A whole run: the cluster, and what is done to it. The seed decides everything. */
 export interface Plan {
@@ -27,6 +27,11 @@ const SHAPES: Readonly<Record<Profile, readonly ClusterOptions[]>> = {
     { workers: 0, nodeResources: { cpu: '8' } },
     { workers: 2, controlPlanes: 0 },
   ],
+  cloud: [
+{ profile: 'cloud', workers: 2 },
+{ profile: 'cloud', workers: 3, controlPlanes: 0, proxyConfig: { mode: 'nftables' } },
+{ profile: 'cloud', workers: 2, controlPlanes: 3 },
+],
   ha: [
     { profile: 'ha', workers: 3 },
     { profile: 'ha', workers: 2 },
@@ -37,6 +42,8 @@ const SHAPES: Readonly<Record<Profile, readonly ClusterOptions[]>> = {
     { workers: 2, controlPlanes: 4, etcdMembers: 3 },
   ],
 };
+const OF_CLOUDS = INJECTABLE.filter((kind) => FAULT_KINDS[kind]?.needsCloud);
+const OF_ALL = INJECTABLE.filter((kind) => !OF_CLOUDS.includes(kind));
 /** Most runs are of the first shape. */
 const FIRST_SHAPE = 0.7;
 /** In so many runs members of etcd come and go. */
@@ -52,10 +59,11 @@ export function planOf(seed: number, profile: Profile, minutes: number): Plan {
   const dice = new Dice(seed, 'plan');
   const shapes = SHAPES[profile];
   const options = (dice.chance(FIRST_SHAPE) ? shapes[0] : dice.pick(shapes)) as ClusterOptions;
+  const isCloud = profile === 'cloud';
   const isChanging = dice.chance(CHANGING);
   const parts = partsOf(options, isChanging ? [NEW_MEMBER] : []);
   // With dice of their own: what else is done does not depend on them.
-  const users = randomUsers(new Dice(seed, 'users'), parts.asking);
+  const users = randomUsers(new Dice(seed, 'users'), parts.asking, isCloud);
   const acts: Act[] = [...users, ...randomUse(dice, parts.workers)];
   const endsAt = minutes * 60_000;
   const longest = dice.pick(LONGEST_WAITS_MS);
@@ -65,8 +73,9 @@ export function planOf(seed: number, profile: Profile, minutes: number): Plan {
     at += ms;
     if (at >= endsAt) break;
     if (isChanging && dice.chance(0.2)) acts.push(randomChange(dice, parts.members.map(hostOf)));
+    else if (isCloud && dice.chance(0.2)) acts.push(randomBalancing(dice));
     else if (dice.chance(0.5)) acts.push(...randomUse(dice, parts.workers));
-    else if (dice.chance(0.88)) acts.push({ do: 'fault', fault: randomFault(dice, dice.pick(INJECTABLE), parts) });
+    else if (dice.chance(0.88)) acts.push({ do: 'fault', fault: randomFault(dice, dice.pick(isCloud && dice.chance(0.5) ? OF_CLOUDS : OF_ALL), parts) });
     else if (parts.members.length < 2 || dice.chance(0.5)) acts.push({ do: 'heal' });
     else acts.push({ do: 'moveLeader', member: dice.pick(parts.members), to: hostOf(dice.pick(parts.members)) });
   }
@@ -84,9 +93,10 @@ function partsOf(options: ClusterOptions, later: readonly string[] = []): Parts 
     ...['kube-proxy', 'kindnet'].map((component) => `${component}@${(workers[0] ?? controlPlaneHosts[0]) as string}`),
     ...on(
       'load-balancer',
-      named('outside').filter((name) => !controlPlaneHosts.includes(name)),
+      named('outside').filter((name) => name.endsWith('load-balancer')),
     ),
     'coredns',
+ ...on('cloud-controller-manager', options.profile === 'cloud' ? controlPlaneHosts : []),
   ];
   return {
     asking: ['outside', ...workers, ...named('control-plane')],

@@ -4,21 +4,15 @@ import { matchesAll } from '../../api/selectors.ts';
 import type { SimulatedCluster, UsersSpec, UsersView } from '../../index.ts';
 import type { Act } from './acts.ts';
 import type { Dice } from './dice.ts';
-import { neverReady } from './workload.ts';
+import { neverReady, remove } from './workload.ts';
 
 /** While everything breaks, somebody asks: from outside or a machine, over new connections or one that is kept. */
-export function randomUsers(dice: Dice, machines: readonly string[]): Act[] {
+export function randomUsers(dice: Dice, machines: readonly string[], isCloud: boolean): Act[] {
   const name = dice.pick(['web', 'api', 'db']);
-  const spec = { type: 'NodePort', selector: { app: name }, ports: [{ port: 80 }] };
-  const service = {
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: { name, namespace: 'default' },
-    spec,
-  } as KubernetesObject;
+  const service = serviceOf(name, isCloud ? 'LoadBalancer' : 'NodePort');
   const users: UsersSpec = {
     to: `Service/default/${name}`,
-    from: dice.pick(machines),
+    from: isCloud ? 'outside' : dice.pick(machines),
     perSecond: dice.int(1, 5),
     keepAlive: dice.chance(0.5),
   };
@@ -26,6 +20,18 @@ export function randomUsers(dice: Dice, machines: readonly string[]): Act[] {
     { do: 'submit', objects: [service] },
     { do: 'ask', users },
   ];
+}
+
+function serviceOf(name: string, type: string, port = 80): KubernetesObject {
+  const spec = { type, selector: { app: name }, ports: [{ port, targetPort: 80 }] };
+  return { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace: 'default' }, spec } as KubernetesObject;
+}
+
+/** A load balancer is asked for, gets another port, or is not needed any more. */
+export function randomBalancing(dice: Dice): Act {
+  const name = dice.pick(['web', 'api', 'db']);
+  if (dice.chance(0.3)) return remove(`/api/v1/namespaces/default/services/${name}`, 'Background');
+  return { do: 'submit', objects: [serviceOf(name, 'LoadBalancer', dice.pick([80, 8080]))] };
 }
 
 /** For each pod behind a Service so many requests are sent when all is well. */
@@ -59,7 +65,7 @@ export function unanswered(cluster: SimulatedCluster, perform: (act: Act) => voi
     const users = {
       name,
       to: `Service/${name}`,
-      from: machine.metadata.name,
+      from: (object as Service).spec?.type === 'LoadBalancer' ? 'outside' : machine.metadata.name,
       times: pods * FOR_EACH,
       perSecond: PER_SECOND,
     };

@@ -210,7 +210,7 @@ function* staleRules(cluster: SimulatedCluster): Generator<string> {
   const text = [...wanted].sort().join(' ');
   for (const { metadata } of cluster.list('Node')) {
     if (!cluster.kernel.processes.has(`kube-proxy@${metadata.name}`)) continue;
-    const found = cluster.iptablesSave(metadata.name).matchAll(/--to-destination (\S+)/g);
+    const found = (cluster.rules(metadata.name)?.text ?? '').matchAll(/(?:--to-destination|dnat to) (\S+)/g);
     const rules = [...new Set([...found].map(([, to]) => to))].sort().join(' ');
     if (rules !== text) yield `the rules of ${metadata.name} lead to [${rules}], not to [${text}]`;
   }

@@ -1,0 +1,56 @@
+import type { FollowedRequest, SimulatedCluster } from '../../index.ts';
+import { hostOf, type Message } from '../../kernel/types.ts';
+import type { IptablesRestore } from '../../machine/messages.ts';
+import { fail } from './violation.ts';
+
+const LOOK_EVERY_MS = 2_000;
+const NO_END = Number.POSITIVE_INFINITY;
+
+/** What must hold of the requests of users, judged by what each node was told to write and not by its rules. */
+export class Packets {
+  private readonly cluster: SimulatedCluster;
+  /** Until when a node had an address in the slices of a Service: by `node Service`, then by address. */
+  private readonly named = new Map<string, Map<string, number>>();
+  /** The pod that has answered over each connection, by who has made it from which port. */
+  private readonly connections = new Map<string, string>();
+  private lookedAt: number;
+
+  constructor(cluster: SimulatedCluster) {
+    this.cluster = cluster;
+    this.lookedAt = cluster.now;
+  }
+
+  check({ body, to, dueAt }: Message): void {
+    if (body.type === 'iptablesRestore' && this.cluster.kernel.processes.has(to)) this.written(hostOf(to), body as IptablesRestore, dueAt);
+    if (dueAt - this.lookedAt < LOOK_EVERY_MS) return;
+    const { lookedAt } = this;
+    this.lookedAt = dueAt;
+    if (!this.cluster.isAsked) return;
+    for (const { ended, service } of this.cluster.users(lookedAt))
+      for (const { id } of ended) this.judge(this.cluster.follow(id) as FollowedRequest, service);
+  }
+
+  private written(node: string, { rules }: IptablesRestore, now: number): void {
+    for (const [service, written] of [...rules.set, ...rules.remove.map((key) => [key, undefined] as const)]) {
+      const key = `${node} Service/${service}`;
+      const until = new Map([...(this.named.get(key) ?? [])].map(([address, at]) => [address, Math.min(at, now)]));
+      for (const { addresses, conditions } of written?.slices.flatMap(({ endpoints }) => endpoints ?? []) ?? [])
+        if (conditions?.ready !== false || conditions.serving) until.set(addresses[0] ?? '', NO_END);
+      this.named.set(key, until);
+    }
+  }
+
+  private judge({ users, stops, isKept, sentAt, end }: FollowedRequest, service: string | undefined): void {
+    const there = stops.filter(({ isBack }) => !isBack);
+    for (const { place, came, goes } of isKept ? [] : there) {
+      const until = came.destination === goes.destination ? undefined : this.named.get(`${place} ${service}`);
+      if (until !== undefined && (until.get(goes.destination) ?? -1) < sentAt)
+        fail('no packet reaches an endpoint that no rule of its node names', `${goes.destination} on ${place}`);
+    }
+    const [connection, pod] = [`${users} ${there[0]?.came.sourcePort}`, there.at(-1)?.place ?? ''];
+    if (end !== 'answered') return;
+    const first = isKept ? this.connections.get(connection) : undefined;
+    if (first !== undefined && first !== pod) fail('a connection is to one pod', `${first} and ${pod}`);
+    this.connections.set(connection, pod);
+  }
+}
