@@ -1,6 +1,7 @@
 // How smooth and how thrifty the page of the build in dist/ is, in a real Chromium: `npm run bench -- page-frames-1x` and
 // so on, or by itself: `node scripts/bench-page.mjs <name>` prints the figure. Frames and the first act are measured in
 // real time, so an otherwise quiet machine is needed; all else in processor time, which a busy one does not lengthen.
+import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { launchOptions } from './browser.mjs';
@@ -13,6 +14,7 @@ const FIGURES = {
   'page-frames-story': (page) => framesWhile(page, '', 100),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
+  'page-cpu-requests': costOfRequests,
   'page-cpu-rest': (page) => usage(page, ''),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
 };
@@ -164,6 +166,38 @@ async function usage(page, query) {
   const before = await used();
   await page.waitForTimeout(WATCHED_MS);
   return (((await used()) - before) * 100_000) / WATCHED_MS;
+}
+
+/** How much more the page's thread works for the beats of a new version while users ask ten times a second, in percent. */
+async function costOfRequests(page) {
+  const app = readFileSync('src/ui/examples/web.yaml', 'utf8');
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const used = async () =>
+    (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
+  const apply = async (text) => {
+    await page.keyboard.press('y');
+    await page.getByRole('textbox', { name: 'Manifest' }).fill(text);
+    for (const key of ['Control+Enter', 'Escape', 'Escape']) await page.keyboard.press(key);
+  };
+  const costs = [];
+  for (const hasUsers of [false, true]) {
+    await page.goto(new URL('index.html', base).href);
+    await shown(page, /API server, running/);
+    await apply(app);
+    await shown(page, /You ask for three copies of web/);
+    await page.keyboard.press('End');
+    await shown(page, /turns the list into rules/);
+    if (hasUsers) {
+      await page.getByRole('button', { name: 'Let them in' }).click();
+      await shown(page, /100 % answered/);
+    }
+    await apply(app.replace('nginx:1.27', 'nginx:1.28'));
+    const before = await used();
+    await shown(page, /One old pod of web ends/);
+    costs.push((await used()) - before);
+  }
+  return (costs[1] / costs[0] - 1) * 100;
 }
 
 /** Processor ms of the longest task of the main thread while something is done. */

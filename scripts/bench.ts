@@ -1,13 +1,14 @@
 // How fast and how large the engine is, without a page around it: `npm run bench [-- name ...]`.
 // One line of JSON per figure. Each is measured in a process of its own, so that none warms up another; CPU time, not
 // wall time: the garbage collector's and the compiler's threads count too.
-import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
+
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Cluster, type ClusterOptions, createCluster, type SimulatedCluster } from '../src/engine/index';
 import { benchScheduling } from '../src/engine/scheduler/bench';
 import { EtcdGroup } from '../src/engine/testing/etcd-group';
+import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
 import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
@@ -54,7 +55,12 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'proxy-first-sync': { unit: 'CPU ms', target: 150, measure: () => firstSync(cpuSeconds) },
   'proxy-change': { unit: 'CPU ms', target: 2, measure: () => endpointChange(cpuSeconds) },
   packets: { unit: 'packets/CPU s', target: 200_000, moreIsBetter: true, measure: () => packetRate(cpuSeconds) },
-  'requests-1000': { unit: 'virtual s per CPU s', target: 10, moreIsBetter: true, measure: () => requestRate(cpuSeconds, manifests(10)) },
+  'requests-1000': {
+    unit: 'virtual s per CPU s',
+    target: 10,
+    moreIsBetter: true,
+    measure: () => requestRate(cpuSeconds, manifests(10)),
+  },
   'seek-p50': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 50) },
   'seek-max': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 100) },
   'history-hour': { unit: 'MB of heap per busy virtual hour', target: 96, measure: () => historyHour().heap },
@@ -79,6 +85,7 @@ const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
   'page-longest-task': { unit: 'CPU ms', target: 50 },
   'page-story-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'page-cpu-rest': { unit: '% of a core', target: 1 },
+  'page-cpu-requests': { unit: '% more than without', target: 10 },
   'page-cpu-1x': { unit: '% of a core', target: 15 },
 };
 const MEASURE = '--measure';

@@ -1,7 +1,7 @@
 import type { Fact, FaultValues, OneOf } from './facts.ts';
 
 /** What a beat of a story may say. Names are those of the cluster; who acts is a process with its machine, `kubelet@kind-worker`. */
-export interface BeatFacts extends WishFacts, PodFacts, ClusterFacts {}
+export interface BeatFacts extends WishFacts, PodFacts, RequestFacts, ClusterFacts {}
 
 export type BeatFact = OneOf<BeatFacts>;
 
@@ -103,13 +103,28 @@ export interface ClusterFacts {
   'cut-off': { whom: readonly string[]; clients: number };
 
   /** `pods`: how many that people have asked for are on that machine. */
-  /** `oneIn`: of so many requests one goes there, while users ask. */
-  broken: { fault: FaultValues; pods: number; etcd?: Quorum; oneIn?: number };
+  broken: { fault: FaultValues; pods: number; etcd?: Quorum };
   /** What is planned, or healed. */
   'outside-told': { fact: Fact };
 
   /** Only when every message is told. */
   'message-told': { label: string; fact: Fact };
+}
+
+/** So many requests have ended, and so many of them were lost, refused or answered with an error. */
+export interface Counted {
+  readonly requests: number;
+  readonly unanswered: number;
+}
+
+/** How users fare. */
+export interface RequestFacts {
+  'requests-answered': { pods: number };
+  /** Of the newest that failed: why, and on which node its pod is. `oneIn`: of so many pods one does not answer. */
+  'requests-fail': Counted & { because?: string; node?: string; status?: number; oneIn?: number };
+  /** `unanswered`: since they began to fail, if that was in this story. */
+  'requests-healed': { unanswered: number };
+  'requests-counted': Counted;
 }
 
 type Nothing = Readonly<Record<never, never>>;

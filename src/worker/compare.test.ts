@@ -107,6 +107,22 @@ describe('the same run with one difference', { timeout: 60_000 }, () => {
     follow(history, other);
   });
 
+  it('with a preStop sleep loses none of the requests that a rollout costs without', () => {
+    const history = begin();
+    const service =
+      '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: NodePort, selector: {app: web}, ports: [{port: 80}]}}';
+    act(history, { act: 'apply', text: service });
+    act(history, web(2));
+    go(history, 10_000);
+    act(history, { act: 'ask', users: { to: 'Service/default/web', perSecond: 50 } });
+    act(history, web(2, 'nginx:1.28'));
+    go(history, 20_000);
+    const other = beside(history, { with: 'preStop', value: 5 });
+    follow(history, other);
+    expect(history.cluster.usersTotal().answered).toBeLessThan(other.cluster.usersTotal().answered);
+    expect(other.cluster.usersTotal()).toMatchObject({ lost: 0, refused: 0 });
+  });
+
   it('with the same seed differs in nothing, and follows into another branch', () => {
     const history = begin();
     act(history, web(2));

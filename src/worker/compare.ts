@@ -1,9 +1,9 @@
-import type { KubernetesObject } from '../engine/api/object.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { type Differences, differencesOf } from './differences.ts';
 import { History } from './history.ts';
 import type { Entered } from './playhead.ts';
-import type { CompareWith, Input } from './protocol.ts';
+import type { CompareWith } from './protocol.ts';
+import { varied } from './variants.ts';
 
 type Stop = () => boolean;
 
@@ -58,7 +58,7 @@ function variant(history: History, other: History, what: CompareWith): Other {
     let made = changed.get(entered);
     if (made === undefined) {
       const { at, after, input } = entered;
-      made = { at, after, input: what.with === 'maxSurge' ? withMaxSurge(other, input, what.value) : input };
+      made = { at, after, input: varied(other.cluster, input, what) };
       changed.set(entered, made);
     }
     return made;
@@ -80,19 +80,4 @@ function variant(history: History, other: History, what: CompareWith): Other {
       return other.cluster.now >= at;
     },
   };
-}
-
-/** A manifest whose Deployments roll out with this `maxSurge`; with none, one pod at a time may be missing. */
-function withMaxSurge({ cluster }: History, input: Input, maxSurge: number): Input {
-  if (input.act !== 'apply') return input;
-  const read = cluster.parse(input.text);
-  if ('error' in read) return input;
-  const changed = read.objects.map((object) => {
-    if (object.kind !== 'Deployment') return object;
-    const { spec } = object as KubernetesObject & { spec?: { strategy?: { rollingUpdate?: object } } };
-    const before = spec?.strategy?.rollingUpdate;
-    const rollingUpdate = { ...before, maxSurge, ...(maxSurge === 0 && { maxUnavailable: 1 }) };
-    return { ...object, spec: { ...spec, strategy: { type: 'RollingUpdate', rollingUpdate } } };
-  });
-  return { ...input, text: changed.map((object) => JSON.stringify(object)).join('\n---\n') };
 }

@@ -15,6 +15,8 @@ import { Visitors } from './visitors.ts';
 
 /** Real time between ticks: about one per animation frame. */
 const TICK_MS = 16;
+/** The same while nothing moves that the eye could follow. */
+const CALM_TICK_MS = 80;
 /** Real time of one tick that counts at most: a machine that was asleep does not catch up. */
 const MAX_TICK_MS = 100;
 /** Processor time of one tick, so that inputs are heard even while the engine is busy. */
@@ -208,7 +210,11 @@ export class Host {
     if (this.ticking || !this.moving) return;
     this.ticking = true;
     this.lastTick = this.clock.now();
-    this.clock.after(TICK_MS, () => this.tick());
+    const isAlone = this.loading === undefined && this.comparison === undefined;
+    this.clock.after(
+      isAlone && this.history !== undefined && this.player.isCalm(this.history) ? CALM_TICK_MS : TICK_MS,
+      () => this.tick(),
+    );
   }
 
   private tick(): void {

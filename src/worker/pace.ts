@@ -6,6 +6,8 @@ const FLIGHT_MS = 400;
 const MOTION_MS = [900, 2_600] as const;
 /** Real time of a wait in which nothing is told: a short one, and one of a second or more. */
 const WAIT_MS = [150, 700] as const;
+/** Requests are seen as fast as they come, for so long at most. */
+const REQUESTS_MS = 4_000;
 /** A wait longer than this is shortened. */
 const SKIP_OVER_MS = 40;
 
@@ -79,7 +81,8 @@ export class Motion {
   }
 }
 
-function stretchesOf({ messages }: Beat, now: number, to: number): readonly Stretch[] {
+function stretchesOf({ messages, isOfRequests }: Beat, now: number, to: number): readonly Stretch[] {
+  if (isOfRequests && to > now) return [{ from: now, to, realMs: Math.min(to - now, REQUESTS_MS), isWait: false }];
   const flights = messages
     .map(({ sentAt, dueAt }) => ({ from: Math.max(sentAt, now), to: Math.min(dueAt, to), ms: dueAt - sentAt }))
     .filter((flight) => flight.to > flight.from && flight.ms > 0);

@@ -36,6 +36,12 @@ export class Player {
     return cluster.isTypedIn || (this.story.isTold && cluster.isAsked);
   }
 
+  /** Whether time runs as real time does, with nothing but heartbeats and requests in it: none of them is seen on its way. */
+  isCalm({ cluster }: History): boolean {
+    const isRealTime = this.speed === 1 || this.speed === 'story';
+    return isRealTime && !this.story.isBusy && !this.isVisited() && cluster.settled && !cluster.isTypedIn;
+  }
+
   setSpeed(speed: Speed, history: History | undefined): void {
     const isTold = speed === 'story' && this.speed !== 'story';
     this.speed = speed;

@@ -14,8 +14,11 @@ import type {
   Frame,
   Mark,
   MessageView,
+  NodeRules,
   ObjectRef,
-  RequestLike, NodeRules, RuleCounts,
+  RequestLike,
+  RuleCounts,
+  SecondTally,
   TerminalView,
   Trace,
 } from '../engine/door.ts';
@@ -53,7 +56,7 @@ export type Query =
   | { readonly ask: 'message'; readonly id: number }
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
   | { readonly ask: 'rules'; readonly node: string }
- | { readonly ask: 'ruleCounts'; readonly node: string }
+  | { readonly ask: 'ruleCounts'; readonly node: string }
   | { readonly ask: 'events'; readonly ref: ObjectRef }
   | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
   /** A request of users with its whole way; without an id the newest that is over. */
@@ -82,7 +85,7 @@ export interface QueryAnswers {
   readonly message: MessageDetail | null;
   readonly schedulingDecision: object | null;
   readonly rules: NodeRules | null;
- readonly ruleCounts: RuleCounts;
+  readonly ruleCounts: RuleCounts;
   readonly events: readonly KubernetesObject[];
   readonly logs: string;
   readonly lesson: LessonReply | null;
@@ -158,12 +161,18 @@ export interface RunRecord {
   readonly messages: readonly MessageView[];
   readonly captions: readonly Caption[];
   readonly marks: readonly Mark[];
+  /** Of all users. */
+  readonly seconds?: readonly SecondTally[];
 }
 
 /** What the shown cluster is compared with: another future, or the same acts done to a cluster with one difference. */
 export type CompareWith =
   | { readonly with: 'branch'; readonly branch: number }
-  | { readonly with: 'etcdMembers' | 'maxSurge' | 'seed'; readonly value: number };
+  /** `readinessProbe` and `preStop` are in seconds; 0 takes them away. */
+  | {
+      readonly with: 'etcdMembers' | 'seed' | 'maxSurge' | 'replicas' | 'readinessProbe' | 'preStop';
+      readonly value: number;
+    };
 
 /** Something that two clusters do not have in common. */
 export interface Difference {

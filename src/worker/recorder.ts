@@ -1,4 +1,5 @@
 import type { Caption, Mark, MessageView, SimulatedCluster } from '../engine/cluster.ts';
+import type { SecondTally } from '../engine/door.ts';
 import type { RunRecord } from './protocol.ts';
 
 /** As much as the page keeps itself. */
@@ -15,15 +16,18 @@ export function recordOf(cluster: SimulatedCluster): Recorder {
   let messages: MessageView[] = [];
   let captions: Caption[] = [];
   let marks: Mark[] = [];
+  const seconds = new Map<string, SecondTally>();
   const stop = cluster.observe((frame) => {
     messages = [...messages, ...frame.happened].slice(-KEPT_MESSAGES);
     captions = [...captions, ...frame.captions].slice(-KEPT_CAPTIONS);
+    for (const users of frame.users ?? [])
+      for (const second of users.seconds) seconds.set(`${users.name} ${second.at}`, second);
     marks = [...marks, ...frame.marks].slice(-KEPT_MARKS);
   });
   return {
     take() {
       stop();
-      return { messages, captions, marks };
+      return { messages, captions, marks, seconds: [...seconds.values()] };
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { BeatFact } from '../../words/beat-facts.ts';
+import type { BeatFact, Counted } from '../../words/beat-facts.ts';
 import type { MessageView } from '../door.ts';
 import type { Address } from '../kernel/types.ts';
 
@@ -21,6 +21,10 @@ export interface Beat {
   readonly messages: readonly MessageView[];
   /** Time before it in which there was nothing to tell, when that is worth saying: "47 seconds later". */
   readonly laterMs?: number;
+  /** What became of the requests of that time. */
+  readonly meanwhile?: Counted;
+  /** It tells of users, and no part of the control plane acts. */
+  readonly isOfRequests?: true;
 }
 
 /** What follows from an act, cut into beats before it is shown. */

@@ -203,8 +203,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const etcd = scene.quorum();
     const isOfEtcd = etcd !== undefined && etcd.left < etcd.members;
     const pods = scene.podsOn(hostOf(by)).length;
-    const oneIn = pods === 0 ? undefined : scene.shareOfRequests(hostOf(by));
-    return { say: 'broken', fault: act.fault, pods, ...(isOfEtcd && { etcd }), ...(oneIn && { oneIn }) };
+    return { say: 'broken', fault: act.fault, pods, ...(isOfEtcd && { etcd }) };
   },
 
   // --- every part ---

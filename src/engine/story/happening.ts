@@ -1,3 +1,4 @@
+import type { BeatFact } from '../../words/beat-facts.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { Address, Message } from '../kernel/types.ts';
 
@@ -57,7 +58,9 @@ export type What =
   | 'healed'
   | 'planned'
   /** Users begin to ask, or stop. */
-  | 'users';
+  | 'users'
+  /** Their requests fare otherwise than before; no message brings that. */
+  | 'requests';
 
 /** One thing that happened, as precisely as a sentence may need it. */
 export interface Happening {
@@ -82,4 +85,6 @@ export interface Happening {
   /** How many ready endpoints a Service has after it, and had before, where that was known. */
   readonly ready?: number;
   readonly wasReady?: number;
+  /** What is to be said of requests. */
+  readonly fact?: BeatFact;
 }

@@ -8,6 +8,7 @@ import { gistTopic } from './gist.ts';
 import { Gathering, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
 import { partsTopic } from './parts.ts';
+import { type Asked, RequestWatch } from './requests.ts';
 import { Scene, type Store } from './scene.ts';
 import { Teller } from './teller.ts';
 import { THREADS } from './threads/index.ts';
@@ -21,13 +22,15 @@ const ROUND_MS = 10_000;
 
 /** What is left to happen after the last beat belongs to it unless it takes longer. */
 const TAIL_MS = 5_000;
+/** So long it is waited for what the users make of it. */
+const REQUESTS_MS = 20_000;
 const ASK_AGAIN_MS = 1_000;
 
 /** Why a story has no more beats: nothing is left to happen, or only what has been tried in vain is tried again. */
 export type End = 'settled' | 'retries';
 
 /** What a look needs of the cluster that it runs. */
-interface Cluster extends Store {
+interface Cluster extends Store, Asked {
   readonly kernel: Kernel;
   readonly now: number;
   readonly settled: boolean;
@@ -45,6 +48,7 @@ export class Look {
   private readonly gathering = new Gathering<Topic>();
   private readonly scene: Scene;
   private readonly teller: Teller;
+  private readonly requests: RequestWatch;
   private readonly limit: number;
   /** When something happened that had not happened before. */
   private newsAt: number;
@@ -64,7 +68,8 @@ export class Look {
     this.newsAt = copy.now;
     this.witness = new Witness(copy.kernel, copy.store()?.revision ?? 0);
     this.scene = new Scene(copy, copy.kernel);
-    this.teller = new Teller(copy.kernel, this.scene, telling !== 'gist');
+    this.requests = new RequestWatch(copy);
+    this.teller = new Teller(copy.kernel, this.scene, this.requests, telling !== 'gist');
     for (const act of this.witness.acts()) this.take(act);
   }
 
@@ -98,6 +103,8 @@ export class Look {
     }
     if (!message.periodic && message.from === message.to) this.rung.add(timerOf(message));
     const { now } = this.cluster;
+    const fact = this.requests.see();
+    if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
     if (now >= this.gathering.nextAt) for (const group of this.gathering.complete(now)) this.tell(group);
     if (!this.cluster.settled) this.settledAt = undefined;
     else this.settledAt ??= now;
@@ -133,6 +140,7 @@ export class Look {
     if (cluster.nextDeedAt !== undefined) return undefined;
     if (now < this.askAgainAt) return undefined;
     const quietMs = now - this.newsAt;
+    if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
     if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasDeeds ? ROUND_MS : 0)) {
       if (!this.scene.isWaiting()) return 'settled';
     }

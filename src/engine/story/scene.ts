@@ -93,12 +93,13 @@ export class Scene {
     return pods.filter(({ spec, metadata }) => spec?.nodeName === node && !isSystem(metadata.namespace));
   }
 
-  /** Of how many requests one goes to a pod on that node; undefined when none does. */
-  shareOfRequests(node: string): number | undefined {
-    const asked = this.store.users().filter(({ isAsking }) => isAsking);
-    const endpoints = asked.flatMap((users) => users.endpoints.filter(({ lately }) => lately.sent > 0));
-    const there = endpoints.filter((endpoint) => endpoint.node === node).length;
-    return there === 0 ? undefined : Math.round(endpoints.length / there);
+  /** Keys of the Services that users ask, and of the nodes that their requests come to. */
+  askedByUsers(): readonly string[] {
+    const keys = this.store.users().flatMap(({ service, entry, endpoints }) => {
+      const nodes = [entry, ...endpoints.filter(({ lately }) => lately.sent > 0).map(({ node }) => node)];
+      return [service ?? [], ...nodes.map((node) => (node === undefined ? [] : `Node//${node}`))].flat();
+    });
+    return [...new Set(keys)];
   }
 
   /** Takes note of what later sentences depend on. */

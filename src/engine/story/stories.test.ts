@@ -34,6 +34,7 @@ function check(beats: readonly Beat[], since: number): void {
 const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
   apply: { gist: 9, parts: 30 },
   'node-death': { gist: 12 },
+  'node-death-with-users': { gist: 12 },
 };
 
 it('is short, in order and without gaps, whatever the seed', () => {

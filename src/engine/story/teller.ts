@@ -9,6 +9,7 @@ import { distinct, factOf } from './facts.ts';
 import { Flights } from './flights.ts';
 import type { Group } from './group.ts';
 import type { Happening } from './happening.ts';
+import type { RequestWatch } from './requests.ts';
 import type { Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
 
@@ -43,10 +44,12 @@ export class Teller {
   private again: Group<Topic>[] = [];
 
   private readonly kernel: Kernel;
+  private readonly requests: RequestWatch;
   private readonly isInFull: boolean;
 
   /** `isInFull`: answers are shown too. */
-  constructor(kernel: Kernel, scene: Scene, isInFull: boolean) {
+  constructor(kernel: Kernel, scene: Scene, requests: RequestWatch, isInFull: boolean) {
+    this.requests = requests;
     this.kernel = kernel;
     this.isInFull = isInFull;
     this.scene = scene;
@@ -59,6 +62,7 @@ export class Teller {
     const fact = factOf(group, this.scene);
     if (fact === undefined) return false;
     if (group.topic === 'outside') this.said.clear();
+    if (group.list[0]?.what === 'requests') return this.tellRequests(fact, group.last);
     const isOfSubject = this.goesOn(group.topic) || FAILS.has(group.topic);
     const saying = isOfSubject ? `${fact.say} ${this.subjectOf(group)}` : JSON.stringify(fact);
     // Every part is told as often as it acts, unless it only fails again.
@@ -75,6 +79,23 @@ export class Teller {
     return true;
   }
 
+  /** An app that keeps failing and coming back does so with other numbers each time, and is no news for that. */
+  private tellRequests(fact: BeatFact, at: number): boolean {
+    if (this.said.has(fact.say)) return false;
+    this.said.add(fact.say);
+    this.tellAgain();
+    this.addOfRequests(fact, at);
+    return true;
+  }
+
+  private addOfRequests(fact: BeatFact, at: number): void {
+    const from = this.until;
+    this.until = Math.max(from, at);
+    const objects = fact.say === 'requests-fail' && fact.node !== undefined ? [`Node//${fact.node}`] : [];
+    const about = { actors: [], parts: [], objects: [...objects, ...this.scene.askedByUsers()], messages: [] };
+    this.beats.push({ fact, from, to: this.until, ...about, isOfRequests: true });
+  }
+
   /** Whether what happens once more is told together, at its end. */
   private goesOn(topic: Topic): boolean {
     return !this.isInFull && GOES_ON.has(topic);
@@ -84,6 +105,8 @@ export class Teller {
   end(last: BeatFact | undefined, now: number | undefined): void {
     this.tellAgain();
     if (last !== undefined) this.add(last, [], now);
+    const sum = this.beats.length > 1 ? this.requests.sum(now ?? this.until) : undefined;
+    if (sum !== undefined) this.addOfRequests(sum, now ?? this.until);
   }
 
   /** Whose pods, which Service, which machine: the same again is no news. */
@@ -130,7 +153,7 @@ export class Teller {
       objects: distinct(happenings, ({ key }) => key),
       // What led to it long before is no part of what is seen.
       messages: messages.filter(({ dueAt }) => !isLater || dueAt > begins - LATER_MS).slice(0, MAX_MESSAGES),
-      ...(isLater && { laterMs }),
+      ...(isLater && { laterMs, meanwhile: this.requests.during(from, to) }),
     });
   }
 

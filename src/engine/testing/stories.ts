@@ -25,6 +25,15 @@ const does =
     for (const act of acts) perform(cluster, act);
   };
 
+const USERS: Act = { act: 'ask', users: { to: 'Service/default/web', perSecond: 10, waits: true } };
+
+const afterAWhile =
+  (act: Act) =>
+  (cluster: SimulatedCluster): void => {
+    cluster.advance(3_000);
+    perform(cluster, act);
+  };
+
 const scaled = (replicas: number): Act => ({
   act: 'scale',
   ref: { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'default', name: 'web' },
@@ -66,6 +75,17 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
     before: [apply(web)],
     act: (cluster) =>
       does({ act: 'inject', fault: { kind: 'node-power-off', target: busyNode(cluster), forMs: 600_000 } })(cluster),
+  },
+  'apply-for-users': { title: 'Users wait for the app that is applied', act: does(apply(web), USERS) },
+  'node-death-with-users': {
+    title: 'A node loses its power while users ask',
+    before: [apply(web), USERS],
+    act: afterAWhile({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }),
+  },
+  'rolling-update-with-users': {
+    title: 'A new version while users ask',
+    before: [apply(web), USERS],
+    act: afterAWhile(apply(web.replace('nginx:1.27', 'nginx:1.28'))),
   },
   drain: { title: 'A node is drained', before: [apply(web)], act: drain },
   'apiserver-crash': {
@@ -114,7 +134,8 @@ export function textOf({ beats, end }: Look, since: number): string {
   const lines = beats.flatMap((beat) => {
     const { title } = beatText(beat.fact);
     const at = ((beat.to - since) / 1000).toFixed(2).padStart(8);
-    const later = beat.laterMs === undefined ? [] : [`          ${Math.round(beat.laterMs / 1000)} s later`];
+    const counts = beat.meanwhile ? `, ${beat.meanwhile.unanswered} of ${beat.meanwhile.requests} requests failed` : '';
+    const later = beat.laterMs === undefined ? [] : [`          ${Math.round(beat.laterMs / 1000)} s later${counts}`];
     return [...later, `${at}  ${wordsOf(beat)}`, `          [${title}] ${beat.parts[0] ?? ''}`];
   });
   return [...lines, `          ${end}`].join('\n');

@@ -77,7 +77,7 @@ const TIME: readonly Act[] = [
     label: 'Run until nothing is on its way',
     keys: ['End'],
     group: 'time',
-    enabled: () => connected() && !mirror.settled,
+    enabled: () => connected() && (!mirror.settled || hasNextBeat(story.getState())),
     run: () => cluster().runUntilIdle(),
   },
   { id: 'slower', label: 'Slower', keys: ['['], group: 'time', enabled: connected, run: () => changeSpeed(-1) },

@@ -67,6 +67,10 @@ export const TEXT = {
   branchNamed: (name: string) => `the branch “${name}”`,
   withMembers: (count: number) => `itself with ${count} etcd member${count === 1 ? '' : 's'}`,
   withSurge: (value: number) => `itself with maxSurge ${value} in every Deployment`,
+  withReplicas: (count: number) => `itself with ${count} ${count === 1 ? 'replica' : 'replicas'} in every Deployment`,
+  withProbe: (seconds: number) => `itself ${seconds === 0 ? 'without' : 'with'} readiness probes`,
+  withPreStop: (seconds: number) =>
+    seconds === 0 ? 'itself without preStop hooks' : `itself with a preStop sleep of ${seconds} s`,
   withSeed: 'itself with another seed',
   saveRun: 'Save to a file',
   linkCopied: 'The link is on the clipboard: whoever opens it gets the same run.',

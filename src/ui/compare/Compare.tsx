@@ -17,6 +17,7 @@ import { useComparison, usePast } from '../store/selectors.ts';
 import { selectObject } from '../store/view.ts';
 import styles from './Compare.module.css';
 import { type FromOther, markStyle, type ToOther } from './port.ts';
+import { Score } from './Score.tsx';
 import { TEXT } from './text.ts';
 
 type Side = 'here' | 'there';
@@ -68,6 +69,7 @@ export function Compare() {
       ) : (
         panes
       )}
+      <Score />
       <Differences />
     </section>
   );

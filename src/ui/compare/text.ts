@@ -17,6 +17,7 @@ export const TEXT = {
     count === 0
       ? 'No differences at this moment'
       : `${count === 1 ? '1 difference' : `${count} differences`} at this moment`,
+  failedOf: (sent: number) => `of ${sent} requests failed`,
   waiting: 'Looking for differences…',
   onlyHere: 'only in the shown one',
   onlyThere: 'only in the other one',

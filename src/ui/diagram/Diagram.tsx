@@ -1,4 +1,8 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
+import { useFollowed } from '../requests/following.ts';
+import { isConnected } from '../store/cluster.ts';
+import { Scissors } from './hands/Scissors.tsx';
+import { StrandLayer } from './requests/StrandLayer.tsx';
 import { Wishes } from './wishes/Wishes.tsx';
 import '@xyflow/react/dist/base.css';
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react';
@@ -28,6 +32,8 @@ import { Waiting } from './Waiting.tsx';
 
 const Drawing = lazy(() => import('./Drawing.tsx').then(({ Drawing }) => ({ default: Drawing })));
 
+const Followed = lazy(() => import('../requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })));
+
 interface DiagramProps {
   /**
    * Inside another page: the wheel scrolls that page, and zooms only with Ctrl. What leads through the story stands below
@@ -56,6 +62,7 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
   const isReady = useIsReady();
   const told = useTold();
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
+  const isFollowing = useFollowed() !== null;
   const isTelling = useIsTelling();
   useEffect(() => {
     // The story is what the phone shows; the guide that began it is one tap away.
@@ -70,10 +77,13 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
           <p className={styles.starting}>{TEXT.starting}</p>
         )}
       </div>
-      {isPhone && hasWords && told !== undefined && <ToldPanel told={told} hasKeys={!isEmbedded} />}
+      {isPhone && hasWords && !isFollowing && told !== undefined && <ToldPanel told={told} hasKeys={!isEmbedded} />}
     </div>
   );
 }
+
+/** What the way of one request needs. */
+const FOLLOWED_HEIGHT = 600;
 
 const clearSelection = (): void => select(null);
 
@@ -86,18 +96,24 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
   const scale = useScale();
   const picture = usePicture(useRoom(size, scale), isPhone, hasWords ? (isEmbedded ? 'story' : 'all') : 'nothing');
   const { layout, told, composition, words } = picture;
+  const hasHands = !isEmbedded && isConnected();
+  const { structure } = picture;
+  const drawn = useMemo(() => ({ layout, structure, hasHands }), [layout, structure, hasHands]);
   const showsMap = usePreferences((state) => state.showMinimap);
   const nodes = useMemo(() => [...flowNodes(layout)], [layout]);
   const { onMove, fit } = useViewport(layout, scale);
   const events = usePartEvents(layout);
   const recedes = useToldParts().size > 0 || (told !== undefined && !told.isDirected);
+  const request = useFollowed();
+  // The control plane stays in view where there is room: that it has no part in a request is worth seeing.
+  const followsFrom = size.height / scale - layout.gutter.y >= FOLLOWED_HEIGHT ? layout.gutter.y * scale : 0;
   const isDrawing = useIsDrawing();
   const extent: CoordinateExtent = [
     [0, 0],
     [Math.max(layout.width, size.width / scale), Math.max(layout.height, size.height / scale)],
   ];
   return (
-    <DrawnContext value={picture}>
+    <DrawnContext value={drawn}>
       <div
         role="application"
         aria-label={TEXT.diagram}
@@ -106,6 +122,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
         data-type={layout.measures.type}
         data-telling={recedes ? (told?.isShown === false ? 'moving' : 'shown') : undefined}
         data-moves=""
+        inert={request !== null}
         {...events}
       >
         <ReactFlow
@@ -123,6 +140,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
           elementsSelectable={false}
           disableKeyboardA11y
           zoomOnDoubleClick={false}
+          panOnDrag={!isDrawing}
           zoomOnScroll={false}
           panOnScroll={!isEmbedded}
           preventScrolling={!isEmbedded}
@@ -135,8 +153,10 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
         >
           <ViewportPortal>
             <EdgeLayer layout={layout} recedes={told !== undefined} words={words} />
+            <StrandLayer layout={layout} />
             <FaultLayer layout={layout} />
             <TrailLayer layout={layout} />
+            {hasHands && !isDrawing && <Scissors layout={layout} />}
             <Waiting layout={layout} />
             <Wishes layout={layout} />
             {words !== undefined && <Sentence told={told} place={words} hasKeys={!isEmbedded} />}
@@ -151,6 +171,11 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
           {showsMap && <Overview />}
         </ReactFlow>
       </div>
+      {request !== null && (
+        <Suspense>
+          <Followed key={request.id} request={request} top={followsFrom} />
+        </Suspense>
+      )}
     </DrawnContext>
   );
 }

@@ -8,6 +8,7 @@ import { useAddresses } from '../store/selectors.ts';
 import styles from './Drawing.module.css';
 import { focus } from './focus.ts';
 import { bottom, type Rect, right } from './geometry.ts';
+import { Stroke } from './hands/Stroke.tsx';
 import type { Layout } from './layout/types.ts';
 import { partsOf } from './parts.ts';
 
@@ -22,6 +23,7 @@ export function Drawing({ layout }: { readonly layout: Layout }) {
   if (form === undefined) return null;
   return (
     <ViewportPortal>
+      <Stroke layout={layout} />
       {marksOf(layout, form, addresses).map(({ id, rect: { x, y, width, height }, side }) => (
         <div
           key={id}

@@ -25,10 +25,7 @@ export const Sentence = memo(function Sentence({ told, place, hasKeys }: Sentenc
       style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
     >
       <p key={`${lead} ${rest}`} className={`${styles.words} ${styles.come}`}>
-        <Explained text={lead} />{' '}
-        <span className={styles.rest}>
-          <Explained text={rest} />
-        </span>
+        <Halves lead={lead} rest={rest} />
       </p>
       {told !== undefined && hasKeys && !told.isDirected && <Keys told={told} />}
     </div>
@@ -51,7 +48,35 @@ function Keys({ told: { place, count, hasNext, hasPrevious, beat } }: { readonly
         <Icon name="arrowRight" size={14} />
       </button>
       {TEXT.placeOf(place, count)}
-      {beat.laterMs !== undefined && <span>· {TEXT.later(durationText(beat.laterMs))}</span>}
+      <Later beat={beat} />
     </div>
+  );
+}
+
+/** The time that was skipped before a beat, and what it has cost the users. */
+export function Later({ beat: { laterMs, meanwhile } }: Pick<Told, 'beat'>) {
+  if (laterMs === undefined) return null;
+  return (
+    <>
+      <span className={styles.later}>{TEXT.later(durationText(laterMs))}</span>{' '}
+      {meanwhile && (
+        <span className={meanwhile.unanswered > 0 ? styles.cost : undefined}>{TEXT.meanwhile(meanwhile)}</span>
+      )}
+    </>
+  );
+}
+
+/** A sentence whose first half stands out; no name is broken at its hyphen. */
+export function Halves({ lead, rest }: Pick<Told, 'lead' | 'rest'>) {
+  const set = (text: string) =>
+    [...text.split(/(\S+-\S+)/).entries()].map(([place, piece]) => (
+      <span key={place} className={place % 2 === 1 ? styles.whole : undefined}>
+        <Explained text={piece} />
+      </span>
+    ));
+  return (
+    <>
+      <span className={styles.lead}>{set(lead)}</span> <span className={styles.rest}>{set(rest)}</span>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 import { Button } from '../shared/Button.tsx';
 import { Marks } from '../shared/Marks.tsx';
-import { Explained } from '../shared/terms/Term.tsx';
 import { nextBeat, previousBeat } from '../store/story.ts';
+import { Halves, Later } from './Sentence.tsx';
 import styles from './ToldPanel.module.css';
 import type { Told } from './telling.ts';
 import { TEXT } from './text.ts';
@@ -17,11 +17,11 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
   const { lead, rest, place, count, hasNext, hasPrevious } = told;
   return (
     <section className={styles.panel} aria-label={TEXT.placeOf(place, count)}>
+      <p className={styles.later}>
+        <Later beat={told.beat} />
+      </p>
       <p key={`${lead} ${rest}`} className={styles.words}>
-        <Explained text={lead} />{' '}
-        <span className={styles.rest}>
-          <Explained text={rest} />
-        </span>
+        <Halves lead={lead} rest={rest} />
       </p>
       {hasKeys && !told.isDirected && (
         <>

@@ -1,9 +1,12 @@
 import type { MessageView } from '../../engine/door.ts';
+import { entryOf, mainUsers } from '../requests/users.ts';
 import { componentOf } from '../store/keys.ts';
+import { mirror } from '../store/mirror.ts';
 import type { Rect } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 import { bundle, leadsThrough } from './messages/bundle.ts';
 import { crosses, endsOf, type Way, waysOf } from './messages/ways.ts';
+import { trunkAt } from './requests/strands.ts';
 import { routesOf } from './routes.ts';
 import { type Line, type MeasureText, placeBetween, placeOver, type Said } from './sentence.ts';
 import type { Told } from './telling.ts';
@@ -27,7 +30,9 @@ export function compose(layout: Layout, told: Told, hasSentence: boolean, measur
     const travelled = isCurtain ? bundle(ways, layout) : ways;
     return { travelled, next: waysOn(next, travelled, layout, undefined), words: undefined };
   }
-  const said: Said = { lead, rest, beside: alikeWithFirst(beat.actors) };
+  if (layout.under.height > layout.gutter.height)
+    return { travelled: [], next: [], words: belowNodes(layout, told, measure) };
+  const said: Said = { lead, rest, hasCounts: beat.meanwhile !== undefined, beside: alikeWithFirst(beat.actors) };
   const resting = layout.edges.filter(({ isHidden }) => isHidden !== true);
   // From what shows most of the lines to what leaves most room.
   const drawings: readonly (readonly [ways: readonly Way[], others: readonly Line[]])[] = [
@@ -46,6 +51,23 @@ export function compose(layout: Layout, told: Told, hasSentence: boolean, measur
   }
   const words = placeOver(layout, said, measure);
   return { travelled: ways, next: waysOn(next, ways, layout, words), words };
+}
+
+/** What is told of requests stands beside their strands, below the node that it is most about. */
+function belowNodes(layout: Layout, { beat, lead, rest }: Told, measure: MeasureText): Rect {
+  const { under, measures } = layout;
+  // The strands run above the words, and nothing runs below them.
+  const lower = { ...layout, gutter: { ...under, y: under.y + measures.rail } };
+  const nodes = beat.objects.filter((key) => key.startsWith('Node//'));
+  const said = { lead, rest, beside: nodes.slice(0, 1).map((key) => `machine@${key.slice(6)}`) };
+  const x = trunkAt(layout, entryOf(mainUsers(mirror.users)));
+  const sides = [x - 4, x + 16].map((side) => ({
+    points: [
+      { x: side, y: 0 },
+      { x: side, y: layout.height },
+    ],
+  }));
+  return placeBetween(lower, said, sides, measure) ?? placeOver(lower, said, measure);
 }
 
 /** Three kubelets that do the same: the sentence may stand beside any of them. */

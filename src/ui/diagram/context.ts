@@ -5,6 +5,8 @@ import type { Structure } from './structure.ts';
 interface Drawn {
   readonly layout: Layout;
   readonly structure: Structure;
+  /** Whether things can be grabbed: not where somebody else leads, or the cluster is only shown. */
+  readonly hasHands: boolean;
 }
 
 /** The layout that is drawn: flow nodes find their own boxes in it. */

@@ -2,17 +2,24 @@ import type { Pod } from '../../engine/api/generated/types.ts';
 import { componentOf, hostOf } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
 import { AGENTS } from './layout/types.ts';
+import { isSystemService } from './structure.ts';
 
-const workers = (): readonly string[] =>
-  mirror.machineNames().filter((name) => mirror.machine(name)?.role === 'worker');
+const machines = (role: string): readonly string[] =>
+  mirror.machineNames().filter((name) => mirror.machine(name)?.role === role);
 
 const isAgent = (name: string): boolean => AGENTS.some((agent) => agent === name);
 
 /** The parts of the diagram that a name of a `Direction` stands for. */
 export function partsNamed(name: string): readonly string[] {
-  if (name === 'workers') return workers().map((node) => `node/${node}`);
-  if (name === 'services') return mirror.keysOfKind('Service');
-  if (isAgent(name)) return workers().map((node) => `${name}@${node}`);
+  if (name === 'workers') return machines('worker').map((node) => `node/${node}`);
+  if (name === 'control-planes') return machines('control-plane').map((node) => `node/${node}`);
+  if (name === 'dns')
+    return [
+      'Service/kube-system/kube-dns',
+      ...mirror.keysOfKind('Pod').filter((key) => key.startsWith('Pod/kube-system/coredns-')),
+    ];
+  if (name === 'services') return mirror.keysOfKind('Service').filter((key) => !isSystemService(key));
+  if (isAgent(name)) return machines('worker').map((node) => `${name}@${node}`);
   return [name, ...mirror.addresses().filter((address) => componentOf(address) === name)];
 }
 

@@ -62,6 +62,7 @@ export function partsOf(layout: Layout): readonly Part[] {
       ),
       ...processes,
     ]),
+    ...(layout.tiles ?? []),
     ...services,
     ...systemServices,
   ];

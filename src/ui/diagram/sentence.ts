@@ -23,6 +23,9 @@ const TYPES: Readonly<Record<Measures['type'], Type>> = {
 const CLEAR = 22;
 /** Between its keys and the lines above the nodes. */
 const BELOW = 6;
+/** In a narrower sentence the counts have a line of their own, so high. */
+const KEYS_AND_COUNTS = 460;
+const COUNTS = 24;
 /** Narrower than this, a sentence is a column of single words. */
 const LEAST_WIDTH = 230;
 
@@ -37,6 +40,8 @@ export interface Line {
 export interface Said {
   readonly lead: string;
   readonly rest: string;
+  /** Below its keys it is said what became of requests meanwhile. */
+  readonly hasCounts?: boolean;
   readonly beside: readonly string[];
 }
 
@@ -80,11 +85,23 @@ export function placeOver(layout: Layout, said: Said, measure: MeasureText): Rec
   return set(layout, said, x, Math.min(widest, gutter.width), measure);
 }
 
-function set({ gutter, measures }: Layout, { lead, rest }: Said, x: number, most: number, measure: MeasureText): Rect {
+function set(
+  { gutter, measures }: Layout,
+  { lead, rest, hasCounts }: Said,
+  x: number,
+  most: number,
+  measure: MeasureText,
+): Rect {
   const { size, line, above, keys } = TYPES[measures.type];
   const one = setIn(lead, most, (text) => measure(text, size, true));
   const other = setIn(rest, most, (text) => measure(text, size, false));
-  return rect(x, gutter.y + above, Math.max(one.width, other.width) + 4, (one.lines + other.lines) * line + keys);
+  const width = Math.max(one.width, other.width) + 4;
+  return rect(
+    x,
+    gutter.y + above,
+    width,
+    (one.lines + other.lines) * line + keys + (hasCounts && width < KEYS_AND_COUNTS ? COUNTS : 0),
+  );
 }
 
 /** Below it is room for lines to the nodes. */

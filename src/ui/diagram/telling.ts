@@ -143,12 +143,15 @@ export function useRole(part: string): Role | undefined {
 }
 
 /** The parts of a beat: who acts, whom they talk with, and what it is about. A pod's node is concerned with it. */
-export function rolesIn(beat: Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages'>): Map<string, Role> {
+export function rolesIn(
+  beat: Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages' | 'isOfRequests'>,
+): Map<string, Role> {
   const { actors, parts, objects, messages } = beat;
   const found = new Map<string, Role>();
   const concern = (part: string): void => {
     if (!found.has(part)) found.set(part, 'concerned');
   };
+  if (beat.isOfRequests) concern('users');
   const isNode = (part: string): boolean => part.startsWith('node/');
   for (const address of actors) for (const part of partsFor(address)) if (!isNode(part)) found.set(part, 'acts');
   for (const address of parts) {

@@ -1,3 +1,4 @@
+import type { Counted } from '../../words/beat-facts.ts';
 import type { PodLook } from './pod-status.ts';
 
 const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`;
@@ -33,6 +34,7 @@ export const TEXT = {
   notInKind: 'not in kind',
   cloudHint: 'No cloud: no load balancers, routes or disks to look after.',
   apiserver: 'API server',
+  notAsked: ['not asked: requests do not pass here', 'not asked'],
   apiserverIs: ['all parts talk through it', 'the only door'],
   podsWithNode: (pods: number, without: number) => {
     if (pods === 0) return 'no pods of yours';
@@ -69,10 +71,21 @@ export const TEXT = {
   users: 'Users',
   usersHaveNobody: ['will call your Services: there is none yet', 'nobody to call yet'],
   usersCall: (service: string) => [`have not called Service ${service} yet`, `have not called ${service}`],
-  usersAsk: (service: string) => [`call Service ${service}`, `call ${service}`, 'call'],
+  usersWait: (whom: string) => [`wait for ${whom}`, 'wait'],
+  usersAsk: (whom: string, from = 'outside') => [`call ${whom} from ${from.split('/').at(-1)}`, `call ${whom}`],
+  usersAsked: (whom: string) => [`have called ${whom}`, 'have left'],
   letUsersIn: 'Let them in',
   aSecond: 'requests a second',
-  answeredLately: 'answered, last 10 s',
+  answered: 'answered',
+  failedSoFar: 'failed so far',
+  minuteAgo: '1 minute ago',
+  now: 'now',
+  entry: ['requests come in here', 'the way in'],
+  entryDown: ['the way in is down', 'no way in'],
+  rulesPick: ['its rules pick a pod', 'rules pick'],
+  meanwhile: ({ requests, unanswered }: Counted) =>
+    unanswered === 0 ? `all ${requests} requests were answered` : `${unanswered} of ${requests} requests failed`,
+  followFailed: 'Follow one that failed',
   followOne: 'Follow one',
   lastMinute: 'Requests of the last minute: answered ones and others, second by second',
 
@@ -84,6 +97,9 @@ export const TEXT = {
   apiSays: (status: string) => `API: ${status}`,
   noNode: 'not registered',
   partsRunHere: 'The parts above run here, as pods of their own.',
+  pullPlug: (name: string) => `Pull the plug of ${name}`,
+  plugIn: (name: string) => `Plug ${name} in again`,
+  cutWire: 'Cut this wire',
   cordoned: 'cordoned',
   zone: (name: string) => `zone ${name}`,
   pods: (count: number) => many(count, 'pod'),
@@ -100,6 +116,10 @@ export const TEXT = {
   nobodyBehind: 'nobody behind it yet',
   podsBehind: (ready: number, all: number) =>
     ready === all ? `${many(all, 'pod')} behind it` : `${ready} of ${many(all, 'pod')} ready`,
+  addresses: (count: number) => many(count, 'address', 'addresses'),
+  stillListed: 'still listed as ready',
+  listedReady: (ready: number, all: number) =>
+    ready === all ? 'ready' : ready === 0 ? 'not ready' : `${ready} of ${all} ready`,
   headless: 'headless',
   noService: ['Services: one address for many pods. You have none yet.', 'no Service of yours yet'],
   workers: 'Workers',

@@ -6,9 +6,10 @@ import { linkOf, sideOfPart, spokenSide } from '../faults/sides.ts';
 import { TEXT as FAULTS } from '../faults/text.ts';
 import { componentOf } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
-import { type LineTo, type Link, type Selection, select, view } from '../store/view.ts';
+import { type LineTo, type Selection, select, view } from '../store/view.ts';
 import { focus } from './focus.ts';
-import { centre, distanceTo, type Point, type Rect } from './geometry.ts';
+import { centre, type Rect } from './geometry.ts';
+import { wireAt } from './hands/wires.ts';
 import type { Layout, Part } from './layout/types.ts';
 import { shownOf } from './nodes/use-process.ts';
 import { partsOf, selectionOf } from './parts.ts';
@@ -55,7 +56,7 @@ export function usePartEvents(layout: Layout): PartEvents {
         const target = part === undefined ? undefined : selectionFor(part);
         const place = { x: event.clientX, y: event.clientY };
         const link =
-          target === undefined ? linkAt(layout, flow.screenToFlowPosition(place), flow.getZoom()) : undefined;
+          target === undefined ? wireAt(layout, flow.screenToFlowPosition(place), flow.getZoom())?.link : undefined;
         if (target === undefined && link === undefined) return;
         event.preventDefault();
         const lines = part === undefined ? [] : linesTo(layout, part);
@@ -137,24 +138,6 @@ function linesTo({ edges }: Layout, part: string): readonly LineTo[] {
     if (lines.length > MOST_LINES) return [];
   }
   return lines;
-}
-
-/** So near must the pointer be to a line, in pixels. */
-const REACH_PX = 7;
-
-/** The connection under the pointer. */
-function linkAt(layout: Layout, at: Point, zoom: number): Link | undefined {
-  let nearest = REACH_PX / zoom;
-  let found: Link | undefined;
-  for (const edge of layout.edges) {
-    const distance = edge.isHidden === true ? nearest : distanceTo(edge.points, at);
-    if (distance >= nearest) continue;
-    const link = linkOf(edge, mirror.addresses());
-    if (link === undefined) continue;
-    nearest = distance;
-    found = link;
-  }
-  return found;
 }
 
 /** The part under the pointer; the empty room on a node's card belongs to the node. */

@@ -43,12 +43,13 @@ export function usePicture(room: Size, isPhone: boolean, says: 'all' | 'story' |
   const only = useOnly(structure, told !== undefined && (isPhone || room.height < EXCERPT_HEIGHT));
   const hasSentence = !isPhone && says !== 'nothing' && (isTelling || isIdle);
   const insides = useView(({ selection }) => selection !== null && PLANES.some((part) => isShownBy(part, selection)));
+  const side = told?.beat.isOfRequests ? 'below' : 'above';
   const layout = useMemo(
     () =>
       only === undefined
-        ? arrange(structure, room, { sentence: hasSentence ? 'above' : undefined, insides })
+        ? arrange(structure, room, { sentence: hasSentence ? side : undefined, insides })
         : excerpt(structure, room, only, hasSentence),
-    [structure, room, hasSentence, insides, only],
+    [structure, room, hasSentence, side, insides, only],
   );
   const composition = useComposition(layout, told, hasSentence);
   const idle = useMemo(() => (isIdle && hasSentence ? idleWords(layout) : undefined), [layout, isIdle, hasSentence]);
@@ -66,9 +67,8 @@ function useOnly(structure: Structure, followsBeat: boolean): ReadonlySet<string
   const ofBeat = followsBeat && asked === undefined && roles.size > 0 ? roles : undefined;
   return useMemo(() => {
     if (asked === undefined) return ofBeat && new Set(ofBeat.keys());
-    // The members of etcd are a band through their machines, which no excerpt has.
-    if (structure.etcd.length > 1 && asked.includes('etcd')) return undefined;
-    return new Set(asked.flatMap(partsNamed).map((part) => cardUnder(part) ?? part));
+    const band = structure.etcd.length > 1 && asked.includes('etcd') ? ['quorum'] : [];
+    return new Set([...band, ...asked.flatMap(partsNamed).map((part) => cardUnder(part) ?? part)]);
   }, [asked, ofBeat, structure]);
 }
 

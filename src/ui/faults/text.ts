@@ -74,7 +74,8 @@ export const TEXT = {
   more: 'Break it another way…',
   drawing: 'Draw a cut',
   drawingHint:
-    'Press machines or parts on the diagram to put them on the chosen side. By keyboard: arrow keys, then A or B.',
+    'Draw a line across wires or around machines, or press them, to put them on the chosen side. By keyboard: arrow keys, then A or B.',
+  cutsNothing: 'That line crosses no wire and goes around no machine.',
   onDiagram: 'Choose on the diagram',
   onSide: (names: readonly string[], side: 'a' | 'b') =>
     names.length > 0 ? names.join(', ') : side === 'a' ? 'nothing yet' : 'everything else',

@@ -1,33 +1,31 @@
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import type { UsersView } from '../../engine/door.ts';
+import { isSystemPodKey } from '../diagram/pod-status.ts';
+import { isSystemService } from '../diagram/structure.ts';
 import { Facts, Head, Lead, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { Button } from '../shared/Button.tsx';
 import form from '../shared/Form.module.css';
 import { splitKey } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
+import { say } from '../store/said.ts';
 import { useMirror } from '../store/selectors.ts';
-import { OneRequest } from './OneRequest.tsx';
+import { select } from '../store/view.ts';
+import { followOne } from './following.ts';
 import styles from './requests.module.css';
 import { TEXT } from './text.ts';
-import { followed, letUsersIn, mainUsers, sendUsersAway, useUsers } from './users.ts';
+import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from './users.ts';
 
-const RATES = [1, 10, 100, 1_000] as const;
-const isOfUser = (key: string): boolean => {
-  const { namespace, name } = splitKey(key);
-  return namespace !== 'kube-system' && !(namespace === 'default' && name === 'kubernetes');
-};
+/** Requests a second; 0 is a single one. */
+const RATES = [0, 1, 10, 100, 1_000] as const;
 
 /** Who uses the apps: lets them in, counts what they get, and follows one request. */
 export function UsersPanel() {
   const users = mainUsers(useUsers());
-  const request = useStore(followed, (state) => state.request);
   return (
     <>
       <Head kicker={TEXT.kicker} title={TEXT.title} component="user">
-        {request === null && <Lead>{TEXT.lead}</Lead>}
+        <Lead>{TEXT.lead}</Lead>
       </Head>
-      {request !== null && <OneRequest request={request} />}
       <Asking key={users?.spec.to} users={users} />
       {users !== undefined && users.total.sent > 0 && <Counts users={users} />}
     </>
@@ -35,9 +33,12 @@ export function UsersPanel() {
 }
 
 function Asking({ users }: { readonly users: UsersView | undefined }) {
-  const services = useMirror('kind:Service', () => mirror.keysOfKind('Service')).filter(isOfUser);
+  const services = useMirror('kind:Service', () => mirror.keysOfKind('Service')).filter((key) => !isSystemService(key));
   const [service = users?.service ?? services[0], setService] = useState<string>();
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
+  const pods = useMirror('kind:Pod', () => mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
+  const [from, setFrom] = useState(users?.spec.from);
+  const [keepAlive, setKeepAlive] = useState(users?.spec.keepAlive === true);
   if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;
   return (
     <Section title={TEXT.ask}>
@@ -56,13 +57,45 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           {TEXT.perSecond}
           <select className={form.input} value={rate} onChange={(event) => setRate(Number(event.target.value))}>
             {RATES.map((one) => (
-              <option key={one}>{one}</option>
+              <option key={one} value={one}>
+                {one || TEXT.oneOnly}
+              </option>
             ))}
           </select>
         </label>
       </div>
       <div className={styles.asking}>
-        <Button look="primary" small onClick={() => letUsersIn(service, rate)}>
+        <label className={styles.field}>
+          {TEXT.sender}
+          <select
+            className={form.input}
+            value={from ?? senderFor(service)}
+            onChange={(event) => setFrom(event.target.value)}
+          >
+            {['outside', ...mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map((place) => (
+              <option key={place} value={place}>
+                {place === 'outside' ? TEXT.outside : TEXT.place(place)}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <label className={`${styles.asking} ${styles.field}`}>
+        <input type="checkbox" checked={keepAlive} onChange={(event) => setKeepAlive(event.target.checked)} />
+        {TEXT.keepAlive}
+      </label>
+      <div className={styles.asking}>
+        <Button
+          look="primary"
+          small
+          onClick={() =>
+            letUsersIn(service, {
+              ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
+              ...(from && { from }),
+              keepAlive,
+            })
+          }
+        >
           {TEXT.begin}
         </Button>
         {users?.isAsking === true && (
@@ -75,10 +108,24 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   );
 }
 
+async function follow(isBad: boolean): Promise<void> {
+  // The stage needs the room.
+  if (await followOne({ isBad })) select(null);
+  else say(TEXT.longGone);
+}
+
 function Counts({ users: { total, latency, endpoints } }: { readonly users: UsersView }) {
   const others = TEXT.others(total.lost, total.refused, total.failed);
   return (
     <Section title={TEXT.total}>
+      <div className={styles.asking}>
+        <Button small disabled={total.answered === 0} onClick={() => void follow(false)}>
+          {TEXT.followGood}
+        </Button>
+        <Button small disabled={others === ''} onClick={() => void follow(true)}>
+          {TEXT.followBad}
+        </Button>
+      </div>
       <Facts
         rows={[
           [TEXT.share, TEXT.answered(total.answered, total.sent)],

@@ -1,4 +1,4 @@
-import type { Failure, FollowedRequest, RequestEnd } from '../../engine/door.ts';
+import type { Failure } from '../../engine/door.ts';
 import { durationText } from '../shared/time.ts';
 
 const nameOf = (service = ''): string => service.replace(/^Service\//, '').replace(/^[^/]*\//, '');
@@ -26,28 +26,34 @@ export const TEXT = {
   gone: 'gone',
 
   one: 'One request',
-  followNext: 'Follow the newest',
-  noRequest: 'No request is over yet.',
+  followGood: 'Follow one',
+  followBad: 'Follow one that failed',
+  longGone: 'No such request is among the last thousand, which are all that are kept.',
+  leave: 'Back to the cluster',
+  cameIn: 'as it came in',
+  goesOn: 'as it goes on',
+  packet: 'the packet',
+  decide: 'These rules decide, one after the other',
+  fewRules: 'Only those that decide',
+  sameNode: 'On the same machine',
+  noPower: 'No power',
+  serviceIs: 'no process: only a list of pods, and rules on every node',
+  asksFor: (path: string) => `ask for ${path}`,
+  sender: 'From',
+  outside: 'outside',
+  oneOnly: 'just one',
+  keepAlive: 'Keep the connection alive',
   why: 'Why did this request fail?',
   place: (place: string) => (place === 'outside' ? 'The users’ computer' : place.replace(/^Pod\/[^/]+\//, 'Pod ')),
-  back: 'The answer goes back the same way: the addresses are put back where they were changed.',
   from: 'from',
   toward: 'to',
   kept: 'It goes over a connection that an earlier request has made: the rules were asked then.',
   tries: (tries: number) => `It was sent ${tries} times: nothing came back.`,
-  drawn: (drawn: number, below: number) => `drawn: ${drawn.toFixed(2)}, below ${below.toFixed(2)}`,
-  missed: (drawn: number, below: number) => `not this one. Drawn: ${drawn.toFixed(2)}, not below ${below.toFixed(2)}`,
-  allRules: (count: number) => `All ${count} rules that it met`,
+  drawn: (drawn: number, below: number) => `The draw, ${drawn.toFixed(2)}, is below ${below.toFixed(2)}.`,
+  missed: (endpoint: string, drawn: number, below: number) =>
+    `Not ${endpoint}: the draw, ${drawn.toFixed(2)}, is over ${below.toFixed(2)}.`,
+  allRules: (count: number) => `All ${count} rules that it met, with their text`,
   lookUp: (name: string, server: string) => `First it asked the name server ${server} for ${name}.`,
-  ends: {
-    answered: 'Answered',
-    failed: 'Answered with an error',
-    refused: 'Refused',
-    lost: 'No answer',
-  } satisfies Record<RequestEnd, string>,
-  under: 'On its way',
-  took: ({ sentAt, endsAt, status }: FollowedRequest) =>
-    `${status === undefined ? '' : `${status}, `}${endsAt === undefined ? '' : `after ${durationText(endsAt - sentAt)}`}`,
 } as const;
 
 /** Why a request came to nothing. */

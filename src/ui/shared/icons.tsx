@@ -52,6 +52,9 @@ const SHAPES = {
   check: <path d="m3 8.5 3.2 3.2L13 4.8" />,
   cross: <path d="m4 4 8 8m0-8-8 8" />,
   power: <path d="M8 1.8v6M4.7 4a5.5 5.5 0 1 0 6.6 0" />,
+  scissors: (
+    <path d="M5.4 5.6 14 12M5.4 10.4 14 4M3.8 2.5a2 2 0 1 0 0 4 2 2 0 0 0 0-4zm0 7a2 2 0 1 0 0 4 2 2 0 0 0 0-4z" />
+  ),
   search: <path d="M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zm3.3 7.8 3.4 3.4" />,
   leave: <path d="M6.5 3H3v10h10V9.5M9.5 2.5h4v4m0-4L7.5 8.5" />,
   copy: <path d="M5.5 5.5h8v8h-8zm-3 5v-8h8" />,

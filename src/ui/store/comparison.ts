@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Frame } from '../../engine/door.ts';
+import type { Frame, UsersView } from '../../engine/door.ts';
 import type { CompareWith, Difference } from '../../worker/protocol.ts';
 
 export interface Comparison {
@@ -27,6 +27,9 @@ const NOTHING: Comparison = {
 
 export const comparison = createStore<Comparison>(() => NOTHING);
 
+/** The users of the other cluster. */
+export const otherUsers = createStore<{ readonly users: readonly UsersView[] }>(() => ({ users: [] }));
+
 type Listener = (frame: Frame, epoch: number) => void;
 
 /** The other cluster's frames since its last full one, for a diagram that is still loading. */
@@ -47,6 +50,7 @@ export function endComparison(): void {
 }
 
 export function tellOther(frame: Frame, epoch: number): void {
+  otherUsers.setState({ users: frame.users ?? [] });
   listener?.(frame, epoch);
   if (frame.full) frames = [];
   isIncomplete = listener !== undefined && !frame.full;

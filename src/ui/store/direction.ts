@@ -2,7 +2,8 @@ import { createStore } from 'zustand/vanilla';
 
 /**
  * What a lesson asks of the diagram. Parts are named `kubectl`, `apiserver`, `etcd`, `scheduler`, `controller-manager`,
- * `cloud`, `users`, `workers`, `services`, `node/<name>`, `kubelet@<node>` (or `kubelet` for all of them; the same for
+ * `cloud`, `users`, `workers`, `control-planes`, `services`, `dns`,
+ * `node/<name>`, `kubelet@<node>` (or `kubelet` for all of them; the same for
  * `containerd`, `cni` and `kube-proxy`), or by the key of a pod, a Service or a workload.
  */
 export interface Direction {

@@ -1,5 +1,6 @@
 import type { Caption, Frame, Mark, MessageView } from '../../engine/door.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
+import { type RequestSpan, withRequests } from './request-spans.ts';
 
 /** What is kept of the past for the panels and the timeline, for each branch; older entries are dropped. */
 const KEPT_MESSAGES = 4000;
@@ -11,6 +12,7 @@ export interface BranchRecord extends RunRecord {
   readonly messages: readonly MessageView[];
   readonly captions: readonly Caption[];
   readonly marks: readonly Mark[];
+  readonly requests?: readonly RequestSpan[];
 }
 
 export const NO_RECORD: BranchRecord = { messages: [], captions: [], marks: [] };
@@ -26,7 +28,10 @@ export class Records {
       this.#run = run;
       this.#byBranch.clear();
     }
-    const old = loaded ?? this.#byBranch.get(branch) ?? NO_RECORD;
+    const opened = loaded?.seconds
+      ? { ...loaded, requests: withRequests([], loaded.seconds, Number.POSITIVE_INFINITY) }
+      : loaded;
+    const old = opened ?? this.#byBranch.get(branch) ?? NO_RECORD;
     const record = fresh ? extended(old, frame) : old;
     this.#byBranch.set(branch, record);
     return record;
@@ -49,6 +54,9 @@ export function upTo(record: BranchRecord, now: number, newest: number): BranchR
   return {
     messages: until(record.messages, now, ({ dueAt }) => dueAt),
     captions: until(record.captions, now, ({ at }) => at),
+    requests: record.requests
+      ?.filter(({ from }) => from < now)
+      .map((span) => ({ ...span, to: Math.min(span.to, now) })),
     marks: until(record.marks, now, ({ at }) => at),
   };
 }
@@ -63,11 +71,20 @@ function until<T>(all: readonly T[], now: number, timeOf: (item: T) => number): 
   return low === all.length ? all : all.slice(0, low);
 }
 
-function extended(old: BranchRecord, { happened, captions, marks }: Frame): BranchRecord {
-  if (happened.length === 0 && captions.length === 0 && marks.length === 0) return old;
+function extended(old: BranchRecord, { happened, captions, marks, users, now }: Frame): BranchRecord {
+  const requests =
+    users === undefined
+      ? old.requests
+      : withRequests(
+          old.requests ?? [],
+          users.flatMap(({ seconds }) => seconds),
+          now,
+        );
+  if (happened.length === 0 && captions.length === 0 && marks.length === 0 && requests === old.requests) return old;
   return {
     messages: kept(old.messages, happened, KEPT_MESSAGES),
     captions: kept(old.captions, captions, KEPT_CAPTIONS),
+    requests,
     marks: kept(old.marks, marks, KEPT_MARKS),
   };
 }

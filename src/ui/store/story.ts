@@ -104,10 +104,11 @@ export function readingMs(text: string, pace: Pace = preferences.getState().pace
   return onceMs + wordMs * (text.match(/\S+/g)?.length ?? 0);
 }
 
-function standsMs({ fact, laterMs }: Beat): number {
+function standsMs({ fact, laterMs, meanwhile }: Beat): number {
   const { lead, rest } = beatText(fact);
-  // "47 seconds later" is read too.
-  return readingMs(`${lead} ${rest} ${laterMs === undefined ? '' : '47 seconds later'}`);
+  // "47 seconds later" is read too, and what became of the requests meanwhile.
+  const aside = (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6);
+  return readingMs(`${lead} ${rest}`) + aside * READING[preferences.getState().pace].wordMs;
 }
 
 // --- what the engine says --------------------------------------------------------------------------------------------

@@ -70,7 +70,7 @@ export const CLUSTER_BEATS: Words<ClusterFacts, BeatText> = {
     lead: `${upper(number(clients))} processes cannot reach ${listed(whom.map(short))}.`,
     rest: 'They go on with what they know, and try again.',
   }),
-  broken: ({ fault, pods, etcd, oneIn }) => {
+  broken: ({ fault, pods, etcd }) => {
     const { kind } = fault;
     const node = [fault.target].flat()[0] ?? '';
     const said = FAULTS[kind as FaultName].begun(fault);
@@ -85,12 +85,7 @@ export const CLUSTER_BEATS: Words<ClusterFacts, BeatText> = {
         rest: `${left} ${isEnough ? 'a majority, so every write goes on' : 'no majority, so nothing can be written'}.`,
       };
     }
-    if (oneIn !== undefined)
-      return {
-        title: `${node} loses its power`,
-        lead: `${node} loses its power.`,
-        rest: `Nobody is told: ${oneIn === 1 ? 'every' : `every ${ORDINALS[oneIn] ?? `${oneIn}th`}`} request still goes there, and is lost.`,
-      };
+
     return {
       title: `${node} loses its power`,
       lead: `${node} loses its power.`,
@@ -110,8 +105,6 @@ const OUTSIDE: Readonly<Record<string, string>> = {
   'users-ask': 'Users come',
   'users-rest': 'Users go',
 };
-
-const ORDINALS = ['', '', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 
 /** What follows at once, by what is broken. */
 const MEANINGS: Readonly<Partial<Record<FaultName, string>>> = {

@@ -50,8 +50,8 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
     if (!isAddressed && !wasFetched)
       return {
         title,
-        lead: by(pods, 'The image is there:', 'The images are there:'),
-        rest: by(pods, 'the container starts.', 'in each pod the container starts.'),
+        lead: `${by(nodes.length, 'The', 'Each')} kubelet has containerd start ${pods > nodes.length ? 'the containers' : 'the container'},`,
+        rest: 'now that the image is there.',
       };
     const start = by(pods, 'the container starts', 'the containers start');
     return {

@@ -1,8 +1,10 @@
 import { ROLLOUTS } from './rollouts.ts';
 import type { Thread } from './thread.ts';
+import { USERS } from './users.ts';
 
 /** The beats that kinds tell themselves; the first that takes something has it. */
 export const THREADS: readonly Thread[] = [
   // One module a line.
+  ...USERS,
   ...ROLLOUTS,
 ];

@@ -107,6 +107,9 @@ function CompareWithOther() {
       .filter((value) => value !== members)
       .map((value) => ({ title: TEXT.withMembers(value), what: { with: 'etcdMembers', value } as const })),
     ...[0, 1].map((value) => ({ title: TEXT.withSurge(value), what: { with: 'maxSurge', value } as const })),
+    ...[1, 3].map((value) => ({ title: TEXT.withReplicas(value), what: { with: 'replicas', value } as const })),
+    ...[1, 0].map((value) => ({ title: TEXT.withProbe(value), what: { with: 'readinessProbe', value } as const })),
+    ...[5, 0].map((value) => ({ title: TEXT.withPreStop(value), what: { with: 'preStop', value } as const })),
     { title: TEXT.withSeed, what: { with: 'seed', value: 1 + Math.floor(Math.random() * 1e6) } },
   ];
   const choice = choices.find(({ title }) => title === chosen) ?? choices[0];

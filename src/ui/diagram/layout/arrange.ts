@@ -53,17 +53,27 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
   ]);
   const end = rows.get('bottom')!;
   const machines = [...upper.machines(rows, grid), ...machinesIn(grid, rows.get('nodes')!, nodes, structure, measures)];
-  const { own, services, systemServices } = servicesIn(grid, rows.get('services')!, structure, measures);
+  const hasBand = grid.look === 'full' && structure.services.length === 1;
+  const { own, services, systemServices } = (hasBand ? bandIn : servicesIn)(
+    grid,
+    rows.get('services')!,
+    structure,
+    measures,
+  );
+  const fleet = grid.look === 'tile' ? rowRect(rows.get('nodes')!, wide(view, measures)) : undefined;
   const placed = {
     width: view.width,
     height: Math.max(view.height, end.y + end.height),
     measures,
     ...upper.place(rows, grid),
     machines,
-    fleet: grid.look === 'tile' ? rowRect(rows.get('nodes')!, wide(view, measures)) : undefined,
+    fleet,
+    tiles: fleet && tilesIn(fleet, nodes),
     services,
     systemServices,
-    gutter: rowRect(rows.get(wanted.sentence === 'below' ? 'under' : 'gutter')!, wide(view, measures)),
+    gutter: rowRect(rows.get('gutter')!, wide(view, measures)),
+    under: rowRect(rows.get('under')!, wide(view, measures)),
+    hasBand,
   };
   const users = rowRect(rows.get('users')!, wide(view, measures));
   const cards = {
@@ -82,7 +92,7 @@ function lowerRows(measures: Measures, { sentence }: Wanted, isGrid: boolean): r
   const { open, closed, bottom } = isGrid ? measures.gridGutters : measures.gutters;
   return [
     elastic('gutter', sentence === 'above' ? open : closed),
-    elastic('under', sentence === 'below' ? open : closed),
+    elastic('under', sentence === 'below' ? open : { ...closed, least: isGrid ? closed.least : measures.tab + 6 }),
     fixed('services', service),
     elastic('last', closed),
     fixed('users', users),
@@ -108,6 +118,16 @@ function machinesIn(
   });
 }
 
+/** Nearly square, and as large as they can be. */
+function tilesIn({ x, y, width, height }: Rect, names: readonly string[]): Layout['tiles'] {
+  const columns = equal(x, width, Math.ceil(Math.sqrt((names.length * width) / height)), 3);
+  const each = height / Math.ceil(names.length / columns.length);
+  return names.map((name, i) => ({
+    id: `node/${name}`,
+    rect: rowRect({ y: y + Math.floor(i / columns.length) * each, height: each - 3 }, columns[i % columns.length]!),
+  }));
+}
+
 /** What is said where nothing is yet: that there is no Service, and what stands beside an empty first column. */
 function notesIn(
   { first, rest, rows: count, look }: Grid,
@@ -123,13 +143,31 @@ function notesIn(
   };
 }
 
+type Services = Pick<Layout, 'services' | 'systemServices'> & { readonly own: Rect };
+
+/** One Service through all columns; the cluster's own are a line of small print above its name. */
+function bandIn(
+  { first, rest }: Grid,
+  placed: Placed,
+  { services, systemServices }: Structure,
+  { name }: Measures,
+): Services {
+  const own = rect(first.x, placed.y - 25, first.width, 24);
+  const columns = equal(own.x + name, Math.min(own.width - name, systemServices.length * 76), systemServices.length, 4);
+  return {
+    services: [{ id: services[0]!, rect: rowRect(placed, span([first, ...rest], 0, rest.length + 1)) }],
+    systemServices: systemServices.map((id, i) => ({ id, rect: rowRect(own, columns[i]!) })),
+    own,
+  };
+}
+
 /** The cluster's own Services share the first column; each of the user's has as many of the others as there are. */
 function servicesIn(
   { first, rest }: Grid,
   placed: Placed,
   { services, systemServices }: Structure,
   { type, name }: Measures,
-): Pick<Layout, 'services' | 'systemServices'> & { readonly own: Rect } {
+): Services {
   const room = span(rest, 0, rest.length).width;
   const count = Math.min(services.length, rest.length, Math.max(1, Math.floor(room / SERVICE_WIDTH)));
   const places = count === 0 ? [] : share(rest, count);

@@ -1,6 +1,6 @@
 import { type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
-import type { Size } from './arrange.ts';
+import { arrange, type Size } from './arrange.ts';
 import { nodeCard } from './card.ts';
 import { equal } from './columns.ts';
 import { LARGE, type Measures, SMALL } from './measures.ts';
@@ -23,19 +23,33 @@ const WITH_AGENTS = 112;
  * bottom. What has no part in it is left out, not made smaller.
  */
 export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<string>, hasSentence: boolean): Layout {
+  const hasWorkers = structure.workers.some((name) => parts.has(`node/${name}`));
+  if (structure.etcd.length > 1 && parts.has('quorum'))
+    return hasWorkers
+      ? arrange(structure, view, { sentence: hasSentence ? 'above' : undefined })
+      : planesOnly(structure, view, hasSentence);
   const measures = view.width >= ROOMY.width && view.height >= ROOMY.height ? LARGE : SMALL;
   const { margin, gap, top, client, rise, bar, service, nodeGap, gutters } = measures;
   const width = view.width - 2 * margin;
+  const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
+  const concerned = [...structure.controlPlanes, ...structure.workers].filter((name) => parts.has(`node/${name}`));
   const columns = equal(
     margin,
     width,
-    Math.max(2, Math.min(MOST_COLUMNS, Math.floor((width + gap) / (LEAST_COLUMN + gap)))),
+    Math.max(
+      2,
+      Math.min(
+        MOST_COLUMNS,
+        Math.max(3, planes.length, concerned.length),
+        Math.floor((width + gap) / (LEAST_COLUMN + gap)),
+      ),
+    ),
     gap,
   );
-  const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
-  const concerned = [...structure.controlPlanes, ...structure.workers].filter((name) => parts.has(`node/${name}`));
   const nodes = concerned.slice(0, columns.length * MOST_ROWS);
-  const services = structure.services.filter((key) => parts.has(key)).slice(0, columns.length);
+  const services = [...structure.systemServices, ...structure.services]
+    .filter((key) => parts.has(key))
+    .slice(0, columns.length);
   const planeRows = Math.ceil(planes.length / columns.length);
   const nodeRows = Math.ceil(nodes.length / columns.length);
   const hasClient = parts.has('kubectl');
@@ -88,9 +102,30 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
     })),
     systemServices: [],
     gutter: rowRect(rows.get('gutter')!, whole),
+    under: rowRect(rows.get('under')!, whole),
     more: concerned.length - nodes.length,
   };
   return { ...layout, edges: wiresOf(layout) };
+}
+
+/** About what workers, Services and users take below the control planes. */
+const LOWER_HEIGHT = 300;
+
+/** The machines that etcd's members are a band through, and nothing below them. */
+function planesOnly(structure: Structure, { width, height }: Size, hasSentence: boolean): Layout {
+  const all = arrange(
+    { ...structure, workers: [] },
+    { width, height: height + LOWER_HEIGHT },
+    { sentence: hasSentence ? 'above' : undefined },
+  );
+  const { kubectl, quorum } = all.cards;
+  return {
+    ...all,
+    height: Math.max(height, all.gutter.y),
+    cards: { kubectl, quorum },
+    services: [],
+    systemServices: [],
+  };
 }
 
 function serviceRect(placed: Placed, i: number, count: number, { margin, gap }: Measures, width: number): Rect {

@@ -14,7 +14,7 @@ interface Gutters {
   readonly bottom: Elastic;
 }
 
-/** Sizes of everything, in pixels at zoom 1; the type that belongs to them is in Stage.module.css. */
+/** Sizes of everything, in pixels at zoom 1; the type that belongs to them is in Diagram.module.css. */
 export interface Measures {
   readonly type: 'large' | 'small';
   readonly margin: number;
@@ -41,6 +41,8 @@ export interface Measures {
   readonly text: number;
   /** So far above the nodes run lines that lead to several of them. */
   readonly rail: number;
+  /** Height of the tab below the node where requests come in. */
+  readonly tab: number;
 }
 
 /** A view with room: no type below 12 px. */
@@ -57,7 +59,7 @@ export const LARGE: Measures = {
   gutters: {
     open: { least: 184, wanted: 250, most: 264 },
     closed: { least: 24, wanted: 56, most: 56 },
-    bottom: { least: 24, wanted: 76, most: 76 },
+    bottom: { least: 24, wanted: 40, most: 76 },
   },
   gridGutters: {
     open: { least: 184, wanted: 192, most: 216 },
@@ -71,6 +73,7 @@ export const LARGE: Measures = {
   wire: 36,
   text: 66,
   rail: 22,
+  tab: 28,
 };
 
 /** A low or narrow view: no type below 11 px. */
@@ -101,4 +104,5 @@ export const SMALL: Measures = {
   wire: 27,
   text: 52,
   rail: 15,
+  tab: 20,
 };

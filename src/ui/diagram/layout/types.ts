@@ -16,7 +16,7 @@ export interface Part {
 
 /**
  * How much a node's card says: all of it; its name, state and pods in smaller type; one line; or nothing but a tile of a
- * fleet, which is drawn and not mounted.
+ * fleet.
  */
 export type CardLook = 'full' | 'small' | 'line' | 'tile';
 
@@ -70,6 +70,7 @@ export interface Layout {
   readonly machines: readonly MachineBox[];
   /** The place of a fleet that is too large for cards. */
   readonly fleet: Rect | undefined;
+  readonly tiles?: readonly Part[];
   /** The user's Services, by key. */
   readonly services: readonly Part[];
   /** Those of the cluster itself, which share the card `system-services`. */
@@ -78,6 +79,10 @@ export interface Layout {
   readonly more?: number;
   /** Where the told sentence stands, and where things without a place wait. */
   readonly gutter: Rect;
+  /** Between the nodes and the Services: what is told of requests stands here. */
+  readonly under: Rect;
+  /** The only Service is as wide as the stage, and has each address below its pod. */
+  readonly hasBand?: boolean;
   readonly edges: readonly Edge[];
 }
 

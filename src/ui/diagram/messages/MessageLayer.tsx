@@ -79,10 +79,6 @@ export const MessageLayer = memo(function MessageLayer({ layout, composition, wo
     const stops = [
       store.subscribe(wake),
       mirror.subscribe('in-flight', wake),
-      mirror.subscribe('users', () => {
-        painter.ask(performance.now());
-        wake();
-      }),
       mirror.subscribe('bound', () => {
         if (reducedMotion.matches) return;
         painter.fly(performance.now());

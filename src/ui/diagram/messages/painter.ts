@@ -8,11 +8,12 @@ import { view } from '../../store/view.ts';
 import type { Composition } from '../composition.ts';
 import { distanceTo, type Point, pointAt, type Rect } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
-import { Requests } from '../requests/requests.ts';
+import { isRequestSeen, paintRequests } from '../requests/requests.ts';
 import { type Routes, routesOf } from '../routes.ts';
 import { type Told, telling } from '../telling.ts';
 import { Afterglow } from './afterglow.ts';
 import { Flights } from './flights.ts';
+import { labelOf } from './label.ts';
 import { drawDotted, drawWay } from './lines.ts';
 import { type Scene, toScreen } from './screen.ts';
 import { drawLabel, drawShape, shapeOf } from './shapes.ts';
@@ -36,7 +37,7 @@ export class Painter {
   readonly #routes: Routes;
   readonly #afterglow: Afterglow;
   readonly #flights: Flights;
-  readonly #requests: Requests;
+  readonly #layout: Layout;
   /** How the beat is drawn that is told. */
   #composition: Composition | undefined;
   /** Where a sentence stands. */
@@ -50,15 +51,14 @@ export class Painter {
     this.#routes = routesOf(layout);
     this.#afterglow = new Afterglow(this.#routes);
     this.#flights = new Flights(layout, this.#routes);
-    this.#requests = new Requests(layout);
-    this.#requests.update(0);
+    this.#layout = layout;
   }
 
   /** Draws one frame; true when the next one will look different. */
   paint(scene: Scene): boolean {
     const { told } = telling.getState();
     const messages = told === undefined ? shownMessages() : [];
-    const isDark = this.#flights.isEmpty && this.#afterglow.isDark && this.#requests.isEmpty;
+    const isDark = this.#flights.isEmpty && this.#afterglow.isDark && !isRequestSeen();
     const isEmpty = told === undefined && messages.length === 0 && isDark;
     // Nothing to draw where nothing was drawn: an idle cluster costs no painting.
     if (isEmpty && this.#wasEmpty) return false;
@@ -73,7 +73,7 @@ export class Painter {
       told === undefined
         ? this.#paintTraffic(context, scene, messages, now)
         : this.#paintTold(context, scene, told, now);
-    const asks = this.#requests.paint(context, scene, now);
+    const asks = paintRequests(context, scene, this.#layout, now);
     const fades = this.#afterglow.paint(context, scene);
     const flies = this.#flights.paint(context, scene);
     context.restore();
@@ -88,11 +88,6 @@ export class Painter {
 
   fly(wallMs: number): void {
     this.#flights.add(mirror.bound, wallMs);
-  }
-
-  /** Users have asked, and been answered or not. */
-  ask(wallMs: number): void {
-    this.#requests.update(wallMs);
   }
 
   glow(arrived: readonly MessageView[], wallMs: number): void {
@@ -222,7 +217,7 @@ export class Painter {
               x: 0,
               y: 0,
             });
-      drawLabel(context, message.label, at, width, colour(hueOfMessage(message)));
+      drawLabel(context, labelOf(message), at, width, colour(hueOfMessage(message)));
     }
   }
 }

@@ -11,6 +11,7 @@ import { useDrawn, useMachineBox } from '../context.ts';
 import { requestedOn } from '../figures.ts';
 import type { Rect } from '../geometry.ts';
 import type { FlowNode } from '../graph.ts';
+import { Plug } from '../hands/Plug.tsx';
 import { AGENTS, type Agent, type MachineBox } from '../layout/types.ts';
 import { Part } from '../Part.tsx';
 import { seatsOf } from '../seats.ts';
@@ -26,10 +27,12 @@ export const MachineNode = memo(function MachineNode({ data: { key: name } }: No
   const box = useMachineBox(name);
   const machine = useMachine(name);
   const role = useRole(`node/${name}`);
+  const { hasHands } = useDrawn();
   if (box === undefined || machine === undefined) return null;
   const classes = [card.card, styles.machine, styles[box.look], !machine.powered && `${card.down} ${styles.dead}`];
   return (
     <div className={classes.filter(Boolean).join(' ')} data-role={role} data-powered={machine.powered}>
+      {hasHands && box.look === 'full' && <Plug name={name} isIn={machine.powered} />}
       <Head box={box} machine={machine} />
       {AGENTS.map((agent) => {
         const rect = box.agents[agent];
@@ -68,7 +71,8 @@ interface State {
   readonly icon: IconName;
 }
 
-function stateOf(node: Node | undefined, { powered }: MachineView): State {
+/** How a node is, in a word and a sign. */
+export function stateOf(node: Node | undefined, { powered }: MachineView): State {
   const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   // `kubectl get nodes` prints NotReady for Unknown too.
   const status = node === undefined ? TEXT.noNode : ready === 'True' ? TEXT.ready : TEXT.notReady;

@@ -36,6 +36,7 @@ export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodP
   );
   const isRelated = useIsRelated(podKey);
   const isLost = useMirror(`object:Node//${node}`, () => isNotHeardOf(node));
+  const isOff = useMirror(`machine:${node}`, () => mirror.machine(node)?.powered === false);
   if (pod === undefined) return null;
   const { look, text } = podState(pod);
   const shown =
@@ -48,7 +49,13 @@ export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodP
       label={podLabel(pod, isLost)}
       title={podLabel(pod, isLost)}
       className={`${styles.pod} ${styles[mode]} ${isRelated ? styles.related : ''}`}
-      style={{ left: x, top: y, height, maxWidth: mode === 'tag' ? width : width - 4, '--pod': podColour(pod) }}
+      style={{
+        left: x,
+        top: y,
+        height,
+        maxWidth: mode === 'tag' ? width : width - 4,
+        '--pod': isOff ? 'var(--line-control)' : podColour(pod),
+      }}
     >
       <PodGlyph look={shown} size={glyph} fraction={pull === undefined || pull < 0 ? undefined : pull} />
       {mode !== 'glyph' && (

@@ -1,14 +1,18 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { Pod } from '../../../engine/api/generated/types.ts';
+import { useFollowed } from '../../requests/following.ts';
 import { hueOf } from '../../shared/hues.ts';
 import { hostOf } from '../../store/keys.ts';
 import { mirror } from '../../store/mirror.ts';
 import { useComponent, useMachine, useMirror } from '../../store/selectors.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
+import { labelledIn, labelOf } from '../messages/label.ts';
+import { hueOfMessage } from '../messages/ways.ts';
 import { Part } from '../Part.tsx';
 import { isSystemPodKey } from '../pod-status.ts';
+import { useTold } from '../telling.ts';
 import { TEXT } from '../text.ts';
 import styles from './bars.module.css';
 import card from './card.module.css';
@@ -23,7 +27,8 @@ export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodePr
   const { width = 0, height = 0 } = apiservers.find(({ id }) => id === address)?.rect ?? {};
   const name = isAlone ? TEXT.apiserver : TEXT.on(TEXT.apiserver, hostOf(address));
   const classes = [card.card, styles.bar, isDown ? card.down : styles.server, !isAlone && styles.inside];
-  const says = isDown ? TEXT.isDown : fitting(TEXT.apiserverIs, width - 2 * measures.name - (isAlone ? 340 : 0));
+  const does = useFollowed() === null ? TEXT.apiserverIs : TEXT.notAsked;
+  const says = isDown ? TEXT.isDown : fitting(does, width - 2 * measures.name - (isAlone ? 340 : 0));
   return (
     <Part
       id={address}
@@ -34,12 +39,27 @@ export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodePr
       <i className={isDown ? `${card.mark} ${card.hollow}` : card.mark} />
       <b className={card.name}>{TEXT.apiserver}</b>
       {(isAlone || height >= 44 || isDown) && (
-        <span className={isDown ? `${styles.says} ${card.bad}` : styles.says}>{says}</span>
+        <span className={isDown ? `${styles.says} ${card.bad}` : styles.says}>
+          {isAlone && !isDown && does === TEXT.apiserverIs ? <Passing room={width / 2 - 160} otherwise={says} /> : says}
+        </span>
       )}
       {isAlone && !isDown && <Counts />}
     </Part>
   );
 });
+
+/** The label of the message that is told stands where that passes, and so covers nothing. */
+function Passing({ room, otherwise }: { readonly room: number; readonly otherwise: string | undefined }) {
+  const told = useTold();
+  const message = told && labelledIn(told.beat);
+  const label = message && fitting([labelOf(message)], room);
+  if (message === undefined || label === undefined) return otherwise;
+  return (
+    <span className={styles.passing} style={{ '--hue': hueOfMessage(message) }}>
+      {label}
+    </span>
+  );
+}
 
 /** What it has written down of what the user asked for, in one line. */
 function Counts() {

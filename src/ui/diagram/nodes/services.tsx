@@ -10,12 +10,13 @@ import type { FlowNode } from '../graph.ts';
 import { Part } from '../Part.tsx';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
+import { ServiceBand } from './ServiceBand.tsx';
 import styles from './services.module.css';
 
 /** A Service of the user's: one address, and how many pods are behind it. */
 export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProps<FlowNode>) {
   const { name, address, ports, ready, all } = useService(key);
-  const { services, measures } = useDrawn().layout;
+  const { services, measures, hasBand } = useDrawn().layout;
   const { width = 0 } = services.find(({ id }) => id === key)?.rect ?? {};
   const behind = all === 0 ? TEXT.nobodyBehind : TEXT.podsBehind(ready, all);
   // On a low view all of it is one line, and what has no room is left out.
@@ -34,10 +35,16 @@ export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProp
         <i className={card.mark} />
         <b className={card.name}>{`${TEXT.service} ${name}`}</b>
       </span>
-      {showsAddress && <span className={styles.address}>{address}</span>}
-      {showsAddress && !isOneLine && ports.map((port) => <span key={port}>{TEXT.nodePort(port)}</span>)}
-      {showsBehind && (
-        <span className={all > 0 && ready === 0 ? `${styles.behind} ${card.bad}` : styles.behind}>{behind}</span>
+      {hasBand ? (
+        <ServiceBand of={key} address={address} ports={ports} />
+      ) : (
+        <>
+          {showsAddress && <span className={styles.address}>{address}</span>}
+          {showsAddress && !isOneLine && ports.map((port) => <span key={port}>{TEXT.nodePort(port)}</span>)}
+          {showsBehind && (
+            <span className={all > 0 && ready === 0 ? `${styles.behind} ${card.bad}` : styles.behind}>{behind}</span>
+          )}
+        </>
       )}
     </Part>
   );
@@ -45,10 +52,10 @@ export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProp
 
 /** The cluster's own Services: small, but each can be selected. */
 export const SystemServicesNode = memo(function SystemServicesNode(_: NodeProps<FlowNode>) {
-  const { systemServices, cards } = useDrawn().layout;
+  const { systemServices, cards, hasBand } = useDrawn().layout;
   const origin = cards['system-services']!;
   return (
-    <div className={`${card.card} ${styles.system}`}>
+    <div className={hasBand ? styles.system : `${card.card} ${styles.system}`}>
       {systemServices.map(({ id, rect }) => (
         <SystemService
           key={id}

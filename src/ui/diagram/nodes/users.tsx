@@ -1,11 +1,15 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { UsersView } from '../../../engine/door.ts';
-import { endedOf, followOne, lately, letUsersIn, mainUsers, useUsers } from '../../requests/users.ts';
+import { followOne } from '../../requests/following.ts';
+import { percentNow, unansweredOf } from '../../requests/tallies.ts';
+import { letUsersIn, mainUsers } from '../../requests/users.ts';
 import { Button } from '../../shared/Button.tsx';
 import { hueOf } from '../../shared/hues.ts';
+import { isConnected } from '../../store/cluster.ts';
 import { splitKey } from '../../store/keys.ts';
 import { mirror } from '../../store/mirror.ts';
+import { useMirror } from '../../store/selectors.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
 import { Part } from '../Part.tsx';
@@ -14,17 +18,42 @@ import card from './card.module.css';
 import { fitting } from './fitting.ts';
 import styles from './users.module.css';
 
+/** The users of the lower edge; renders once a second, and when one of their requests fails. */
+function useMainUsers(): UsersView | undefined {
+  useMirror('users', () => {
+    const users = mainUsers(mirror.users);
+    if (users === undefined) return '';
+    const { since, isAsking, total } = users;
+    return [
+      mirror.epoch,
+      since,
+      isAsking,
+      total.answered > 0,
+      unansweredOf(total),
+      Math.floor(mirror.now / 1_000),
+    ].join();
+  });
+  return mainUsers(mirror.users);
+}
+
+function saysOf(users: UsersView | undefined, first: string | undefined): readonly string[] {
+  if (users === undefined) return first === undefined ? TEXT.usersHaveNobody : TEXT.usersCall(splitKey(first).name);
+  const { service, spec, total, isAsking } = users;
+  const whom = service === undefined ? spec.to.replace('http://', '') : `${TEXT.service} ${splitKey(service).name}`;
+  return !isAsking ? TEXT.usersAsked(whom) : total.sent === 0 ? TEXT.usersWait(whom) : TEXT.usersAsk(whom, spec.from);
+}
+
 /** The lower edge of the stage: requests come from here, and what became of them is told here. */
 export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
   const { structure, layout } = useDrawn();
-  const users = mainUsers(useUsers());
+  const { width, measures } = layout;
+  const users = useMainUsers();
   const [first] = structure.services;
-  const asked = users?.service ?? first;
-  const name = asked === undefined ? undefined : splitKey(asked).name;
-  const says =
-    name === undefined ? TEXT.usersHaveNobody : users?.isAsking === true ? TEXT.usersAsk(name) : TEXT.usersCall(name);
-  const isLow = layout.measures.type === 'small';
-  const column = { width: layout.measures.firstColumn };
+  const says = saysOf(users, first);
+  const hasFigures = users !== undefined && users.total.sent > 0;
+  const isLow = measures.type === 'small';
+  const left = isLow && width < 720 ? 84 : measures.firstColumn + measures.gap + measures.name;
+  const room = hasFigures ? left - (isLow ? 84 : 32) : width - (users === undefined && first !== undefined ? 230 : 140);
   return (
     <>
       <Part
@@ -37,63 +66,68 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
           <i className={card.mark} />
           <b className={card.name}>{TEXT.users}</b>
         </span>
-        <span>{fitting(says, users === undefined ? layout.width - 180 : layout.measures.firstColumn - 24)}</span>
+        <span>{fitting(says, room)}</span>
       </Part>
-      {users === undefined ? (
-        first !== undefined && (
-          <Button small className={`nopan ${styles.begin}`} onClick={() => letUsersIn(first)}>
-            {TEXT.letUsersIn}
-          </Button>
-        )
-      ) : (
-        <div className={styles.figures} style={{ left: column.width + layout.measures.gap }}>
-          <Figures users={users} isLow={isLow} />
+      {users === undefined && first !== undefined && isConnected() && (
+        <Button small className={`nopan ${styles.begin}`} onClick={() => letUsersIn(first)}>
+          {TEXT.letUsersIn}
+        </Button>
+      )}
+      {hasFigures && (
+        <div className={styles.figures} style={{ left }}>
+          <Figures users={users} />
         </div>
       )}
     </>
   );
 });
 
-function Figures({ users, isLow }: { readonly users: UsersView; readonly isLow: boolean }) {
-  const { answered, ended } = lately(users, mirror.now);
-  const { perSecond = 1 } = users.spec;
-  const share = ended === 0 ? '–' : `${Math.floor((100 * answered) / ended)} %`;
+function Figures({ users }: { readonly users: UsersView }) {
+  const { spec, total, seconds, isAsking } = users;
+  const percent = percentNow(seconds);
+  const isBad = percent !== undefined && percent < 100;
   return (
     <>
-      <p className={styles.figure}>
-        <b>{users.isAsking ? perSecond : 0}</b> {TEXT.aSecond}
+      <p className={`${styles.figure} ${styles.rate}`}>
+        <b>{isAsking ? (spec.perSecond ?? 1) : 0}</b> {TEXT.aSecond}
       </p>
-      <p className={styles.figure} data-bad={ended > 0 && answered < ended ? '' : undefined}>
-        <b>{share}</b> {TEXT.answeredLately}
+      <p className={styles.figure} data-bad={isBad ? '' : undefined}>
+        <b>{percent === undefined ? '–' : `${percent} %`}</b> {TEXT.answered}
       </p>
-      {!isLow && <Minute users={users} />}
-      <Button small className="nopan" onClick={() => void followOne()} disabled={ended === 0}>
-        {TEXT.followOne}
-      </Button>
+      <p className={`${styles.figure} ${styles.total}`}>
+        <b>{unansweredOf(total)}</b> {TEXT.failedSoFar}
+      </p>
+      <Minute users={users} />
+      {isConnected() && (
+        <Button small className="nopan" onClick={() => void followOne({ isBad })} disabled={percent === undefined}>
+          {TEXT.followOne}
+        </Button>
+      )}
     </>
   );
 }
 
 const SECONDS = 60;
-const HEIGHT = 36;
 
-/** The last minute, second by second: answered below, all else above it. */
+/** The last minute, second by second: what was answered below, the rest above it. */
 function Minute({ users: { seconds } }: { readonly users: UsersView }) {
-  const last = Math.floor(mirror.now / 1_000) * 1_000;
+  const last = Math.floor(mirror.now / 1_000);
   const most = Math.max(1, ...seconds.map(({ sent }) => sent));
+  let [good, bad] = ['', ''];
+  for (const second of seconds) {
+    const x = SECONDS - 0.5 - (last - second.at / 1_000);
+    good += `M${x} 1v${-second.answered / most}`;
+    bad += `M${x} ${1 - second.answered / most}v${-unansweredOf(second) / most}`;
+  }
   return (
-    <svg className={styles.minute} viewBox={`0 0 ${SECONDS * 4} ${HEIGHT}`} role="img" aria-label={TEXT.lastMinute}>
-      {seconds.map((second) => {
-        const x = (SECONDS - 1 - (last - second.at) / 1_000) * 4;
-        const good = (second.answered / most) * HEIGHT;
-        const bad = ((endedOf(second) - second.answered) / most) * HEIGHT;
-        return x < 0 ? null : (
-          <g key={second.at}>
-            <rect x={x} y={HEIGHT - good} width={3} height={good} fill="var(--good)" />
-            <rect x={x} y={HEIGHT - good - bad} width={3} height={bad} fill="var(--bad)" />
-          </g>
-        );
-      })}
-    </svg>
+    <div className={styles.minute}>
+      <svg viewBox={`0 0 ${SECONDS} 1`} preserveAspectRatio="none" role="img" aria-label={TEXT.lastMinute}>
+        <path d={`M0.15 0.5H${SECONDS}`} className={styles.none} />
+        <path d={good} className={styles.good} />
+        <path d={bad} className={styles.bad} />
+      </svg>
+      <span>{TEXT.minuteAgo}</span>
+      <span>{TEXT.now}</span>
+    </div>
   );
 }

@@ -1,88 +1,103 @@
-import type { EndpointTally, UsersView } from '../../../engine/door.ts';
-import { bottom, type Path, type Point, pathOf, type Rect } from '../geometry.ts';
+import { bottom, type Point, type Rect, rect } from '../geometry.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
-import { placeOf } from '../seats.ts';
+import { placeOf, seatsOf } from '../seats.ts';
+import type { End } from './ends.ts';
 
-/** The way of all requests that go to one endpoint: up from the users, into a node, and on to the pod. */
+/** The way of all requests that go to one endpoint, or of many to one node: up from the users, into a node, and on. */
 export interface Strand {
-  readonly endpoint: string;
-  readonly path: Path;
-  /** How much of the way lies before the node by whose address they come in. */
-  readonly entersAt: number;
-  /** What stands in the way of the eye: nothing is drawn there. */
-  readonly over: readonly Rect[];
+  readonly id: string;
+  readonly ends: readonly End[];
+  readonly isBad: boolean;
+  readonly points: readonly Point[];
 }
 
-/** Between strands that run side by side. */
-const APART = 5;
-/** More of them are a bundle that nobody can tell apart. */
-const MOST = 12;
+/** From the middle of one strand to that of the next. */
+const APART = 6;
+/** More of them are one trunk, and a rail under the nodes. */
+const MOST = 6;
 
-export function strandsOf(layout: Layout, users: UsersView | undefined): readonly Strand[] {
-  const edge = layout.cards.users;
-  const entry = layout.machines.find(({ name }) => name === users?.entry);
-  if (users === undefined || edge === undefined || entry === undefined) return [];
-  const services = [...layout.services.map(({ rect }) => rect), ...cardsOf(layout, 'no-service')];
-  const asked = users.endpoints.filter(({ lately }) => lately.sent > 0).slice(0, MOST);
-  return asked.flatMap((endpoint, i) => {
-    const box = layout.machines.find(({ name }) => name === endpoint.node);
-    if (box === undefined) return [];
-    const start = entry.rect.x + layout.measures.wire + (i - (asked.length - 1) / 2) * APART;
-    const inside = comeIn(layout, entry, start, edge.y);
-    const onwards = box === entry ? [] : across(layout, entry, box, inside.at(-1)!, i);
-    const end = endAt(layout, box, endpoint, (onwards.at(-1) ?? inside.at(-1)!).x);
-    const path = pathOf([...inside, ...onwards, end]);
-    return [{ endpoint: endpoint.address, path, entersAt: (pathOf(inside).length || 1) / path.length, over: services }];
+const isLowest = ({ machines }: Layout, { rect: { y } }: MachineBox): boolean =>
+  machines.every((other) => other.rect.y <= y + 1);
+
+/** To the lowest row of nodes a line goes straight up, to another one between the columns. */
+const columnOf = (layout: Layout, box: MachineBox): number =>
+  box.rect.x + (isLowest(layout, box) ? layout.measures.wire : -layout.measures.gap / 2);
+
+/** Where requests come up from the users to the node of that name. */
+export function trunkAt(layout: Layout, entry: string | undefined): number {
+  const box = layout.machines.find(({ name }) => name === entry);
+  return box === undefined ? layout.under.x + layout.measures.wire : columnOf(layout, box);
+}
+
+/** Where the rules of the node that requests come in at are shown; undefined when there is no room below it. */
+export function tabOf(layout: Layout, entry: string | undefined): Rect | undefined {
+  const { machines, under, measures } = layout;
+  const box = machines.find(({ name }) => name === entry);
+  if (box === undefined || !isLowest(layout, box) || under.height < measures.tab + 4) return undefined;
+  return rect(box.rect.x + measures.name - 2, bottom(box.rect) - 1, box.rect.width - measures.name, measures.tab);
+}
+
+/** The strands to these ends, from left to right. */
+export function strandsOf(layout: Layout, entry: string | undefined, ends: readonly End[]): readonly Strand[] {
+  const { cards, machines, under, measures } = layout;
+  const from = cards.users?.y;
+  if (from === undefined) return [];
+  const isFew = ends.length <= MOST;
+  const trunk = trunkAt(layout, entry);
+  const bundles = machines
+    .toSorted((a, b) => columnOf(layout, a) - columnOf(layout, b))
+    .flatMap((box) => {
+      const there = ends.filter(({ node }) => node === box.name);
+      return isFew ? there.map((end) => ({ box, ends: [end] })) : there.length > 0 ? [{ box, ends: there }] : [];
+    });
+  const level = Math.max(...machines.map((box) => bottom(box.rect))) + Math.min(measures.tab, under.height) / 2;
+  return bundles.map(({ box, ends }, i) => {
+    const isBad = ends.some((end) => end.isBad);
+    const column = columnOf(layout, box);
+    const x =
+      trunk + (isFew ? (i - (bundles.length - 1) / 2) * APART : isBad ? APART * (Math.sign(column - trunk) || 1) : 0);
+    // Whoever goes further runs below those who turn up before.
+    const passed = new Set(
+      bundles.map((one) => columnOf(layout, one.box)).filter((at) => (at - trunk) * (column - at) > 0),
+    );
+    const y = level + (isFew ? Math.min(passed.size, 2) * APART : 0);
+    const up = [
+      { x, y: from },
+      { x, y },
+      { x: column, y },
+    ];
+    if (isBad && isLowest(layout, box)) {
+      // The tab is in the way of a mark.
+      const points = column === trunk ? [up[0]!, { x, y: level + measures.tab / 2 + 6 }] : up;
+      return { id: `${box.name} ${ends[0]?.endpoint}`, ends, isBad, points };
+    }
+    const points = [...up, ...into(layout, box, isFew ? ends[0]?.pod : undefined, isFew || isBad)];
+    return { id: `${box.name} ${isFew ? ends[0]?.endpoint : ''}`, ends, isBad, points };
   });
 }
 
-const cardsOf = ({ cards }: Layout, ...ids: readonly string[]): readonly Rect[] => ids.flatMap((id) => cards[id] ?? []);
-
-/** The lowest row of nodes is open to below; to another one a line goes between the columns. */
-function comeIn(layout: Layout, box: MachineBox, x: number, from: number): readonly Point[] {
-  const below = bottom(box.rect) + room(layout, box);
-  if (isLowest(layout, box))
-    return [
-      { x, y: from },
-      { x, y: below },
-    ];
-  const aside = box.rect.x - layout.measures.gap / 2;
-  return [
-    { x: aside, y: from },
-    { x: aside, y: below },
-    { x, y: below },
-  ];
-}
-
-/** From below the node where they come in to below the one that has the pod. */
-function across(layout: Layout, entry: MachineBox, box: MachineBox, from: Point, place: number): readonly Point[] {
-  const x = box.rect.x + layout.measures.wire;
-  const below = bottom(box.rect) + room(layout, box);
-  const level = from.y + (isLowest(layout, entry) ? (place % 3) * APART : 0);
-  if (Math.abs(below - from.y) < 1)
-    return [
-      { x: from.x, y: level },
-      { x, y: level },
-    ];
-  const aside = box.rect.x - layout.measures.gap / 2;
-  return [
-    { x: aside, y: from.y },
-    { x: aside, y: below },
-    { x, y: below },
-  ];
-}
-
-/** The pod itself where nothing lies between it and the edge of its card, else that edge. */
-function endAt({ measures }: Layout, box: MachineBox, { pod }: EndpointTally, x: number): Point {
+/** From the rail to the pod where no words are in the way, else to the edge of its card. */
+function into(layout: Layout, box: MachineBox, pod: string | undefined, goesUp: boolean): readonly Point[] {
+  const x = columnOf(layout, box);
   const edge = bottom(box.rect);
-  if (pod === undefined || box.look === 'tile' || box.look === 'line') return { x, y: edge };
-  const place = placeOf(box, pod, measures);
-  const isReached = x >= place.x && x <= place.x + place.width && edge - bottom(place) < place.height;
-  return { x, y: isReached ? bottom(place) : edge };
+  if (!isLowest(layout, box))
+    return goesUp
+      ? [
+          { x, y: edge - 8 },
+          { x: box.rect.x + 2, y: edge - 8 },
+        ]
+      : [];
+  const { slots, grid } = seatsOf(box, layout.measures);
+  const slot = pod === undefined ? -1 : slots.indexOf(pod);
+  if (slot < 0 || slot % grid.columns !== 0 || grid.mode !== 'named' || box.figures !== undefined)
+    return [{ x, y: edge }];
+  const seat = placeOf(box, pod!, layout.measures);
+  if (slot + grid.columns >= slots.length) return [{ x, y: bottom(seat) - 3 }];
+  const [side, y] = [box.rect.x + 7, seat.y + seat.height / 2 - 2];
+  return [
+    { x, y: edge - 6 },
+    { x: side, y: edge - 6 },
+    { x: side, y },
+    { x: seat.x, y },
+  ];
 }
-
-const isLowest = ({ machines }: Layout, { rect }: MachineBox): boolean =>
-  machines.every((other) => other.rect.y <= rect.y + 1);
-
-/** So far below a card its strands run. */
-const room = ({ measures }: Layout, box: MachineBox): number => (box.look === 'full' ? measures.rail * 0.6 : 6);

@@ -2,6 +2,7 @@ import { memo, useState } from 'react';
 import { type Cell, MOST_CELLS } from '../../glances/glance.ts';
 import { useRevision } from '../../store/selectors.ts';
 import { view } from '../../store/view.ts';
+import { useDrawn } from '../context.ts';
 import type { Layout, Part as PartBox } from '../layout/types.ts';
 import card from '../nodes/card.module.css';
 import { Part } from '../Part.tsx';
@@ -40,6 +41,7 @@ const MISSING: Cell = { state: 'missing' };
 
 function OneWish({ wish }: { readonly wish: Wish & PartBox }) {
   const { id, kind, name, says, cells = [], replicas, isBad, isBrief, rect } = wish;
+  const { hasHands } = useDrawn();
   const [dragged, setDragged] = useState<number>();
   const count = dragged === undefined || cells.length !== replicas ? cells.length : Math.min(dragged, MOST_CELLS);
   const width = rect.width + (count - cells.length) * CELL;
@@ -58,7 +60,7 @@ function OneWish({ wish }: { readonly wish: Wish & PartBox }) {
           ))}
         </span>
       </Part>
-      {replicas !== undefined && <Edge of={id} replicas={replicas} dragged={dragged} onDrag={setDragged} />}
+      {hasHands && replicas !== undefined && <Edge of={id} replicas={replicas} dragged={dragged} onDrag={setDragged} />}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import type { Mark } from '../../../engine/door.ts';
 import { say } from '../../../words/index.ts';
 import { durationText } from '../../shared/time.ts';
+import { drawRequests } from './draw-requests.ts';
 import { LANES } from './lanes.ts';
 import { TEXT } from './text.ts';
 import type { Bin, Gap } from './time-scale.ts';
@@ -26,6 +27,7 @@ export interface Palette {
 export interface Picture {
   readonly width: number;
   readonly nowX: number;
+  xOf(at: number): number;
   readonly bins: readonly Bin[];
   readonly gaps: readonly (Gap & { readonly skipped?: boolean })[];
   readonly marks: readonly { readonly mark: Mark; readonly x: number }[];
@@ -56,6 +58,7 @@ export function draw(context: CanvasRenderingContext2D, picture: Picture, palett
   drawGaps(context, picture, palette, labels);
   drawFaults(context, picture, palette);
   drawBins(context, picture, palette);
+  drawRequests(context, picture.xOf, middleOf(LANES.length - 1));
   drawPointed(context, picture, palette, labels);
   drawVeil(context, picture, palette);
   context.fillStyle = palette.brand;

@@ -16,6 +16,7 @@ export const LANES: readonly Lane[] = [
   { id: 'controllers', component: 'controller-manager' },
   { id: 'kubelets', component: 'kubelet' },
   { id: 'proxies', component: 'kube-proxy' },
+  { id: 'requests', component: 'user' },
 ];
 
 const LANE_OF: Readonly<Record<string, number>> = {

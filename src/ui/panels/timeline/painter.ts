@@ -5,7 +5,7 @@ import { draw, HEIGHT, LANE_HEIGHT, type Label, MARKS_LANE, type Palette, RIGHT 
 import { laneOf } from './lanes.ts';
 import { resolveColours } from './palette.ts';
 import { Strip } from './strip.ts';
-import { binned, type Gap, placeAround } from './time-scale.ts';
+import { binned, type Gap, placeAround, placeBetween } from './time-scale.ts';
 
 /** A message or a mark, and where it stands. */
 export interface Shown {
@@ -98,7 +98,11 @@ export class Painter extends Strip {
       skips.some(({ from, to }) => from < until && to > until - ms && to - from > ms / 2);
     const named = gaps.map((gap) => ({ ...gap, skipped: isSkipped(gap) }));
     const faults = faultSpans(marks, mirror.faults, nowX);
-    const picture = { width: this.width, nowX, bins, gaps: named, marks, faults, pointed };
+    const xOf = placeBetween([
+      { at: mirror.now, x: nowX },
+      ...placed.map(({ index, x }) => ({ at: times[index]!, x })),
+    ]);
+    const picture = { width: this.width, xOf, nowX, bins, gaps: named, marks, faults, pointed };
     this.#labels = draw(context, picture, this.#palette);
   }
 

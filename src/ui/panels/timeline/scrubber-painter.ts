@@ -4,6 +4,7 @@ import type { BranchView } from '../../../worker/protocol.ts';
 import { mirror } from '../../store/mirror.ts';
 import { past } from '../../store/past.ts';
 import { playback } from '../../store/playback.ts';
+import { drawRequests } from './draw-requests.ts';
 import { resolveColours } from './palette.ts';
 import { type RunScale, runScale } from './run-scale.ts';
 import { Strip } from './strip.ts';
@@ -90,6 +91,7 @@ export class ScrubberPainter extends Strip {
     others.forEach((branch, row) => {
       drawBranch(context, xOf(branch.leaves), xOf(branch.end), middle, middle + (row + 1) * BRANCH_HEIGHT);
     });
+    drawRequests(context, xOf, middle - 11.5);
     this.#drawMarks(context, marks, now);
     context.fillStyle = this.#colours.brand;
     context.beginPath();

@@ -27,6 +27,7 @@ export const TEXT = {
     controllers: 'controllers',
     kubelets: 'kubelets',
     proxies: 'kube-proxies',
+    requests: 'requests',
   },
   spokenMark: (text: string, at: string) => `${text.replace(/\.$/, '')}, ${at}`,
   markHint: 'Press to see what this caused',

@@ -111,3 +111,15 @@ export function binned(points: Iterable<Point>): readonly Bin[] {
   }
   return [...bins.values()];
 }
+
+/** Where any time stands, between moments whose places are known; what is earlier than all of them stands at the first. */
+export function placeBetween(moments: readonly { readonly at: number; readonly x: number }[]): (at: number) => number {
+  const known = moments.toSorted((a, b) => a.at - b.at);
+  return (at) => {
+    const next = known.findIndex((moment) => moment.at > at);
+    const [from, to] = [known[next - 1], known.at(next)];
+    return from === undefined || to === undefined
+      ? (to?.x ?? 0)
+      : from.x + ((to.x - from.x) * (at - from.at)) / (to.at - from.at);
+  };
+}

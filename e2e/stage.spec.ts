@@ -1,0 +1,88 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { findings } from './findings.ts';
+
+test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMotion: 'reduce' } });
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
+const stage = (page: Page): Locator => page.locator('[data-stage]');
+
+/** The first visit's app runs, and users are answered. */
+async function deploy(page: Page, query = ''): Promise<void> {
+  await page.goto(`index.html?${query}`);
+  await button(page, 'Deploy a web app').click();
+  await button(page, 'Skip to where all is quiet').click();
+  await expect(stage(page)).toContainText('100 % answered');
+}
+
+async function drag(page: Page, from: { readonly x: number; readonly y: number }, dx: number): Promise<void> {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + dx, from.y, { steps: 3 });
+  await page.mouse.up();
+}
+
+/** The size on the screen of the smallest text that is seen. */
+function leastType(root: Element): number {
+  const sizes = [...root.querySelectorAll<HTMLElement>(':not(svg *, .visually-hidden)')]
+    .filter((one) => one.offsetWidth > 0 && [...one.childNodes].some((node) => node.nodeValue?.trim()))
+    .map((one) => Number.parseFloat(getComputedStyle(one).fontSize));
+  const zoom = new DOMMatrix(getComputedStyle(root.querySelector('.react-flow__viewport')!).transform).a;
+  return sizes.length === 0 ? 0 : Math.min(...sizes) * zoom;
+}
+
+for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
+  test(`with ${query} the diagram has the room, and type that can be read`, async ({ page }) => {
+    await deploy(page, query);
+    const { width, height } = (await stage(page).boundingBox())!;
+    expect((width * height) / (1600 * 1000)).toBeGreaterThanOrEqual(0.7);
+    expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(12);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await expect(stage(page)).toHaveAttribute('data-type', 'small');
+    expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(11);
+    await expect(page.locator('[data-part="users"]')).toBeInViewport();
+  });
+}
+
+test('a pulled plug costs one request in three, and a lost one is followed to the fault', async ({ page }) => {
+  await deploy(page);
+  await button(page, /^Pull the plug of kind-worker$/).click();
+  await expect(stage(page)).toContainText('kind-worker loses its power');
+  await button(page, /^Next$/)
+    .first()
+    .click();
+  await expect(stage(page)).toContainText('One request in three gets no answer');
+  await expect(stage(page)).toContainText('still listed as ready');
+  await page.locator('[data-strand="bad"] circle').click();
+  const request = page.getByRole('region', { name: 'One request' });
+  await button(page, 'It gets a new destination').click();
+  await expect(request).toContainText('that is Service web');
+  expect(await findings(page)).toEqual([]);
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(request).toContainText(/Why did this request fail\?.*kind-worker loses its power/);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('PageDown');
+  await expect(stage(page)).toContainText(/s later \d+ of \d+ requests failed/);
+});
+
+test('things are grabbed: the edge of the pods, a wire, a cut', async ({ page }) => {
+  await deploy(page);
+  const edge = (await page.getByRole('slider', { name: 'Copies of web' }).boundingBox())!;
+  await drag(page, { x: edge.x + 10, y: edge.y + 10 }, 38);
+  await expect(button(page, /^Deployment web, \d of 5 ready/)).toBeVisible();
+  const above = async (node: string) => {
+    const { x, y } = (await page.locator(`[data-part="node/${node}"]`).boundingBox())!;
+    return { x: x + 35, y: y - 12 };
+  };
+  const wire = await above('kind-worker');
+  await page.mouse.move(wire.x, wire.y);
+  await button(page, 'Cut this wire').click();
+  await expect(button(page, /^1 fault/)).toBeVisible();
+  await page.keyboard.press('x');
+  const sides = page.getByRole('region', { name: 'Draw a cut' });
+  await expect(async () => {
+    const other = await above('kind-worker3');
+    await drag(page, { ...other, x: other.x - 30 }, 60);
+    await expect(sides).toContainText('kind-worker3', { timeout: 500 });
+  }).toPass();
+});
