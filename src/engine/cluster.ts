@@ -36,6 +36,7 @@ import type {
   RequestLike, NodeRules, RuleCounts,
   Status,
   Tally,
+  TerminalSize,
   TerminalView,
   Trace,
   UsersSpec,
@@ -48,7 +49,7 @@ import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import type { Body, Message } from './kernel/types.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './kubectl/state.ts';
-import { hasLaptop } from './laptop/part.ts';
+import { hasLaptop, laptopPart } from './laptop/part.ts';
 import { viewTerminal } from './laptop/screen.ts';
 import type { Connect } from './network/messages.ts';
 import { FrameBuilder } from './observing/frames.ts';
@@ -87,7 +88,7 @@ export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
 export type { Message } from './kernel/types.ts';
-export { loadTerminal } from './kubectl/cli/terminal.ts';
+export { loadTerminal } from './terminal.ts';
 export type { SchedulingDecision } from './scheduler/index.ts';
 export { OptionsError } from './setup/options.ts';
 export { Look } from './story/look.ts';
@@ -200,10 +201,10 @@ export class SimulatedCluster implements Stage {
   }
 
   /** Types at a terminal, which is opened by that; `terminal` tells what comes of it. */
-  submitTyped(terminal: string, text: string): void {
+  submitTyped(terminal: string, text: string, size?: TerminalSize): void {
     if (!hasLaptop()) throw new Refusal('the terminal has not been loaded');
     const isCommand = this.terminal(terminal).waitsFor === 'command';
-    const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text } as Body);
+    const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) } as Body);
     const [command = ''] = text.trim().split('\n');
     if (isCommand && command !== '')
       this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId: id });
@@ -213,6 +214,18 @@ export class SimulatedCluster implements Stage {
   submitEdited(terminal: string, text?: string): void {
     if (this.terminal(terminal).editor === undefined) throw new Refusal(`no editor is open at terminal ${terminal}`);
     this.kernel.submit(KUBECTL, { type: 'edited', terminal, ...(text !== undefined && { text }) } as Body);
+  }
+
+  /** Brings what a command has asked of an address outside the model. */
+  submitDownload(terminal: string, status: number, text: string): void {
+    if (this.terminal(terminal).download === undefined) throw new Refusal(`terminal ${terminal} waits for no download`);
+    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text } as Body);
+  }
+
+  /** What the last word of a line may become at a terminal. */
+  completions(terminal: string, line: string): readonly string[] {
+    const part = laptopPart();
+    return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site.list);
   }
 
   /** A terminal, with what it has shown since so many characters. */
@@ -313,7 +326,7 @@ export class SimulatedCluster implements Stage {
     const last = this.kernel.log.acts.at(-1);
     if (last?.body.type === 'typed' && last.dueAt >= this.now) return true;
     const { terminals } = this.kubectl().laptop ?? {};
-    return terminals !== undefined && [...terminals.values()].some(({ waitsFor }) => waitsFor === 'nothing');
+    return terminals !== undefined && [...terminals.values()].some((one) => one.waitsFor === 'nothing' && !one.isClosed);
   }
 
   /** What users have seen, and what of theirs is on its way; what is over since that time is in it too. */
@@ -523,6 +536,7 @@ export class SimulatedCluster implements Stage {
   private delivered(message: Message): void {
     followGroupChange(this.kernel, message);
     if (message.body.type === 'connect') this.asking().take(message as Message<Connect>);
+    if (message.body.type === 'errand') laptopPart().runErrand(this.site, message);
     if (this.isReliving) return;
     for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

@@ -260,6 +260,12 @@ export interface ComponentView {
   readonly view: object;
 }
 
+/** How many characters fit in a terminal's window. */
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
 /** A terminal of the user's computer. */
 export interface TerminalView {
   readonly id: string;
@@ -270,6 +276,12 @@ export interface TerminalView {
   readonly waitsFor: 'command' | 'more' | 'line' | 'editor' | 'nothing';
   /** The file that an editor shows at it. */
   readonly editor?: { readonly path: string; readonly text: string };
+  /** An address outside the model that a command waits for; the act `download` brings it. */
+  readonly download?: string;
+  /** The node on which its shell runs, after `ssh`. */
+  readonly host?: string;
+  /** All terminals that have been opened. */
+  readonly all: readonly string[];
   /** How the last command ended. */
   readonly status: number;
   /** The shell has ended; whoever types opens another one. */

@@ -21,7 +21,7 @@ import type {
 } from './door.ts';
 import type { Moment } from './kernel/moment.ts';
 import type { PackedSnapshot } from './kernel/pack.ts';
-import { loadTerminal } from './kubectl/cli/terminal.ts';
+import { loadTerminal } from './terminal.ts';
 import {
   type ActiveFault,
   activeFault,
@@ -121,7 +121,14 @@ export class SimulatedCluster extends Wordless implements Cluster {
     this.submitTyped(terminal, `${command}\n`);
     const isOver = ({ text, waitsFor, isClosed }: TerminalView): boolean =>
       text !== '' && (isClosed || waitsFor !== 'nothing');
-    this.runUntil(() => isOver(this.terminal(terminal, before)), maxMs);
+    const wantsDownload = (): boolean => this.terminal(terminal, Number.MAX_SAFE_INTEGER).download !== undefined;
+    const until = this.now + maxMs;
+    // The engine itself fetches nothing.
+    while (this.runUntil(() => wantsDownload() || isOver(this.terminal(terminal, before)), until - this.now)) {
+      if (!wantsDownload() || this.now >= until) break;
+      this.submitDownload(terminal, 0, '');
+      this.advance(1000);
+    }
     const { text, status } = this.terminal(terminal, before);
     return { text, status };
   }

@@ -31,6 +31,8 @@ export function answerOf(
       return cluster.follow(query.id ?? query.like) ?? null;
     case 'terminal':
       return cluster.terminal(query.id, query.since);
+    case 'completions':
+      return cluster.completions(query.id, query.line);
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':

@@ -65,6 +65,8 @@ export type Query =
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
   /** For the runner of lessons; only these may act, and move time. */
   | ({ readonly ask: 'lesson' } & LessonCall)
+  /** What the last word of a line may become there. */
+  | { readonly ask: 'completions'; readonly id: string; readonly line: string }
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
@@ -91,6 +93,7 @@ export interface QueryAnswers {
   readonly lesson: LessonReply | null;
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalView;
+  readonly completions: readonly string[];
   /** What can be broken, and how, by name. */
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */

@@ -108,6 +108,11 @@ function readInput(value: unknown, where: string): RunInput {
       must('terminal', 'string');
       must('text', 'string');
       break;
+    case 'download':
+      must('terminal', 'string');
+      must('status', 'number');
+      must('text', 'string');
+      break;
     case 'leaveEditor':
       must('terminal', 'string');
       if (input.text !== undefined) must('text', 'string');

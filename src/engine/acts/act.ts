@@ -2,7 +2,7 @@ import type { Manifests } from '../api/manifests.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { YamlDocument } from '../api/yaml.ts';
 import type { Call } from '../client/messages.ts';
-import type { ActiveFault, ApplyResult, EtcdCommand, Fault, ObjectRef } from '../door.ts';
+import type { ActiveFault, ApplyResult, EtcdCommand, Fault, ObjectRef, TerminalSize } from '../door.ts';
 import type { RawOutcome } from '../kubectl/state.ts';
 import type { UsersSpec } from '../users/view.ts';
 import type { RestRequest } from './rest.ts';
@@ -28,7 +28,9 @@ export type Act =
   | { readonly act: 'cordon'; readonly node: string; readonly unschedulable: boolean }
   | { readonly act: 'etcd'; readonly command: EtcdCommand }
   /** At a terminal of the user's computer; Ctrl-C is `\x03`, and a line counts when its end is typed. */
-  | { readonly act: 'type'; readonly terminal: string; readonly text: string }
+  | { readonly act: 'type'; readonly terminal: string; readonly text: string; readonly size?: TerminalSize }
+  /** What the address answered that a terminal waits for; status 0: it could not be fetched. */
+  | { readonly act: 'download'; readonly terminal: string; readonly status: number; readonly text: string }
   /** Leaves the editor that is open at a terminal, with what is saved; without text nothing is. */
   | { readonly act: 'leaveEditor'; readonly terminal: string; readonly text?: string }
   /** A write of a real program, through the bridge. */
@@ -74,7 +76,8 @@ export interface Stage {
   answered(id: number): RawOutcome | undefined;
   submitGroupChange(command: EtcdCommand): number;
   groupChanged(id: number): string | undefined;
-  submitTyped(terminal: string, text: string): void;
+  submitTyped(terminal: string, text: string, size?: TerminalSize): void;
+  submitDownload(terminal: string, status: number, text: string): void;
   submitEdited(terminal: string, text?: string): void;
   startFault(fault: Fault): ActiveFault;
   heal(id?: string): void;

@@ -84,8 +84,15 @@ const ACTS: Acts = {
   },
   type: {
     line: ({ text }) => text.split('\n')[0],
-    start: (stage, { terminal, text }) => {
-      stage.submitTyped(terminal, text);
+    start: (stage, { terminal, text, size }) => {
+      stage.submitTyped(terminal, text, size);
+      return () => ({});
+    },
+  },
+  download: {
+    line: () => undefined,
+    start: (stage, { terminal, status, text }) => {
+      stage.submitDownload(terminal, status, text);
       return () => ({});
     },
   },

@@ -21,7 +21,9 @@ const known = new Map<string, User>();
 export function userOf(name: string): User {
   let user = known.get(name);
   if (user === undefined) {
-    user = { id: name, name: name || 'system:anonymous', groups: groupsOf(name) };
+    // The organisations of a certificate follow its name, a line each.
+    const [own = '', ...organisations] = name.split('\n');
+    user = { id: name, name: own || 'system:anonymous', groups: [...organisations, ...groupsOf(own)] };
     if (known.size >= MAX_KNOWN) known.clear();
     known.set(name, user);
   }

@@ -40,6 +40,8 @@ export interface StreamInput extends Body {
   /** Id of the request that opened it. */
   readonly streamId: number;
   readonly text?: string;
+  /** Of the window in which they type. */
+  readonly size?: { readonly columns: number; readonly rows: number };
   /** Nobody listens any more. */
   readonly isOver?: true;
 }
@@ -53,9 +55,9 @@ export function sendData(to: Address, requestId: number, text: string): Effect {
 export function sendInput(
   to: Address,
   streamId: number,
-  { text, isOver }: Omit<StreamInput, 'type' | 'streamId'>,
+  { text, isOver, size }: Omit<StreamInput, 'type' | 'streamId'>,
 ): Effect {
-  const line = { ...(text !== undefined && { text }), ...(isOver && { isOver }) };
+  const line = { ...(text !== undefined && { text }), ...(isOver && { isOver }), ...(size && { size }) };
   const input: StreamInput = { type: 'streamInput', streamId, ...line };
   return send(to, input);
 }

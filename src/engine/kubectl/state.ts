@@ -1,3 +1,4 @@
+import type { TerminalSize } from '../door.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { newClient } from '../client/client.ts';
 import type { Call } from '../client/messages.ts';
@@ -24,6 +25,7 @@ export interface RawCommand extends Body {
 /** What somebody types at a terminal. */
 export interface TypeCommand extends Body {
   readonly type: 'typed';
+  readonly size?: TerminalSize;
   readonly terminal: string;
   readonly text: string;
 }
@@ -33,6 +35,14 @@ export interface LeaveEditor extends Body {
   readonly type: 'edited';
   readonly terminal: string;
   readonly text?: string;
+}
+
+/** What an address outside the model has answered. */
+export interface Downloaded extends Body {
+  readonly type: 'downloaded';
+  readonly terminal: string;
+  readonly status: number;
+  readonly text: string;
 }
 
 export interface Outcome {

@@ -6,7 +6,7 @@ import { type Body, type Effect, type Env, type Step, send, type TimerBody, time
 import { laptopPart, type Place } from '../laptop/part.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
-import type { ApplyCommand, KubectlState, LeaveEditor, Outcome, RawCommand, Running, TypeCommand } from './state.ts';
+import type { ApplyCommand, Downloaded, KubectlState, LeaveEditor, Outcome, RawCommand, Running, TypeCommand } from './state.ts';
 
 /** A person waits for minutes, not for ten seconds. */
 const TIMEOUT_MS = 60_000;
@@ -45,7 +45,11 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   if (body.type === 'typed') return takeTyped(state, body as TypeCommand, env);
   if (body.type === 'edited' && state.laptop) {
     const { terminal, text } = body as LeaveEditor;
-    return laptopPart().leaveEditor(placeOf(state, env), terminal, text);
+    return laptopPart().bring(placeOf(state, env), terminal, 'edit', text);
+  }
+  if (body.type === 'downloaded' && state.laptop) {
+    const { terminal, status, text } = body as Downloaded;
+    return laptopPart().bring(placeOf(state, env), terminal, 'download', { status, text });
   }
   const heard = state.laptop && laptopPart().hear(placeOf(state, env), message);
   if (heard !== undefined) return heard;
@@ -71,10 +75,10 @@ function commandOf(state: KubectlState, body: Body): Tag | undefined {
   return state.client.pending.delete(String(body.requestId))?.tag as Tag | undefined;
 }
 
-function takeTyped(state: KubectlState, { terminal, text }: TypeCommand, env: Env): Effect[] {
+function takeTyped(state: KubectlState, { terminal, text, size }: TypeCommand, env: Env): Effect[] {
   const part = laptopPart();
   state.laptop ??= part.create();
-  return part.type(placeOf(state, env), terminal, text);
+  return part.type(placeOf(state, env), terminal, text, size);
 }
 
 const placeOf = ({ laptop, client }: KubectlState, env: Env): Place => ({ laptop: laptop as Laptop, client, env });

@@ -1,10 +1,14 @@
+import { foregroundOf } from './foreground.ts';
+import type { Process } from './state.ts';
+import { hangUp, listenerAt, respond } from './ports.ts';
+import { logIn, runFor } from './logins.ts';
+import type { ErrandRequest } from './errands.ts';
 import { call } from '../client/client.ts';
 import { newRequestId, requestOf } from '../client/connection.ts';
 import { sendInput } from '../client/kubelet-api.ts';
 import { cancel, send, timer } from '../kernel/types.ts';
-import { startShell } from '../shell/state.ts';
 import { type Desk, PROCESS_TIMER } from './desk.ts';
-import { listDirectory, readFile, writeFile } from './files.ts';
+import { install, listDirectory, pathOn, readFile, writeFile } from './files.ts';
 import type { Ask, Happening } from './program.ts';
 import { takeLine } from './typing.ts';
 
@@ -23,6 +27,7 @@ export interface Reply {
 /** Does what a process asks for; undefined when the answer comes later. */
 export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
   const { laptop, client, env, effects } = desk;
+  const process = laptop.processes.get(id) as Process;
   switch (ask.ask) {
     case 'request': {
       const { timeoutMs = TIMEOUT_MS, as: { user, impersonate } = {} } = ask;
@@ -40,9 +45,18 @@ export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
       effects.push(send(client.server, request));
       return { reply: requestId };
     }
-    case 'send':
-      effects.push(sendInput(client.server, ask.stream, ask.data));
+    case 'errand': {
+      const requestId = newRequestId(client, env);
+      const request: ErrandRequest = { type: 'errand', requestId, errand: ask.errand };
+      laptop.streams.set(String(requestId), { process: id });
+      effects.push(send(ask.host === undefined ? env.self : `machine@${ask.host}`, request));
+      return { reply: requestId };
+    }
+    case 'send': {
+      const size = laptop.terminals.get(process.shell)?.size;
+      effects.push(sendInput(client.server, ask.stream, { ...ask.data, size }));
       return { reply: undefined };
+    }
     case 'close':
       closeStream(desk, String(ask.stream));
       return { reply: undefined };
@@ -53,24 +67,43 @@ export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
         effects.push(timer(PROCESS_TIMER + id, Math.max(0, ask.until - env.wallNow), { periodic: true }));
       return undefined;
     }
+    default:
+      return answerHere(desk, id, process, ask);
+  }
+}
+
+/** What needs no message. */
+function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply | undefined {
+  const { laptop, env } = desk;
+  const { host } = process;
+  switch (ask.ask) {
     case 'read':
-      return { reply: readFile(laptop.files, ask.path) };
+      return { reply: readFile(laptop.files, pathOn(host, ask.path)) };
     case 'write':
-      return { reply: writeFile(laptop.files, ask.path, ask.text, false) };
+      return { reply: ask.path === '/dev/null' || writeFile(laptop.files, pathOn(host, ask.path), ask.text, false) };
     case 'list':
-      return { reply: listDirectory(laptop.files, ask.path) };
-    case 'edit':
+      return { reply: listDirectory(laptop.files, pathOn(host, ask.path)) };
+    case 'install':
+      return { reply: install(laptop.files, ask.host, ask.files) };
+    case 'run':
+      runFor(desk, id, ask.source, ask.host);
       return undefined;
-    case 'run': {
-      const process = laptop.processes.get(id);
-      const terminal = laptop.shells.get(process?.shell ?? '')?.terminal ?? '';
-      const state = startShell(['bash', '-c', ask.source], { ...process?.env, ...ask.env });
-      const shell = `${id}/${process?.told ?? 0}`;
-      const cwd = process?.cwd ?? '/';
-      laptop.shells.set(shell, { state: { ...state, cwd }, terminal, owner: id, said: '', jobs: {} });
-      desk.tasks.push({ shell });
+    case 'login':
+      if (foregroundOf(laptop, process.shell) !== id || !laptop.terminals.has(process.shell)) return { reply: 0 };
+      logIn(desk, process.shell, ask.host);
+      return undefined;
+    case 'listen':
+      if (listenerAt(laptop, host, ask.port) !== undefined) return { reply: false };
+      laptop.processes.set(id, { ...process, ports: [...(process.ports ?? []), ask.port] });
+      return { reply: true };
+    case 'dial': {
+      const [listener] = listenerAt(laptop, host, ask.port) ?? [];
+      if (listener === undefined) return { reply: undefined };
+      notify(desk, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
       return undefined;
     }
+    case 'respond':
+      return { reply: respond(desk, ask.to, ask.reply) };
     case 'recall':
       return { reply: laptop.notes.get(ask.name)?.value };
     case 'remember':
@@ -78,11 +111,29 @@ export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
       return { reply: undefined };
     case 'random':
       return { reply: env.random() };
+    default:
+      // An editor or a download: that comes from outside.
+      return undefined;
   }
 }
 
+/** Something has happened that a process is to look at. */
+export function notify(desk: Desk, id: string, happening: Happening): void {
+  const process = desk.laptop.processes.get(id) as Process;
+  desk.laptop.processes.set(id, { ...process, inbox: [...process.inbox, happening] });
+  goOnWith(desk, id);
+}
+
+/** A process that waits for the next thing to happen gets it, if there is one. */
+export function goOnWith(desk: Desk, id: string): void {
+  const ask = desk.laptop.processes.get(id)?.ask;
+  if (ask?.ask !== 'next' || desk.tasks.some((task) => !('shell' in task) && task.process === id)) return;
+  const reply = happened(desk, id, ask);
+  if (reply !== undefined) desk.tasks.push({ process: id, reply });
+}
+
 /** The next thing that a process has not looked at yet, if there is one. */
-export function happened(desk: Desk, id: string, ask: Ask & { ask: 'next' }): Happening | undefined {
+function happened(desk: Desk, id: string, ask: Ask & { ask: 'next' }): Happening | undefined {
   const { laptop, env } = desk;
   const process = laptop.processes.get(id);
   if (process === undefined) return undefined;
@@ -107,4 +158,5 @@ export function release(desk: Desk, id: string): void {
   const { laptop, effects } = desk;
   for (const [stream, { process }] of [...laptop.streams.entries()]) if (process === id) closeStream(desk, stream);
   effects.push(cancel(PROCESS_TIMER + id));
+  hangUp(desk, id);
 }

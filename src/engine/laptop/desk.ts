@@ -17,8 +17,15 @@ export interface Desk {
   readonly env: Env;
   readonly tasks: Task[];
   readonly effects: Effect[];
+  /** How many programs and pasted lines this step may still begin: the rest waits, so that Ctrl-C is heard. */
+  allowance: number;
 }
 
 /** Prefixes of the laptop's timers. */
 export const SHELL_TIMER = 'laptop/shell/';
 export const PROCESS_TIMER = 'laptop/process/';
+
+export const ALLOWANCE = 8;
+/** How long what has to wait does so. */
+export const BREATH_MS = 20;
+export const HOME = '/home/user';

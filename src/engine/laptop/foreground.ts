@@ -1,3 +1,4 @@
+import type { Ask } from './program.ts';
 import type { Laptop } from './state.ts';
 
 /** The process to which what is typed in its terminal goes: the one in the foreground of the terminal's own shell. */
@@ -6,15 +7,17 @@ export function foregroundOf(laptop: Laptop, terminal: string): string | undefin
   return wait?.for === 'program' ? wait.id : undefined;
 }
 
-interface Editor {
-  readonly id: string;
-  readonly file: { readonly path: string; readonly text: string };
-}
+/** What only somebody outside the engine can answer. */
+export type Outside = 'edit' | 'download';
 
-/** The process that has opened an editor at a terminal, itself or for another one that runs there. */
-export function editorOf(laptop: Laptop, terminal: string): Editor | undefined {
+/** The process that waits for that at a terminal, itself or for another one that runs there. */
+export function waitingAt<What extends Outside>(
+  laptop: Laptop,
+  terminal: string,
+  what: What,
+): { readonly id: string; readonly ask: Extract<Ask, { ask: What }> } | undefined {
   for (const [id, { ask, shell }] of laptop.processes.entries())
-    if (ask?.ask === 'edit' && laptop.shells.get(shell)?.terminal === terminal)
-      return { id, file: { path: ask.path, text: ask.text } };
+    if (ask?.ask === what && laptop.shells.get(shell)?.terminal === terminal)
+      return { id, ask: ask as Extract<Ask, { ask: What }> };
   return undefined;
 }

@@ -1,3 +1,6 @@
+import type { Outside } from './foreground.ts';
+import type { Site } from '../packets/site.ts';
+import type { TerminalSize } from '../door.ts';
 import type { Answer } from '../client/messages.ts';
 import type { ClientState } from '../client/state.ts';
 import { assert, type Effect, type Env, type Message } from '../kernel/types.ts';
@@ -10,9 +13,13 @@ import type { Laptop } from './state.ts';
 export interface LaptopPart {
   create(): Laptop;
   /** What somebody types at a terminal. */
-  type(desk: Place, terminal: string, text: string): Effect[];
-  /** With what somebody leaves the editor of a terminal. */
-  leaveEditor(desk: Place, terminal: string, text: string | undefined): Effect[];
+  type(desk: Place, terminal: string, text: string, size?: TerminalSize): Effect[];
+  /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
+  bring(desk: Place, terminal: string, what: Outside, reply: unknown): Effect[];
+  /** What the last word of a line may become. */
+  complete(laptop: Laptop, terminal: string, line: string, list: Site['list']): readonly string[];
+  /** Does an errand that has arrived at a machine. */
+  runErrand(site: Site, message: Message): void;
   /** An answer to one of its requests. */
   take(desk: Place, tag: unknown, answer: Answer): Effect[];
   /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */

@@ -87,10 +87,14 @@ class Voice implements Invocation {
   readonly cwd: string;
   readonly input: string | undefined;
   readonly isSeen: boolean;
+  readonly host: string | undefined;
+  readonly size: Process['size'];
   at: number;
   private said: { to: Said['to']; text: string }[] = [];
 
-  constructor({ argv, env, cwd, input, isSeen, startedAt }: Process) {
+  constructor({ argv, env, cwd, input, isSeen, host, size, startedAt }: Process) {
+    this.host = host;
+    this.size = size;
     this.isSeen = isSeen;
     this.argv = argv;
     this.env = env;

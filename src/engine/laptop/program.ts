@@ -1,3 +1,5 @@
+import type { Errand, Errands, HttpReply, HttpRequest } from './errands.ts';
+import type { TerminalSize } from '../door.ts';
 import type { Answer, Call, WatchEvent } from '../client/messages.ts';
 
 /**
@@ -9,6 +11,8 @@ export type Run<Result = number> = Generator<Ask, Result, unknown>;
 export type Program = ((invocation: Invocation) => Run) & {
   /** Its exit code after Ctrl-C, when it has one of its own. */
   readonly interrupted?: number;
+  /** It is installed on the nodes, and not on the laptop. */
+  readonly isOnNodes?: boolean;
 };
 export type Programs = Readonly<Record<string, Program>>;
 
@@ -21,6 +25,10 @@ export interface Invocation {
   readonly input: string | undefined;
   /** Somebody reads what it prints: it goes to no pipe and no file. */
   readonly isSeen: boolean;
+  /** The node on which it runs, after `ssh`. */
+  readonly host: string | undefined;
+  /** Of its terminal's window, when it was started. */
+  readonly size: TerminalSize;
   out(text: string): void;
   err(text: string): void;
   /** The laptop's clock, in ms since 2026. */
@@ -43,11 +51,27 @@ export type Ask =
   /** Opens a text in an editor; answered with what was saved, if anything was. */
   | { readonly ask: 'edit'; readonly path: string; readonly text: string }
   /** Runs a command line; answered with what it printed and how it ended. */
-  | { readonly ask: 'run'; readonly source: string; readonly env?: Readonly<Record<string, string>> }
+  | { readonly ask: 'run'; readonly source: string; readonly host?: string }
+  /** Gives the terminal to a shell on a node; answered with how that ended. */
+  | { readonly ask: 'login'; readonly host: string }
+  /** Puts files on a node, with their directories. */
+  | { readonly ask: 'install'; readonly host: string; readonly files: Readonly<Record<string, string>> }
+  /** An address outside the model, which whoever shows the terminal fetches. */
+  | { readonly ask: 'download'; readonly url: string }
+  /** Answered at once with the number of a stream, whose end brings what came of it. */
+  | { readonly ask: 'errand'; readonly errand: Errand; readonly host?: string }
+  /** Takes a port of its computer; false when another process has it. */
+  | { readonly ask: 'listen'; readonly port: number }
+  /** Asks the process that has a port; answered with nothing when there is none. */
+  | { readonly ask: 'dial'; readonly port: number; readonly request: HttpRequest }
+  | { readonly ask: 'respond'; readonly to: string; readonly reply: PortReply }
   /** What programs keep for the next time, by name. */
   | { readonly ask: 'recall'; readonly name: string }
   | { readonly ask: 'remember'; readonly name: string; readonly value: unknown }
   | { readonly ask: 'random' };
+
+/** What a process at a port answers; a proxy lets the request through to the API server, with its own credentials. */
+export type PortReply = HttpReply | { readonly relayAs: Identity };
 
 /** Who a request comes from. */
 export interface Identity {
@@ -63,6 +87,9 @@ export type Happening =
   | { readonly type: 'end'; readonly stream: number; readonly answer?: Answer }
   /** Without text nobody will type any more. */
   | { readonly type: 'line'; readonly text?: string }
+  /** Another process has dialled a port that this one listens on. */
+  | { readonly type: 'request'; readonly from: string; readonly port: number; readonly request: HttpRequest }
+  | { readonly type: 'done'; readonly stream: number; readonly result: unknown }
   | { readonly type: 'time' };
 
 export interface Ended {
@@ -125,9 +152,22 @@ export function* listDirectory(path: string): Run<readonly string[] | undefined>
   return (yield { ask: 'list', path }) as readonly string[] | undefined;
 }
 
-export function* runCommand(source: string, env?: Readonly<Record<string, string>>): Run<Ended> {
-  return (yield { ask: 'run', source, ...(env && { env }) }) as Ended;
+export function* runCommand(source: string, host?: string): Run<Ended> {
+  return (yield { ask: 'run', source, ...(host && { host }) }) as Ended;
 }
+
+/** Has something done on a node, or without one in the laptop's own network; undefined when the node does not answer. */
+export function* errand<Kind extends keyof Errands>(
+  invocation: Invocation,
+  asked: Errand & { readonly kind: Kind },
+  host?: string,
+): Run<Errands[Kind]['result'] | undefined> {
+  yield { ask: 'errand', errand: asked, ...(host && { host }) };
+  const happening = yield* next(invocation.now() + ERRAND_PATIENCE_MS);
+  return happening.type === 'done' ? (happening.result as Errands[Kind]['result']) : undefined;
+}
+
+const ERRAND_PATIENCE_MS = 15_000;
 
 export function* recall(name: string): Run<unknown> {
   return yield { ask: 'recall', name };

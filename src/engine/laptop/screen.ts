@@ -1,5 +1,5 @@
 import type { TerminalView } from '../door.ts';
-import { editorOf, foregroundOf } from './foreground.ts';
+import { foregroundOf, waitingAt } from './foreground.ts';
 import type { Laptop, Piece, Terminal, Waits } from './state.ts';
 
 /** Pieces are filled up to about this length, and so many are kept: the rest has scrolled away. */
@@ -31,16 +31,20 @@ export function show(laptop: Laptop, id: string, text: string): void {
 /** A terminal as others see it, with what it has shown since so many characters. */
 export function viewTerminal(laptop: Laptop | undefined, id: string, since: number): TerminalView {
   const terminal = laptop?.terminals.get(id);
+  const all = [...(laptop?.terminals.keys() ?? [])].sort();
   if (laptop === undefined || terminal === undefined)
-    return { id, from: 0, text: '', waitsFor: 'command', status: 0, isClosed: true };
+    return { id, from: 0, all, text: '', waitsFor: 'command', status: 0, isClosed: true };
   const { isClosed = false } = terminal;
   const process = laptop.processes.get(foregroundOf(laptop, id) ?? '');
   const takesLine = process?.ask?.ask === 'next' && process.ask.line === true;
-  const editor = editorOf(laptop, id)?.file;
+  const edit = waitingAt(laptop, id, 'edit')?.ask;
+  const editor = edit && { path: edit.path, text: edit.text };
+  const download = waitingAt(laptop, id, 'download')?.ask.url;
   const busy = editor !== undefined ? 'editor' : takesLine ? 'line' : 'nothing';
   const waitsFor = terminal.waitsFor === 'nothing' ? busy : terminal.waitsFor;
-  const status = laptop.shells.get(id)?.state.status ?? 0;
-  return { id, ...shownSince(laptop, id, terminal, since), waitsFor, status, isClosed, ...(editor && { editor }) };
+  const { state, host } = laptop.shells.get(id) ?? {};
+  const more = { ...(editor && { editor }), ...(download && { download }), ...(host && { host }) };
+  return { id, all, ...shownSince(laptop, id, terminal, since), waitsFor, status: state?.status ?? 0, isClosed, ...more };
 }
 
 function shownSince(laptop: Laptop, id: string, terminal: Terminal, since: number): Piece {

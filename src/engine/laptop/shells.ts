@@ -1,3 +1,5 @@
+import { promptOf } from './logins.ts';
+import { addJob, JOB_COMMANDS, reportJobs, stop } from './jobs.ts';
 import { cancel, timer } from '../kernel/types.ts';
 import { builtins } from '../shell/builtins.ts';
 import { isUnfinished } from '../shell/interactive.ts';
@@ -5,13 +7,13 @@ import { runShell } from '../shell/run.ts';
 import { isShell } from '../shell/shells.ts';
 import type { ShellWait } from '../shell/state.ts';
 import type { Answer, Io, ShellWorld } from '../shell/world.ts';
-import { type Desk, SHELL_TIMER } from './desk.ts';
-import { listDirectory, makeDirectory, readFile, removePath, writeFile } from './files.ts';
+import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
+import { listDirectory, makeDirectory, pathOn, readFile, removePath, writeFile } from './files.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
 import { nextLine } from './typing.ts';
 
-const PROMPT = '$ ';
+const HISTORY_KEPT = 200;
 const MORE_PROMPT = '> ';
 /** What a pipe or a `$(...)` takes. */
 const CAPTURE_MAX = 16_000_000;
@@ -31,7 +33,7 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
   switch (wait.for) {
     case 'program':
       // One that has only been started has not run yet.
-      if (laptop.processes.get(wait.id)?.ask === undefined) tasks.push({ process: wait.id });
+      if (laptop.processes.get(wait.id)?.ask === undefined) launch(desk, wait.id);
       break;
     case 'line':
       readCommand(desk, id);
@@ -53,8 +55,15 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
   }
 }
 
+/** Lets a process that has just been started run, now or after a breath. */
+function launch(desk: Desk, process: string): void {
+  if (desk.allowance-- > 0) desk.tasks.push({ process });
+  else desk.effects.push(timer(PROCESS_TIMER + process, BREATH_MS));
+}
+
 /** The next complete command that was typed, or a prompt for it. */
-export function readCommand({ laptop, tasks }: Desk, id: string): void {
+function readCommand(desk: Desk, id: string): void {
+  const { laptop, tasks } = desk;
   for (;;) {
     const terminal = laptop.terminals.get(id);
     if (terminal === undefined) {
@@ -62,10 +71,14 @@ export function readCommand({ laptop, tasks }: Desk, id: string): void {
       tasks.push({ shell: id, answer: { for: 'line' } });
       return;
     }
-    const { unfinished, waitsFor } = terminal;
+    const { unfinished, waitsFor, typed, endMark } = terminal;
+    if (typed.includes('\n') && endMark === undefined && desk.allowance-- <= 0) {
+      desk.effects.push(timer(SHELL_TIMER + id, BREATH_MS));
+      return;
+    }
     const prompt = unfinished === '' ? 'command' : 'more';
     if (waitsFor !== prompt) {
-      show(laptop, id, unfinished === '' ? PROMPT : MORE_PROMPT);
+      show(laptop, id, unfinished === '' ? promptOf(laptop.shells.get(id) as Shell) : MORE_PROMPT);
       waitFor(laptop, id, prompt);
     }
     const line = nextLine(laptop, id);
@@ -74,42 +87,65 @@ export function readCommand({ laptop, tasks }: Desk, id: string): void {
       tasks.push({ shell: id, answer: { for: 'line' } });
       return;
     }
-    const text = unfinished + (line.text ?? '');
-    const isWhole = !isUnfinished(text);
-    const now = laptop.terminals.get(id) as Terminal;
-    laptop.terminals.set(id, { ...now, unfinished: isWhole ? '' : `${text}\n`, waitsFor: 'nothing' });
-    if (!isWhole) continue;
+    const text = addLine(desk, id, line.text);
+    if (text === undefined) continue;
+    show(laptop, id, reportJobs(laptop, id, 'ended'));
     tasks.push({ shell: id, answer: { for: 'line', text } });
     return;
   }
 }
 
-/** A shell is over: whoever it ran for is told, or its terminal is closed. */
-function end({ laptop, tasks, effects }: Desk, id: string, code: number): void {
+/** Adds a line to the command that is being typed, and gives the command when it is whole or nothing more will come. */
+function addLine({ laptop }: Desk, id: string, line: string | undefined): string | undefined {
+  const { endMark: open, ...terminal } = laptop.terminals.get(id) as Terminal;
+  const text = terminal.unfinished + (line ?? '');
+  const isInside = open !== undefined && line?.trim() !== open;
+  if (line !== undefined && (isInside || isUnfinished(text))) {
+    const endMark = isInside ? open : /^[^'"#<]*<<-?\s*['"]?([A-Za-z_]+)(?![^\s'"])/.exec(line)?.[1];
+    laptop.terminals.set(id, { ...terminal, unfinished: `${text}\n`, waitsFor: 'nothing', ...(endMark && { endMark }) });
+    return undefined;
+  }
+  const history = text.trim() === '' ? terminal.history : [...terminal.history, text].slice(-HISTORY_KEPT);
+  laptop.terminals.set(id, { ...terminal, history, unfinished: '', waitsFor: 'nothing' });
+  return text;
+}
+
+/** A shell is over, and its jobs with it: whoever it ran for is told, or its terminal is closed. */
+function end(desk: Desk, id: string, code: number): void {
+  const { laptop, tasks, effects } = desk;
   const shell = laptop.shells.delete(id) as Shell;
   effects.push(cancel(SHELL_TIMER + id));
+  for (const { process } of shell.jobs) stop(desk, process);
   if (shell.owner !== undefined) {
     tasks.push({ process: shell.owner, reply: { out: shell.said, code } });
     return;
   }
   show(laptop, id, 'exit\n');
+  const login = shell.outer?.state.pending?.wait;
+  if (shell.outer !== undefined && login?.for === 'program') {
+    laptop.shells.set(id, shell.outer);
+    waitFor(laptop, id, 'nothing');
+    tasks.push({ process: login.id, reply: code });
+    return;
+  }
   laptop.terminals.set(id, { ...(laptop.terminals.get(id) as Terminal), isClosed: true, waitsFor: 'nothing' });
 }
 
 function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorld {
   const { laptop, env } = desk;
   const { files } = laptop;
+  const { host } = laptop.shells.get(id) as Shell;
   return {
     now: env.now,
     wallNow: env.wallNow,
     random: () => env.random(),
-    hostname: 'laptop',
+    hostname: host ?? 'laptop',
     captureMax: CAPTURE_MAX,
-    readFile: (path) => readFile(files, path),
-    writeFile: (path, text, append) => writeFile(files, path, text, append),
-    remove: (path) => removePath(files, path),
-    list: (path) => listDirectory(files, path),
-    makeDirectory: (path) => makeDirectory(files, path),
+    readFile: (path) => readFile(files, pathOn(host, path)),
+    writeFile: (path, text, append) => writeFile(files, pathOn(host, path), text, append),
+    remove: (path) => removePath(files, pathOn(host, path)),
+    list: (path) => listDirectory(files, pathOn(host, path)),
+    makeDirectory: (path) => makeDirectory(files, pathOn(host, path)),
     start: (argv, io) => (io.answer?.for === 'program' ? hear(io, speaker) : start(desk, id, argv, io)),
     leave: (wait, io) => leave(desk, id, wait, io),
   };
@@ -125,10 +161,24 @@ function hear({ answer, out, err }: Io, process = ''): number | ShellWait {
   return answer.code ?? { for: 'program', id: process };
 }
 
-function start({ laptop, programs, env }: Desk, shell: string, argv: readonly string[], io: Io) {
+/** Everybody here may do everything: what follows `sudo` just runs. */
+function sudo(desk: Desk, shell: string, args: readonly string[], io: Io): number | ShellWait {
+  const at = args.findIndex((arg) => !/^-|^\w+=/.test(arg));
+  const name = args[at] ?? 'su';
+  if (name === 'su') return 0;
+  const outcome = start(desk, shell, args.slice(at), io) ?? builtins[name]?.(args.slice(at), io);
+  if (outcome === undefined) io.err(`sudo: ${name}: type it without sudo, which nothing here needs`);
+  return outcome ?? 1;
+}
+
+function start(desk: Desk, shell: string, argv: readonly string[], io: Io): number | ShellWait | undefined {
+  const { laptop, programs, env } = desk;
+  const { host, terminal, owner } = laptop.shells.get(shell) as Shell;
   const [path = ''] = argv;
   const name = path.slice(path.lastIndexOf('/') + 1);
-  if (!Object.hasOwn(programs, name)) {
+  if (name === 'sudo') return sudo(desk, shell, argv.slice(1), io);
+  if (Object.hasOwn(JOB_COMMANDS, name)) return JOB_COMMANDS[name]?.(desk, shell, argv.slice(1), io);
+  if (!Object.hasOwn(programs, name) || (programs[name]?.isOnNodes && host === undefined)) {
     if (Object.hasOwn(builtins, name) || isShell(path)) return undefined;
     io.err(`bash: ${path}: command not found`);
     return 127;
@@ -140,7 +190,9 @@ function start({ laptop, programs, env }: Desk, shell: string, argv: readonly st
     env: variables as Record<string, string>,
     cwd: io.cwd,
     ...(io.isPiped && { input: io.input() }),
-    isSeen: !io.isCaptured && laptop.shells.get(shell)?.owner === undefined,
+    isSeen: !io.isCaptured && owner === undefined,
+    ...(host && { host }),
+    size: (laptop.terminals.get(terminal) as Terminal).size,
     shell,
     startedAt: env.wallNow,
     told: 0,
@@ -149,15 +201,8 @@ function start({ laptop, programs, env }: Desk, shell: string, argv: readonly st
   return { for: 'program', id } as const;
 }
 
-/** `&`: the process goes on, and the shell does not wait for it. */
-function leave({ laptop, tasks }: Desk, id: string, wait: ShellWait, io: Io): void {
+function leave(desk: Desk, id: string, wait: ShellWait, io: Io): void {
   if (wait.for !== 'program') return;
-  const shell = laptop.shells.get(id) as Shell;
-  const job = 1 + Math.max(0, ...Object.keys(shell.jobs).map(Number));
-  laptop.shells.set(id, { ...shell, jobs: { ...shell.jobs, [job]: wait.id } });
-  io.err(`[${job}] ${PROCESS_BASE + Number(wait.id)}`);
-  tasks.push({ process: wait.id });
+  addJob(desk.laptop, id, wait.id, io);
+  launch(desk, wait.id);
 }
-
-/** Process ids look like those of a computer that has been on for a while. */
-const PROCESS_BASE = 16_000;

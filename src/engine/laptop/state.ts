@@ -1,3 +1,4 @@
+import type { TerminalSize } from '../door.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 import type { ShellState } from '../shell/state.ts';
 import type { Ask, Happening } from './program.ts';
@@ -33,6 +34,11 @@ export interface Terminal {
   /** The lines of a command that is not complete. */
   readonly unfinished: string;
   readonly waitsFor: Waits;
+  /** The word that ends the here-document in `unfinished`: no other line can complete the command. */
+  readonly endMark?: string;
+  /** The last commands, oldest first. */
+  readonly history: readonly string[];
+  readonly size: TerminalSize;
   /** How many characters it has shown. */
   readonly length: number;
   readonly firstPiece: number;
@@ -54,8 +60,20 @@ export interface Shell {
   /** The process that it runs a command line for, which gets what it says. */
   readonly owner?: string;
   readonly said: string;
-  /** Processes in the background, by the number of their job. */
-  readonly jobs: Readonly<Record<string, string>>;
+  /** Processes in the background, oldest first. */
+  readonly jobs: readonly Job[];
+  /** The node on which it runs. */
+  readonly host?: string;
+  /** The shell that had the terminal before `ssh`, and gets it back. */
+  readonly outer?: Shell;
+}
+
+export interface Job {
+  readonly number: number;
+  readonly process: string;
+  readonly line: string;
+  /** `Done`, `Exit 1`, `Terminated`: it is over, and nobody has been told yet. */
+  readonly end?: string;
 }
 
 /** A program that is under way. */
@@ -66,6 +84,10 @@ export interface Process {
   readonly input?: string;
   readonly isSeen: boolean;
   readonly shell: string;
+  readonly host?: string;
+  readonly size: TerminalSize;
+  /** Ports of its computer that it listens on. */
+  readonly ports?: readonly number[];
   readonly startedAt: number;
   /** What it waits for; absent before it has run. */
   readonly ask?: Ask;

@@ -4,6 +4,7 @@ import type { Laptop, Terminal } from './state.ts';
 
 /** Ctrl-D: nobody will type any more. */
 const END = '\x04';
+const LINE_END = new RegExp(`[\n${END}]`);
 
 /** What was typed; without text it was the end. */
 export interface Line {
@@ -20,7 +21,7 @@ export function takeLine(laptop: Laptop, process: string): Line | undefined {
 /** Takes a line off what was typed, and shows it. */
 export function nextLine(laptop: Laptop, id: string): Line | undefined {
   const { typed } = laptop.terminals.get(id) as Terminal;
-  const end = [...typed].findIndex((c) => c === '\n' || c === END);
+  const end = typed.search(LINE_END);
   if (end < 0) return undefined;
   const isEnd = typed.charAt(end) === END;
   // Behind a text the key only sends that text.

@@ -1,54 +1,57 @@
 import type { StreamData } from '../client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../client/messages.ts';
 import { type Body, cancel, type Message } from '../kernel/types.ts';
-import { interruptShell, startInteractive } from '../shell/interactive.ts';
+import type { TerminalSize } from '../door.ts';
+import { interruptShell } from '../shell/interactive.ts';
 import type { Said } from '../shell/world.ts';
-import { answer, happened, type ProcessTag, release } from './asks.ts';
+import { answer, goOnWith, notify, type ProcessTag, release } from './asks.ts';
 import { type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
-import { makeDirectory } from './files.ts';
-import { editorOf, foregroundOf } from './foreground.ts';
+import type { ErrandDone } from './errands.ts';
+import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
+import { endJob, stop } from './jobs.ts';
+import { logIn, promptOf } from './logins.ts';
 import { forget, goOn } from './process.ts';
 import type { Happening } from './program.ts';
 import { show } from './screen.ts';
 import { runShellOf } from './shells.ts';
-import type { Process, Shell, Terminal } from './state.ts';
+import type { Process, Terminal } from './state.ts';
 
-export const HOME = '/home/user';
+const USUAL_SIZE: TerminalSize = { columns: 120, rows: 30 };
 
 /** Ctrl-C and Ctrl-D, as a terminal sends them. */
 const INTERRUPT = '\x03';
 
 /** Takes what somebody types at a terminal, which is opened by that. A line counts when its end is typed. */
-export function type(desk: Desk, id: string, text: string): void {
+export function type(desk: Desk, id: string, text: string, size?: TerminalSize): void {
   const { laptop } = desk;
   if (!laptop.terminals.has(id) || laptop.terminals.get(id)?.isClosed) openTerminal(desk, id);
   const parts = text.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split(INTERRUPT);
   parts.forEach((part, i) => {
     if (i > 0) interrupt(desk, id);
     const terminal = laptop.terminals.get(id) as Terminal;
-    laptop.terminals.set(id, { ...terminal, typed: terminal.typed + part });
+    laptop.terminals.set(id, { ...terminal, typed: terminal.typed + part, size: isSize(size) ? size : terminal.size });
     listen(desk, id);
     work(desk);
   });
 }
 
-/** The program that has opened an editor goes on with what was saved. */
-export function leaveEditor(desk: Desk, terminal: string, text: string | undefined): void {
-  const process = editorOf(desk.laptop, terminal)?.id;
-  if (process !== undefined) desk.tasks.push({ process, reply: text });
+const isSize = (size?: TerminalSize): size is TerminalSize =>
+  [size?.columns ?? 0, size?.rows ?? 0].every((count) => Number.isInteger(count) && count > 0 && count <= 1000);
+
+/** The program that waits for an editor or a download goes on with what came of it. */
+export function bring(desk: Desk, terminal: string, what: Outside, reply: unknown): void {
+  const process = waitingAt(desk.laptop, terminal, what)?.id;
+  if (process !== undefined) desk.tasks.push({ process, reply });
   work(desk);
 }
 
 function openTerminal(desk: Desk, id: string): void {
   const { laptop } = desk;
   const before = laptop.terminals.get(id);
-  for (const folder of [HOME, '/tmp']) makeDirectory(laptop.files, folder);
-  const fresh = { length: 0, firstPiece: 0, lastPiece: 0 };
+  const fresh = { length: 0, firstPiece: 0, lastPiece: 0, history: [], size: USUAL_SIZE };
   const { isClosed: _, ...kept } = { ...fresh, ...before, typed: '', unfinished: '' };
   laptop.terminals.set(id, { ...kept, waitsFor: 'nothing' });
-  const state = { ...startInteractive({ HOME, USER: 'user' }), cwd: HOME };
-  laptop.shells.set(id, { state, terminal: id, said: '', jobs: {} });
-  desk.tasks.push({ shell: id });
+  logIn(desk, id);
   work(desk);
 }
 
@@ -62,13 +65,13 @@ function listen(desk: Desk, id: string): void {
 
 function interrupt(desk: Desk, id: string): void {
   const { laptop } = desk;
-  const shell = laptop.shells.get(id) as Shell;
+  const shell = laptop.shells.get(id);
+  if (shell === undefined) return;
   const process = foregroundOf(laptop, id);
   const waiting = laptop.processes.get(process ?? '');
   show(laptop, id, '^C\n');
   if (process !== undefined && waiting?.ask?.ask === 'next' && waiting.ask.keys) {
-    laptop.processes.set(process, { ...waiting, inbox: [...waiting.inbox, { type: 'line', text: INTERRUPT }] });
-    goOnWith(desk, process);
+    notify(desk, process, { type: 'line', text: INTERRUPT });
     work(desk);
     return;
   }
@@ -76,27 +79,10 @@ function interrupt(desk: Desk, id: string): void {
   if (process !== undefined) stop(desk, process);
   desk.effects.push(cancel(SHELL_TIMER + id));
   laptop.shells.set(id, { ...shell, state: interruptShell(shell.state, status) });
-  laptop.terminals.set(id, {
-    ...(laptop.terminals.get(id) as Terminal),
-    typed: '',
-    unfinished: '',
-    waitsFor: 'nothing',
-  });
+  const { endMark: _, ...terminal } = laptop.terminals.get(id) as Terminal;
+  laptop.terminals.set(id, { ...terminal, typed: '', unfinished: '', waitsFor: 'nothing' });
   desk.tasks.push({ shell: id });
-}
-
-/** Ends a process, and the shells that run for it with all that runs in them. */
-function stop(desk: Desk, id: string): void {
-  const { laptop } = desk;
-  for (const [name, shell] of [...laptop.shells.entries()]) {
-    if (shell.owner !== id) continue;
-    laptop.shells.delete(name);
-    desk.effects.push(cancel(SHELL_TIMER + name));
-    const { pending } = shell.state;
-    if (pending?.wait.for === 'program') stop(desk, pending.wait.id);
-  }
-  release(desk, id);
-  forget(laptop, id);
+  work(desk);
 }
 
 /** An answer to a request of a process. */
@@ -108,10 +94,12 @@ export function takeAnswer(desk: Desk, { process }: ProcessTag, reply: Answer): 
 /** A message for one of the streams that are open, or a timer; false: it is for somebody else. */
 export function hear(desk: Desk, { id, body, periodic }: Message): boolean {
   const { laptop } = desk;
+  // One for the laptop's own network: it is done when it has arrived.
+  if (body.type === 'errand') return true;
   if (body.type === 'timer') {
     const { key } = body as unknown as { key: string };
     if (key.startsWith(SHELL_TIMER)) desk.tasks.push({ shell: key.slice(SHELL_TIMER.length) });
-    else if (key.startsWith(PROCESS_TIMER)) goOnWith(desk, key.slice(PROCESS_TIMER.length));
+    else if (key.startsWith(PROCESS_TIMER)) wake(desk, key.slice(PROCESS_TIMER.length));
     else return false;
     work(desk);
     return true;
@@ -120,10 +108,8 @@ export function hear(desk: Desk, { id, body, periodic }: Message): boolean {
   const owner = laptop.streams.get(stream)?.process;
   if (owner === undefined) return false;
   const happening = happeningOf(body, Number(stream), id, periodic);
-  if (happening.type === 'end') laptop.streams.delete(stream);
-  const process = laptop.processes.get(owner) as Process;
-  laptop.processes.set(owner, { ...process, inbox: [...process.inbox, happening] });
-  goOnWith(desk, owner);
+  if (happening.type === 'end' || happening.type === 'done') laptop.streams.delete(stream);
+  notify(desk, owner, happening);
   work(desk);
   return true;
 }
@@ -132,6 +118,8 @@ function happeningOf(body: Body, stream: number, cause: number, periodic: boolea
   switch (body.type) {
     case 'watchEvents':
       return { type: 'events', stream, events: (body as unknown as WatchEvents).events };
+    case 'errandDone':
+      return { type: 'done', stream, result: (body as ErrandDone).result };
     case 'streamData':
       return { type: 'data', stream, text: (body as StreamData).text };
     case 'apiResponse': {
@@ -145,12 +133,10 @@ function happeningOf(body: Body, stream: number, cause: number, periodic: boolea
   }
 }
 
-/** A process that waits for the next thing to happen gets it, if there is one. */
-function goOnWith(desk: Desk, id: string): void {
-  const ask = desk.laptop.processes.get(id)?.ask;
-  if (ask?.ask !== 'next') return;
-  const reply = happened(desk, id, ask);
-  if (reply !== undefined) desk.tasks.push({ process: id, reply });
+/** Its time has come: to begin, or to wait no longer. */
+function wake(desk: Desk, process: string): void {
+  if (desk.laptop.processes.get(process)?.ask === undefined) desk.tasks.push({ process });
+  else goOnWith(desk, process);
 }
 
 /** Lets shells and processes go on until all of them wait. */
@@ -179,13 +165,13 @@ function runProcess(desk: Desk, id: string, reply: unknown): void {
     release(desk, id);
     forget(laptop, id);
   }
-  if (said.length > 0 || code !== undefined) tell(desk, process.shell, id, said, code);
+  if (said.length > 0 || code !== undefined) tell(desk, process, id, said, code);
 }
 
 /** What a process says goes where its shell wants it; from the background it comes between everything else. */
 function tell(
   { laptop, tasks }: Desk,
-  name: string,
+  { shell: name, isSeen }: Process,
   id: string,
   said: readonly Said[],
   code: number | undefined,
@@ -198,8 +184,9 @@ function tell(
     return;
   }
   if (shell === undefined) return;
-  for (const { text } of said) show(laptop, shell.terminal, text);
-  if (code === undefined) return;
-  const jobs = Object.entries(shell.jobs).filter(([, process]) => process !== id);
-  laptop.shells.set(name, { ...shell, jobs: Object.fromEntries(jobs) });
+  const text = isSeen ? said.map((one) => one.text).join('') : '';
+  // At a prompt it takes the prompt's line, and the prompt comes again below.
+  const isPrompted = text !== '' && laptop.terminals.get(name)?.waitsFor === 'command';
+  show(laptop, shell.terminal, isPrompted ? `\r\x1b[K${text}${promptOf(shell)}` : text);
+  if (code !== undefined) endJob(laptop, name, id, code === 0 ? 'Done' : `Exit ${code}`);
 }

@@ -49,8 +49,13 @@ export function takeInput(state: ContainerdState, input: StreamInput, env: Env):
   const id = String(input.streamId);
   const follower = state.followers.get(id);
   if (follower === undefined) {
-    const key = [...state.execs.entries()].find(([, { requestId }]) => requestId === input.streamId)?.[0];
-    return key === undefined ? [] : typeInto(state, key, input, env);
+    const [key, exec] = [...state.execs.entries()].find(([, { requestId }]) => requestId === input.streamId) ?? [];
+    if (key === undefined || exec === undefined) return [];
+    if (input.size && exec.session?.tty) {
+      const vars = { ...exec.shell.vars, COLUMNS: String(input.size.columns), LINES: String(input.size.rows) };
+      state.execs.set(key, { ...exec, shell: { ...exec.shell, vars } });
+    }
+    return typeInto(state, key, input, env);
   }
   if (input.isOver) state.followers.delete(id);
   else state.followers.set(id, { ...follower, isPrompted: false });

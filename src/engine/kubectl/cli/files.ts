@@ -1,7 +1,8 @@
+import { download, NOT_FETCHED, statusLine } from '../../laptop/http.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
-import { listDirectory, type Run, readFile } from '../../laptop/program.ts';
+import { listDirectory, nextOrLine, type Run, readFile } from '../../laptop/program.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -55,11 +56,11 @@ function* textsOf(kubectl: Kubectl, names: readonly string[]): Run<readonly Text
   const texts: Text[] = [];
   for (const name of names) {
     if (name === '-') {
-      texts.push({ text: invocation.input ?? '', source: 'STDIN' });
+      texts.push({ text: invocation.input ?? (yield* typedText()), source: 'STDIN' });
       continue;
     }
     if (/^https?:\/\//.test(name)) {
-      texts.push({ text: yield* download(name), source: name });
+      texts.push({ text: yield* textAt(kubectl, name), source: name });
       continue;
     }
     const path = absolute(invocation, name);
@@ -74,6 +75,15 @@ function* textsOf(kubectl: Kubectl, names: readonly string[]): Run<readonly Text
     texts.push(...inside);
   }
   return texts;
+}
+
+/** All lines until Ctrl-D. */
+function* typedText(): Run<string> {
+  for (let text = ''; ; ) {
+    const line = yield* nextOrLine();
+    if (line.type !== 'line' || line.text === undefined) return text;
+    text += `${line.text}\n`;
+  }
 }
 
 /** The manifests in a folder, by name; undefined when there is none. */
@@ -91,10 +101,11 @@ function* filesIn(path: string, name: string, isDeep: boolean): Run<Text[] | und
   return texts;
 }
 
-function* download(url: string): Run<string> {
-  const text = yield* readFile(url);
-  if (text === undefined)
-    throw wrong(`unable to read URL ${JSON.stringify(url)}, server reported 404 Not Found, status code=404`);
+function* textAt({ invocation }: Kubectl, url: string): Run<string> {
+  const { status, text } = yield* download(invocation, url);
+  if (status === 0) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
+  if (status !== 200)
+    throw wrong(`unable to read URL ${JSON.stringify(url)}, server reported ${statusLine(status)}, status code=${status}`);
   return text;
 }
 

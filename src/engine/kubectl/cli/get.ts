@@ -1,3 +1,4 @@
+import { apiCallOf } from '../../laptop/http.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { close, next, open, type Run } from '../../laptop/program.ts';
 import { type Resource, singularName } from './discovery.ts';
@@ -27,13 +28,7 @@ export function* get(kubectl: Kubectl): Run {
 }
 
 function* getRaw(kubectl: Kubectl, raw: string): Run {
-  const [path = '', query = ''] = raw.split(/\?([\s\S]*)/);
-  const parsed: Record<string, string> = {};
-  for (const pair of query.split('&').filter(Boolean)) {
-    const [name = '', value = ''] = pair.split(/=([\s\S]*)/, 2).map(decodeURIComponent);
-    parsed[name] = value;
-  }
-  const body = yield* kubectl.get<unknown>(path, parsed);
+  const body = yield* kubectl.call<unknown>(apiCallOf({ method: 'GET', path: raw, headers: {} }));
   kubectl.out(typeof body === 'string' ? body : `${JSON.stringify(body)}\n`);
   return 0;
 }

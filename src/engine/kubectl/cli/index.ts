@@ -1,7 +1,8 @@
 import type { Invocation, Run } from '../../laptop/program.ts';
 import { Failure } from './failure.ts';
-import { ALIASES, COMMANDS } from './flag-table.ts';
-import { type Flags, parseFlags } from './flags.ts';
+import { commandOf } from './commands.ts';
+import { globalHelp, helpOf, unknownCommand } from './help.ts';
+import { parseFlags } from './flags.ts';
 import { Kubectl } from './kubectl.ts';
 import { VERBS } from './verbs.ts';
 
@@ -9,10 +10,10 @@ import { VERBS } from './verbs.ts';
 export function* kubectl(invocation: Invocation): Run {
   try {
     const { command, rest } = commandOf(invocation.argv.slice(1));
+    if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? '')) throw unknownCommand(rest[0] as string);
     const flags = parseFlags(command, rest);
     for (const remark of flags.remarks) invocation.err(`${remark}\n`);
-    const act = VERBS[command];
-    if (act === undefined) throw unknown(command, flags);
+    const act = (!flags.isOn('help') && VERBS[command]) || help;
     const result = act(new Kubectl(invocation, command, flags));
     return typeof result === 'number' ? result : yield* result;
   } catch (error) {
@@ -22,29 +23,14 @@ export function* kubectl(invocation: Invocation): Run {
   }
 }
 
-/** The command that the first words name, however many it has; flags may stand before it. */
-function commandOf(words: readonly string[]): { command: string; rest: readonly string[] } {
-  const rest = [...words];
-  let command = '';
-  for (let at = 0; at < rest.length; ) {
-    const word = rest[at] as string;
-    if (word === '--') break;
-    if (word.startsWith('-')) {
-      // Only flags of every command can stand here, and these take a value.
-      at += /^(-[ns]|--[\w-]+)$/.test(word) && !/^--(help|insecure-|match-|warnings-|disable-)/.test(word) ? 2 : 1;
-      continue;
-    }
-    const longer = `${command} ${word}`.trimStart();
-    const known = ALIASES[longer] ?? longer;
-    if (!Object.hasOwn(COMMANDS, known)) break;
-    command = known;
-    rest.splice(at, 1);
-  }
-  return { command, rest };
-}
-
-function unknown(command: string, { args }: Flags): Failure {
-  const [word] = args;
-  if (command !== '' || word === undefined) return new Failure(`error: kubectl ${command} is not modelled`);
-  return new Failure(`error: unknown command ${JSON.stringify(word)} for "kubectl"`);
+/** For `--help`, and for a command that only has others under it. */
+function help(kubectl: Kubectl): number {
+  const { command, args, flags } = kubectl;
+  const [word, ...rest] = args;
+  if (word === undefined || (command !== '' && flags.isOn('help'))) kubectl.out(helpOf(command));
+  else if (command !== '') throw kubectl.usage(`unknown command ${JSON.stringify(args.join(' '))}`);
+  else if (word === 'help') kubectl.out(helpOf(commandOf(rest).command));
+  else if (word === 'options') kubectl.out(globalHelp());
+  else throw unknownCommand(word);
+  return command === '' || flags.isOn('help') ? 0 : 1;
 }

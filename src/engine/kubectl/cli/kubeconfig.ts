@@ -1,3 +1,4 @@
+import { userIn } from '../../laptop/credentials.ts';
 import { decodeBase64 } from '../../api/base64.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
@@ -5,8 +6,6 @@ import { type Identity, type Invocation, type Run, readFile } from '../../laptop
 import { wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
 
-/** Where kind makes the API server of a cluster reachable. */
-export const SERVER = 'https://127.0.0.1:39011';
 
 interface Named {
   readonly name: string;
@@ -45,11 +44,30 @@ export interface Access {
 
 export function pathOf(invocation: Invocation, flags: Flags): string {
   const { env } = invocation;
-  return absolute(invocation, flags.text('kubeconfig') || env.KUBECONFIG || `${env.HOME ?? ''}/.kube/config`);
+  return absolute(invocation, flags.text('kubeconfig') || env.KUBECONFIG?.split(':').find(Boolean) || `${env.HOME ?? ''}/.kube/config`);
 }
 
+/** Of several files in `KUBECONFIG` the first one that says something counts. */
 export function* readKubeconfig(invocation: Invocation, flags: Flags): Run<Kubeconfig> {
-  const path = pathOf(invocation, flags);
+  let config = yield* readOne(pathOf(invocation, flags), flags);
+  const others = flags.has('kubeconfig') ? [] : (invocation.env.KUBECONFIG ?? '').split(':').filter(Boolean).slice(1);
+  for (const path of others) {
+    const more = yield* readOne(absolute(invocation, path), flags);
+    config = {
+      ...config,
+      'current-context': config['current-context'] || more['current-context'],
+      clusters: joinedByName(config.clusters, more.clusters),
+      contexts: joinedByName(config.contexts, more.contexts),
+      users: joinedByName(config.users, more.users),
+    };
+  }
+  return config;
+}
+
+const joinedByName = <Entry extends Named>(first?: readonly Entry[], second?: readonly Entry[]): Entry[] =>
+  [...(first ?? []), ...(second ?? [])].filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
+
+function* readOne(path: string, flags: Flags): Run<Kubeconfig> {
   const text = yield* readFile(path);
   if (text === undefined) {
     if (flags.has('kubeconfig')) throw wrong(`stat ${flags.text('kubeconfig')}: no such file or directory`);
@@ -61,7 +79,8 @@ export function* readKubeconfig(invocation: Invocation, flags: Flags): Run<Kubec
 }
 
 /** The context that a command uses, after its flags. */
-export function accessOf(config: Kubeconfig, flags: Flags): Access {
+export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
+  const config = yield* readKubeconfig(invocation, flags);
   const name = flags.text('context') || config['current-context'] || '';
   const entry = config.contexts?.find((context) => context.name === name);
   if (entry === undefined && flags.has('context')) throw wrong(`context ${JSON.stringify(name)} does not exist`);
@@ -70,11 +89,17 @@ export function accessOf(config: Kubeconfig, flags: Flags): Access {
   const cluster = config.clusters?.find((candidate) => candidate.name === clusterName)?.cluster;
   const userName = flags.everywhere('user') || context.user;
   const user = config.users?.find((candidate) => candidate.name === userName)?.user;
+  const file = flags.everywhere('client-certificate') || (user?.['client-certificate'] as string | undefined);
+  const certificate = file
+    ? yield* readFile(absolute(invocation, file))
+    : decodeBase64(user?.['client-certificate-data'] ?? '');
+  if (certificate === undefined)
+    throw wrong(`unable to read client-cert ${file} for ${userName} due to open ${file}: no such file or directory`);
   return {
     server: flags.everywhere('server') || cluster?.server || 'http://localhost:8080',
     namespace: flags.text('namespace') || context.namespace || 'default',
     identity: {
-      user: nameOf(flags.everywhere('token') || user?.token, user?.['client-certificate-data']),
+      user: userIn(flags.everywhere('token') || user?.token, certificate),
       ...asOf(flags),
     },
   };
@@ -88,15 +113,4 @@ function asOf(flags: Flags): Pick<Identity, 'impersonate'> {
   return user === '' ? {} : { impersonate: { user, ...(groups.length > 0 && { groups }) } };
 }
 
-/** Whom credentials name: the subject of a token, or the one in a certificate. */
-function nameOf(token: string | undefined, certificate: string | undefined): string {
-  if (token) return subjectOfToken(token) ?? '';
-  if (certificate === undefined) return '';
-  const body = decodeBase64(certificate).replace(/-----[^-]+-----|\s/g, '');
-  return /CN=([^,/\n]+)/.exec(decodeBase64(body))?.[1] ?? '';
-}
 
-function subjectOfToken(token: string): string | undefined {
-  const payload = token.split('.')[1]?.replaceAll('-', '+').replaceAll('_', '/');
-  return payload && /"sub":"([^"]+)"/.exec(decodeBase64(payload))?.[1];
-}

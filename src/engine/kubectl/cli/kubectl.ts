@@ -1,10 +1,12 @@
+import { logExchange, logStart } from './verbose.ts';
+import { isApiServer, SERVER } from '../../laptop/credentials.ts';
 import type { Status } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { Answer, Call } from '../../client/messages.ts';
 import { type Identity, type Invocation, type Run, request } from '../../laptop/program.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
-import { type Access, accessOf, readKubeconfig, SERVER } from './kubeconfig.ts';
+import { type Access, accessOf } from './kubeconfig.ts';
 
 /** One command of kubectl at work: what was typed, and its way to the server. */
 export class Kubectl {
@@ -50,7 +52,10 @@ See 'kubectl ${command} -h' for help and examples`);
   }
 
   *context(): Run<Access> {
-    this.access ??= accessOf(yield* readKubeconfig(this.invocation, this.flags), this.flags);
+    if (this.access === undefined) {
+      this.access = yield* accessOf(this.invocation, this.flags);
+      logStart(this.invocation, this.flags);
+    }
     return this.access;
   }
 
@@ -61,7 +66,9 @@ See 'kubectl ${command} -h' for help and examples`);
   /** Asks the server, and gives back whatever it answers; ends the command when it cannot be reached. */
   *ask(call: Call, timeoutMs?: number): Run<Answer> {
     const identity = yield* this.reach();
-    const answer = yield* request(call, identity, timeoutMs);
+    const since = this.invocation.now();
+    const answer = yield* request(call, identity, timeoutMs ?? (this.flags.duration('request-timeout') || undefined));
+    logExchange(this.invocation, this.flags, call, answer, since);
     for (const warning of answer.warnings ?? []) this.warn(warning);
     if (answer.status === 0) throw unreachable(answer);
     return answer;
@@ -81,7 +88,7 @@ See 'kubectl ${command} -h' for help and examples`);
   /** As whom it speaks; ends the command when there is no way to the server that the configuration names. */
   *reach(): Run<Identity> {
     const { server, identity } = yield* this.context();
-    if (server === SERVER) return identity;
+    if (isApiServer(server)) return identity;
     const [, host = server] = /^\w+:\/\/([^/]+)/.exec(server) ?? [];
     const name = host.replace(/:\d+$/, '');
     if (name === 'localhost' || /^[\d.]+$/.test(name))

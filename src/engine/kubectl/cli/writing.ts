@@ -1,5 +1,5 @@
+import { log } from './verbose.ts';
 import type { KubernetesObject } from '../../api/object.ts';
-import { toRFC3339Micro } from '../../api/time.ts';
 import type { Call } from '../../client/messages.ts';
 import type { Run } from '../../laptop/program.ts';
 import { withLastApplied } from '../last-applied.ts';
@@ -14,22 +14,18 @@ export function dryRunOf(kubectl: Kubectl): DryRun {
   const text = kubectl.flags.text('dry-run') || 'none';
   if (text === 'none' || text === 'client' || text === 'server') return text;
   if (text === 'unchanged') {
-    warnLog(kubectl, 'helpers.go:720', '--dry-run is deprecated and can be replaced with --dry-run=client.');
+    log(kubectl.invocation, 'W', 'helpers.go:720', '--dry-run is deprecated and can be replaced with --dry-run=client.');
     return 'client';
   }
   if (text !== 'true' && text !== 'false')
     throw wrong(`Invalid dry-run value (${text}). Must be "none", "server", or "client".`);
   const instead = text === 'true' ? 'client' : 'none';
   const advice = `is deprecated (boolean value) and can be replaced with --dry-run=${instead}.`;
-  warnLog(kubectl, 'helpers.go:734', `--dry-run=${text} ${advice}`);
+  log(kubectl.invocation, 'W', 'helpers.go:734', `--dry-run=${text} ${advice}`);
   return instead;
 }
 
-/** A line of kubectl's own log. */
-export function warnLog({ invocation }: Kubectl, source: string, text: string): void {
-  const [, month, day, time] = /-(\d+)-(\d+)T(.*)Z/.exec(toRFC3339Micro(invocation.now())) ?? [];
-  invocation.err(`W${month}${day} ${time}   16561 ${source}] ${text}\n`);
-}
+
 
 /** Says what was done with an object: in words, or as `-o` asks. */
 export function* reporterOf(kubectl: Kubectl, dryRun: DryRun): Run<(object: KubernetesObject, done: string) => void> {

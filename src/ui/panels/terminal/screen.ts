@@ -1,86 +1,123 @@
-import { createStore } from 'zustand/vanilla';
-import type { TerminalView } from '../../../engine/door.ts';
-import { attempt, cluster, isConnected } from '../../store/cluster.ts';
-import { mirror } from '../../store/mirror.ts';
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal } from '@xterm/xterm';
+import '@xterm/xterm/css/xterm.css';
+import { onColoursChanged } from '../../shared/colours.ts';
+import { FAINT, painted, RESET, TYPED, themeNow } from './paint.ts';
+import { openStrictly } from './strict-styles.ts';
+import { terminals } from './terminals.ts';
 
-/** What is kept of each terminal; the engine remembers more. */
-const MOST = 200_000;
-
-interface Screen {
-  /** All that is shown; its last line is what it asks with. */
+/** The line that is being written, and what stands beside it. */
+export interface Draft {
   readonly text: string;
-  /** How many characters the terminal has shown, also those that are no longer kept. */
-  readonly length: number;
-  readonly waitsFor: TerminalView['waitsFor'];
+  readonly caret: number;
+  readonly hasFocus: boolean;
+  /** Behind the cursor, as long as nothing was ever typed. */
+  readonly hint: string;
+  /** Below the line: completions, or why a paste was refused. */
+  readonly note: string;
 }
 
-const EMPTY: Screen = { text: '', length: 0, waitsFor: 'command' };
+const [SAVE_CURSOR, RESTORE_CURSOR, ERASE_BELOW, ERASE_ALL] = ['\x1b7', '\x1b8', '\r\x1b[J', '\x1bc'];
 
-interface Terminals {
-  readonly ids: readonly string[];
-  readonly current: string;
-  readonly screens: Readonly<Record<string, Screen>>;
-}
-
-export const terminals = createStore<Terminals>(() => ({ ids: ['1'], current: '1', screens: {} }));
-
-export const screenOf = ({ screens, current }: Terminals): Screen => screens[current] ?? EMPTY;
-
-/** Lines end with a line feed; Ctrl-C is `\x03`. */
-export const type = (text: string): void =>
-  void attempt({ act: 'type', terminal: terminals.getState().current, text }).then(read);
-
-export function openAnother(): void {
-  terminals.setState(({ ids }) => {
-    const id = String(ids.length + 1);
-    return { ids: [...ids, id], current: id };
+/** Draws the current terminal with xterm.js: whole lines once, and the last one anew with what is typed behind it. */
+export class Screen {
+  readonly xterm = new Terminal({
+    convertEol: true,
+    drawBoldTextInBrightColors: false,
+    fontWeightBold: 600,
+    lineHeight: 1.2,
+    scrollback: 5000,
   });
-  read();
-}
+  private readonly stops: (() => void)[];
+  private draft: Draft = { text: '', caret: 0, hasFocus: false, hint: '', note: '' };
+  /** How many characters have been drawn for good, and of which edition. */
+  private drawn = { edition: -1, length: 0 };
+  private state: 'idle' | 'drawing' | 'behind' = 'idle';
 
-let isAsking = false;
-let isStale = false;
-
-/** Gets what is new; at a moment of the past a terminal shows what it showed then. */
-export function read(): void {
-  isStale = true;
-  if (!isAsking) void readOn();
-}
-
-async function readOn(): Promise<void> {
-  isAsking = true;
-  while (isStale && isConnected()) {
-    isStale = false;
-    const { current: id } = terminals.getState();
-    const known = terminals.getState().screens[id] ?? EMPTY;
-    const { run, branch, epoch } = mirror;
-    const answer = await cluster().query({ ask: 'terminal', id, since: known.length });
-    if (run !== mirror.run || branch !== mirror.branch || epoch !== mirror.epoch) isStale = true;
-    else if (answer.from < known.length) put(id, EMPTY);
-    else if (answer.text !== '' || answer.waitsFor !== known.waitsFor) {
-      const text = (known.text + answer.text).slice(-MOST);
-      put(id, { text, length: answer.from + answer.text.length, waitsFor: answer.waitsFor });
-      continue;
-    }
-    if (answer.from < known.length) isStale = true;
+  constructor(
+    private readonly host: HTMLElement,
+    private readonly marked: RegExp | undefined,
+  ) {
+    const { xterm } = this;
+    const fit = new FitAddon();
+    const fitIn = (): void => this.fitIn(fit);
+    const observer = new ResizeObserver(fitIn);
+    xterm.loadAddon(fit);
+    this.stops = [
+      openStrictly(xterm, host),
+      onColoursChanged(fitIn),
+      terminals.subscribe(() => this.draw()),
+      () => observer.disconnect(),
+    ];
+    // It draws no cursor before it has had the focus once. From then on the keyboard belongs to the command line.
+    xterm.focus();
+    xterm.textarea?.setAttribute('tabindex', '-1');
+    fitIn();
+    observer.observe(host);
   }
-  isAsking = false;
-}
 
-const put = (id: string, screen: Screen): void =>
-  terminals.setState(({ screens }) => ({ screens: { ...screens, [id]: screen } }));
+  close(): void {
+    for (const stop of this.stops) stop();
+    this.xterm.dispose();
+  }
 
-/** Another run has other terminals. */
-export function followEngine(): () => void {
-  read();
-  const stops = [
-    mirror.subscribe('now', read),
-    mirror.subscribe('place', () => {
-      terminals.setState({ screens: {} });
-      read();
-    }),
-  ];
-  return () => {
-    for (const stop of stops) stop();
-  };
+  show(draft: Draft): void {
+    if (draft.text !== this.draft.text) this.xterm.scrollToBottom();
+    this.draft = draft;
+    this.xterm.options.cursorInactiveStyle = draft.hasFocus ? 'block' : 'outline';
+    this.draw();
+  }
+
+  private fitIn(fit: FitAddon): void {
+    const { xterm } = this;
+    const { fontFamily, fontSize } = getComputedStyle(this.host);
+    xterm.options = { theme: themeNow(), fontFamily, fontSize: Number.parseFloat(fontSize) };
+    const { cols, rows } = xterm;
+    fit.fit();
+    if (xterm.cols !== cols || xterm.rows !== rows) this.drawn = { edition: -1, length: 0 };
+    terminals.setState({ size: { columns: xterm.cols, rows: xterm.rows } });
+  }
+
+  /** One write at a time: where the cursor is, is known only when the last one is through. */
+  private draw(): void {
+    if (this.state !== 'idle') {
+      this.state = 'behind';
+      return;
+    }
+    const { shown, edition } = terminals.getState();
+    const { text = '', from = 0, isClosed = true } = shown ?? {};
+    const isNew = edition !== this.drawn.edition;
+    const fresh = text.slice(isNew ? 0 : Math.max(0, this.drawn.length - from));
+    const lineStart = fresh.lastIndexOf('\n') + 1;
+    // What is too long for a prompt is not drawn again with every key.
+    const end = fresh.length - lineStart > this.xterm.cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
+    const whole = painted(fresh.slice(0, end), this.marked) + (end > lineStart ? '\n' : '');
+    const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');
+    this.drawn = { edition, length: from + text.length - (fresh.length - end) };
+    this.state = 'drawing';
+    this.xterm.write((isNew ? ERASE_ALL : this.backToLineStart()) + whole + last, () => {
+      const isBehind = this.state === 'behind';
+      this.state = 'idle';
+      if (isBehind) this.draw();
+    });
+  }
+
+  private backToLineStart(): string {
+    const buffer = this.xterm.buffer.active;
+    let up = 0;
+    while (buffer.getLine(buffer.baseY + buffer.cursorY - up)?.isWrapped) up++;
+    return '\x1b[A'.repeat(up) + ERASE_BELOW;
+  }
+
+  /** It has to fit on the screen, for the cursor cannot go above it. */
+  private lastLine(prompt: string, isFirst: boolean): string {
+    const { text, caret, hint, note } = this.draft;
+    const room = this.xterm.cols * Math.max(1, this.xterm.rows - 3);
+    const before = text.slice(Math.max(0, caret - room), caret);
+    const after = text.slice(caret, caret + room - before.length);
+    const below = note && `\n${note.slice(0, room - before.length - after.length)}`;
+    const beside = isFirst && text === '' ? `  ${hint}` : '';
+    // The space takes the cursor to the next row when this one is just full.
+    return `${painted(prompt)}${TYPED}${before} \b${SAVE_CURSOR}${after}${RESET}${FAINT}${beside}${below}${RESTORE_CURSOR}${RESET}`;
+  }
 }

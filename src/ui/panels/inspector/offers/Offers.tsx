@@ -1,3 +1,4 @@
+import { RunButton } from '../../terminal/RunButton.tsx';
 import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../engine/api/generated/types.ts';
 import type { Input } from '../../../../worker/protocol.ts';
@@ -63,6 +64,7 @@ function Row({ line, children }: { readonly line: string; readonly children: Rea
   return (
     <li className={styles.offer}>
       <div className={styles.act}>{children}</div>
+<div className={styles.command}>
       <code className={styles.line}>
         {line.split(' ').map((word, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never change places.
@@ -72,6 +74,8 @@ function Row({ line, children }: { readonly line: string; readonly children: Rea
           </Fragment>
         ))}
       </code>
+<RunButton line={line} />
+</div>
     </li>
   );
 }

@@ -1,0 +1,49 @@
+import { absolute } from '../paths.ts';
+import { errand, type Invocation, type Program, type Run, runCommand, writeFile } from '../program.ts';
+
+/** `ssh NODE [COMMAND]`: a shell as root on one of the cluster's machines. */
+export function* ssh(invocation: Invocation, args: readonly string[] = invocation.argv.slice(1)): Run {
+  const at = args.findIndex((arg, i) => !arg.startsWith('-') && !/^-[ilop]$/.test(args[i - 1] ?? ''));
+  const name = args[at]?.replace(/.*@/, '');
+  const fail = (why: string): number => {
+    invocation.err(`${why}\n`);
+    return 255;
+  };
+  if (name === undefined) return fail('usage: ssh NODE [command]');
+  const host = yield* errand(invocation, { kind: 'find', name });
+  if (!host) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`);
+  const files = yield* errand(invocation, { kind: 'files' }, host);
+  if (files === undefined) return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
+  yield { ask: 'install', host, files };
+  const command = args.slice(at + 1).join(' ').replace(/^-- |^(\/bin\/)?(ba)?sh$/, '') || invocation.input;
+  if (command === undefined) return (yield { ask: 'login', host }) as number;
+  const { out, code } = yield* runCommand(command, host);
+  invocation.out(out);
+  return code;
+}
+
+/** `docker exec` is how people get on a node of kind. */
+export function* docker(invocation: Invocation): Run {
+  const [, verb, ...args] = invocation.argv;
+  const quoted = (arg: string): string => (/^[\w./=:-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`);
+  if (verb === 'exec') return yield* ssh(invocation, args.slice(args.findIndex((arg) => !arg.startsWith('-'))).map(quoted));
+  invocation.err('docker: only `docker exec -it NODE bash` works here; on a node, crictl shows the containers.\n');
+  return 1;
+}
+
+function* runOnNode(invocation: Invocation): Run {
+  const { argv, host } = invocation;
+  const lost = { err: `${host} does not answer; exit leaves it.\n`, code: 255, out: '', files: {} };
+  const { out = '', err = '', code = 0, files = {} } = (yield* errand(invocation, { kind: 'tool', argv }, host)) ?? lost;
+  for (const [path, text] of Object.entries(files)) {
+    if (yield* writeFile(absolute(invocation, path), text)) continue;
+    invocation.err(`Error: could not open ${path}\n`);
+    return 1;
+  }
+  invocation.out(out);
+  invocation.err(err);
+  return code;
+}
+
+/** Any tool that looks into a node: the node itself runs it. */
+export const nodeTool: Program = Object.assign(runOnNode, { isOnNodes: true });

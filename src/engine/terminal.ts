@@ -1,0 +1,35 @@
+import { completions } from './kubectl/cli/complete.ts';
+import { kubectl } from './kubectl/cli/index.ts';
+import { adminConfig, SERVER } from './laptop/credentials.ts';
+import { HOME } from './laptop/desk.ts';
+import { install } from './laptop/files.ts';
+import { laptopWith } from './laptop/index.ts';
+import { addLaptop } from './laptop/part.ts';
+import type { Programs } from './laptop/program.ts';
+import { PROGRAMS } from './laptop/programs/index.ts';
+import { nodeTool } from './laptop/programs/ssh.ts';
+import { type Laptop, newLaptop } from './laptop/state.ts';
+import { runErrand, TOOLS } from './node-tools/index.ts';
+
+const programs: Programs = {
+  kubectl: Object.assign(kubectl, { interrupted: 1 }),
+  ...PROGRAMS,
+  ...Object.fromEntries(Object.keys(TOOLS).map((name) => [name, nodeTool])),
+};
+
+/** Puts the terminal into the engine: until then nobody can type. */
+export function loadTerminal(): void {
+  addLaptop({
+    ...laptopWith(programs),
+    create,
+    runErrand,
+    complete: (laptop, terminal, line, list) => completions({ laptop, terminal, list, programs }, line),
+  });
+}
+
+/** With what `kind create cluster` leaves on the user's computer. */
+function create(): Laptop {
+  const laptop = newLaptop();
+  install(laptop.files, undefined, { [`${HOME}/.kube/config`]: adminConfig(SERVER, 'kind-kind') });
+  return laptop;
+}
