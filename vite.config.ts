@@ -20,15 +20,19 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
+/** The page with the terminal may fetch what somebody types there: `kubectl apply -f https://...`. */
+const policyOf = (path: string): string =>
+  path === '/index.html' ? CONTENT_SECURITY_POLICY.replace("connect-src 'self'", '$& https:') : CONTENT_SECURITY_POLICY;
+
 /** Only in the build: the dev server puts scripts of its own into the page. */
 function contentSecurityPolicy(): Plugin {
   return {
     name: 'content-security-policy',
     apply: 'build',
-    transformIndexHtml: () => [
+    transformIndexHtml: (_html, { path }) => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
+        attrs: { 'http-equiv': 'Content-Security-Policy', content: policyOf(path) },
         injectTo: 'head-prepend',
       },
     ],

@@ -396,6 +396,8 @@ function titleOf(input: Input): string {
       return 'heal';
     case 'type':
       return input.text.trim().split('\n')[0] ?? '';
+    case 'download':
+      return 'download';
     case 'leaveEditor':
       return input.text === undefined ? 'leave the editor' : 'save and leave the editor';
     case 'ask':

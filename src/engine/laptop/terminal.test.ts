@@ -50,7 +50,10 @@ describe('a terminal of the laptop', () => {
       expect(cluster.terminal(TERMINAL).waitsFor).toBe('nothing');
       cluster.submitTyped(TERMINAL, '\x03');
       cluster.advance(10);
-      expect(cluster.terminal(TERMINAL)).toMatchObject({ waitsFor: 'command', status: 130 });
+      expect(cluster.terminal(TERMINAL)).toMatchObject({
+        waitsFor: 'command',
+        status: command.startsWith('kubectl') ? 1 : 130,
+      });
       expect(cluster.terminal(TERMINAL).text.endsWith('^C\n$ ')).toBe(true);
     }
   });

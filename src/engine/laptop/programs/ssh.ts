@@ -1,3 +1,4 @@
+import type { ToolResult } from '../errands.ts';
 import { absolute } from '../paths.ts';
 import { errand, type Invocation, type Program, type Run, runCommand, writeFile } from '../program.ts';
 
@@ -15,7 +16,11 @@ export function* ssh(invocation: Invocation, args: readonly string[] = invocatio
   const files = yield* errand(invocation, { kind: 'files' }, host);
   if (files === undefined) return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
   yield { ask: 'install', host, files };
-  const command = args.slice(at + 1).join(' ').replace(/^-- |^(\/bin\/)?(ba)?sh$/, '') || invocation.input;
+  const command =
+    args
+      .slice(at + 1)
+      .join(' ')
+      .replace(/^-- |^(\/bin\/)?(ba)?sh$/, '') || invocation.input;
   if (command === undefined) return (yield { ask: 'login', host }) as number;
   const { out, code } = yield* runCommand(command, host);
   invocation.out(out);
@@ -26,15 +31,21 @@ export function* ssh(invocation: Invocation, args: readonly string[] = invocatio
 export function* docker(invocation: Invocation): Run {
   const [, verb, ...args] = invocation.argv;
   const quoted = (arg: string): string => (/^[\w./=:-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`);
-  if (verb === 'exec') return yield* ssh(invocation, args.slice(args.findIndex((arg) => !arg.startsWith('-'))).map(quoted));
+  if (verb === 'exec')
+    return yield* ssh(invocation, args.slice(args.findIndex((arg) => !arg.startsWith('-'))).map(quoted));
   invocation.err('docker: only `docker exec -it NODE bash` works here; on a node, crictl shows the containers.\n');
   return 1;
 }
 
 function* runOnNode(invocation: Invocation): Run {
   const { argv, host } = invocation;
-  const lost = { err: `${host} does not answer; exit leaves it.\n`, code: 255, out: '', files: {} };
-  const { out = '', err = '', code = 0, files = {} } = (yield* errand(invocation, { kind: 'tool', argv }, host)) ?? lost;
+  const lost: ToolResult = { err: `${host} does not answer; exit leaves it.\n`, code: 255 };
+  const {
+    out = '',
+    err = '',
+    code = 0,
+    files = {},
+  } = (yield* errand(invocation, { kind: 'tool', argv }, host)) ?? lost;
   for (const [path, text] of Object.entries(files)) {
     if (yield* writeFile(absolute(invocation, path), text)) continue;
     invocation.err(`Error: could not open ${path}\n`);

@@ -1,5 +1,6 @@
 import type { Call } from '../../../words/facts.ts';
 import type { Body } from '../../kernel/types.ts';
+import type { ErrandRequest } from '../../laptop/errands.ts';
 import { always, type MessageType, type MessageTypes, messageType, whole } from './type.ts';
 
 /** What the user does. */
@@ -11,6 +12,13 @@ export const ACTS: MessageTypes = {
     light: whole,
     carries: always,
   }),
+  errand: messageType<ErrandRequest>({
+    traffic: 'user',
+    label: ({ body: { errand } }) =>
+      errand.kind === 'tool' ? errand.argv.join(' ') : errand.kind === 'http' ? 'curl' : 'ssh',
+    light: whole,
+  }),
+  errandDone: { traffic: 'user', label: () => 'output' },
   plan: deed('plan'),
   fault: deed('fault'),
   heal: deed('heal'),

@@ -115,7 +115,9 @@ export class Screen {
     const room = this.xterm.cols * Math.max(1, this.xterm.rows - 3);
     const before = text.slice(Math.max(0, caret - room), caret);
     const after = text.slice(caret, caret + room - before.length);
-    const below = note && `\n${note.slice(0, room - before.length - after.length)}`;
+    const rowsLeft = Math.ceil((room - before.length - after.length) / this.xterm.cols);
+    const rows = note.match(new RegExp(`\\S.{0,${this.xterm.cols - 2}}(?= |$)`, 'g')) ?? [];
+    const below = ['', ...rows.slice(0, rowsLeft)].join('\n');
     const beside = isFirst && text === '' ? `  ${hint}` : '';
     // The space takes the cursor to the next row when this one is just full.
     return `${painted(prompt)}${TYPED}${before} \b${SAVE_CURSOR}${after}${RESET}${FAINT}${beside}${below}${RESTORE_CURSOR}${RESET}`;

@@ -8,32 +8,34 @@ export function openStrictly(terminal: Terminal, inside: HTMLElement): () => voi
   const sheets: CSSStyleSheet[] = [];
   const create = document.createElement.bind(document);
   const createElement = (tag: string): HTMLElement => {
-    if (tag === 'span') return Object.assign(create(tag), { setAttribute });
     if (tag !== 'style') return create(tag);
     const sheet = new CSSStyleSheet();
     sheets.push(sheet);
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
     return Object.defineProperty(create('template'), 'textContent', { set: (css: string) => sheet.replaceSync(css) });
   };
-  terminal.options.documentOverride = new Proxy(document, {
-    get: (real, name) => {
-      const value: unknown = name === 'createElement' ? createElement : Reflect.get(real, name);
-      return typeof value === 'function' ? value.bind(real) : value;
-    },
-  });
-  // Its scroll bar asks the page's own document, whatever the option says.
+  // Not by its option `documentOverride`: parts of it ask the page's own document all the same.
   Object.assign(document, { createElement });
   try {
     terminal.open(inside);
   } finally {
     Reflect.deleteProperty(document, 'createElement');
   }
+  (terminal as unknown as Insides)._core._renderService._renderer.value._rowFactory._addStyle = (cell, style) => {
+    cell.style.cssText += style;
+  };
   return () => {
     document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => !sheets.includes(sheet));
   };
 }
 
-function setAttribute(this: HTMLElement, name: string, value: string): void {
-  if (name === 'style') this.style.cssText = value;
-  else Element.prototype.setAttribute.call(this, name, value);
+/** Where it colours selected text. That is no public part of it: e2e/terminal.spec.ts notices when it moves. */
+interface Insides {
+  readonly _core: {
+    readonly _renderService: {
+      readonly _renderer: {
+        readonly value: { readonly _rowFactory: { _addStyle(cell: HTMLElement, style: string): void } };
+      };
+    };
+  };
 }
