@@ -15,7 +15,7 @@ export function install(files: Files, host: string | undefined, texts: Readonly<
 }
 
 /** A node's kubelet does not read its configuration again, so nobody is led to think that they have changed it. */
-const READ_ONLY = /^[^/]+:\/(etc\/kubernetes|var\/lib\/kubelet)(\/|$)/;
+export const READ_ONLY = /^[^/]+:\/(etc\/kubernetes|var\/lib\/kubelet)(\/|$)/;
 const isRoot = (path: string): boolean => path === '/' || !path.includes('/');
 
 /** Content of a file; undefined if there is none. */

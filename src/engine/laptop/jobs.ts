@@ -67,7 +67,10 @@ const kill: Command = (desk, id, args, io) => {
   const codes = args
     .filter((arg) => !arg.startsWith('-'))
     .map((arg) => {
-      const job = runningIn(desk, id).findLast((one) => [`%${one.number}`, '%', '%%', pidOf(one.process)].includes(arg));
+      const job = runningIn(desk, id).findLast((one) =>
+        [`%${one.number}`, '%', '%%', pidOf(one.process)].includes(arg),
+      );
+      if (job === undefined && io.signalJob(arg, 'TERM')) return 0;
       if (job !== undefined) terminate(desk, id, job);
       else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
       return job === undefined ? 1 : 0;

@@ -1,3 +1,4 @@
+import { Failure } from '../shell/failure.ts';
 import type { Said } from '../shell/world.ts';
 import type { Ask, Invocation, Programs, Run } from './program.ts';
 import type { Laptop, Process } from './state.ts';
@@ -53,6 +54,7 @@ function move(run: Run, isFirst: boolean, reply: unknown): { value?: unknown; do
   try {
     return isFirst ? run.next() : run.next(reply);
   } catch (error) {
+    if (error instanceof Failure) return { failed: `${error.message}\n` };
     return { failed: `panic: ${error instanceof Error ? error.message : String(error)}\n` };
   }
 }

@@ -1,14 +1,14 @@
-import { promptOf } from './logins.ts';
-import { addJob, JOB_COMMANDS, reportJobs, stop } from './jobs.ts';
 import { cancel, timer } from '../kernel/types.ts';
 import { builtins } from '../shell/builtins.ts';
 import { isUnfinished } from '../shell/interactive.ts';
 import { runShell } from '../shell/run.ts';
 import { isShell } from '../shell/shells.ts';
-import type { ShellWait } from '../shell/state.ts';
-import type { Answer, Io, ShellWorld } from '../shell/world.ts';
+import { quoted, type ShellWait } from '../shell/state.ts';
+import type { Answer, Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
-import { listDirectory, makeDirectory, pathOn, readFile, removePath, writeFile } from './files.ts';
+import { listDirectory, makeDirectory, pathOn, READ_ONLY, readFile, removePath, writeFile } from './files.ts';
+import { addJob, JOB_COMMANDS, reportJobs, stop } from './jobs.ts';
+import { promptOf } from './logins.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
 import { nextLine } from './typing.ts';
@@ -102,7 +102,12 @@ function addLine({ laptop }: Desk, id: string, line: string | undefined): string
   const isInside = open !== undefined && line?.trim() !== open;
   if (line !== undefined && (isInside || isUnfinished(text))) {
     const endMark = isInside ? open : /^[^'"#<]*<<-?\s*['"]?([A-Za-z_]+)(?![^\s'"])/.exec(line)?.[1];
-    laptop.terminals.set(id, { ...terminal, unfinished: `${text}\n`, waitsFor: 'nothing', ...(endMark && { endMark }) });
+    laptop.terminals.set(id, {
+      ...terminal,
+      unfinished: `${text}\n`,
+      waitsFor: 'nothing',
+      ...(endMark && { endMark }),
+    });
     return undefined;
   }
   const history = text.trim() === '' ? terminal.history : [...terminal.history, text].slice(-HISTORY_KEPT);
@@ -141,6 +146,8 @@ function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorl
     random: () => env.random(),
     hostname: host ?? 'laptop',
     captureMax: CAPTURE_MAX,
+    has: (name) => isInstalled(desk, host, name) || Object.hasOwn(builtins, name) || isShell(name),
+    refusal: (path) => (READ_ONLY.test(pathOn(host, path)) ? 'Read-only file system' : undefined),
     readFile: (path) => readFile(files, pathOn(host, path)),
     writeFile: (path, text, append) => writeFile(files, pathOn(host, path), text, append),
     remove: (path) => removePath(files, pathOn(host, path)),
@@ -162,27 +169,22 @@ function hear({ answer, out, err }: Io, process = ''): number | ShellWait {
 }
 
 /** Everybody here may do everything: what follows `sudo` just runs. */
-function sudo(desk: Desk, shell: string, args: readonly string[], io: Io): number | ShellWait {
+function sudo(args: readonly string[]): Outcome {
   const at = args.findIndex((arg) => !/^-|^\w+=/.test(arg));
-  const name = args[at] ?? 'su';
-  if (name === 'su') return 0;
-  const outcome = start(desk, shell, args.slice(at), io) ?? builtins[name]?.(args.slice(at), io);
-  if (outcome === undefined) io.err(`sudo: ${name}: type it without sudo, which nothing here needs`);
-  return outcome ?? 1;
+  return (args[at] ?? 'su') === 'su' ? 0 : { script: quoted(args.slice(at)) };
 }
 
-function start(desk: Desk, shell: string, argv: readonly string[], io: Io): number | ShellWait | undefined {
-  const { laptop, programs, env } = desk;
+const isInstalled = ({ programs }: Desk, host: string | undefined, name: string): boolean =>
+  Object.hasOwn(programs, name) && (host !== undefined || !programs[name]?.isOnNodes);
+
+function start(desk: Desk, shell: string, argv: readonly string[], io: Io): Outcome | undefined {
+  const { laptop, env } = desk;
   const { host, terminal, owner } = laptop.shells.get(shell) as Shell;
   const [path = ''] = argv;
   const name = path.slice(path.lastIndexOf('/') + 1);
-  if (name === 'sudo') return sudo(desk, shell, argv.slice(1), io);
+  if (name === 'sudo') return sudo(argv.slice(1));
   if (Object.hasOwn(JOB_COMMANDS, name)) return JOB_COMMANDS[name]?.(desk, shell, argv.slice(1), io);
-  if (!Object.hasOwn(programs, name) || (programs[name]?.isOnNodes && host === undefined)) {
-    if (Object.hasOwn(builtins, name) || isShell(path)) return undefined;
-    io.err(`bash: ${path}: command not found`);
-    return 127;
-  }
+  if (!isInstalled(desk, host, name)) return undefined;
   const id = String(laptop.nextProcess++);
   const variables = Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2)));
   laptop.processes.set(id, {

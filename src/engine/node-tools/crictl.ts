@@ -2,21 +2,22 @@ import { toRFC3339 } from '../api/time.ts';
 import type { StopContainer } from '../cri/messages.ts';
 import { align } from '../kubectl/cli/print/tab-writer.ts';
 import type { ToolResult } from '../laptop/errands.ts';
-import { type Options, readOptions } from '../laptop/options.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import { readLog } from '../runtime/logs.ts';
 import type { Container, ContainerdState } from '../runtime/state.ts';
+import { type Options, readOptions } from '../shell/tools/options.ts';
 import { pidOf, startOf, UNITS } from './systemd.ts';
 import { failure, lines, only, type Tool, type Visit } from './tool.ts';
 
 const short = (id = ''): string => id.replace('sha256:', '').slice(0, 13);
-const titled = (state: string): string => (state === 'NOTREADY' ? 'NotReady' : state.charAt(0) + state.slice(1).toLowerCase());
+const titled = (state: string): string =>
+  state === 'NOTREADY' ? 'NotReady' : state.charAt(0) + state.slice(1).toLowerCase();
 const fatal = (why: string): ToolResult => failure(`FATA[0000] ${why}`);
 
 /** What containerd has on a node. Source: kubernetes-sigs/cri-tools cmd/crictl */
-export const crictl: Tool = (visit, args) => {
-  const options = readOptions(args, 'name namespace p pod s state label tail r runtime-endpoint o output t timeout');
-  const [verb = '', ...ids] = options.words;
+export const crictl: Tool = (visit, argv) => {
+  const options = readOptions(argv, 'name namespace p pod s state label tail r runtime-endpoint o output t timeout');
+  const [verb = '', ...ids] = options.operands;
   const runtime = visit.kernel.state<ContainerdState>(`containerd@${visit.config.name}`);
   if (runtime === undefined)
     return fatal('validate service connection: dial unix /run/containerd/containerd.sock: connect: connection refused');
@@ -28,20 +29,37 @@ export const crictl: Tool = (visit, args) => {
   const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
   const missing = ids[found.indexOf(undefined)];
   if (missing !== undefined)
-    return fatal(`rpc error: code = NotFound desc = an error occurred when try to find container "${missing}": not found`);
+    return fatal(
+      `rpc error: code = NotFound desc = an error occurred when try to find container "${missing}": not found`,
+    );
   return { out: found.map((one) => withContainer(visit, runtime, one as Container, options)).join('') };
 };
 
 function withContainer(visit: Visit, runtime: ContainerdState, container: Container, options: Options): string {
   const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;
-  const [verb] = options.words;
-  if (verb === 'logs') return readLog(runtime, container, Number(options.get('tail')) || undefined, options.has('timestamps'));
+  const [verb] = options.operands;
+  if (verb === 'logs')
+    return readLog(runtime, container, Number(options.value('tail')) || undefined, options.has('timestamps'));
   if (verb === 'stop') {
-    visit.tell<StopContainer>('containerd', { type: 'stopContainer', requestId: 0, containerId: id, timeoutSeconds: 0 });
+    visit.tell<StopContainer>('containerd', {
+      type: 'stopContainer',
+      requestId: 0,
+      containerId: id,
+      timeoutSeconds: 0,
+    });
     return `${short(id)}\n`;
   }
   const { name, attempt, command, args, envs } = config;
-  const status = { id, metadata: { attempt, name }, state: `CONTAINER_${state}`, startedAt: toRFC3339(startedAt), exitCode, reason, image: { image }, imageRef };
+  const status = {
+    id,
+    metadata: { attempt, name },
+    state: `CONTAINER_${state}`,
+    startedAt: toRFC3339(startedAt),
+    exitCode,
+    reason,
+    image: { image },
+    imageRef,
+  };
   const info = { sandboxID: container.podSandboxId, pid: pidOf(id, startedAt), config: { command, args, envs } };
   return `${JSON.stringify({ info, status }, null, 2)}\n`;
 }
@@ -49,38 +67,78 @@ function withContainer(visit: Visit, runtime: ContainerdState, container: Contai
 /** Each row begins with its whole id, which is all that `-q` prints. */
 function table(options: Options, titles: string, rows: readonly (readonly (string | number)[])[]): ToolResult {
   if (options.has('q', 'quiet')) return lines(rows.map(([id]) => String(id)));
-  return { out: align([titles, ...rows.map((row) => row.slice(1).join('\t')), ''].join('\n'), { minWidth: 20, padding: 3 }) };
+  return {
+    out: align([titles, ...rows.map((row) => row.slice(1).join('\t')), ''].join('\n'), { minWidth: 20, padding: 3 }),
+  };
 }
 
-const isWanted = ({ get }: Options, name: string, namespace: string, state: string): boolean =>
-  `^${name}$`.includes(get('name') ?? '') && namespace.includes(get('namespace') ?? '') && (get('s', 'state') ?? state).toUpperCase() === state;
+const isWanted = ({ value }: Options, name: string, namespace: string, state: string): boolean =>
+  `^${name}$`.includes(value('name') ?? '') &&
+  namespace.includes(value('namespace') ?? '') &&
+  (value('s', 'state') ?? state).toUpperCase() === state;
 
-const newestFirst = <Row extends { readonly createdAt: number }>(rows: Iterable<Row>): Row[] => [...rows].sort((a, b) => b.createdAt - a.createdAt);
+const newestFirst = <Row extends { readonly createdAt: number }>(rows: Iterable<Row>): Row[] =>
+  [...rows].sort((a, b) => b.createdAt - a.createdAt);
 
 function containers(runtime: ContainerdState, options: Options, now: number): ToolResult {
-  const rows = newestFirst(runtime.containers.values()).flatMap(({ id, image, createdAt, state, config, podSandboxId }) => {
-    const { name = '', namespace = '' } = runtime.sandboxes.get(podSandboxId)?.config ?? {};
-    if (state !== 'RUNNING' && !options.has('a', 'all', 's', 'state')) return [];
-    if (!isWanted(options, config.name, namespace, state) || !podSandboxId.startsWith(options.get('p', 'pod') ?? '')) return [];
-    return [[id, short(id), short(runtime.images.get(image)?.id), ago(now - createdAt), titled(state), config.name, config.attempt, short(podSandboxId), name, namespace]];
-  });
+  const rows = newestFirst(runtime.containers.values()).flatMap(
+    ({ id, image, createdAt, state, config, podSandboxId }) => {
+      const { name = '', namespace = '' } = runtime.sandboxes.get(podSandboxId)?.config ?? {};
+      if (state !== 'RUNNING' && !options.has('a', 'all', 's', 'state')) return [];
+      if (
+        !isWanted(options, config.name, namespace, state) ||
+        !podSandboxId.startsWith(options.value('p', 'pod') ?? '')
+      )
+        return [];
+      return [
+        [
+          id,
+          short(id),
+          short(runtime.images.get(image)?.id),
+          ago(now - createdAt),
+          titled(state),
+          config.name,
+          config.attempt,
+          short(podSandboxId),
+          name,
+          namespace,
+        ],
+      ];
+    },
+  );
   return table(options, 'CONTAINER\tIMAGE\tCREATED\tSTATE\tNAME\tATTEMPT\tPOD ID\tPOD\tNAMESPACE', rows);
 }
 
 function pods(runtime: ContainerdState, options: Options, now: number): ToolResult {
   const rows = newestFirst(runtime.sandboxes.values())
     .filter(({ config, state }) => isWanted(options, config.name, config.namespace, state))
-    .filter(({ config }) => options.all('label').every((pair) => config.labels[pair.replace(/=.*/, '')] === pair.replace(/.*=/, '')))
-    .map(({ id, createdAt, state, config }) => [id, short(id), ago(now - createdAt), titled(state), config.name, config.namespace, config.attempt, '(default)']);
+    .filter(({ config }) =>
+      options.values('label').every((pair) => config.labels[pair.replace(/=.*/, '')] === pair.replace(/.*=/, '')),
+    )
+    .map(({ id, createdAt, state, config }) => [
+      id,
+      short(id),
+      ago(now - createdAt),
+      titled(state),
+      config.name,
+      config.namespace,
+      config.attempt,
+      '(default)',
+    ]);
   return table(options, 'POD ID\tCREATED\tSTATE\tNAME\tNAMESPACE\tATTEMPT\tRUNTIME', rows);
 }
 
 function images(runtime: ContainerdState, options: Options): ToolResult {
-  const wanted = options.words.slice(1).find((word) => word !== 'ls') ?? '';
+  const wanted = options.operands.slice(1).find((word) => word !== 'ls') ?? '';
   const rows = [...runtime.images.entries()]
     .filter(([name]) => name.includes(wanted))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, { id, sizeBytes }]) => [id, ...name.split(/:(?=[^:]*$)/), short(id), `${Number((sizeBytes / 1e6).toPrecision(3))}MB`]);
+    .map(([name, { id, sizeBytes }]) => [
+      id,
+      ...name.split(/:(?=[^:]*$)/),
+      short(id),
+      `${Number((sizeBytes / 1e6).toPrecision(3))}MB`,
+    ]);
   return table(options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
 }
 
@@ -101,6 +159,8 @@ export const ps: Tool = (visit) => {
     return since === undefined ? [] : [row(pidOf(unit, since), command)];
   });
   const running = networkOf(visit.kernel, visit.config.name).runtime?.containers.by('running', 'yes') ?? [];
-  const others = running.map(({ id, startedAt, config }) => row(pidOf(id, startedAt), [...config.command, ...config.args].join(' ') || config.name));
+  const others = running.map(({ id, startedAt, config }) =>
+    row(pidOf(id, startedAt), [...config.command, ...config.args].join(' ') || config.name),
+  );
   return lines(['USER         PID COMMAND', row(1, '/sbin/init'), ...[...services, ...others].sort()]);
 };

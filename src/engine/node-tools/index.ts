@@ -2,6 +2,7 @@ import { hostOf, type Message } from '../kernel/types.ts';
 import type { Errand, ErrandDone, ErrandRequest } from '../laptop/errands.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import type { Site } from '../packets/site.ts';
+import { Failure } from '../shell/failure.ts';
 import { crictl, ps } from './crictl.ts';
 import { etcdctl } from './etcdctl.ts';
 import { filesOf } from './files.ts';
@@ -9,7 +10,7 @@ import { machineNamed, requestFrom } from './http.ts';
 import { ip } from './ip.ts';
 import { iptables, iptablesSaved } from './iptables.ts';
 import { journalctl, systemctl } from './systemd.ts';
-import type { Tool, Visit } from './tool.ts';
+import { failure, type Tool, type Visit } from './tool.ts';
 
 /** What is installed on a node. */
 export const TOOLS: Readonly<Record<string, Tool>> = {
@@ -20,7 +21,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   'iptables-save': iptablesSaved,
   journalctl,
   ps,
-  service: (visit, [unit = '', verb = '']) => systemctl(visit, [verb, unit]),
+  service: (visit, [, unit = '', verb = '']) => systemctl(visit, ['systemctl', verb, unit]),
   systemctl,
 };
 
@@ -33,7 +34,8 @@ export function runErrand(site: Site, { id, from, to, body }: Message): void {
   const visit: Visit = {
     ...site,
     config: kernel.machine(host).config as MachineConfig,
-    tell: (component, said, afterMs = 0) => void kernel.post(to, `${component}@${host}`, said, kernel.now + afterMs, id, false),
+    tell: (component, said, afterMs = 0) =>
+      void kernel.post(to, `${component}@${host}`, said, kernel.now + afterMs, id, false),
   };
   const result = resultOf(visit, errand, from === to);
   const done: ErrandDone = { type: 'errandDone', reply: true, requestId, result, ...(caller && { caller }) };
@@ -49,6 +51,11 @@ function resultOf(visit: Visit, errand: Errand, isLaptop: boolean): unknown {
     case 'http':
       return requestFrom(visit, isLaptop ? undefined : visit.config.name, errand);
     case 'tool':
-      return TOOLS[errand.argv[0] ?? '']?.(visit, errand.argv.slice(1));
+      try {
+        return TOOLS[errand.argv[0] ?? '']?.(visit, errand.argv);
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error;
+        return failure(`${errand.argv[0]}: ${error.message}`, 2);
+      }
   }
 }

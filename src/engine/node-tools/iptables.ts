@@ -1,31 +1,39 @@
 import { iptablesSave } from '../kube-proxy/iptables-save.ts';
-import { readOptions } from '../laptop/options.ts';
 import { cniChains } from '../packets/cni-rules.ts';
 import { networkOf } from '../packets/machine-network.ts';
+import { readOptions } from '../shell/tools/options.ts';
 import { failure, lines, only, type Tool, type Visit } from './tool.ts';
 
 function saved({ kernel, config }: Visit, table: string | undefined): string {
   const { state, runtime, podSubnet } = networkOf(kernel, config.name);
-  const tables = iptablesSave(state?.packetFilter ?? null, kernel.now, true, cniChains(runtime, podSubnet)).split(/^(?=# Generated)/m);
+  const tables = iptablesSave(state?.packetFilter ?? null, kernel.now, true, cniChains(runtime, podSubnet)).split(
+    /^(?=# Generated)/m,
+  );
   return tables.filter((text) => table === undefined || text.includes(`\n*${table}\n`)).join('');
 }
 
 /** The node's packet filter, whole or one table of it. */
-export const iptablesSaved: Tool = (visit, args) => ({ out: saved(visit, readOptions(args, 't table').get('t', 'table')) });
+export const iptablesSaved: Tool = (visit, argv) => ({
+  out: saved(visit, readOptions(argv, 't table').get('t', 'table')),
+});
 
 /** `iptables -L` and `-S`, made of what `iptables-save` prints. */
-export const iptables: Tool = (visit, args) => {
-  const options = readOptions(args, 't table');
+export const iptables: Tool = (visit, argv) => {
+  const options = readOptions(argv, 't table');
   if (!options.has('L', 'list', 'S', 'list-rules')) return only('iptables', '-L and -S: kube-proxy alone writes rules');
-  const text = saved(visit, options.get('t', 'table') ?? 'filter');
-  const [wanted] = options.words;
+  const text = saved(visit, options.value('t', 'table') ?? 'filter');
+  const [wanted] = options.operands;
   const chains = [...text.matchAll(/^:(\S+) (\S+)/gm)].filter(([, name]) => wanted === undefined || name === wanted);
   if (wanted !== undefined && chains.length === 0) return failure('iptables: No chain/target/match by that name.');
   const rules = text.split('\n').filter((line) => line.startsWith('-A '));
   const rulesOf = (chain = ''): string[] => rules.filter((rule) => rule.startsWith(`-A ${chain} `));
   if (options.has('S', 'list-rules'))
-    return lines([...chains.map(([, name, policy]) => (policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`)), ...chains.flatMap(([, name]) => rulesOf(name))]);
-  const numbered = (line: string, i: number): string => (options.has('line-numbers') ? String(i || 'num').padEnd(5) : '') + line;
+    return lines([
+      ...chains.map(([, name, policy]) => (policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`)),
+      ...chains.flatMap(([, name]) => rulesOf(name)),
+    ]);
+  const numbered = (line: string, i: number): string =>
+    (options.has('line-numbers') ? String(i || 'num').padEnd(5) : '') + line;
   const blocks = chains.flatMap(([, name, policy]) => [
     '',
     `Chain ${name} (${policy === '-' ? `${rules.filter((rule) => rule.endsWith(`-j ${name}`)).length} references` : `policy ${policy}`})`,
@@ -51,8 +59,10 @@ const WORDINGS: readonly (readonly [RegExp, string])[] = [
 ];
 
 function listed(rule: string, isNumeric: boolean): string {
-  const given = (flag: string): string | undefined => new RegExp(` (!?) ?-${flag} (\\S+)`).exec(rule)?.slice(1).join('');
-  const address = (flag: string): string => (given(flag)?.replace('/32', '') ?? (isNumeric ? '0.0.0.0/0' : 'anywhere')).padEnd(20);
+  const given = (flag: string): string | undefined =>
+    new RegExp(` (!?) ?-${flag} (\\S+)`).exec(rule)?.slice(1).join('');
+  const address = (flag: string): string =>
+    (given(flag)?.replace('/32', '') ?? (isNumeric ? '0.0.0.0/0' : 'anywhere')).padEnd(20);
   const protocol = given('p') ?? 'all';
   const rest = WORDINGS.reduce((text, [pattern, wording]) => text.replace(pattern, wording), rule);
   return `${(given('j') ?? '').padEnd(9)}  ${((isNumeric && PROTOCOLS[protocol]) || protocol).padEnd(4)} --  ${address('s')} ${address('d')}${rest}`;

@@ -1,10 +1,10 @@
 import type { Event } from '../api/generated/types.ts';
 import { timeOf } from '../api/time.ts';
 import { hash32 } from '../kernel/random.ts';
-import { readOptions } from '../laptop/options.ts';
 import type { Service, ServiceRequest } from '../machine/messages.ts';
 import type { MachineState } from '../machine/state.ts';
 import { formatDate } from '../shell/date.ts';
+import { readOptions } from '../shell/tools/options.ts';
 import { failure, lines, only, type Tool, type Visit } from './tool.ts';
 
 export const UNITS = {
@@ -25,22 +25,25 @@ export const pidOf = (what: string, startedAt: number): number => 300 + (hash32(
 export const startOf = ({ kernel, config }: Visit, unit: string): number | undefined =>
   kernel.processes.get(`${unit}@${config.name}`)?.startedAt;
 
-const unitNamed = (name: string): Service | undefined => /^(kubelet|containerd)(\.service)?$/.exec(name)?.[1] as Service | undefined;
+const unitNamed = (name: string): Service | undefined =>
+  /^(kubelet|containerd)(\.service)?$/.exec(name)?.[1] as Service | undefined;
 
 /** Shows, stops and starts the kubelet and containerd. */
-export const systemctl: Tool = (visit, args) => {
-  const options = readOptions(args, 'n lines');
-  const [verb = '', name = ''] = options.words;
+export const systemctl: Tool = (visit, argv) => {
+  const options = readOptions(argv, 'n lines');
+  const [verb = '', name = ''] = options.operands;
   if (verb === 'daemon-reload') return {};
   if (!['status', 'is-active', 'is-enabled', 'start', 'stop', 'restart', 'enable'].includes(verb) || name === '')
     return only('systemctl', 'status, is-active, start, stop and restart, for kubelet and containerd');
   const service = unitNamed(name);
-  if (service === undefined || visit.config.kubeletVersion === '') return failure(`Unit ${name.replace(/\.service$/, '')}.service could not be found.`, 4);
+  if (service === undefined || visit.config.kubeletVersion === '')
+    return failure(`Unit ${name.replace(/\.service$/, '')}.service could not be found.`, 4);
   const code = startOf(visit, service) === undefined ? 3 : 0;
   if (verb === 'status') return { ...lines(statusOf(visit, service)), code };
   if (verb === 'is-active') return { ...lines([code === 0 ? 'active' : 'inactive']), code };
   if (verb === 'is-enabled') return lines(['enabled']);
-  if (verb === 'stop' || verb === 'restart') visit.tell<ServiceRequest>('machine', { type: 'systemctl', action: 'stop', service });
+  if (verb === 'stop' || verb === 'restart')
+    visit.tell<ServiceRequest>('machine', { type: 'systemctl', action: 'stop', service });
   if (verb.endsWith('start') || options.has('now'))
     visit.tell<ServiceRequest>('machine', { type: 'systemctl', action: 'start', service }, RESTART_MS);
   return {};
@@ -54,7 +57,8 @@ function statusOf(visit: Visit, unit: Service): string[] {
     `     Loaded: loaded (/etc/systemd/system/${unit}.service; enabled; preset: enabled)`,
   ];
   const isComing = kernel.state<MachineState>(`machine@${config.name}`)?.services[unit] === 'restarting';
-  if (since === undefined) return [...head, `     Active: ${isComing ? 'activating (auto-restart)' : 'inactive (dead)'}`];
+  if (since === undefined)
+    return [...head, `     Active: ${isComing ? 'activating (auto-restart)' : 'inactive (dead)'}`];
   const seconds = Math.floor((kernel.now - since) / 1000);
   const ago = seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}min`;
   return [
@@ -69,11 +73,13 @@ function statusOf(visit: Visit, unit: Service): string[] {
 }
 
 /** The last start of each unit, and the events that the kubelet has reported. */
-export const journalctl: Tool = (visit, args) => {
-  const options = readOptions(args, 'u unit n lines S since o output p');
-  const units = (options.has('u', 'unit') ? options.all('u', 'unit') : Object.keys(UNITS)).flatMap((name) => unitNamed(name) ?? []);
+export const journalctl: Tool = (visit, argv) => {
+  const options = readOptions(argv, 'u unit n lines S since o output p');
+  const units = (options.has('u', 'unit') ? options.values('u', 'unit') : Object.keys(UNITS)).flatMap(
+    (name) => unitNamed(name) ?? [],
+  );
   const isFollowed = options.has('f', 'follow');
-  const found = journalOf(visit, units).slice(-Number(options.get('n', 'lines') ?? (isFollowed ? 10 : 0)));
+  const found = journalOf(visit, units).slice(-Number(options.value('n', 'lines') ?? (isFollowed ? 10 : 0)));
   const err = isFollowed ? 'journalctl: this model cannot follow the journal; kubectl events -w shows the same.\n' : '';
   return { ...lines(found.length === 0 ? ['-- No entries --'] : options.has('r') ? found.reverse() : found), err };
 };
@@ -82,7 +88,14 @@ function journalOf(visit: Visit, units: readonly Service[]): string[] {
   const host = visit.config.name;
   const entries = units.flatMap((unit) => {
     const at = startOf(visit, unit);
-    return at === undefined ? [] : [{ at: at - (((at % 1000) + 1000) % 1000), text: `systemd[1]: Started ${unit}.service - ${UNITS[unit].title}.` }];
+    return at === undefined
+      ? []
+      : [
+          {
+            at: at - (((at % 1000) + 1000) % 1000),
+            text: `systemd[1]: Started ${unit}.service - ${UNITS[unit].title}.`,
+          },
+        ];
   });
   const pid = pidOf('kubelet', startOf(visit, 'kubelet') ?? 0);
   for (const event of units.includes('kubelet') ? (visit.list('Event') as readonly Event[]) : []) {
@@ -91,7 +104,12 @@ function journalOf(visit: Visit, units: readonly Service[]): string[] {
     const at = timeOf(event.lastTimestamp) ?? 0;
     const object = [involvedObject.namespace, involvedObject.name].filter(Boolean).join('/');
     const said = `object="${object}" kind="${involvedObject.kind}" type="${type}" reason="${reason}" message=${JSON.stringify(message)}`;
-    entries.push({ at, text: `kubelet[${pid}]: ${formatDate(at, 'I%m%d %H:%M:%S.000000')} ${String(pid).padStart(7)} event.go:389] "Event occurred" ${said}` });
+    entries.push({
+      at,
+      text: `kubelet[${pid}]: ${formatDate(at, 'I%m%d %H:%M:%S.000000')} ${String(pid).padStart(7)} event.go:389] "Event occurred" ${said}`,
+    });
   }
-  return entries.sort((a, b) => a.at - b.at).map(({ at, text }) => `${formatDate(at, '%b %d %H:%M:%S')} ${host} ${text}`);
+  return entries
+    .sort((a, b) => a.at - b.at)
+    .map(({ at, text }) => `${formatDate(at, '%b %d %H:%M:%S')} ${host} ${text}`);
 }

@@ -10,7 +10,7 @@ export interface Visit extends Site {
   tell<Said extends Message['body']>(component: string, body: Said, afterMs?: number): void;
 }
 
-export type Tool = (visit: Visit, args: readonly string[]) => ToolResult;
+export type Tool = (visit: Visit, argv: readonly string[]) => ToolResult;
 
 export const lines = (list: readonly string[]): ToolResult => ({ out: list.map((line) => `${line}\n`).join('') });
 export const failure = (why: string, code = 1): ToolResult => ({ err: `${why}\n`, code });

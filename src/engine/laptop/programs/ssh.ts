@@ -1,3 +1,4 @@
+import { quoted } from '../../shell/state.ts';
 import type { ToolResult } from '../errands.ts';
 import { absolute } from '../paths.ts';
 import { errand, type Invocation, type Program, type Run, runCommand, writeFile } from '../program.ts';
@@ -30,9 +31,8 @@ export function* ssh(invocation: Invocation, args: readonly string[] = invocatio
 /** `docker exec` is how people get on a node of kind. */
 export function* docker(invocation: Invocation): Run {
   const [, verb, ...args] = invocation.argv;
-  const quoted = (arg: string): string => (/^[\w./=:-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`);
-  if (verb === 'exec')
-    return yield* ssh(invocation, args.slice(args.findIndex((arg) => !arg.startsWith('-'))).map(quoted));
+  const [node = '', ...command] = args.slice(args.findIndex((arg) => !arg.startsWith('-')));
+  if (verb === 'exec') return yield* ssh(invocation, [node, command.length > 1 ? quoted(command) : command.join()]);
   invocation.err('docker: only `docker exec -it NODE bash` works here; on a node, crictl shows the containers.\n');
   return 1;
 }

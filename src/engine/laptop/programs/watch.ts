@@ -1,5 +1,5 @@
 import { formatDate } from '../../shell/date.ts';
-import { readOptions } from '../options.ts';
+import { readOptions } from '../../shell/tools/options.ts';
 import { type Invocation, type Run, runCommand, sleep } from '../program.ts';
 
 export const CLEAR = '\x1b[H\x1b[2J';
@@ -7,9 +7,11 @@ export const CLEAR = '\x1b[H\x1b[2J';
 /** `watch COMMAND`: as much of what it prints as fits in the window, anew every two seconds. */
 export function* watch(invocation: Invocation): Run {
   const { argv, size, host = 'laptop' } = invocation;
-  const at = argv.findIndex((arg, i) => i > 0 && !arg.startsWith('-') && !/^(-\w*n|--interval)$/.test(argv[i - 1] ?? ''));
-  const options = readOptions(argv.slice(1, at), 'n interval');
-  const seconds = Math.max(0.1, Number(options.get('n', 'interval') ?? 2));
+  const at = argv.findIndex(
+    (arg, i) => i > 0 && !arg.startsWith('-') && !/^(-\w*n|--interval)$/.test(argv[i - 1] ?? ''),
+  );
+  const options = readOptions(argv.slice(0, at), 'n interval');
+  const seconds = Math.max(0.1, Number(options.value('n', 'interval') ?? 2));
   if (at < 0 || !Number.isFinite(seconds)) {
     invocation.err('Usage:\n watch [-n seconds] [-t] command\n');
     return 1;

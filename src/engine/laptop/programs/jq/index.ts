@@ -1,5 +1,5 @@
 import { parseJson } from '../../../api/json.ts';
-import { type Options, readOptions } from '../../options.ts';
+import { type Options, readOptions } from '../../../shell/tools/options.ts';
 import { absolute } from '../../paths.ts';
 import { type Invocation, type Run, readFile } from '../../program.ts';
 import { evaluate, resolve } from './evaluate.ts';
@@ -10,17 +10,17 @@ const MOST_STEPS = 500_000;
 
 /** jq, as far as people use it on what kubectl prints. Source: the jq 1.7 manual */
 export function* jq(invocation: Invocation): Run {
-  const args = invocation.argv.slice(1);
+  const argv = [...invocation.argv];
   const variables: Record<string, unknown> = { $ENV: invocation.env };
   let filter: Filter | undefined;
   try {
-    for (let at = args.length - 1; at >= 0; at--) {
-      if (args[at] !== '--arg' && args[at] !== '--argjson') continue;
-      const [how, name, text = ''] = args.splice(at, 3);
+    for (let at = argv.length - 1; at >= 0; at--) {
+      if (argv[at] !== '--arg' && argv[at] !== '--argjson') continue;
+      const [how, name, text = ''] = argv.splice(at, 3);
       variables[`$${name}`] = how === '--arg' ? text : documentsIn(text)[0];
     }
-    const options = readOptions(args, 'indent');
-    const [source = '.', ...files] = options.words;
+    const options = readOptions(argv, 'indent');
+    const [source = '.', ...files] = options.operands;
     filter = resolve(parseFilter(source));
     const scope = { variables, budget: { steps: MOST_STEPS } };
     let last: unknown = null;
@@ -30,7 +30,9 @@ export function* jq(invocation: Invocation): Run {
   } catch (error) {
     const { message } = error as Error;
     const line = (invocation.input ?? '').split('\n').length - 1;
-    invocation.err(filter ? `jq: error (at <stdin>:${line}): ${message}\n` : `jq: error: ${message}\njq: 1 compile error\n`);
+    invocation.err(
+      filter ? `jq: error (at <stdin>:${line}): ${message}\n` : `jq: error: ${message}\njq: 1 compile error\n`,
+    );
     return filter ? 5 : 3;
   }
 }
@@ -59,10 +61,11 @@ function documentsIn(text: string): unknown[] {
   return depth > 0 ? fail('Unfinished JSON term at EOF') : documents;
 }
 
-function printed(value: unknown, { has, get }: Options): string {
+function printed(value: unknown, { has, value: option }: Options): string {
   const end = has('j', 'join-output') ? '' : '\n';
   if (typeof value === 'string' && has('r', 'raw-output', 'j', 'join-output')) return value + end;
-  const sorted = (_key: string, one: unknown): unknown => (isObject(one) ? Object.fromEntries(Object.entries(one).sort(compare)) : one);
-  const indent = has('c', 'compact-output') ? 0 : Number(get('indent') ?? 2);
+  const sorted = (_key: string, one: unknown): unknown =>
+    isObject(one) ? Object.fromEntries(Object.entries(one).sort(compare)) : one;
+  const indent = has('c', 'compact-output') ? 0 : Number(option('indent') ?? 2);
   return JSON.stringify(value, has('S', 'sort-keys') ? sorted : undefined, indent) + end;
 }
