@@ -10,6 +10,21 @@ const FRESH_MS = 1_000;
 const PROBE_MS = 2_000;
 const PATH = /^\/(healthz|livez|readyz)(\/(ping|log|etcd))?$|^\/readyz\/(etcd-readiness|informer-sync|shutdown)$/;
 
+/** What a real server does once after its start. Here all of it is done when the server is ready. */
+const HOOKS =
+  `start-apiserver-admission-initializer generic-apiserver-start-informers priority-and-fairness-config-consumer
+  priority-and-fairness-filter storage-object-count-tracker-hook start-apiextensions-informers start-apiextensions-controllers
+  crd-informer-synced start-system-namespaces-controller start-cluster-authentication-info-controller
+  start-kube-apiserver-identity-lease-controller start-kube-apiserver-identity-lease-garbage-collector
+  start-legacy-token-tracking-controller start-service-ip-repair-controllers rbac/bootstrap-roles
+  scheduling/bootstrap-system-priority-classes priority-and-fairness-config-producer bootstrap-controller
+  start-kubernetes-service-cidr-controller aggregator-reload-proxy-client-cert start-kube-aggregator-informers
+  apiservice-status-local-available-controller apiservice-status-remote-available-controller apiservice-registration-controller
+  apiservice-wait-for-first-sync apiservice-discovery-controller kube-apiserver-autoregistration autoregister-completion
+  apiservice-openapi-controller apiservice-openapiv3-controller`
+    .split(/\s+/)
+    .map((name): [string, boolean] => [name === 'autoregister-completion' ? name : `poststarthook/${name}`, true]);
+
 export const isHealthPath = (path: string): boolean => PATH.test(path);
 
 /** GET of a health path: answered with etcd's last word if that is a second old at most, else when etcd has been asked. */
@@ -55,6 +70,8 @@ function verdict({ healthy, phase }: ApiServerState, { path, query = {} }: ApiRe
   ];
   if (name === 'readyz')
     checks.push(['etcd-readiness', healthy], ['informer-sync', phase === 'ready'], ['shutdown', true]);
+  if (query.verbose !== undefined && phase === 'ready')
+    checks.splice(name === 'readyz' ? -1 : checks.length, 0, ...HOOKS);
   if (only !== undefined) {
     // A check asked for by itself says why it fails.
     if (checks.some(([check, isOk]) => check === only && isOk)) return { code: 200, body: 'ok' };

@@ -103,6 +103,9 @@ export function passUp(state: ApiServerState, from: Address, input: StreamInput)
 
 /** The answer of a kubelet as the client gets it. */
 export function kubeletAnswer(status: number, body: unknown, { query }: ApiRequest): { code: number; body: unknown } {
+  // What a process in a pod has answered is passed on as it is.
+  const { page } = (body ?? {}) as { page?: { status: number; body: string } };
+  if (page !== undefined) return { code: page.status, body: page.body };
   const most = query?.limitBytes;
   if (status === 200) return { code: 200, body: most && typeof body === 'string' ? body.slice(0, Number(most)) : body };
   const message = String(body);
@@ -111,11 +114,11 @@ export function kubeletAnswer(status: number, body: unknown, { query }: ApiReque
 }
 
 function containerOf(pod: Pod, wanted: string): string | Status {
-  const { containers, initContainers = [] } = pod.spec;
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   const { name, annotations } = pod.metadata;
   const names = containers.map((container) => container.name);
   if (wanted !== '') {
-    const all = [...names, ...initContainers.map((container) => container.name)];
+    const all = [...containers, ...initContainers, ...ephemeralContainers].map((container) => container.name);
     return all.includes(wanted) ? wanted : badRequest(`container ${wanted} is not valid for pod ${name}`);
   }
   if (names.length === 1) return names[0] as string;

@@ -18,10 +18,10 @@ function cluster(): TestServer {
 
 it.each<[Call, number, string, string]>([
   [
-    { method: 'PATCH', path: `${POD}/resize`, contentType: MERGE, body: {} },
+    { method: 'GET', path: '/api/v1/nodes/n/proxy/metrics' },
     405,
     'MethodNotAllowed',
-    'pods/resize is not modelled: the resources of a running pod cannot be changed here; change them in the template of its controller, or delete the pod and create it anew',
+    'nodes/proxy is not modelled: a kubelet here serves logs, exec, attach and ports',
   ],
   [{ method: 'POST', path: `${POD}/attach` }, 400, 'BadRequest', 'pod p does not have a host assigned'],
   [

@@ -74,7 +74,7 @@ function targetOf(path: string): Target | OtherPath {
   }
   const resource = kindAt(apiVersion, parts[at] ?? '');
   const misplaced = namespace !== '' && resource?.namespaced === false;
-  if (resource === undefined || misplaced || parts.length > at + 3) {
+  if (resource === undefined || misplaced || (parts.length > at + 3 && parts[at + 2] !== 'proxy')) {
     return { path, underVersion: parts.length > at && SERVED.has(apiVersion) };
   }
   const name = decodePart(parts[at + 1] ?? '');

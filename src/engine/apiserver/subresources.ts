@@ -3,6 +3,7 @@ import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
 import { askKubelet } from './kubelet-proxy.ts';
 import { patch } from './patch-request.ts';
+import { forwardPort, proxy } from './pod-proxy.ts';
 import { get } from './read.ts';
 import type { RequestInfo } from './request-info.ts';
 import { scale } from './scale.ts';
@@ -18,8 +19,6 @@ export function handleSubresource(handling: Handling): Result {
   if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
   switch (info.subresource) {
     case 'resize':
-      if (info.verb !== 'get') break;
-      return get(handling);
     case 'status':
     case 'approval':
     case 'finalize':
@@ -38,6 +37,11 @@ export function handleSubresource(handling: Handling): Result {
       return askKubelet(handling, 'exec');
     case 'attach':
       return askKubelet(handling, 'attach');
+    case 'portforward':
+      return forwardPort(handling);
+    case 'proxy':
+      if (info.resource.kind === 'Node') break;
+      return proxy(handling);
     case 'token':
       return createToken(handling);
   }
@@ -46,9 +50,5 @@ export function handleSubresource(handling: Handling): Result {
 
 /** Of a subresource that a real server has: why there is nothing behind it here. */
 function notModelled({ resource, subresource }: RequestInfo): string {
-  let why = 'nothing leads into a pod but exec, attach and the network';
-  if (subresource === 'resize')
-    why =
-      'the resources of a running pod cannot be changed here; change them in the template of its controller, or delete the pod and create it anew';
-  return `${resource.plural}/${subresource} is not modelled: ${why}`;
+  return `${resource.plural}/${subresource} is not modelled: a kubelet here serves logs, exec, attach and ports`;
 }

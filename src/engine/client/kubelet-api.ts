@@ -4,7 +4,8 @@ import { type Address, type Body, type Effect, send } from '../kernel/types.ts';
 export interface KubeletRequest extends Body {
   readonly type: 'kubeletRequest';
   readonly requestId: number;
-  readonly op: 'logs' | 'exec' | 'attach';
+  readonly op: 'logs' | 'exec' | 'attach' | 'port';
+  readonly http?: PortRequest;
   readonly namespace: string;
   readonly pod: string;
   /** '' for the only (or first) container. */
@@ -24,6 +25,14 @@ export interface KubeletRequest extends Body {
   readonly tty?: true;
   /** What a file or pipe brings to the command. */
   readonly input?: string;
+}
+
+/** One HTTP request to a port of a pod. */
+export interface PortRequest {
+  readonly port: number;
+  readonly method: string;
+  readonly host: string;
+  readonly path: string;
 }
 
 /** A piece of an answer that comes while it is made: of a log that is followed, or of a session in a container. */

@@ -1,3 +1,4 @@
+import type { PortRequest } from '../client/kubelet-api.ts';
 import type { Body } from '../kernel/types.ts';
 
 /**
@@ -402,6 +403,27 @@ export interface NetworkProbeResponse extends CriResponse {
   readonly body?: string;
 }
 
+/** A request from inside the pod's own network to one of its ports. */
+export interface PortForward extends Body {
+  readonly type: 'portForward';
+  readonly requestId: number;
+  readonly podSandboxId: string;
+  readonly http: PortRequest;
+}
+
+export interface PortForwardResponse extends CriResponse {
+  readonly type: 'portForwardResponse';
+  readonly page?: { readonly status: number; readonly body: string };
+}
+
+/** New requests and limits for a container that goes on running. */
+export interface UpdateContainerResources extends Body {
+  readonly type: 'updateContainerResources';
+  readonly requestId: number;
+  readonly containerId: string;
+  readonly linux: Partial<ContainerConfig['linux']>;
+}
+
 /** The log file of a container; the kubelet reads it from disk. */
 export interface ReadLogs extends Body {
   readonly type: 'readLogs';
@@ -456,6 +478,8 @@ export type CriRequest =
   | StatusRequest
   | ListPodStats
   | ExecSync
+  | PortForward
+  | UpdateContainerResources
   | NetworkProbe
   | ReadLogs;
 

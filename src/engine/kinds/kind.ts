@@ -76,6 +76,7 @@ export interface Checks<Object> {
   update?(errors: Errors, object: Object, old: Object): void;
   status?(errors: Errors, object: Object, old: Object): void;
   ephemeralcontainers?(errors: Errors, object: Object, old: Object): void;
+  resize?(errors: Errors, object: Object, old: Object): void;
   finalize?(errors: Errors, object: Object, old: Object): void;
 }
 

@@ -29,7 +29,7 @@ export function validateUpdate(object: KubernetesObject, old: KubernetesObject, 
   validateMetadataUpdate(errors, object.metadata, old.metadata, kind?.leavesMetadata !== true);
   const checks: Checks<KubernetesObject> = kind?.checks ?? {};
   if (subresource === 'status') checks.status?.(errors, object, old);
-  else if (subresource === 'ephemeralcontainers' || subresource === 'finalize')
+  else if (subresource === 'ephemeralcontainers' || subresource === 'finalize' || subresource === 'resize')
     checks[subresource]?.(errors, object, old);
   else if (checks.update !== undefined) checks.update(errors, object, old);
   else checks.create?.(errors, object);

@@ -8,7 +8,7 @@ import type {
 } from '../api/generated/types.ts';
 import { bytes, cpuMillis } from '../api/quantity.ts';
 import { matchesAll } from '../api/selectors.ts';
-import type { Kubelet } from './kubelet.ts';
+import { type Kubelet, syncAtRelist } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
 import { containersOf, isCritical, podRequests, qosClass } from './resources.ts';
 import { EVICTED, NO_SUM, type PodWorker, type Verdict } from './state.ts';
@@ -142,8 +142,11 @@ export function reserve({ state }: Kubelet, pod: Pod): void {
 }
 
 /** What an ended pod had is free again. */
-export function release({ state }: Kubelet, worker: PodWorker): void {
-  if (state.reserved.delete(worker.uid)) count(state, worker.pod, -1);
+export function release(k: Kubelet, worker: PodWorker): void {
+  const { state } = k;
+  if (!state.reserved.delete(worker.uid)) return;
+  count(state, worker.pod, -1);
+  for (const { uid, resize } of state.pods.values()) if (resize?.pending?.reason === 'Deferred') syncAtRelist(k, uid);
 }
 
 function count({ sums }: Kubelet['state'], pod: Pod, sign: 1 | -1): void {

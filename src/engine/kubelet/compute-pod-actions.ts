@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../api/generated/types.ts';
-import { containersOf, initContainersOf, isSidecar, restartsAfter } from './resources.ts';
+import { containersOf, debuggersOf, initContainersOf, isSidecar, restartsAfter } from './resources.ts';
 import type { Run, Sandbox } from './state.ts';
 
 /** What the kubelet knows of a pod when it decides. */
@@ -11,6 +11,7 @@ export interface Observed {
   probe(container: string, type: 'liveness' | 'startup'): 'unknown' | 'success' | 'failure';
   /** Hash of the container's present definition. */
   hash(container: Container): string;
+  restartsForResize?(container: Container): boolean;
 }
 
 export interface Kill {
@@ -42,6 +43,8 @@ export function computePodActions(observed: Observed): PodActions {
   const kill: Kill[] = [];
   const init: string[] = [];
   const progress = initContainers(observed, sandbox, kill, init);
+  // An ephemeral container starts first, also beside an init container, and never again.
+  for (const { name } of debuggersOf(pod)) if (observed.runs[name] === undefined) init.unshift(name);
   const attempt = sandbox.attempt;
   if (progress === 'failed') return { killPod: true, createSandbox: false, attempt, kill: [], start: [] };
   if (progress === 'initializing') return { killPod: false, createSandbox: false, attempt, kill, start: init };
@@ -103,6 +106,8 @@ function whyKill(observed: Observed, container: Container, run: Run): Kill | und
   const { name } = container;
   if (run.hash !== observed.hash(container))
     return { container: name, message: `Container ${name} definition changed` };
+  if (observed.restartsForResize?.(container))
+    return { container: name, message: `Container ${name} resize requires restart` };
   if (container.livenessProbe && observed.probe(name, 'liveness') === 'failure') {
     return { container: name, message: `Container ${name} failed liveness probe`, probe: 'liveness' };
   }

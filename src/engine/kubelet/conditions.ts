@@ -35,7 +35,8 @@ export function conditionOf(list: readonly PodCondition[], type: string): PodCon
   return undefined;
 }
 
-function keepOrMake(
+/** A condition with its time: the old one, when nothing in it has changed. */
+export function keepOrMake(
   wanted: Partial,
   old: readonly PodCondition[],
   generation: number | undefined,

@@ -69,6 +69,8 @@ export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>
     publishing: change.publishing ?? worker.publishing,
     deleting: change.deleting ?? worker.deleting,
   };
+  const resize = change.resize === undefined ? worker.resize : change.resize;
+  if (resize) Object.assign(next, { resize });
   k.state.pods.set(worker.uid, next);
   return next;
 }

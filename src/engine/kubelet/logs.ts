@@ -7,7 +7,14 @@ import {
   sendData,
   sendInput,
 } from '../client/kubelet-api.ts';
-import type { ExecSync, ExecSyncResponse, ReadLogs, ReadLogsResponse } from '../cri/messages.ts';
+import type {
+  ExecSync,
+  ExecSyncResponse,
+  PortForward,
+  PortForwardResponse,
+  ReadLogs,
+  ReadLogsResponse,
+} from '../cri/messages.ts';
 import { type Address, type Body, send } from '../kernel/types.ts';
 import { callRuntime, type Kubelet } from './kubelet.ts';
 import { containerOf, containersOf } from './resources.ts';
@@ -20,6 +27,11 @@ export function kubeletRequested(k: Kubelet, from: Address, request: KubeletRequ
   const worker = k.state.pods.by('key', `${namespace}/${pod}`)[0];
   if (worker === undefined) {
     reply(k, caller, 404, `pods "${pod}" not found`);
+    return;
+  }
+  if (request.http !== undefined) {
+    const question = { type: 'portForward', podSandboxId: worker.sandbox?.id ?? '', http: request.http } as const;
+    k.state.callers.set(String(callRuntime<PortForward>(k, question, { uid: worker.uid })), caller);
     return;
   }
   const container = request.container || (containersOf(worker.pod)[0]?.name ?? '');
@@ -100,10 +112,11 @@ export function passUp(k: Kubelet, from: Address, input: StreamInput): void {
 }
 
 /** The runtime has answered what somebody asked the kubelet for. */
-export function callerAnswered(k: Kubelet, body: ReadLogsResponse | ExecSyncResponse): void {
+export function callerAnswered(k: Kubelet, body: ReadLogsResponse | ExecSyncResponse | PortForwardResponse): void {
   const caller = k.state.callers.delete(String(body.requestId));
   if (caller === undefined) return;
   if (body.error !== undefined) reply(k, caller, 500, body.error);
+  else if (body.type === 'portForwardResponse') reply(k, caller, 200, { page: body.page });
   else if (body.type === 'readLogsResponse') reply(k, caller, 200, body.text);
   else reply(k, caller, 200, { stdout: body.stdout, stderr: body.stderr, exitCode: body.exitCode });
 }

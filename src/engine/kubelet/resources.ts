@@ -11,6 +11,7 @@ const NO_CONTAINERS: readonly Container[] = [];
 
 export const initContainersOf = (pod: Pod): readonly Container[] => pod.spec?.initContainers ?? NO_CONTAINERS;
 export const containersOf = (pod: Pod): readonly Container[] => pod.spec?.containers ?? NO_CONTAINERS;
+export const debuggersOf = (pod: Pod): readonly Container[] => pod.spec?.ephemeralContainers ?? NO_CONTAINERS;
 
 /** An init container with `restartPolicy: Always` runs beside the regular ones. */
 export const isSidecar = (container: Container): boolean => container.restartPolicy === 'Always';
@@ -18,7 +19,7 @@ export const isSidecar = (container: Container): boolean => container.restartPol
 export function containerOf(pod: Pod, name: string): Container | undefined {
   for (const container of containersOf(pod)) if (container.name === name) return container;
   for (const container of initContainersOf(pod)) if (container.name === name) return container;
-  return undefined;
+  return debuggersOf(pod).find((container) => container.name === name);
 }
 
 /**

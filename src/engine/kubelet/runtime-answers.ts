@@ -25,6 +25,7 @@ import { callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kub
 import { callerAnswered } from './logs.ts';
 import { networkTarget, probeAnswered } from './probes.ts';
 import { sandboxesOf } from './remove-worker.ts';
+import { resizeAnswered } from './resize.ts';
 import { containerOf } from './resources.ts';
 import { runtimeLost, runtimeStatus } from './runtime-link.ts';
 import { containerCreated, containerStarted, postStartEnded } from './start-container.ts';
@@ -47,7 +48,7 @@ export function runtimeAnswered(k: Kubelet, body: CriResponse): void {
   if (call.op === 'runtimeStatus') runtimeLost(k);
   else if (call.op === 'listPods') listed(k, body as ListPodsResponse);
   else if (call.op === 'listPodStats') statsMeasured(k, body as ListPodStatsResponse);
-  else if (call.op === 'readLogs' || call.detail === 'exec') {
+  else if (call.op === 'readLogs' || call.op === 'portForward' || call.detail === 'exec') {
     callerAnswered(k, body as ReadLogsResponse | ExecSyncResponse);
   } else if (call.op === 'pullImage') imagePulled(k, `${call.uid}/${call.container}`, body as PullImageResponse);
   else if (call.detail.startsWith('probe ')) {
@@ -80,6 +81,9 @@ function workerAnswered(k: Kubelet, worker: PodWorker, call: CriCall, body: CriR
       return;
     case 'startContainer':
       if (isAwaited && task.at === 'start') containerStarted(k, worker, container, body as StartContainerResponse);
+      return;
+    case 'updateContainerResources':
+      resizeAnswered(k, worker, body.error);
       return;
     case 'stopContainer':
       containerStopped(k, worker, call.container, body.error);

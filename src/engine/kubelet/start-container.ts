@@ -1,5 +1,5 @@
 import type { Container } from '../api/generated/types.ts';
-import { bytes, cpuMillis } from '../api/quantity.ts';
+import { bytes } from '../api/quantity.ts';
 import type {
   ContainerConfig,
   CreateContainer,
@@ -14,6 +14,7 @@ import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
 import { after, callRuntime, type Kubelet, podEvent, podRef, update } from './kubelet.ts';
 import { networkTarget } from './probes.ts';
+import { cgroupOf } from './resize.ts';
 import { initContainersOf, isSidecar, oomScoreAdj } from './resources.ts';
 import type { PodWorker, Run, WaitingReason } from './state.ts';
 import { killContainers } from './termination.ts';
@@ -81,7 +82,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   const environment = environmentOf(k, worker, container);
   if (typeof environment === 'string') return environment;
   const { envs, value } = environment;
-  const { command, args, resources, ports, stdin, stdinOnce } = container;
+  const { command, args, ports, stdin, stdinOnce } = container;
   const run = worker.runs[container.name];
   return {
     name: container.name,
@@ -99,10 +100,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     hash: hashOf(container),
     ...(stdin && { stdin: stdinOnce ? 'once' : 'open' }),
     linux: {
-      cpuRequestMillis: cpuMillis(resources?.requests?.cpu),
-      cpuLimitMillis: cpuMillis(resources?.limits?.cpu),
-      memoryRequestBytes: bytes(resources?.requests?.memory),
-      memoryLimitBytes: bytes(resources?.limits?.memory),
+      ...cgroupOf(container),
       oomScoreAdj: oomScoreAdj(worker.pod, container, bytes(k.state.config.memory)),
     },
   };

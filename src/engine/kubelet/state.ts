@@ -143,6 +143,19 @@ export interface PodWorker {
   readonly baseVersion: number;
   readonly publishing: boolean;
   readonly deleting: boolean;
+  /** While its resources change. Then `pod` has those that the node has granted. */
+  readonly resize?: Resize | null;
+}
+
+export interface Resize {
+  /** The pod with resources that are not granted yet, and why. */
+  readonly wanted?: Pod;
+  readonly pending?: { readonly reason: 'Deferred' | 'Infeasible'; readonly message: string };
+  /** The pod with the resources that its containers still have. */
+  readonly actual?: Pod;
+  /** The runtime has been told, and what it had against it. */
+  readonly isApplied?: boolean;
+  readonly error?: string;
 }
 
 export interface BackOff {

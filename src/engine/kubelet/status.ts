@@ -11,7 +11,16 @@ import { deepEqual, extended } from '../api/share.ts';
 import { toRFC3339 } from '../api/time.ts';
 import { shouldStart } from './compute-pod-actions.ts';
 import { conditionOf, podConditions } from './conditions.ts';
-import { containersOf, initContainersOf, isSidecar, qosClass, restartsAfter } from './resources.ts';
+import { isResizeOver, resizeConditions } from './resize.ts';
+import {
+  containerOf,
+  containersOf,
+  debuggersOf,
+  initContainersOf,
+  isSidecar,
+  qosClass,
+  restartsAfter,
+} from './resources.ts';
 import type { PodWorker, Run } from './state.ts';
 
 type Phase = NonNullable<PodStatus['phase']>;
@@ -41,6 +50,7 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, toRFC3339(now));
   const disruption = disruptionCondition(worker, old.conditions, now);
   if (disruption) conditions.push(disruption);
+  if (worker.resize) conditions.unshift(...resizeConditions(worker, toRFC3339(now)));
   const status: PodStatus = {
     phase,
     conditions: sameList(old.conditions, conditions),
@@ -52,6 +62,13 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   };
   if (pod.metadata.generation !== undefined) status.observedGeneration = pod.metadata.generation;
   if (hasInit) status.initContainerStatuses = sameList(old.initContainerStatuses, init);
+  if (debuggersOf(pod).length > 0) {
+    const debuggers = debuggersOf(pod).map((container) => {
+      const { started: _, ...rest } = containerStatus(worker, container, probes, hasInit, false);
+      return { ...rest, ready: false };
+    });
+    status.ephemeralContainerStatuses = same(old.ephemeralContainerStatuses, debuggers);
+  }
   // The address stays in the status of a pod whose sandbox is gone.
   const ip = sandbox === null ? undefined : sandbox.hostNetwork ? hostIP : sandbox.ip || undefined;
   const podIP = ip ?? (terminal ? old.podIP : undefined);
@@ -201,7 +218,8 @@ function containerStatus(
     status.containerID = `containerd://${run.id}`;
     const { resources } = container;
     if (resources?.requests) status.allocatedResources = resources.requests;
-    status.resources = resources ?? NO_RESOURCES;
+    const actual = worker.resize?.actual;
+    status.resources = (actual ? containerOf(actual, name)?.resources : resources) ?? NO_RESOURCES;
     if (run.state === 'RUNNING') status.user = ROOT;
   } else if (old?.containerID) status.containerID = old.containerID;
   const volumeMounts = old?.volumeMounts ?? mountStatuses(container);
@@ -315,6 +333,7 @@ const FIELDS = [
   'observedGeneration',
   'containerStatuses',
   'initContainerStatuses',
+  'ephemeralContainerStatuses',
 ] as const;
 
 /**
@@ -366,9 +385,11 @@ function patchConditions(
     if (there === undefined) changed.push(condition);
     else if (there !== condition && !isSameCondition(there, condition)) changed.push(conditionPatch(there, condition));
   }
+  for (const { type } of base) if (isResizeOver(type, wanted)) changed.push({ $patch: 'delete', type });
   if (changed.length === 0) return;
   const order: object[] = [];
-  for (const { type } of base) if (conditionOf(wanted, type) === undefined) order.push({ type });
+  for (const { type } of base)
+    if (conditionOf(wanted, type) === undefined && !isResizeOver(type, wanted)) order.push({ type });
   for (const { type } of wanted) order.push({ type });
   patch['$setElementOrder/conditions'] = order;
   patch.conditions = changed;

@@ -15,6 +15,7 @@ import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
 import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
+import { actuate, allocate, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
 import type { PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
@@ -35,7 +36,7 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
   const { state, env } = k;
   // A kubelet that finds containers running looks at their probes before it says anything about them.
   if (synced.syncedAt === 0 && synced.sandbox !== null) startProbes(k, synced);
-  let worker = refreshStatus(k, update(k, synced, { again: false, syncedAt: env.now, plan: NO_PLAN }));
+  let worker = refreshStatus(k, update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN }));
   const { pod, status } = worker;
   if (status.phase === 'Failed' || status.phase === 'Succeeded') {
     beginTermination(k, worker, undefined);
@@ -72,7 +73,7 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
   const { createSandbox, attempt, start } = actions;
   const running = start.filter((name) => worker.runs[name]?.state === 'RUNNING');
   worker = update(k, worker, { plan: { ...NO_PLAN, createSandbox, attempt, start, running } });
-  carryOut(k, worker, actions);
+  carryOut(k, actuate(k, worker), actions);
 }
 
 function observedOf({ state }: Kubelet, worker: PodWorker): Observed {
@@ -83,6 +84,7 @@ function observedOf({ state }: Kubelet, worker: PodWorker): Observed {
     runs,
     probe: (name, type) => probeResult(state, uid, name, type, runs[name]?.id),
     hash: hashOf,
+    restartsForResize: (container) => restartsForResize(worker, container),
   };
 }
 

@@ -5,6 +5,7 @@ import { reserve } from './admission.ts';
 import { after, EMPTY_STATUS, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
 import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
+import { wishAtStart, wishOf } from './resize.ts';
 import { qosClass } from './resources.ts';
 import { type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
 import { observeStored, publish, setStatus } from './status-manager.ts';
@@ -15,7 +16,8 @@ import { syncSoon } from './work.ts';
 const NOTHING_FOUND: Found = { sandbox: null, oldSandboxes: [], runs: {}, before: {} };
 
 /** A pod shows up on this node: admit it and give it a worker. Source: pkg/kubelet/kubelet.go (HandlePodAdditions) */
-export function addPod(k: Kubelet, pod: Pod, isStatic: boolean): void {
+export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
+  const { pod, resize } = wishAtStart(stored);
   const { state, env } = k;
   const uid = pod.metadata.uid as string;
   const known = state.found.delete(uid);
@@ -49,6 +51,7 @@ export function addPod(k: Kubelet, pod: Pod, isStatic: boolean): void {
     baseVersion: Number(mirror?.metadata.resourceVersion ?? 0),
     publishing: false,
     deleting: false,
+    ...(resize && { resize }),
   };
   state.pods.set(uid, worker);
   const { phase } = worker.status;
@@ -88,7 +91,7 @@ function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): vo
 /** The API server's object has changed. A change of the status alone is no work for the worker. */
 export function updatePod(k: Kubelet, worker: PodWorker, pod: Pod): void {
   const old = worker.pod;
-  const next = observeStored(k, update(k, worker, { pod }), pod);
+  const next = observeStored(k, update(k, worker, wishOf(worker, pod)), pod);
   const { deletionTimestamp, deletionGracePeriodSeconds, generation, labels, annotations } = pod.metadata;
   if (deletionTimestamp !== undefined && worker.stage !== 'terminated') {
     const isNew = old.metadata.deletionTimestamp === undefined;

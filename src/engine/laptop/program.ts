@@ -1,6 +1,6 @@
-import type { Errand, Errands, HttpReply, HttpRequest } from './errands.ts';
-import type { TerminalSize } from '../door.ts';
 import type { Answer, Call, WatchEvent } from '../client/messages.ts';
+import type { TerminalSize } from '../door.ts';
+import type { Errand, Errands, HttpReply, HttpRequest } from './errands.ts';
 
 /**
  * A program of the laptop: a generator that asks for what it needs and gets the answer back from `yield`. It may know
@@ -54,8 +54,8 @@ export type Ask =
   | { readonly ask: 'run'; readonly source: string; readonly host?: string }
   /** Gives the terminal to a shell on a node; answered with how that ended. */
   | { readonly ask: 'login'; readonly host: string }
-  /** Puts files on a node, with their directories. */
-  | { readonly ask: 'install'; readonly host: string; readonly files: Readonly<Record<string, string>> }
+  /** Puts files on the laptop or a node, with their directories. */
+  | { readonly ask: 'install'; readonly host?: string; readonly files: Readonly<Record<string, string>> }
   /** An address outside the model, which whoever shows the terminal fetches. */
   | { readonly ask: 'download'; readonly url: string }
   /** Answered at once with the number of a stream, whose end brings what came of it. */

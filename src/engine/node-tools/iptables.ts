@@ -14,7 +14,7 @@ function saved({ kernel, config }: Visit, table: string | undefined): string {
 
 /** The node's packet filter, whole or one table of it. */
 export const iptablesSaved: Tool = (visit, argv) => ({
-  out: saved(visit, readOptions(argv, 't table').get('t', 'table')),
+  out: saved(visit, readOptions(argv, 't table').value('t', 'table')),
 });
 
 /** `iptables -L` and `-S`, made of what `iptables-save` prints. */

@@ -12,6 +12,7 @@ import type {
 } from '../cri/messages.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 import type { Address, KernelBody } from '../kernel/types.ts';
+import type { ErrandDone } from '../laptop/errands.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import type { ConnectAnswer } from '../network/messages.ts';
 import type { ShellState, ShellWait } from '../shell/state.ts';
@@ -177,6 +178,7 @@ export type ContainerdBody =
   | CniResult
   | CniConfig
   | ConnectAnswer
+  | ErrandDone
   | StreamInput
   | ApiResponse
   | KernelBody;

@@ -19,13 +19,16 @@ import {
   statusOf,
   stopContainer,
 } from './containers.ts';
+import { etcdctlDone, execEtcdctl } from './etcdctl.ts';
 import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { listPodStats } from './memory.ts';
 import { type NetworkStep, networkAnswered } from './network.ts';
+import { portForward } from './port-forward.ts';
 import { endProbes, networkProbe, probeAnswered } from './probes.ts';
 import { waitTimer } from './processes.ts';
 import { answerStatus, imageStatus, pullImage, pullTimer, statusEffects } from './pulls.ts';
+import { updateResources } from './resize.ts';
 import {
   abandonSandboxes,
   cniResult,
@@ -81,7 +84,13 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'listPodStats':
       return listPodStats(state, body, message);
     case 'execSync':
-      return execSync(state, body, message, env);
+      return execEtcdctl(state, body, message.from, env) ?? execSync(state, body, message, env);
+    case 'errandDone':
+      return etcdctlDone(body);
+    case 'portForward':
+      return portForward(state, body, message.from, env);
+    case 'updateContainerResources':
+      return updateResources(state, body, message.from);
     case 'networkProbe':
       return networkProbe(state, body, message, env);
     case 'readLogs':

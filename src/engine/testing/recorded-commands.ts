@@ -60,7 +60,10 @@ function type(cluster: SimulatedCluster, { cmd, ctrl_c }: RecordedCommand): { te
     cluster.advance(STOPPED_AFTER_MS);
     cluster.submitTyped(TERMINAL, '\x03');
   }
-  cluster.runUntil(isOver, MAX_MS);
+  cluster.runUntil(() => isOver() || seen().download !== undefined, MAX_MS);
+  // The record's network has one server outside, which knows no page.
+  if (seen().download !== undefined) cluster.submitDownload(TERMINAL, 404, '');
+  if (seen().download !== undefined || cmd.endsWith('&')) cluster.advance(1000);
   if (!isOver()) {
     cluster.submitTyped(TERMINAL, '\x03');
     cluster.runUntil(isOver, 1000);
@@ -76,7 +79,9 @@ function withoutEcho(text: string, cmd: string): string {
     const echo = `${i > 0 ? '> ' : ''}${line}\n`;
     if (rest.startsWith(echo)) rest = rest.slice(echo.length);
   });
-  return rest.replace(/\^C\n/, '').replace(/[$#] $/, '');
+  // Of `watch` the last screen counts, and a prompt that was erased does not.
+  const shown = (rest.split('\x1b[2J').at(-1) ?? '').replaceAll('$ \r\x1b[K', '');
+  return shown.replace(/\^C\n/, '').replace(/(\$|(root@\S+)?#) $/, '');
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are what is looked for
@@ -86,6 +91,14 @@ const COLOURS = /\x1b\[[\d;]*m/g;
 const MASKS: readonly (readonly [RegExp, string])[] = [
   [COLOURS, ''],
   [/\r\n/g, '\n'],
+  [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>'],
+  [/[A-Z][a-z]{2} [A-Z][a-z]{2} +\d+ [\d:]{8} (UTC )?\d{4}/g, '<time>'],
+  [/\d\d\/[A-Z][a-z]{2}\/\d{4}:[\d:]{8}/g, '<time>'],
+  [/milliseconds=\d+/g, '<age>'],
+  [/(worker process) \d+/g, '$1 <pid>'],
+  [/^ +\d+(?= root )/gm, '<pid>'],
+  // Named by a hash of the pod's address.
+  [/KUBE-SEP-\w{16}/g, 'KUBE-SEP-<pod-ip>'],
   [/\b[\w-]{20,}\.[\w-]{20,}\.[\w-]{20,}/g, '<token>'],
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, '<time>'],
   [/[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} [\d:]+ \+0000/g, '<time>'],
@@ -104,7 +117,6 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [/10\.96\.(?!0\.1\b|0\.10\b)\d+\.\d+/g, '<service-ip>'],
   [/\b3[0-2]\d{3}\b/g, '<port>'],
   [/veth[0-9a-f]{8}/g, '<veth>'],
-  [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>'],
   [/\b[0-9a-f]{13,64}\b/g, '<hash>'],
   [/resourceVersion: "\d+"/g, 'resourceVersion: <n>'],
   [/(LIVE|MERGED)-\d+/g, '$1'],

@@ -54,7 +54,7 @@ function rangesFor({ info, state }: Handling, verb: Verb, object: KubernetesObje
     object.kind === 'Pod'
       ? verb === 'create'
       : object.kind === 'PersistentVolumeClaim' && !object.metadata.deletionTimestamp;
-  if (!isLimited || info.subresource !== '') return NONE;
+  if (!isLimited || (info.subresource !== '' && info.subresource !== 'resize')) return NONE;
   return state.objects.by('collection', `${RANGES}${info.namespace}/`) as LimitRange[];
 }
 

@@ -30,7 +30,7 @@ export function chargeQuota(
   const { state, info } = handling;
   // Only pods and services can grow by an update.
   const grows = old === undefined || info.resource.kind === 'Pod' || info.resource.kind === 'Service';
-  if (!info.resource.namespaced || info.subresource !== '' || !grows) return FREE;
+  if (!info.resource.namespaced || (info.subresource !== '' && info.subresource !== 'resize') || !grows) return FREE;
   const keys = state.objects.keysBy('collection', `${QUOTAS}${info.namespace}/`);
   if (keys.size === 0) return FREE;
   const added = withoutOld(quotaUsage(object), old);

@@ -3,6 +3,7 @@ import { selectable } from '../fields.ts';
 import { kind, PROXY_VERBS, subresource } from '../kind.ts';
 import { podCells } from './cells.ts';
 import { defaultPod } from './defaults.ts';
+import { preparePodForResize, validatePodResize } from './resize.ts';
 import { validatePodStatusUpdate } from './status.ts';
 import { preparePodForCreate, preparePodForDebug, preparePodForStatusUpdate, preparePodForUpdate } from './strategy.ts';
 import { validatePodUpdate } from './update.ts';
@@ -32,12 +33,14 @@ export const pod = kind<Pod>('v1', 'Pod', {
   prepareForCreate: preparePodForCreate,
   prepareForUpdate(pod, old, subresource) {
     if (subresource === 'status') return preparePodForStatusUpdate(pod, old);
+    if (subresource === 'resize') return preparePodForResize(pod, old);
     return subresource === 'ephemeralcontainers' ? preparePodForDebug(pod, old) : preparePodForUpdate(pod, old);
   },
   checks: {
     create: validatePodCreate,
     update: validatePodUpdate,
     status: validatePodStatusUpdate,
+    resize: validatePodResize,
     ephemeralcontainers: validatePodDebugUpdate,
   },
   warnings: podWarnings,

@@ -148,15 +148,6 @@ export function completion(kubectl: Kubectl): number {
   if (shell === undefined) throw kubectl.usage('Shell not specified.');
   if (more.length > 0) throw kubectl.usage('Too many arguments. Expected only the shell type.');
   if (!SHELLS.includes(shell)) throw kubectl.usage(`Unsupported shell type ${JSON.stringify(shell)}.`);
+  kubectl.out('# This terminal needs no script: Tab completes verbs, kinds, names, namespaces and flags.\n');
   return 0;
-}
-
-/** Nobody measures pods and nodes until a metrics server is there, as in every new cluster. */
-export function* top(kubectl: Kubectl): Run {
-  const { flags, args } = kubectl;
-  const sortBy = flags.text('sort-by');
-  if (!['', 'cpu', 'memory'].includes(sortBy)) throw wrong('--sort-by accepts only cpu or memory');
-  if (args.length > 0 && flags.has('selector')) throw wrong('only one of NAME or --selector can be provided');
-  yield* kubectl.get('/apis');
-  throw wrong('Metrics API not available');
 }

@@ -50,3 +50,8 @@ export function* setLastApplied(kubectl: Kubectl): Run {
   }
   return 0;
 }
+
+/** Hardly anybody types it. */
+export function editLastApplied(): number {
+  throw wrong('edit-last-applied is not modelled: use view-last-applied, and set-last-applied with the changed file');
+}

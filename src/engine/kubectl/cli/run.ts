@@ -9,7 +9,7 @@ import { Failure, wrong } from './failure.ts';
 import { object as made } from './generate/workloads.ts';
 import type { Kubectl } from './kubectl.ts';
 import { overridden } from './overrides.ts';
-import { defaultContainer } from './pods.ts';
+import { defaultContainer, type PodContainer } from './pods.ts';
 import { attachTo } from './sessions.ts';
 import { follow } from './waiting.ts';
 import { dryRunOf, reporterOf } from './writing.ts';
@@ -65,15 +65,24 @@ function* sitDown(kubectl: Kubectl, pod: Pod): Run<void> {
     const isReady = status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
     return isOver(status?.phase) || (status?.phase === 'Running' && isReady === true);
   });
-  const chosen = defaultContainer(running, () => {});
-  if (!isOver(running.status?.phase)) {
+  yield* attachOrShowLog(
+    kubectl,
+    running,
+    defaultContainer(running, () => {}),
+    isOver(running.status?.phase),
+  );
+}
+
+/** Attaches to a container, or prints its log when that is too late. */
+export function* attachOrShowLog(kubectl: Kubectl, running: Pod, chosen: PodContainer, hasEnded: boolean): Run<void> {
+  if (!hasEnded) {
     try {
       yield* attachTo(kubectl, running, chosen);
       return;
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       const why = error.message.replace(/^error: /, '');
-      kubectl.err(`warning: couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs: ${why}\n`);
+      kubectl.err(`warning: couldn't attach to pod/${running.metadata.name}, falling back to streaming logs: ${why}\n`);
     }
   }
   const { namespace, name } = running.metadata;
@@ -82,7 +91,12 @@ function* sitDown(kubectl: Kubectl, pod: Pod): Run<void> {
 
 const isOver = (phase = ''): boolean => phase === 'Succeeded' || phase === 'Failed';
 
-function* untilPod(kubectl: Kubectl, { metadata }: Pick<Pod, 'metadata'>, isMet: (pod: Pod) => boolean): Run<Pod> {
+/** Watches a pod until it is as wanted. */
+export function* untilPod(
+  kubectl: Kubectl,
+  { metadata }: Pick<Pod, 'metadata'>,
+  isMet: (pod: Pod) => boolean,
+): Run<Pod> {
   const resource = (yield* resourceOf(kubectl, 'v1', 'Pod')) as Resource;
   const { name, namespace = '' } = metadata;
   const timeout = kubectl.flags.duration('pod-running-timeout');

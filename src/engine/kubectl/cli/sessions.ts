@@ -37,7 +37,8 @@ function refuseCompleted({ status }: Pod, doing: string): void {
     throw wrong(`cannot ${doing} a container in a completed pod; current phase is ${phase}`);
 }
 
-function containerOf(kubectl: Kubectl, pod: Pod): PodContainer {
+/** The container that `-c` names, or the pod's default one. */
+export function containerOf(kubectl: Kubectl, pod: Pod): PodContainer {
   const wanted = kubectl.flags.text('container');
   const tell = (text: string): void => (kubectl.flags.isOn('quiet') ? undefined : kubectl.err(text));
   if (wanted === '') return defaultContainer(pod, tell);
@@ -114,7 +115,7 @@ function* session(
 }
 
 /** How a session ended: with the exit code of its command, or with what went wrong. */
-function ended(answer: Answer | undefined): number {
+export function ended(answer: Answer | undefined): number {
   if (answer === undefined) throw wrong('error reading from error stream: unexpected EOF');
   if (answer.status < 400 && answer.status !== 0) {
     const { exitCode = 0 } = answer.body as { exitCode?: number };

@@ -5,23 +5,28 @@ import { autoscale } from './autoscale.ts';
 import { certificate } from './certificate.ts';
 import { configGet, configView } from './config.ts';
 import { configChange } from './config-set.ts';
+import { copy } from './copy.ts';
 import { cordon } from './cordon.ts';
 import { create, createOne, createToken } from './create.ts';
+import { debug } from './debug.ts';
 import { remove } from './delete.ts';
 import { describe } from './describe/index.ts';
 import { diff } from './diff.ts';
 import { drain } from './drain.ts';
+import { dump } from './dump.ts';
 import { edit } from './edit.ts';
 import { events } from './events.ts';
 import { explain } from './explain.ts';
 import { expose } from './expose.ts';
+import { portForward, proxy } from './forward.ts';
 import { get } from './get.ts';
-import { apiResources, apiVersions, clusterInfo, completion, pluginList, top, version } from './info.ts';
+import { apiResources, apiVersions, clusterInfo, completion, pluginList, version } from './info.ts';
 import type { Kubectl } from './kubectl.ts';
 import { label } from './label.ts';
-import { setLastApplied, viewLastApplied } from './last-applied.ts';
+import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied.ts';
 import { logs } from './logs.ts';
 import { patch } from './patch.ts';
+import { reconcile } from './reconcile.ts';
 import { replace } from './replace.ts';
 import { rolloutChange, rolloutHistory, rolloutUndo } from './rollout.ts';
 import { rolloutStatus } from './rollout-status.ts';
@@ -33,6 +38,7 @@ import { setEnv } from './set-env.ts';
 import { setSelector, setServiceAccount, setSubject } from './set-others.ts';
 import { showKustomized } from './show-kustomized.ts';
 import { taint } from './taint.ts';
+import { top } from './top.ts';
 import { wait } from './wait.ts';
 
 /** What each command does, with its exit code. */
@@ -41,15 +47,18 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   'api-resources': apiResources,
   'api-versions': apiVersions,
   apply,
+  'apply edit-last-applied': editLastApplied,
   'apply set-last-applied': setLastApplied,
   'apply view-last-applied': viewLastApplied,
   attach,
   'auth can-i': canI,
+  'auth reconcile': reconcile,
   'auth whoami': whoAmI,
   autoscale,
   'certificate approve': certificate,
   'certificate deny': certificate,
   'cluster-info': clusterInfo,
+  'cluster-info dump': dump,
   completion,
   'plugin list': pluginList,
   'config current-context': configGet,
@@ -68,6 +77,7 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   'config use-context': configChange,
   'config view': configView,
   cordon,
+  cp: copy,
   create,
   'create clusterrole': createOne,
   'create clusterrolebinding': createOne,
@@ -91,6 +101,7 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   'create service nodeport': createOne,
   'create serviceaccount': createOne,
   'create token': createToken,
+  debug,
   delete: remove,
   describe,
   diff,
@@ -105,6 +116,8 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   label,
   logs,
   patch,
+  'port-forward': portForward,
+  proxy,
   replace,
   'rollout history': rolloutHistory,
   'rollout pause': rolloutChange,
