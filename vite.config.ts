@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, EnvironmentOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
 
@@ -77,7 +78,7 @@ function withoutCors(): Plugin {
 export default defineConfig(({ command }) => ({
   // Relative, so that the build runs under any path.
   base: './',
-  plugins: [react(), contentSecurityPolicy(), lessonFiles(), recordedFrame(), withoutCors()],
+  plugins: [react(), contentSecurityPolicy(), lessonFiles(), learnPages(), recordedFrame(), withoutCors()],
   // One script that also a sandboxed frame can start.
   worker: { format: 'iife' },
   build: {
@@ -89,7 +90,9 @@ export default defineConfig(({ command }) => ({
   },
   ...(command === 'build' && {
     environments: {
-      client: { build: { rolldownOptions: { input: [page('index.html'), page('compare.html')] } } },
+      client: {
+        build: { rolldownOptions: { input: [page('index.html'), page('compare.html'), page('learn/index.html')] } },
+      },
       embed: EMBED,
     },
     builder: {

@@ -2,6 +2,8 @@
 import type { Act } from '../engine/acts/act.ts';
 import type { ClusterOptions, Fault, UsersSpec } from '../engine/door.ts';
 
+export const MAX_LESSON_BYTES = 1_000_000;
+
 export interface Lesson {
   readonly lesson: 1;
   readonly title: string;
@@ -86,6 +88,9 @@ export interface Question {
   readonly ask: string;
   readonly answers: readonly Answer[];
 }
+
+/** The answer of somebody who does not know. */
+export const DONT_KNOW = -1;
 
 export interface Answer {
   readonly text: string;

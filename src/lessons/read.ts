@@ -2,11 +2,11 @@ import { lineOfField, parseYaml } from '../engine/api/yaml.ts';
 import { completed, FaultError } from '../engine/faults/catalogue.ts';
 import { checkOptions } from '../engine/setup/options.ts';
 import { type Complaint, complaintsOf } from './check.ts';
-import { type Control, type Files, filled, type Lesson, type Step, type Stop } from './lesson.ts';
+import { type Control, type Files, filled, type Lesson, MAX_LESSON_BYTES, type Step, type Stop } from './lesson.ts';
+import { MISCONCEPTIONS } from './misconceptions.ts';
 import { LESSON_SCHEMA, typeOf } from './schema.ts';
 import { TEXT } from './text.ts';
 
-export const MAX_LESSON_BYTES = 1_000_000;
 const MOST_MISTAKES = 12;
 
 export interface Mistake {
@@ -82,6 +82,9 @@ function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
   const { question, control, goal } = stop;
   if (question && question.answers.filter(({ right }) => right).length !== 1) yield ['question.answers', TEXT.oneRight];
   if (question && control && control.asked === undefined) yield ['control', TEXT.asked];
+  for (const [i, { misconception: name }] of question?.answers.entries() ?? [])
+    if (name !== undefined && /^[a-z-]+$/.test(name) && !Object.hasOwn(MISCONCEPTIONS, name))
+      yield [`question.answers[${i}].misconception`, TEXT.misconception(name)];
   if (control) yield* ofControl(control);
   const excluded = goal ? ['do', 'until', 'control', 'question'] : control ? ['do', 'until'] : [];
   for (const other of excluded) if (other in stop) yield [other, TEXT.alone(goal ? 'goal' : 'control', other)];

@@ -35,6 +35,8 @@ export interface Leg {
 export interface Trial extends Leg {
   readonly nodes: readonly KubernetesObject[];
   readonly pods: readonly KubernetesObject[];
+  /** Names of those that were made. */
+  readonly made: readonly string[];
   /** Addresses that the Services of `default` list as ready; absent without a Service. */
   readonly listed?: readonly string[];
   /** Where each worker's rules for these Services lead. */

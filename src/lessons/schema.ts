@@ -1,5 +1,6 @@
 import { FAULT_KINDS } from '../engine/faults/catalogue.ts';
 import { FIGURES, MEASURES, POD_STATES } from './lesson.ts';
+import { MISCONCEPTIONS } from './misconceptions.ts';
 
 /** The part of JSON Schema that lessons need. */
 export interface Schema {
@@ -90,7 +91,7 @@ const COUNTED: Fields = {
     'pods',
   ]),
   messages: {
-    ...text('Messages from one part to another during the stop.'),
+    ...text('Messages from one part to another during the stop, heartbeats and probes aside.'),
     pattern: '^\\S+ to \\S+$',
     examples: ['kubelet to apiserver'],
   },
@@ -177,6 +178,7 @@ const CLUSTER = fields('The cluster to begin with.', {
   addons: { type: 'boolean', description: 'Whether CoreDNS, kube-proxy and kindnet run.' },
   machines: list('Machines, one by one.', { ...map('A machine.', true), required: ['name', 'role'] }),
   nodeResources: fields('The size of each node.', { cpu: text('"4"'), memory: text('8Gi'), pods: text('"110"') }),
+  cloudController: { type: 'boolean', description: 'False: a cloud without its controller manager.' },
   podSubnet: text('Addresses for pods.'),
   serviceSubnet: text('Addresses for Services.'),
   schedulerConfig: map('A KubeSchedulerConfiguration.', true),
@@ -190,7 +192,10 @@ const ANSWER: Schema = {
     {
       text: sentence('What it says.', 120),
       right: { type: 'boolean', description: 'This is the right one.' },
-      misconception: sentence('The belief behind a wrong answer: the name of a known one, or a sentence.'),
+      misconception: {
+        ...sentence('The belief behind a wrong answer: the name of a known one, or a sentence.'),
+        examples: Object.keys(MISCONCEPTIONS),
+      },
       happens: conditions('How the cluster would be at the end of the stop if this answer were right.', OUTCOME),
     },
     'text',

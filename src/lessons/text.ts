@@ -39,6 +39,8 @@ export const TEXT = {
   long: (name: string, most: number) => `Shorten ${name} to ${most} characters.`,
   markup: (tag: string) =>
     `Sentences are plain text, and ${tag} is markup. Leave it out, or put it between \`backticks\` to show it as code.`,
+  misconception: (name: string) =>
+    `No misconception is named "${name}". Take one that the editor offers, or write the belief as a sentence.`,
   oneRight: 'Exactly one answer has to say "right: true".',
   noFile: (name: string) =>
     `There is no file named "${name}". Add it under "files", or write the manifest below "apply: |".`,

@@ -238,7 +238,7 @@ function tell(): void {
   const { lesson, index, visits } = state();
   const mine = new Telling(visits[index]?.leg?.end ?? 0, shownAt(lesson as Lesson, index));
   telling = mine;
-  set({ phase: 'playing' });
+  set({ phase: 'playing', beat: undefined });
   mine.run().then(() => {
     if (telling !== mine) return;
     set({ phase: 'reached' });

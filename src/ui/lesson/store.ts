@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { Beat } from '../../engine/story/beat.ts';
 import { filled, type Lesson, type Stop } from '../../lessons/lesson.ts';
 import {
   type Cue,
@@ -13,9 +14,6 @@ import { TEXT } from './text.ts';
 
 /** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
 export type Phase = 'before' | 'playing' | 'reached';
-
-/** The answer of somebody who does not know. */
-export const DONT_KNOW = -1;
 
 /** What is known of a stop that was come to. */
 export interface Visit extends Entry {
@@ -41,6 +39,10 @@ export interface LessonState extends LessonPlace {
   /** What goes on by itself, at the reader's pace: nothing, the beats within a stop, or all but questions. */
   readonly auto: 'nothing' | 'beats' | 'stops';
   readonly saysOnStage?: boolean;
+  /** The beat that it tells just now. */
+  readonly beat?: Beat;
+  /** Commands that have changed something, where there is a goal. */
+  readonly moves?: number;
   /** The engine is at work for it. */
   readonly isBusy: boolean;
   /** Why it cannot be opened, or cannot go on. */

@@ -58,6 +58,7 @@ export class Telling {
       const beganAt = performance.now();
       this.wish = undefined;
       goToBeat(place);
+      lessonStore.setState({ beat: story.getState().story?.beats[place] });
       await this.when(() => {
         const { told } = story.getState();
         return (

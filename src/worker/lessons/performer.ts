@@ -72,16 +72,17 @@ export class Performer {
     for (const [i, step] of steps.entries()) {
       const at = `${path}[${i}]`;
       this.start(step, at);
-      this.until(typeof step === 'object' && 'wait' in step ? step.wait : [], at);
+      this.until(typeof step === 'object' && 'wait' in step ? step.wait : undefined, at);
       if (isStrict && typeof step === 'string' && this.ground.cluster.terminal(TERMINAL).status !== 0)
         throw new LessonError({ why: 'refused', path: at, what: this.watch.printed.at(-1)?.text ?? step });
     }
   }
 
-  /** Lets time pass until the acts are done and the conditions hold. */
-  until(conditions: Conditions, path: string): void {
+  /** Lets time pass until the commands have ended and the conditions hold; without any, until all acts are answered. */
+  until(conditions: Conditions | undefined, path: string): void {
     const { watch } = this;
-    if (this.pass(PATIENCE_MS, () => watch.holds(conditions) && this.isDone)) return;
+    const holds = (): boolean => (conditions === undefined ? this.underWay === 0 : watch.holds(conditions));
+    if (this.pass(PATIENCE_MS, () => holds() && this.haveCommandsEnded)) return;
     const unmet = watch.unmet(conditions);
     if (unmet === undefined) throw new LessonError({ why: 'never', path, what: watch.commands.join('; ') });
     const what = JSON.stringify(unmet).replaceAll('"', '').replace(/[:,]/g, '$& ');
@@ -118,9 +119,9 @@ export class Performer {
     }
   }
 
-  private get isDone(): boolean {
-    const { watch, ground, underWay } = this;
-    if (underWay > 0 || watch.commands.length === 0) return underWay === 0;
+  private get haveCommandsEnded(): boolean {
+    const { watch, ground } = this;
+    if (watch.commands.length === 0) return true;
     if (ground.cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).waitsFor !== 'command') return false;
     return !ground.cluster.kernel.log.acts
       .slice(-20)

@@ -52,7 +52,7 @@ export function play(ground: Ground, cue: Cue): Leg {
   // Writes are counted from the first look on.
   performer.onLook = () =>
     performer.watch.holds(stop.question?.answers.flatMap(({ happens }) => happens).filter(({ writes }) => writes));
-  performer.until(stop.until ?? [], stop.until === undefined ? 'do' : 'until');
+  performer.until(stop.until, stop.until === undefined ? 'do' : 'until');
   const limit = cluster.now + (stop.until === undefined ? PATIENCE_MS : LOOK_BEYOND_MS);
   const look = new Look(copy, 'gist', limit);
   while (!look.goOn(() => false));

@@ -20,12 +20,13 @@ export function attempt(original: SimulatedCluster, cue: Cue, value: number): Tr
   performer.inTurn(control.do ?? [], 'control.do');
   if (control.seconds === undefined) performer.untilQuiet();
   else performer.pass(control.seconds * 1000);
-  const [made] = podsOf(cluster, 'all', { are: 'new' }, old);
+  const made = podsOf(cluster, 'all', { are: 'new' }, old).map(({ metadata }) => metadata.name ?? '');
   const leg = legOf(performer.watch, stop);
   return {
     ...leg,
     ...sceneOf(cluster),
-    decision: made && cluster.schedulingDecision('default', made.metadata.name ?? ''),
+    made,
+    decision: cluster.schedulingDecision('default', made[0] ?? ''),
     requests:
       cluster
         .users()

@@ -29,8 +29,8 @@ export class Watch {
     this.oldText = cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).from;
   }
 
-  see({ from, to }: Message): void {
-    if (from === to) return;
+  see({ from, to, periodic }: Message): void {
+    if (periodic) return;
     const way = `${partOf(from)} to ${partOf(to)}`;
     this.messages.set(way, (this.messages.get(way) ?? 0) + 1);
   }

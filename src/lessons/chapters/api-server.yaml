@@ -1,0 +1,116 @@
+lesson: 1
+title: API server
+tagline: Why does everything go through one door?
+description: The parts of Kubernetes do not give each other orders. They read and write at the API server, which checks every request and tells everyone who watches.
+minutes: 5
+parts: [apiserver]
+stops:
+  - name: Everything is an object
+    show: [kubectl, apiserver]
+    intro: The API server is the cluster’s front desk. All that the cluster knows is a record there, called an object.
+    button: Write one, and read it back
+    do:
+      - kubectl create configmap greeting --from-literal=text=hello
+      - kubectl get configmap greeting
+    say: Create, read, change, delete. Pods, nodes and settings are all handled with these same few requests.
+
+  - name: Three checks at the door
+    prepare:
+      - kubectl create namespace strict
+      - kubectl label namespace strict pod-security.kubernetes.io/enforce=baseline
+    intro: 'The API server knows who is calling. Before it keeps anything it asks: may they, is it well formed, and do the house rules allow it?'
+    control:
+      label: Who wants what
+      choices:
+        - label: You label a node
+          do:
+            - kubectl label node kind-worker2 disk=fast
+        - label: A stranger does
+          do:
+            - kubectl label node kind-worker2 disk=fast --as=mallory
+        - label: Minus one copies
+          do:
+            - kubectl create deployment web --image=nginx:1.27 --replicas=-1
+        - label: A pod with all privileges
+          do:
+            - kubectl run root -n strict --image=nginx:1.27 --privileged
+        - label: One node labels another
+          do:
+            - kubectl label node kind-worker2 disk=fast --as=system:node:kind-worker --as-group=system:nodes
+      asked: 4
+      seconds: 0
+      figures: [chain, terminal]
+      readings:
+        - { label: Permitted, output: 'cannot ', count: 0 }
+        - { label: Well formed, output: Invalid value, count: 0 }
+        - { label: Within the rules, output: forbidden, count: 0 }
+        - { label: Kept, objects: Node, where: { metadata.labels.disk: fast } }
+    question:
+      ask: With the credentials of one node, somebody tries to change another node. Does it work?
+      answers:
+        - text: Yes, nodes are trusted
+          misconception: kubelet-may-all
+          happens: { objects: Node, where: { metadata.labels.disk: fast } }
+        - text: No, it is refused
+          right: true
+          happens: { output: forbidden }
+    say: The cluster’s own parts pass the same checks as you. With one door, there is one place to guard.
+    notes: The names are authentication, authorization, validation and admission. Mutating admission runs before validation, validating admission after it.
+
+  - name: News travels by itself
+    show: [kubectl, apiserver, scheduler, workers]
+    intro: The scheduler picks a node for each new pod. But first it has to hear of it.
+    question:
+      ask: How soon does the scheduler act on a new pod?
+      answers:
+        - text: Within milliseconds
+          right: true
+          happens: { seconds: 0 }
+        - text: In a few seconds, when it next asks
+          misconception: polling
+          happens: { seconds: 2.. }
+    do:
+      - kubectl run first --image=nginx:1.27
+    until: { pods: first, are: placed }
+    say: 'The scheduler asked once, long ago: “tell me of every change to pods”. That open request is a watch, and every part keeps some.'
+
+  - name: Nobody calls anybody
+    prepare:
+      - wait: { pods: first, are: ready }
+    show: [kubectl, apiserver, scheduler, workers, kubelet]
+    intro: On each node an agent, the kubelet, starts the pods. Now cut the wires between the scheduler and all workers.
+    question:
+      ask: The scheduler cannot reach any worker. Does a new pod still start?
+      answers:
+        - text: No, it cannot hand the pod over
+          misconception: controllers-call
+          happens: { containers: second, count: 0 }
+        - text: Yes, as if nothing had happened
+          right: true
+          happens: [{ containers: second }, { messages: scheduler to kubelet, count: 0 }]
+    do:
+      - break: { kind: partition, target: scheduler, to: [kind-worker, kind-worker2, kind-worker3] }
+      - kubectl run second --image=nginx:1.27
+    until: { pods: second, are: ready }
+    say: Those wires were never used. The scheduler writes its choice at the API server, and the kubelet sees it in its own watch.
+
+  - name: Whoever was away catches up
+    prepare:
+      - heal: all
+      - break: { kind: kubelet-stop, target: kind-worker }
+      - kubectl run third --image=nginx:1.27 --overrides='{"spec":{"nodeName":"kind-worker"}}'
+      - wait: { pods: third, are: placed }
+    intro: The kubelet of kind-worker is stopped. Meanwhile a third pod was assigned to its node.
+    question:
+      ask: A kubelet was down when a pod was assigned to it. What happens when it returns?
+      answers:
+        - text: 'Nothing: it has missed the order'
+          misconception: api-pushes
+          happens: { containers: third, count: 0 }
+        - text: It starts the pod
+          right: true
+          happens: { containers: third }
+    do:
+      - heal: all
+    until: { pods: third, are: ready }
+    say: There are no orders to miss. A part that starts reads what should be, and watches from there. So any part may crash and return.

@@ -1,0 +1,102 @@
+lesson: 1
+title: Cloud controller
+tagline: Who orders a load balancer?
+description: Kubernetes has no load balancers and no machines of its own. The cloud controller manager orders them from the cloud, and reports back.
+minutes: 4
+parts: [cloud]
+cluster: { profile: cloud }
+stops:
+  - name: A public address, please
+    prepare:
+      - kubectl create deployment web --image=nginx:1.27 --replicas=3
+    show: [kubectl, apiserver, cloud, workers, services]
+    intro: This cluster runs on rented machines. To open an app to the world, you ask for a Service of the type LoadBalancer.
+    question:
+      ask: kubectl has just created a Service of the type LoadBalancer. What is its public address?
+      answers:
+        - text: It has none yet
+          right: true
+          happens: { output: pending }
+        - text: One that the API server has picked
+          misconception: applied-runs
+          happens: { output: pending, count: 0 }
+    do:
+      - kubectl expose deployment web --port=80 --type=LoadBalancer
+      - kubectl get service web
+    until: { objects: Service/web }
+    say: Pending. Kubernetes has no public addresses to give. Somebody has to go and ask the cloud.
+
+  - name: The go-between
+    intro: The cloud controller manager watches for such Services. It speaks to the API server on one side, and to the cloud on the other.
+    button: Let it order
+    until: { objects: Service/web, where: { status.loadBalancer.ingress: '*' } }
+    look: [cloud]
+    say: The cloud built a load balancer in front of the nodes. The controller wrote its address into the Service.
+
+  - name: When the order goes wrong
+    intro: Ask for a second one, under other circumstances.
+    control:
+      label: This time
+      choices:
+        - label: All is well
+        - label: The cloud fails for 30 s
+          do:
+            - break: { kind: cloud-api-error, forMs: 30000 }
+        - label: The controller is stopped
+          do:
+            - break: { kind: component-crash, target: cloud-controller-manager, stay: true }
+      asked: 1
+      do:
+        - kubectl expose deployment web --name=second --port=80 --type=LoadBalancer
+      seconds: 90
+      figures: [timeline]
+      readings:
+        - { label: The Service exists, objects: Service/second }
+        - { label: It works inside the cluster, endpoints: second }
+        - { label: It has a public address, objects: Service/second, where: { status.loadBalancer.ingress: '*' } }
+    question:
+      ask: The cloud’s API is down for half a minute just as you ask for a load balancer. What do you have to do?
+      answers:
+        - text: Create the Service again
+          misconception: A wish is carried out once, like a script.
+          happens: { objects: Service/second, where: { status.loadBalancer.ingress: '*' }, count: 0 }
+        - text: Only wait
+          right: true
+          happens: { objects: Service/second, where: { status.loadBalancer.ingress: '*' } }
+    say: The controller tries again until it works. Without such a controller, as in a cluster on a laptop, the address stays pending for ever.
+
+  - name: A machine vanishes
+    intro: The cluster gives a silent node almost six minutes, as it might come back. Now the cloud deletes a worker’s machine.
+    question:
+      ask: The cloud deletes a node’s machine. When is its pod replaced?
+      answers:
+        - text: Within seconds
+          misconception: noticed-at-once
+          happens: { seconds: ..20 }
+        - text: After about two minutes
+          right: true
+          happens: { seconds: 60..170 }
+        - text: After six minutes, as always
+          misconception: The cluster can only ever wait for a silent node.
+          happens: { seconds: 300.. }
+    do:
+      - break: { kind: cloud-vm-gone, target: kind-worker }
+    until: [{ pods: app=web, are: new }, { pods: app=web, are: ready, count: 3 }]
+    say: When the node fell silent, the controller asked the cloud. The machine was gone for good, so it deleted the Node, and the waiting was cut short.
+
+  - name: Leave nothing behind
+    intro: A load balancer costs money for as long as it exists.
+    question:
+      ask: You delete a Service that has a load balancer, and list it right afterwards. Is it gone?
+      answers:
+        - text: 'Yes'
+          misconception: delete-immediate
+          happens: { output: NotFound }
+        - text: No, it is still there
+          right: true
+          happens: { output: LoadBalancer }
+    do:
+      - kubectl delete service web --wait=false
+      - kubectl get service web
+    until: { objects: Service/web, count: 0 }
+    say: 'The controller had put a finalizer on it: “not before I have cleaned up”. The Service went only after its load balancer.'

@@ -1,0 +1,95 @@
+lesson: 1
+title: CNI
+tagline: Who gives out addresses?
+description: Every pod has an address of its own, and can reach every other pod. The network plugin on each node makes it so.
+minutes: 4
+parts: [cni]
+files:
+  closed.yaml: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: { name: own-namespace-only }
+    spec:
+      podSelector: {}
+      ingress: [{ from: [{ podSelector: {} }] }]
+stops:
+  - name: An address for each pod
+    show: [apiserver, workers, containerd, cni]
+    intro: Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
+    button: Start a pod
+    do:
+      - kubectl create deployment web --image=nginx:1.27
+      - sleep 15; kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP,NODE:spec.nodeName
+    until: { pods: app=web, are: ready }
+    say: The plugin gave the pod a network connection and an address of its own. So any number of pods on a node can use port 80.
+
+  - name: No two alike
+    intro: 'The plugins never ask each other, yet no address is given twice. Add pods, and look at the third number: each node has a range of its own.'
+    control:
+      label: Run
+      slider: { from: 1, to: 9, unit: pods }
+      start: 4
+      do:
+        - kubectl scale deployment web --replicas=$value
+      figures: [pods]
+    notes: The range also tells every other node where to send a packet. One route for each node is enough.
+
+  - name: Addresses do not last
+    let:
+      address: { pods: app=web, take: status.podIP }
+    show: [apiserver, workers, containerd, cni, kube-proxy]
+    intro: Back to one pod. Replace it, while kube-proxy, the other network part of each worker, is stopped.
+    question:
+      ask: A pod is replaced while kube-proxy is stopped. What address does the new one get?
+      answers:
+        - text: None, without kube-proxy
+          misconception: proxy-gives-addresses
+          happens: { pods: app=web, where: { status.podIP: '*' }, count: 0 }
+        - text: The same as before
+          misconception: pods-move
+          happens: { pods: app=web, where: { status.podIP: $address } }
+        - text: A different one
+          right: true
+          happens: [{ pods: app=web, are: ready }, { pods: app=web, where: { status.podIP: $address }, count: 0 }]
+    do:
+      - break: { kind: kube-proxy-stop, target: kind-worker }
+      - break: { kind: kube-proxy-stop, target: kind-worker2 }
+      - break: { kind: kube-proxy-stop, target: kind-worker3 }
+      - kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP
+      - kubectl delete pods -l app=web
+      - sleep 15; kubectl get pods -o custom-columns=NAME:metadata.name,ADDRESS:status.podIP
+    until: { pods: app=web, are: ready }
+    say: Addresses come from the network plugin alone, and a new pod gets a new one. Never write a pod’s address down.
+
+  - name: One flat network
+    prepare:
+      - heal: all
+      - kubectl create namespace other
+      - wait: { objects: ServiceAccount, namespace: other }
+      - kubectl run stranger -n other --image=busybox:1.36 -- sleep 3600
+      - wait: [{ pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 4 }]
+    let:
+      address: { pods: app=web, take: status.podIP }
+    show: [apiserver, workers, cni, users]
+    intro: Another team runs a pod, stranger, in a namespace of its own. It calls your pod by its address.
+    question:
+      ask: A pod calls the address of a pod in another namespace. Does it get through?
+      answers:
+        - text: 'Yes'
+          right: true
+          happens: { requests: answered, count: 10.. }
+        - text: No, namespaces are walled off
+          misconception: namespaces-isolate
+          happens: { requests: unanswered }
+    do:
+      - users: { from: Pod/other/stranger, to: 'http://$address', perSecond: 5 }
+    until: { requests: ended, count: 15.. }
+    say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
+
+  - name: Walls are a wish too
+    intro: If you want a wall, ask for one. This NetworkPolicy lets in only pods of your own namespace.
+    button: Apply the policy
+    do:
+      - kubectl apply -f closed.yaml
+    until: { requests: unanswered, count: 15.. }
+    say: The stranger’s packets are dropped now. The network plugin does that as well. With a plugin that cannot, a policy does nothing.

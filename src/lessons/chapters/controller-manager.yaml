@@ -1,0 +1,95 @@
+lesson: 1
+title: Controller manager
+tagline: Who keeps three copies three?
+description: A controller compares what you asked for with what is there, and closes the gap, for ever. Take pods away and watch it count.
+minutes: 5
+parts: [controller-manager]
+stops:
+  - name: A pod on its own
+    prepare:
+      - kubectl run lonely --image=nginx:1.27
+    show: [kubectl, apiserver, workers]
+    intro: Kubernetes is famous for bringing things back. Here is one pod, made by hand.
+    question:
+      ask: A pod that was made by hand is deleted. What happens next?
+      answers:
+        - text: Kubernetes brings it back
+          misconception: bare-pod-returns
+          happens: { pods: all }
+        - text: 'Nothing: it is gone'
+          right: true
+          happens: { pods: all, count: 0 }
+    do:
+      - kubectl delete pod lonely
+    say: Nowhere is it written that there should be such a pod, so nobody misses it. For that you need a wish that outlives its pods.
+
+  - name: Ask for a number
+    show: [kubectl, apiserver, controller-manager, workers]
+    intro: 'A Deployment is such a wish: “keep three copies of this running”. The controller manager reads it.'
+    question:
+      ask: You create a Deployment with three copies. Who owns the pods?
+      answers:
+        - text: Another object, in between
+          right: true
+          happens: { pods: app=web, where: { metadata.ownerReferences.0.kind: ReplicaSet }, count: 3 }
+        - text: The Deployment itself
+          misconception: deployment-makes-pods
+          happens: { pods: app=web, where: { metadata.ownerReferences.0.kind: Deployment } }
+    do:
+      - kubectl create deployment web --image=nginx:1.27 --replicas=3
+      - sleep 1; kubectl get deployments,replicasets,pods -o name
+    until: { pods: app=web, are: ready, count: 3 }
+    say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
+
+  - name: Compare, and close the gap
+    intro: 'Three pods run. Change the number that you wish for: the controller counts, and adds or removes only the difference.'
+    control:
+      label: You wish for
+      slider: { from: 0, to: 9, unit: copies }
+      start: 4
+      do:
+        - kubectl scale deployment web --replicas=$value
+      figures: [pods, terminal]
+    notes: A thermostat is the usual picture. You set a temperature, not how long to heat.
+
+  - name: Take one away
+    let:
+      pod: { pods: app=web, take: metadata.name }
+    intro: The wish says three. This time change what is there.
+    question:
+      ask: You delete one of a Deployment’s three pods. What happens?
+      answers:
+        - text: The same pod starts on another node
+          misconception: pods-move
+          happens: { pods: $pod }
+        - text: Two are left until you apply again
+          misconception: A wish is carried out once, like a script.
+          happens: { pods: app=web, count: 2 }
+        - text: A new pod with a new name appears
+          right: true
+          happens: { pods: app=web, are: new, count: 1 }
+    do:
+      - kubectl delete pod $pod
+    until: { pods: app=web, are: ready, count: 3 }
+    say: Three wanted, two found, one made. A pod is never moved or revived. It is replaced.
+
+  - name: Nobody was looking
+    prepare:
+      - break: { kind: component-crash, target: controller-manager, stay: true }
+      - kubectl delete pods -l app=web
+      - wait: { objects: Pod, count: 0 }
+    intro: The controller manager has crashed, and all three pods were deleted behind its back. Nobody replaces them.
+    question:
+      ask: Pods were deleted while the controller manager was down. What does it do when it is back?
+      answers:
+        - text: It makes three new ones
+          right: true
+          happens: { pods: app=web, are: new, count: 3 }
+        - text: 'Nothing: nobody told it'
+          misconception: controllers-call
+          happens: { pods: app=web, count: 0 }
+    do:
+      - heal: all
+    until: { pods: app=web, are: ready, count: 3 }
+    say: A controller need not know what happened. It looks at what is, and at what should be. Dozens of such loops are most of Kubernetes.
+    notes: This is called level-triggered, as opposed to edge-triggered.

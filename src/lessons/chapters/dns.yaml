@@ -1,0 +1,105 @@
+lesson: 1
+title: DNS
+tagline: Who turns names into addresses?
+description: Pods find each other by the names of Services. CoreDNS answers for them, and is itself just two pods behind a Service.
+minutes: 4
+parts: [dns]
+stops:
+  - name: Call it by its name
+    prepare:
+      - apply: web.yaml
+      - wait: { rules: web, count: 3 }
+      - kubectl run client --image=busybox:1.36 -- sleep 3600
+    let:
+      address: { objects: Service/web, take: spec.clusterIP }
+    show: [apiserver, workers, services, dns]
+    intro: Nobody wants addresses in their code. Every Service has a name, and CoreDNS, the cluster’s name server, knows them all.
+    question:
+      ask: A pod looks up the name of a Service with three pods. What does it get?
+      answers:
+        - text: The three pods’ addresses
+          misconception: DNS spreads the requests over the pods.
+          happens: { output: '10.244.' }
+        - text: 'One address: the Service’s'
+          right: true
+          happens: { output: $address }
+    do:
+      - kubectl exec client -- nslookup web.default.svc.cluster.local
+    say: The name leads to the Service’s address, and the node’s rules pick a pod. So the answer stays true while pods come and go.
+
+  - name: Short names
+    prepare:
+      - kubectl create namespace shop
+      - kubectl create deployment cart -n shop --image=nginx:1.27
+      - kubectl expose deployment cart -n shop --port=80
+    intro: The client and web are in the namespace default. A second Service, cart, is in the namespace shop. Try some names.
+    control:
+      label: The client calls
+      choices:
+        - label: web
+          do:
+            - kubectl exec client -- wget -qO- web | grep title
+        - label: web.default.svc.cluster.local
+          do:
+            - kubectl exec client -- wget -qO- web.default.svc.cluster.local | grep title
+        - label: cart
+          do:
+            - kubectl exec client -- wget -qO- cart | grep title
+        - label: cart.shop
+          do:
+            - kubectl exec client -- wget -qO- cart.shop | grep title
+      asked: 3
+      seconds: 0
+      figures: [chain, terminal]
+      readings:
+        - { label: Name is found, output: bad address, count: 0 }
+        - { label: A pod answers, output: Welcome }
+    question:
+      ask: A pod in the namespace default calls cart.shop, a Service in another namespace. Is it answered?
+      answers:
+        - text: 'Yes'
+          right: true
+          happens: { output: Welcome }
+        - text: No, names stop at the namespace
+          misconception: namespaces-isolate
+          happens: { output: bad address }
+    say: A short name is completed with the caller’s own namespace. Add the other namespace, and any Service can be found.
+
+  - name: A name that comes later
+    prepare:
+      - users: { from: Pod/default/client, to: 'http://api', perSecond: 5 }
+      - wait: { requests: unanswered, count: 15.. }
+    show: [apiserver, workers, services, dns, users]
+    intro: The client keeps calling `api`, a Service that does not exist yet.
+    question:
+      ask: A client was started before the Service that it calls. You create the Service. What does the client need?
+      answers:
+        - text: A restart
+          misconception: order-matters
+          happens: { requests: answered, count: 0 }
+        - text: Only to keep trying
+          right: true
+          happens: [{ requests: answered }, { restarts: client, count: 0 }]
+    do:
+      - kubectl expose deployment web --name=api --port=80
+    until: { requests: answered, count: 15.. }
+    say: CoreDNS watches the API server like everybody else, and soon knows the name. Apps that try again can be started in any order.
+
+  - name: It is always DNS
+    prepare:
+      - kubectl scale deployment coredns -n kube-system --replicas=0
+      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 10.. }]
+    intro: CoreDNS is an ordinary Deployment, and somebody has scaled it to zero. Calls by name fail.
+    question:
+      ask: CoreDNS is down. Can a pod still reach a Service by its address?
+      answers:
+        - text: 'Yes'
+          right: true
+          happens: { output: Welcome }
+        - text: No, Services are down with it
+          misconception: service-is-process
+          happens: { output: Welcome, count: 0 }
+    do:
+      - kubectl exec client -- wget -qO- $address | grep title
+    until: { requests: ended, count: 5.. }
+    say: Only the phone book is gone, not the lines. If the address works and the name does not, look at CoreDNS.

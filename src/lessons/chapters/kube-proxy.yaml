@@ -1,0 +1,92 @@
+lesson: 1
+title: kube-proxy
+tagline: Who writes the rules?
+description: Despite its name, no request passes through kube-proxy. It writes rules into each node, and Linux does the rest. Stop it and see what stays.
+minutes: 5
+parts: [kube-proxy]
+stops:
+  - name: One address, three pods
+    prepare:
+      - kubectl create deployment web --image=nginx:1.27 --replicas=3
+    show: [apiserver, workers, kube-proxy, services]
+    intro: 'Pods come and go, so callers use one steady address: a Service. Somebody has to make that address lead to the pods.'
+    button: Create a Service
+    do:
+      - kubectl expose deployment web --port=80 --type=NodePort
+    until: { rules: web, count: 3 }
+    say: 'On every node kube-proxy wrote the same rule into Linux: “a packet for this Service goes to one of these three pods”.'
+
+  - name: Stop it
+    prepare:
+      - users: { to: Service/default/web, perSecond: 5 }
+    show: [apiserver, workers, kube-proxy, services, users]
+    intro: Users come in by kind-worker2, and its rules spread them over the pods.
+    question:
+      ask: kube-proxy stops on the node by which users come in. What happens to their requests?
+      answers:
+        - text: They all fail
+          misconception: through-kube-proxy
+          happens: { requests: unanswered }
+        - text: They are all answered
+          right: true
+          happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
+    do:
+      - break: { kind: kube-proxy-stop, target: kind-worker2 }
+    until: { requests: ended, count: 30.. }
+    say: kube-proxy puts up the signposts, and Linux follows them. The signposts stay when their painter goes home.
+
+  - name: What stays, and what does not
+    intro: kube-proxy is still stopped on kind-worker2. Change the number of pods, and compare that node’s rules with the others.
+    control:
+      label: Scale to
+      slider: { from: 1, to: 5, unit: pods, free: 3 }
+      start: 3
+      asked: 5
+      do:
+        - kubectl scale deployment web --replicas=$value
+      seconds: 20
+      figures: [rules, requests]
+    question:
+      ask: Users come in by a node whose kube-proxy is stopped. You go from three ready pods to five. How many answer them?
+      answers:
+        - text: Three
+          right: true
+          happens: { requests: pods, count: 3 }
+        - text: 'Five: ready pods get requests'
+          misconception: ready-everywhere
+          happens: { requests: pods, count: 5 }
+        - text: None, until all nodes agree
+          misconception: same-state
+          happens: { requests: unanswered }
+    say: Each node acts on what it last heard. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
+
+  - name: Catching up
+    prepare:
+      - kubectl scale deployment web --replicas=2
+      - wait: { requests: unanswered, count: 5.. }
+    intro: One pod is gone, and kind-worker2 still sends a third of the users to it.
+    button: Start kube-proxy again
+    do:
+      - heal: all
+    until: { rules: web, node: kind-worker2, count: 2 }
+    say: kube-proxy read the present list and wrote its rules anew. It is one more loop that compares and corrects.
+
+  - name: Whose turn is it?
+    prepare:
+      - users: stop
+      - kubectl scale deployment web --replicas=3
+      - sleep 10
+    intro: Three pods again. This client keeps its connection open, as browsers and gRPC do.
+    question:
+      ask: A client sends 30 requests to a Service over one connection. How do three pods share them?
+      answers:
+        - text: Ten each, in turn
+          misconception: round-robin
+          happens: { requests: pods, count: 3 }
+        - text: One pod gets them all
+          right: true
+          happens: { requests: pods, count: 1 }
+    do:
+      - users: { to: Service/default/web, perSecond: 5, keepAlive: true }
+    until: { requests: ended, count: 30.. }
+    say: The rules roll a die once for each connection. All that follows on it goes to the same pod.

@@ -1,0 +1,104 @@
+lesson: 1
+title: kubectl
+tagline: You ask. Who acts?
+description: kubectl starts nothing. It hands your wish to the cluster and leaves. See what “created” and “deleted” really promise.
+minutes: 4
+parts: [kubectl]
+files:
+  empty.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: wish }
+stops:
+  - name: You, and one door
+    show: [kubectl, apiserver]
+    intro: A cluster is a few computers that run programs for you. You talk to it with kubectl, a small program on your own laptop.
+    button: Ask what is there
+    do:
+      - kubectl get nodes
+    say: kubectl asked the API server, and printed its answer. This cluster has four computers, called nodes. One decides, three work.
+    notes: kubectl is an HTTP client. Anything that it does, curl can do.
+
+  - name: A wish, not an order
+    show: [kubectl, apiserver, workers]
+    intro: Programs run in pods. Ask for one with a web server in it.
+    question:
+      ask: kubectl answers “pod/hello created”. What is true at that moment?
+      answers:
+        - text: The web server is running
+          misconception: applied-runs
+          happens: { containers: hello }
+        - text: The wish is written down, no more
+          right: true
+          happens: [{ pods: hello }, { containers: hello, count: 0 }]
+        - text: kubectl is setting it up on a node
+          misconception: kubectl logs in to the nodes and starts things there.
+          happens: { messages: kubectl to kubelet }
+    do:
+      - kubectl run hello --image=nginx:1.27
+    until: { pods: hello }
+    say: “Created” means that the cluster has written your wish down. kubectl has already finished, and nothing runs yet.
+
+  - name: Others do the work
+    intro: You could close your laptop now. Other parts of the cluster read the wish and carry it out.
+    button: Let them work
+    until: { pods: hello, are: ready }
+    look: [workers]
+    say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce those who did it.
+
+  - name: Wish for anything
+    intro: Try other wishes, and see how far each one gets.
+    control:
+      label: You ask for
+      choices:
+        - label: A web server
+          do:
+            - kubectl run wish --image=nginx:1.27
+        - label: A pod without containers
+          do:
+            - kubectl apply -f empty.yaml
+        - label: A version that does not exist
+          do:
+            - kubectl run wish --image=nginx:99
+      asked: 2
+      seconds: 15
+      figures: [chain, terminal]
+      readings:
+        - { label: Sent, messages: kubectl to apiserver }
+        - { label: Written down, pods: wish }
+        - { label: Given a node, pods: wish, are: placed }
+        - { label: Running, pods: wish, are: ready }
+    question:
+      ask: You ask for nginx:99, which does not exist. What does kubectl say?
+      answers:
+        - text: “Created”, as always
+          right: true
+          happens: [{ output: created }, { containers: wish, count: 0 }]
+        - text: 'An error: no such version'
+          misconception: applied-runs
+          happens: { output: created, count: 0 }
+    say: The wish is well formed, so it is accepted. It fails later, on a node. To learn what became of a wish, ask again with `kubectl get`.
+    notes: This is why a pipeline needs kubectl rollout status or kubectl wait after an apply.
+
+  - name: Taking a wish back
+    prepare:
+      - kubectl run slow --image=busybox:1.36 -- sleep 3600
+      - wait: { pods: slow, are: ready }
+    intro: A second pod, slow, runs a program that does not react when it is asked to stop.
+    question:
+      ask: You delete a pod whose program ignores the request to stop. When is it gone?
+      answers:
+        - text: At once
+          misconception: delete-immediate
+          happens: { seconds: ..5 }
+        - text: Never
+          misconception: A program has to agree to be stopped.
+          happens: { objects: Pod/slow }
+        - text: After half a minute
+          right: true
+          happens: { seconds: 29..40 }
+    do:
+      - kubectl delete pod slow --wait=false
+      - kubectl get pods
+    until: { objects: Pod/slow, count: 0 }
+    say: Deleting is a wish too. The pod is marked “Terminating” and gets 30 seconds to finish its work. Only then is it killed.

@@ -1,0 +1,119 @@
+lesson: 1
+title: kubelet
+tagline: Who starts containers?
+description: The kubelet is the cluster’s agent on each node. It runs the pods that have its name on them, checks on them, and reports that it is alive.
+minutes: 6
+parts: [kubelet]
+files:
+  app.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: app }
+    spec:
+      nodeName: kind-worker
+      containers:
+        - name: nginx
+          image: nginx:1.27
+          readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
+stops:
+  - name: A pod with my name on it
+    show: [apiserver, workers, kubelet]
+    intro: 'Every node runs a kubelet. It watches for one thing: pods that are assigned to its own node.'
+    button: Assign a pod to kind-worker
+    do:
+      - apply: app.yaml
+    until: { pods: app, are: ready }
+    say: The kubelet had the container started, and reported back. What `kubectl get pods` says of a running pod is that report.
+
+  - name: A crash
+    intro: The pod’s container is about to crash. To make it harder, the controller manager is stopped too.
+    question:
+      ask: A container crashes while the controller manager is down. What happens?
+      answers:
+        - text: It stays down
+          misconception: manager-restarts
+          happens: { containers: app, count: 0 }
+        - text: It starts again in the same pod
+          right: true
+          happens: { restarts: app, count: 1 }
+        - text: A new pod replaces it
+          misconception: restart-is-new-pod
+          happens: { pods: all, are: new }
+    do:
+      - break: { kind: component-crash, target: controller-manager, stay: true }
+      - break: { kind: container-crash, target: default/app }
+    until: [{ restarts: app }, { pods: app, are: ready }]
+    say: The kubelet restarts containers by itself, on the spot. The pod keeps its name and its address. Only a counter goes up.
+
+  - name: Are you ready?
+    prepare:
+      - heal: all
+      - wait: { writes: Lease/kube-controller-manager, namespace: kube-system, count: 3.. }
+    intro: Every two seconds the kubelet asks this app whether it can take requests. That is its readiness probe.
+    question:
+      ask: An app begins to fail its readiness probe. What does the kubelet do?
+      answers:
+        - text: It restarts the container
+          misconception: readiness-restarts
+          happens: { restarts: app, count: 2.. }
+        - text: It stops calling the pod “Running”
+          misconception: running-is-ready
+          happens: { output: Running, count: 0 }
+        - text: It only reports “not ready”
+          right: true
+          happens: [{ pods: app, are: unready }, { containers: app }]
+    do:
+      - break: { kind: probe-fail, target: default/app, probe: readiness }
+      - sleep 15; kubectl get pod app
+    until: { pods: app, are: unready }
+    say: 'Running, but 0/1 ready: the pod lives, and is to get no requests. Restarting is what a failed liveness probe does.'
+
+  - name: Still here
+    prepare:
+      - heal: all
+      - wait: [{ pods: app, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
+    intro: Every ten seconds the kubelet sends a heartbeat. Hold it back for a while, and see what the cluster makes of the silence.
+    control:
+      label: The kubelet is silent for
+      slider: { from: 5, to: 90, step: 5, unit: s, free: 20 }
+      start: 5
+      asked: 40
+      do:
+        - break: { kind: kubelet-stop, target: kind-worker, inMs: 12000, forMs: $valueMs }
+      seconds: 120
+      figures: [timeline]
+      readings:
+        - { label: Heartbeats, writes: Lease/kind-worker, namespace: kube-node-lease }
+        - { label: Node counts as ready, objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }
+        - { label: Container runs, containers: app }
+    question:
+      ask: A kubelet is silent for 40 seconds. Does its node count as lost?
+      answers:
+        - text: Yes, after the first missed heartbeat
+          misconception: noticed-at-once
+          happens: { objects: Event, where: { reason: NodeNotReady } }
+        - text: No, not yet
+          right: true
+          happens: { objects: Event, where: { reason: NodeNotReady }, count: 0 }
+    say: The cluster waits 50 seconds from the last heartbeat. Beyond that the node counts as lost, though its container never stops.
+    notes: Let the class drag on to find the edge. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
+
+  - name: Who starts the control plane?
+    show: [kubectl, apiserver, scheduler, control-planes, workers, kubelet]
+    intro: The scheduler runs in a pod too, on the control-plane node. But who would schedule the scheduler?
+    question:
+      ask: You delete the scheduler’s own pod. What happens?
+      answers:
+        - text: 'It is gone: that node has no kubelet'
+          misconception: kubelet-only-workers
+          happens: { running: scheduler, count: 0 }
+        - text: Its new pod waits for a scheduler
+          misconception: all-pods-scheduled
+          happens: { pods: component=kube-scheduler, namespace: kube-system, are: unplaced }
+        - text: The scheduler just keeps running
+          right: true
+          happens: [{ running: scheduler }, { restarts: component=kube-scheduler, namespace: kube-system, count: 0 }]
+    do:
+      - kubectl delete pod -n kube-system kube-scheduler-kind-control-plane
+    until: { pods: component=kube-scheduler, namespace: kube-system, are: new }
+    say: 'It is a static pod: that node’s kubelet runs it from a file on its disk. You only deleted its mirror image in the API.'

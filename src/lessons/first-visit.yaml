@@ -1,0 +1,48 @@
+lesson: 1
+title: When a node dies
+description: Put a small web app on a cluster, pull a plug, and see who notices.
+minutes: 3
+stops:
+  - name: A cluster is running
+    say: A few computers work as one. The control plane decides, the workers run programs, and all talk through the API server.
+
+  - name: Deploy a web app
+    intro: You ask for three copies of a web server. You do not say where.
+    button: Deploy a web app
+    do:
+      - apply: web.yaml
+      - users: { to: Service/default/web, perSecond: 10, waits: true }
+    until:
+      - { objects: Deployment/web, where: { status.conditions.Progressing.reason: NewReplicaSetAvailable } }
+      - { objects: Service/web }
+      - { rules: web }
+    notes: Nobody gives orders here. Each part sees a change at the API server, and does its one job.
+
+  - name: Cut a node’s power
+    let:
+      node: { pods: app=web, are: placed, take: spec.nodeName }
+    intro: $node runs one of your three copies. A computer that loses its power says no goodbye.
+    question:
+      ask: When will the cluster notice?
+      answers:
+        - text: At once
+          misconception: noticed-at-once
+          happens: { seconds: ..10 }
+        - text: After nearly a minute
+          right: true
+          happens: { seconds: 35..65 }
+        - text: After five minutes
+          misconception: A node counts as ready until its pods are replaced.
+          happens: { seconds: 240.. }
+    button: Cut its power
+    do:
+      - break: { kind: node-power-off, target: $node }
+    until: { objects: Node, where: { status.conditions.Ready.status: Unknown } }
+    say: Nobody told the cluster. It missed the node’s reports, and after 50 seconds the silence counted.
+
+  - name: Patience
+    intro: The node might come back, so the cluster waits five minutes. Then it looks for a worker that has power.
+    until: [{ pods: app=web, are: leaving }, { pods: app=web, are: ready, count: 3.. }]
+
+  - name: Healed
+    say: You asked for three copies once. All since then happened because some part compared that with what is there.

@@ -1,0 +1,63 @@
+lesson: 1
+title: What happens when you apply
+description: Follow one kubectl apply through every part of the cluster, from a file on your laptop to the first answered request.
+minutes: 4
+parts: [kubectl, apiserver, etcd, controller-manager, scheduler, kubelet, kube-proxy]
+stops:
+  - name: The wish is kept
+    show: [kubectl, apiserver, etcd]
+    intro: Your file asks for three copies of a web server, and one address for them.
+    question:
+      ask: The API server has accepted your Deployment. How many of its containers run?
+      answers:
+        - text: Three
+          misconception: applied-runs
+          happens: { containers: app=web, count: 3 }
+        - text: None
+          right: true
+          happens: { containers: app=web, count: 0 }
+    do:
+      - apply: web.yaml
+    until: { objects: Deployment/web }
+    say: The API server checked the wish, and etcd keeps it. Your part is over. From here on it is a relay race.
+
+  - name: Pods on paper
+    show: [kubectl, apiserver, etcd, controller-manager]
+    until: { pods: app=web, count: 3 }
+    say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. So far they are only records.
+
+  - name: A place for each
+    show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers]
+    until: { pods: app=web, are: placed, count: 3 }
+    say: The scheduler wrote a node’s name on each pod. Not even a second has passed.
+
+  - name: From paper to process
+    show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers, kubelet, containerd, cni]
+    intro: Three pods have a node, and still nothing runs.
+    question:
+      ask: A pod has been given a node. Who tells containerd to start it?
+      answers:
+        - text: The scheduler
+          misconception: scheduler-starts
+          happens: { messages: scheduler to containerd }
+        - text: The API server
+          misconception: api-pushes
+          happens: { messages: apiserver to containerd }
+        - text: That node’s kubelet
+          right: true
+          happens: { messages: kubelet to containerd }
+    until: { pods: app=web, are: ready, count: 3 }
+    say: Each kubelet saw a pod with its own node’s name, and had it started. Most of the time went into fetching the image.
+
+  - name: The way in
+    show: [all]
+    until: { rules: web, count: 3 }
+    say: The ready pods are on the Service’s list, and kube-proxy has made rules of it on every node.
+
+  - name: The first request
+    intro: All is in place.
+    button: Let users in
+    do:
+      - users: { to: Service/default/web, perSecond: 5 }
+    until: { requests: answered, count: 20.. }
+    say: Nobody directed this. Each part saw one change at the API server, did one small thing, and wrote the result back.

@@ -1,0 +1,67 @@
+lesson: 1
+title: The control plane is down, the apps are not
+description: Switch off the computer that runs the cluster. Users notice nothing, until something else breaks.
+minutes: 4
+parts: [apiserver, etcd, kubelet, kube-proxy, controller-manager]
+stops:
+  - name: Lights out
+    prepare:
+      - apply: web.yaml
+      - wait: { rules: web, count: 3 }
+      - users: { to: Service/default/web, perSecond: 5 }
+    let:
+      pod: { pods: app=web, take: metadata.name }
+    intro: API server, etcd, scheduler and controllers all run on one computer here.
+    question:
+      ask: The whole control plane loses its power. What do users notice?
+      answers:
+        - text: The site is down
+          misconception: traffic-through-control-plane
+          happens: { requests: unanswered }
+        - text: Nothing
+          right: true
+          happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
+    do:
+      - break: { kind: node-power-off, target: kind-control-plane }
+    until: { requests: ended, count: 50.. }
+    say: Containers and rules are on the workers, and stay as they are. The control plane is needed for change.
+
+  - name: A crash in the dark
+    intro: With the control plane still off, one of the web servers crashes.
+    question:
+      ask: A container crashes while the API server is down. Does it come back?
+      answers:
+        - text: 'Yes'
+          right: true
+          happens: { containers: $pod }
+        - text: Not until the API server does
+          misconception: no-restart-without-api
+          happens: { containers: $pod, count: 0 }
+    do:
+      - break: { kind: container-crash, target: default/$pod }
+    until: { requests: ended, count: 100.. }
+    say: The kubelet remembers its pods, and restarts their containers without asking. It only cannot report it.
+
+  - name: One failure too many
+    intro: Now a worker loses its power as well. Normally requests would avoid it within a minute.
+    question:
+      ask: A worker dies while the control plane is down. How are things two minutes later?
+      answers:
+        - text: The other nodes have routed around it
+          misconception: Nodes check on each other.
+          happens: { rules: web, node: kind-worker2, count: 2 }
+        - text: A third of the requests still go there
+          right: true
+          happens: [{ rules: web, node: kind-worker2, count: 3 }, { requests: unanswered, count: 100.. }]
+    do:
+      - break: { kind: node-power-off, target: kind-worker }
+    until: { requests: ended, count: 600.. }
+    say: Nobody is there to miss the heartbeats or to change the list. Without its control plane a cluster runs, but does not heal.
+
+  - name: Lights on
+    intro: Give both computers their power back.
+    button: Switch them on
+    do:
+      - heal: all
+    until: [{ containers: app=web, count: 3 }, { writes: Lease/kube-controller-manager, namespace: kube-system, count: 10.. }, { rules: web, count: 3 }]
+    say: etcd had every wish on its disk. Each part read what should be, and went on from there.

@@ -1,0 +1,77 @@
+lesson: 1
+title: A node dies
+description: A computer that fails says no goodbye. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
+minutes: 5
+parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
+stops:
+  - name: Silence
+    prepare:
+      - apply: web.yaml
+      - wait: { rules: web, count: 3 }
+      - kubectl run lonely --image=nginx:1.27 --overrides='{"spec":{"nodeName":"kind-worker"}}'
+      - users: { to: Service/default/web, perSecond: 5 }
+    show: [apiserver, controller-manager, scheduler, workers, kubelet, services, users]
+    intro: kind-worker runs one of three copies of a web app, and a pod that was made by hand. Its network cable is about to be pulled.
+    question:
+      ask: A node drops off the network. For how long are users still sent to it?
+      answers:
+        - text: A second or two
+          misconception: noticed-at-once
+          happens: { seconds: ..10 }
+        - text: Nearly a minute
+          right: true
+          happens: { seconds: 35..65 }
+    do:
+      - break: { kind: partition, target: kind-worker }
+    until: { rules: web, node: kind-worker2, count: 2 }
+    say: After 50 seconds without a heartbeat the node counted as lost, and its pod left the list. Until then a third of the requests went nowhere.
+
+  - name: Dead, or only silent?
+    intro: The cluster says NotReady. You can see more than it does.
+    question:
+      ask: A node is cut off and counts as NotReady. What are its containers doing?
+      answers:
+        - text: They still run
+          right: true
+          happens: { containers: all, node: kind-worker, count: 2 }
+        - text: They have stopped
+          misconception: unreachable-is-dead
+          happens: { containers: all, node: kind-worker, count: 0 }
+    do:
+      - kubectl get nodes
+    until: { output: NotReady }
+    look: [node/kind-worker]
+    say: They run, and nobody can tell them to stop. From outside a pulled cable and a burnt-out computer look the same. So the cluster waits.
+
+  - name: Given up
+    intro: The patience lasts five minutes.
+    question:
+      ask: A lost node had a Deployment’s pod and a hand-made pod. Which are replaced?
+      answers:
+        - text: Both
+          misconception: bare-pod-returns
+          happens: { pods: lonely }
+        - text: Only the Deployment’s
+          right: true
+          happens: [{ pods: app=web, are: new, count: 1 }, { pods: lonely, count: 0 }]
+        - text: 'Neither: they move as they are'
+          misconception: pods-move
+          happens: { pods: app=web, are: old, count: 3 }
+    until: { rules: web, node: kind-worker2, count: 3 }
+    say: Both pods were marked for deletion. The ReplicaSet counted two and made a third. Nobody counts hand-made pods.
+
+  - name: The node returns
+    intro: Plug the cable back in.
+    question:
+      ask: A node returns after its pods were replaced. What does it run a little later?
+      answers:
+        - text: Its share of the app again
+          misconception: rebalances
+          happens: { pods: app=web, node: kind-worker }
+        - text: None of the app
+          right: true
+          happens: { pods: all, node: kind-worker, count: 0 }
+    do:
+      - heal: all
+    until: [{ pods: all, are: leaving, count: 0 }, { objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }]
+    say: Its kubelet learnt that the pods were given up, and stopped them. The node stays empty until new pods are made.

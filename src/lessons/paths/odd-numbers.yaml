@@ -1,0 +1,70 @@
+lesson: 1
+title: Why odd numbers
+description: Three members or five, but never four. Break etcd groups of each size and find out what the rule is really for.
+minutes: 4
+parts: [etcd, apiserver, etcd]
+cluster: { etcdMembers: 4, workers: 1 }
+stops:
+  - name: One more, to be safe
+    show: [kubectl, apiserver, etcd]
+    intro: Somebody thought three etcd members too few, and added a fourth.
+    button: Write something
+    do:
+      - kubectl create configmap first
+    say: It works. A write needs more than half of all members, and of four that is three.
+
+  - name: Two members fail
+    intro: Choose the size of the group. Two members lose their power, and then you write.
+    control:
+      label: Members
+      choices:
+        - { label: Three, cluster: { etcdMembers: 3 } }
+        - { label: Four }
+        - { label: Five, cluster: { etcdMembers: 5 } }
+      asked: 1
+      do:
+        - break: { kind: node-power-off, target: kind-etcd }
+        - break: { kind: node-power-off, target: kind-etcd2 }
+        - sleep 8
+        - kubectl create configmap second
+      seconds: 1
+      figures: [members, terminal]
+    question:
+      ask: Three etcd members cannot lose two. Can four?
+      answers:
+        - text: Yes, that is what the fourth is for
+          misconception: four-beats-three
+          happens: { output: created }
+        - text: 'No'
+          right: true
+          happens: { objects: ConfigMap/second, count: 0 }
+    say: Four members survive one failure, just as three do. The fourth is only one more that can break. It takes five to survive two.
+
+  - name: Two against two
+    intro: Now the network splits the four down the middle. Each half has two healthy members.
+    question:
+      ask: Four etcd members are split into two and two. Who accepts writes?
+      answers:
+        - text: Both halves, and they drift apart
+          misconception: odd-prevents-split
+          happens: { output: created }
+        - text: Neither half
+          right: true
+          happens: { objects: ConfigMap/third, count: 0 }
+        - text: The half that has the leader
+          misconception: A leader can decide by itself.
+          happens: { objects: ConfigMap/third }
+    do:
+      - break: { kind: partition, target: [kind-etcd2, kind-etcd3] }
+      - sleep 5; kubectl create configmap third
+    until: { faults: partition }
+    say: There cannot be two majorities, whatever the size. An even group is just as safe. It only stands still more often.
+
+  - name: Together again
+    intro: Mend the network, and try once more.
+    button: Mend it
+    do:
+      - heal: all
+      - sleep 30; kubectl create configmap fourth
+    until: { objects: ConfigMap/fourth }
+    say: There was nothing to merge, for nobody had written. The majority keeps the data safe. The odd number saves you a computer.

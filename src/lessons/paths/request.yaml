@@ -1,0 +1,69 @@
+lesson: 1
+title: Where does my request go
+description: Follow requests from a user into a node, through its rules and across the pod network, and see which parts they never meet.
+minutes: 3
+parts: [services, kube-proxy, cni, containerd]
+stops:
+  - name: In by any door
+    prepare:
+      - kubectl cordon kind-worker2 kind-worker3
+      - kubectl create deployment web --image=nginx:1.27
+      - wait: { pods: app=web, are: placed }
+      - kubectl uncordon kind-worker2 kind-worker3
+      - kubectl create service nodeport web --tcp=80:80 --node-port=30080
+    show: [apiserver, workers, kube-proxy, services, users]
+    intro: The only pod runs on kind-worker. Its Service has the node port 30080, and users call that port on kind-worker2.
+    question:
+      ask: A request comes to the node port of a node that has no such pod. What happens?
+      answers:
+        - text: It is refused
+          misconception: A node port is open only where a pod runs.
+          happens: { requests: unanswered }
+        - text: It is passed on to the pod
+          right: true
+          happens: { requests: answered, count: 10.. }
+    do:
+      - users: { to: Service/default/web, perSecond: 5 }
+    until: { requests: ended, count: 15.. }
+    say: Every node has the rules. They change the packet’s destination to the pod’s address, and the pod network carries it there.
+
+  - name: A die for each connection
+    intro: With more pods, the rules have a choice.
+    button: Add two pods
+    do:
+      - kubectl scale deployment web --replicas=3
+    until: [{ requests: pods, count: 3 }, { requests: ended, count: 100.. }]
+    say: The rules pick a pod by chance. They know nothing of load, and do not even prefer the pod on their own node.
+
+  - name: What is on the way?
+    intro: To find out what a request needs, take things away.
+    control:
+      label: Switch off
+      choices:
+        - label: Nothing
+        - label: One pod’s node
+          do:
+            - break: { kind: node-power-off, target: kind-worker }
+        - label: The node that users call
+          do:
+            - break: { kind: node-power-off, target: kind-worker2 }
+        - label: API server and kube-proxy
+          do:
+            - break: { kind: kube-proxy-stop, target: kind-worker2 }
+            - break: { kind: component-crash, target: apiserver, stay: true }
+      asked: 3
+      seconds: 20
+      figures: [requests]
+    question:
+      ask: The API server and kube-proxy both stop. What happens to requests?
+      answers:
+        - text: 'They fail: nobody looks the pod up'
+          misconception: traffic-through-control-plane
+          happens: { requests: unanswered }
+        - text: 'They fail: nobody passes them on'
+          misconception: through-kube-proxy
+          happens: { requests: unanswered }
+        - text: They are all answered
+          right: true
+          happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
+    say: A request meets Linux on one or two nodes, and your app. Kubernetes lays the tracks beforehand, and is not on the train.

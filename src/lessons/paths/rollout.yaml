@@ -1,0 +1,109 @@
+lesson: 1
+title: A rollout without a lost request
+description: A rolling update replaces pods one by one, and can still lose requests. Find the gap, close it, and see what a bad version does.
+minutes: 6
+parts: [controller-manager, kubelet, services, kube-proxy]
+files:
+  app.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: web }
+    spec:
+      replicas: 3
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              envFrom: [{ configMapRef: { name: settings } }]
+              readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
+stops:
+  - name: One by one
+    prepare:
+      - kubectl create configmap settings --from-literal=COLOUR=blue
+      - apply: app.yaml
+      - kubectl expose deployment web --port=80 --type=NodePort
+      - wait: { rules: web, count: 3 }
+      - break: { kind: link-latency, target: kube-proxy@kind-worker2, to: apiserver, ms: 2000 }
+      - users: { to: Service/default/web, perSecond: 10 }
+    show: [apiserver, controller-manager, workers, services, users]
+    intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, news takes two seconds to reach kube-proxy here.
+    question:
+      ask: In a rolling update three pods are ready at all times. Can requests be lost?
+      answers:
+        - text: No, a pod is unlisted before it stops
+          misconception: endpoint-first
+          happens: { requests: unanswered, count: 0 }
+        - text: Yes, some
+          right: true
+          happens: { requests: unanswered }
+    do:
+      - kubectl set image deployment/web nginx=nginx:1.28
+    until: [{ pods: app=web, are: old, count: 0 }, { pods: app=web, are: leaving, count: 0 }]
+    say: The kubelet stops the pod while kube-proxy is still to hear of it. For a moment the rules lead to a closed door.
+
+  - name: Stay a little longer
+    prepare:
+      - users: stop
+    intro: A preStop hook lets a pod serve on for a while after it was told to go. Find the pause with which a rollout loses nothing.
+    control:
+      label: Pause before stopping
+      slider: { from: 0, to: 5, unit: s }
+      do:
+        - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":$value}}}}]}}}}'
+        - sleep 30
+        - users: { name: visitors, to: Service/default/web, perSecond: 10 }
+        - kubectl rollout restart deployment web
+      seconds: 20
+      figures: [requests]
+
+  - name: Not one lost
+    prepare:
+      - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
+      - sleep 30
+      - users: { to: Service/default/web, perSecond: 10 }
+    intro: The pods now pause for five seconds.
+    button: Roll out the next version
+    do:
+      - kubectl set image deployment/web nginx=nginx:1.29
+    until: [{ pods: app=web, are: old, count: 0 }, { pods: app=web, are: leaving, count: 0 }, { requests: unanswered, count: 0 }]
+    say: Every request was answered. The readiness probe guards a pod’s arrival, and the pause its departure.
+
+  - name: A bad version
+    prepare:
+      - heal: all
+      - kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":30}}'
+    intro: The next release changes a ConfigMap to green, and names an image that does not exist. Its deadline is 30 seconds.
+    question:
+      ask: A rollout misses its deadline. What does Kubernetes do?
+      answers:
+        - text: It goes back to the old version
+          misconception: rolls-back
+          happens: { pods: app=web, are: unready, count: 0 }
+        - text: It reports that, and keeps trying
+          right: true
+          happens: [{ pods: app=web, are: unready }, { requests: unanswered, count: 0 }]
+    do:
+      - kubectl patch configmap settings -p '{"data":{"COLOUR":"green"}}'
+      - kubectl set image deployment/web nginx=nginx:99
+    until: { objects: Deployment/web, where: { status.conditions.Progressing.reason: ProgressDeadlineExceeded } }
+    say: The new pod never gets ready, so no old one is stopped, and users notice nothing. Going back is your decision.
+
+  - name: Undo
+    question:
+      ask: A release changed the image and a ConfigMap. What does kubectl rollout undo bring back?
+      answers:
+        - text: Only the image
+          right: true
+          happens: { objects: ConfigMap/settings, where: { data.COLOUR: green } }
+        - text: Both
+          misconception: undo-restores-config
+          happens: { objects: ConfigMap/settings, where: { data.COLOUR: blue } }
+    intro: Take the release back.
+    do:
+      - kubectl rollout undo deployment web
+      - kubectl get configmap settings -o custom-columns=COLOUR:data.COLOUR
+    until: { pods: app=web, are: unready, count: 0 }
+    say: A Deployment remembers its old pod templates, and nothing else. Settings and data stay as the release left them.

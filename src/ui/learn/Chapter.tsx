@@ -1,0 +1,119 @@
+import { useEffect } from 'react';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { Diagram } from '../diagram/Diagram.tsx';
+import { Control } from '../lesson/Control.tsx';
+import { Onward } from '../lesson/Onward.tsx';
+import { Printed } from '../lesson/Printed.tsx';
+import { Problems } from '../lesson/Problems.tsx';
+import { Question } from '../lesson/Question.tsx';
+import { answer, goTo, next, previous } from '../lesson/runner.ts';
+import { Said } from '../lesson/Said.tsx';
+import { isAtEnd, lessonStore, stopOf } from '../lesson/store.ts';
+import { TEXT as LESSON } from '../lesson/text.ts';
+import { useLesson } from '../lesson/use-lesson.ts';
+import { Icon } from '../shared/icons.tsx';
+import styles from './playing.module.css';
+import { beatSentence } from './Spoken.tsx';
+import { TEXT } from './text.ts';
+import { useFocus } from './use-focus.ts';
+
+/** One stop at a time: its words and its picture above, its question and what came of it below. */
+export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinish(): void }) {
+  const state = useLesson((all) => all);
+  const { index, phase, visits } = state;
+  const stop = stopOf(state);
+  const visit = visits[index];
+  const printed = visit?.leg?.printed ?? [];
+  useFocus(visit ? `${index} ${phase}` : '');
+  useEffect(() => listenToKeys(onFinish), [onFinish]);
+  return (
+    <div className={styles.chapter}>
+      <Steps lesson={lesson} present={index} />
+      <main className={styles.stop} data-control={stop?.control !== undefined}>
+        <div key={index} className={styles.words} ref={toTop}>
+          <h1>{stop?.name}</h1>
+          <Said text={visit && stop?.intro} />
+          {phase !== 'before' && (
+            <Printed
+              lines={
+                phase === 'reached' ? printed : printed.slice(0, 1).filter(({ text }) => !text.startsWith('sleep'))
+              }
+            />
+          )}
+          <Problems />
+        </div>
+        <div className={styles.picture}>
+          {stop?.control ? (
+            <Control />
+          ) : visit ? (
+            <Diagram isEmbedded hasWords={false} />
+          ) : (
+            state.isBusy && <p className="starting">{TEXT.starting}</p>
+          )}
+        </div>
+        {visit && (
+          <div className={styles.band}>
+            <div className={styles.outcome}>
+              <Question />
+              {phase !== 'before' && (
+                <Said
+                  className={phase === 'playing' ? styles.beat : styles.say}
+                  text={phase === 'playing' ? beatSentence(state) : stop?.say}
+                />
+              )}
+            </div>
+            <Onward onFinish={onFinish} />
+          </div>
+        )}
+      </main>
+    </div>
+  );
+}
+
+const toTop = (): void => void scrollTo(0, 0);
+
+function Steps({ lesson: { stops, title }, present }: { readonly lesson: Lesson; readonly present: number }) {
+  return (
+    <header className={styles.head}>
+      <a href="index.html">
+        <Icon name="chevronLeft" size={14} /> {TEXT.learn}
+      </a>
+      <nav aria-label={TEXT.steps}>
+        {stops.map(({ name }, i) => {
+          const label = LESSON.place(i + 1, stops.length, name);
+          return (
+            <button
+              key={label}
+              type="button"
+              title={label}
+              aria-label={label}
+              aria-current={i === present ? 'step' : undefined}
+              data-full={i <= present}
+              onClick={() => void goTo(i)}
+            />
+          );
+        })}
+      </nav>
+      <b>{title}</b>
+    </header>
+  );
+}
+
+/** Digits answer, arrows and a clicker go on and back; an open question has to be answered first. */
+function listenToKeys(onFinish: () => void): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    const state = lessonStore.getState();
+    const question = state.phase === 'before' ? stopOf(state)?.question : undefined;
+    if (question && /^\d$/.test(key) && Number(key) <= question.answers.length) void answer(Number(key) - 1);
+    else if ((target as Element).closest('input, section[tabindex]')) return;
+    else if (key === 'ArrowLeft' || key === 'PageUp') void previous();
+    else if (question || (key !== 'ArrowRight' && key !== 'PageDown')) return;
+    else if (isAtEnd(state)) onFinish();
+    else if (!state.isBusy) void next();
+    event.preventDefault();
+  };
+  addEventListener('keydown', onKey);
+  return () => removeEventListener('keydown', onKey);
+}
