@@ -30,6 +30,11 @@ const SCALARS = {
   'apimachinery.pkg.apis.meta.v1.MicroTime': 'MicroTime',
   'apimachinery.pkg.util.intstr.IntOrString': 'IntOrString',
   'apimachinery.pkg.apis.meta.v1.FieldsV1': 'Json',
+  'apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON': 'Json',
+  'apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray': 'Json',
+  'apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool': 'Json',
+  'apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray': 'Json',
+  'apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus': 'Json',
   'apimachinery.pkg.runtime.RawExtension': 'Json',
   'apimachinery.pkg.apis.meta.v1.Patch': 'Json',
 };
@@ -93,6 +98,7 @@ const ODD_NUMBERS = {
 /** Booleans that are not pointers, by field name. */
 const PLAIN_BOOLEANS = new Set(
   `paused readOnly stdin stdinOnce tty chapAuthDiscovery chapAuthSession unschedulable hostIPC hostNetwork hostPID
+  deprecated preserveUnknownFields nullable uniqueItems exclusiveMinimum exclusiveMaximum
   sslEnabled insecureSkipTLSVerify publishNotReadyAddresses globalDefault`.split(/\s+/),
 );
 

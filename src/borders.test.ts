@@ -238,7 +238,8 @@ function whyWrongInEngine(
 ): string | undefined {
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, and no other package: not ${specifier}`;
+    if (specifier === '@marcbachmann/cel-js' && file === 'engine/kinds/custom/rules.ts') return undefined;
+    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/rules.ts, and no other package: not ${specifier}`;
   }
   // Below the engine lies what can be said. How it is said is not the engine's, but for programs that go by its index.
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';

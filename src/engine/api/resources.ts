@@ -32,7 +32,10 @@ export function groupVersionPath({ group, apiVersion }: Pick<Resource, 'group' |
 }
 
 /** Where the objects of a resource are: those of a namespace, or of all when none is given or the resource has none. */
-export function collectionPath(resource: Resource, namespace?: string): string {
+export function collectionPath(
+  resource: Pick<Resource, 'group' | 'apiVersion' | 'plural' | 'namespaced'>,
+  namespace?: string,
+): string {
   const within = resource.namespaced && namespace !== undefined ? `/namespaces/${namespace}` : '';
   return `${groupVersionPath(resource)}${within}/${resource.plural}`;
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { matchesFields, parseFieldSelector } from '../kinds/field-selectors.ts';
+import { kindNamed } from '../kinds/index.ts';
 import type { LabelSelector } from './generated/types.ts';
 import type { KubernetesObject } from './object.ts';
 import { matches, parseSelector, selectorOf, selectorText, selects } from './selectors.ts';
@@ -105,7 +106,7 @@ describe('field selectors', () => {
     ['spec.hostNetwork=false', true],
     ['', true],
   ])('%s', (text, expected) => {
-    const result = parseFieldSelector('Pod', text);
+    const result = parseFieldSelector(kindNamed('Pod'), text);
     expect('terms' in result && matchesFields(result.terms, pod)).toBe(expected);
   });
   test.each([
@@ -113,6 +114,6 @@ describe('field selectors', () => {
     ['Pod', 'what', "invalid selector: 'what'; can't understand 'what'"],
     ['ConfigMap', 'data=x', '"data" is not a known field selector: only "metadata.name", "metadata.namespace"'],
   ])('%s %s is refused', (kind, text, sentence) => {
-    expect(parseFieldSelector(kind, text)).toEqual({ error: sentence });
+    expect(parseFieldSelector(kindNamed(kind), text)).toEqual({ error: sentence });
   });
 });

@@ -15,6 +15,7 @@ export type FieldErrorType =
   | 'Required'
   | 'Duplicate'
   | 'Invalid'
+  | 'TypeInvalid'
   | 'NotSupported'
   | 'Forbidden'
   | 'TooLong'
@@ -38,6 +39,7 @@ const FIELD_ERROR_WORDS: Readonly<Record<FieldErrorType, string>> = {
   Required: 'Required value',
   Duplicate: 'Duplicate value',
   Invalid: 'Invalid value',
+  TypeInvalid: 'Invalid value',
   NotSupported: 'Unsupported value',
   Forbidden: 'Forbidden',
   TooLong: 'Too long',

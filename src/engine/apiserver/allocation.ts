@@ -18,7 +18,7 @@ type Allocated = { readonly object: KubernetesObject } | { readonly status: Stat
  * Source: pkg/registry/core/service/storage/alloc.go
  */
 export function allocateForCreate(state: ApiServerState, env: Env, object: KubernetesObject): Allocated {
-  if (object.kind !== 'Service') return { object };
+  if (object.kind !== 'Service' || object.apiVersion !== 'v1') return { object };
   return allocate(state, env, object as Service, undefined);
 }
 

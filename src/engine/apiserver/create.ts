@@ -1,9 +1,8 @@
 import type { ManagedFieldsEntry, Pod, Status } from '../api/generated/types.ts';
 import { generateName, hexText } from '../api/names.ts';
 import { groupOf, type KubernetesObject, type ObjectMeta } from '../api/object.ts';
-import { fieldTypeOf } from '../api/patch/field-type.ts';
 import { extended, without } from '../api/share.ts';
-import { alreadyExists, badRequest, invalidStatus, methodNotAllowed, untypedError } from '../api/status.ts';
+import { alreadyExists, badRequest, forbidden, invalidStatus, methodNotAllowed, untypedError } from '../api/status.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { toRFC3339 } from '../api/time.ts';
 import { parseYaml } from '../api/yaml.ts';
@@ -19,7 +18,17 @@ import type { Admission } from './admission/plugin.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForCreate } from './allocation.ts';
 import { entriesForCreate } from './managed-fields.ts';
-import { answer, asStored, current, type Handling, isDryRun, type Result, refuse, writerOf } from './server.ts';
+import {
+  answer,
+  asStored,
+  current,
+  fieldsOfKind,
+  type Handling,
+  isDryRun,
+  type Result,
+  refuse,
+  writerOf,
+} from './server.ts';
 
 /** POST to a collection. Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go */
 export function create(handling: Handling): Result {
@@ -76,18 +85,22 @@ export function namespaceMismatch({ info }: Handling, object: KubernetesObject):
 export function createObject(handling: Handling, sent: KubernetesObject, track: boolean): Result {
   const { info, env, state } = handling;
   const { resource } = info;
-  const type = fieldTypeOf(resource.kind);
+  if (resource.custom?.definition.metadata.deletionTimestamp)
+    return refuse(
+      forbidden(resource, sent.metadata.name, 'create not allowed while custom resource definition is terminating'),
+    );
+  const type = fieldsOfKind(resource);
   const entries = track ? entriesForCreate(sent, type, writerOf(handling)) : (sent.metadata.managedFields ?? []);
   let object = withSystemFields(sent, info.namespace, entries, env);
   const admission: Admission = admit(handling, 'create', object, undefined);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
   const sentVersion = sent.metadata.resourceVersion;
-  object = withTimes(prepareForCreate(withName(admission.object, env)), env);
+  object = withTimes(prepareForCreate(withName(admission.object, env), resource), env);
   const allocated = allocateForCreate(state, env, object);
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
-  const errors = validateCreate(object);
+  const errors = validateCreate(object, resource);
   const { name } = object.metadata;
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), name ?? '', errors));
@@ -160,7 +173,7 @@ function withName(object: KubernetesObject, env: Env): KubernetesObject {
 
 /** Conditions that a new pod begins with have begun now. */
 function withTimes(object: KubernetesObject, env: Env): KubernetesObject {
-  if (object.kind !== 'Pod') return object;
+  if (object.kind !== 'Pod' || object.apiVersion !== 'v1') return object;
   const pod = object as Pod;
   const { conditions } = pod.status ?? {};
   if (conditions === undefined || conditions.length === 0) return object;

@@ -1,11 +1,13 @@
-import type { DeleteOptions, Namespace, Pod, Status } from '../api/generated/types.ts';
+import type { CustomResourceDefinition, DeleteOptions, Namespace, Pod, Status } from '../api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../api/object.ts';
 import { badRequest, conflict, forbidden, invalidStatus, notFound, success } from '../api/status.ts';
+import { storageKey } from '../api/storage-keys.ts';
 import { integerProblem, isFlagSet } from '../api/strconv.ts';
 import { timeOf, toRFC3339 } from '../api/time.ts';
 import { validateDeleteOptions } from '../api/validation/requests.ts';
 import { decode } from '../kinds/decode.ts';
-import { kindOf, storageKeyOf } from '../kinds/index.ts';
+import { kindOf, kinds } from '../kinds/index.ts';
+import { terminating } from './extensions/definitions.ts';
 import { listOptionsProblem } from './list-options.ts';
 import { listBody } from './read.ts';
 import {
@@ -32,7 +34,7 @@ const IMMORTAL: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-p
 export function remove(handling: Handling): Result {
   const { info } = handling;
   const { resource, name } = info;
-  if (resource.kind === 'Namespace' && IMMORTAL.has(name)) {
+  if (resource === kinds.namespaces && IMMORTAL.has(name)) {
     return refuse(forbidden(resource, name, 'this namespace may not be deleted'));
   }
   const options = readOptions(handling);
@@ -48,7 +50,8 @@ export function removeObject(handling: Handling, key: string, live: KubernetesOb
   const refused = checkPreconditions(live, options);
   if (refused !== undefined) return refuse(refused);
   const now = handling.env.wallNow;
-  const decision = live.kind === 'Namespace' ? endOfNamespace(live as Namespace, now) : decide(live, options, now);
+  const decision =
+    kindOf(live) === kinds.namespaces ? endOfNamespace(live as Namespace, now) : decide(live, options, now);
   if (decision.step === 'pending') return answer(200, live);
   if (isDryRun(handling)) return answer(200, decision.step === 'remove' ? live : decision.object);
   if (decision.step === 'remove') {
@@ -95,7 +98,7 @@ export function removeCollection(handling: Handling): Result {
   const body = listBody(info.resource, found, metadata, 'json', env.wallNow, undefined);
   const writes: Write[] = [];
   for (const listed of found) {
-    const key = storageKeyOf(listed) as string;
+    const key = storageKey(info.resource, listed.metadata.namespace, listed.metadata.name);
     const live = current(handling, key);
     if (live === undefined) continue;
     const decision = decide(live, options as DeleteOptions, env.wallNow);
@@ -175,7 +178,10 @@ type Decision =
   | { readonly step: 'markAndRemove'; readonly object: KubernetesObject };
 
 function decide(live: KubernetesObject, options: DeleteOptions, now: number): Decision {
-  const graceful = live.kind === 'Pod' ? gracefully(live as Pod, options, now) : undefined;
+  const kind = kindOf(live);
+  if (kind === kinds.customresourcedefinitions && !live.metadata.deletionTimestamp)
+    return { step: 'mark', object: terminating(live as CustomResourceDefinition, now) };
+  const graceful = kind === kinds.pods ? gracefully(live as Pod, options, now) : undefined;
   if (graceful === 'pending') return { step: 'pending' };
   const finalizers = finalizersAfter(live.metadata.finalizers ?? NONE, options);
   const before = graceful ?? live.metadata;
@@ -217,7 +223,8 @@ function podGrace({ spec, status }: Pod, options: DeleteOptions): number {
   return grace < 0 ? 1 : grace;
 }
 
-function markedAsDeleting(metadata: ObjectMeta, now: number): ObjectMeta {
+/** The metadata of an object that only its finalizers keep. */
+export function markedAsDeleting(metadata: ObjectMeta, now: number): ObjectMeta {
   const first = metadata.deletionGracePeriodSeconds === undefined;
   return {
     ...metadata,

@@ -21,9 +21,9 @@ export const VERSION = {
 const ADVERTISED = { singularName: '' };
 
 /** `GET /`: where there is something to read. Source: staging/src/k8s.io/apiserver/pkg/server/routes/index.go */
-export function rootPaths(): object {
+export function rootPaths(served: readonly Resource[] = SERVED_KINDS): object {
   const paths = new Set(['/api', '/apis', '/healthz', '/livez', '/openapi/v3', '/readyz', '/version']);
-  for (const resource of SERVED_KINDS) {
+  for (const resource of served) {
     paths.add(groupVersionPath(resource));
     if (resource.group !== '') paths.add(`/apis/${resource.group}`);
   }
@@ -40,21 +40,21 @@ export function apiVersions(): object {
 }
 
 /** `GET /apis`: every other group. */
-export function apiGroupList(): object {
-  return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups().map(groupEntry) };
+export function apiGroupList(served: readonly Resource[] = SERVED_KINDS): object {
+  return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups(served).map(groupEntry) };
 }
 
 /** `GET /apis/<group>`; undefined for a group that is not served. */
-export function apiGroup(group: string): object | undefined {
-  const entry = groups().find((candidate) => candidate.group === group);
+export function apiGroup(group: string, served: readonly Resource[] = SERVED_KINDS): object | undefined {
+  const entry = groups(served).find((candidate) => candidate.group === group);
   return entry && { kind: 'APIGroup', apiVersion: 'v1', ...groupEntry(entry) };
 }
 
 /** `GET /api/v1` and `GET /apis/<group>/<version>`; undefined for a version that is not served. */
-export function apiResourceList(apiVersion: string): object | undefined {
-  const served = SERVED_KINDS.filter((resource) => resource.apiVersion === apiVersion);
-  if (served.length === 0) return undefined;
-  const resources = served.flatMap((resource) => [
+export function apiResourceList(apiVersion: string, served: readonly Resource[] = SERVED_KINDS): object | undefined {
+  const own = served.filter((resource) => resource.apiVersion === apiVersion);
+  if (own.length === 0) return undefined;
+  const resources = own.flatMap((resource) => [
     resourceEntry(resource),
     ...resource.subresources.map((subresource) => subresourceEntry(resource, subresource)),
   ]);
@@ -63,8 +63,8 @@ export function apiResourceList(apiVersion: string): object | undefined {
 }
 
 /** Aggregated discovery (`apidiscovery.k8s.io/v2`): of the core group under /api, of all others under /apis. */
-export function aggregatedDiscovery(root: '/api' | '/apis'): object {
-  const wanted = groups(root === '/api');
+export function aggregatedDiscovery(root: '/api' | '/apis', served: readonly Resource[] = SERVED_KINDS): object {
+  const wanted = groups(served, root === '/api');
   return {
     kind: 'APIGroupDiscoveryList',
     apiVersion: 'apidiscovery.k8s.io/v2',
@@ -73,7 +73,7 @@ export function aggregatedDiscovery(root: '/api' | '/apis'): object {
       metadata: { ...(group !== '' && { name: group }), creationTimestamp: null },
       versions: versions.map((version) => ({
         version,
-        resources: SERVED_KINDS.filter((entry) => entry.group === group && entry.version === version).map(aggregated),
+        resources: served.filter((entry) => entry.group === group && entry.version === version).map(aggregated),
         freshness: 'Current',
       })),
     })),
@@ -81,9 +81,9 @@ export function aggregatedDiscovery(root: '/api' | '/apis'): object {
 }
 
 /** `GET /openapi/v3`: which documents there are. */
-export function openApiIndex(): object {
+export function openApiIndex(served: readonly Resource[] = SERVED_KINDS): object {
   const paths: Record<string, object> = {};
-  for (const resource of SERVED_KINDS) {
+  for (const resource of served) {
     const path = groupVersionPath(resource).slice(1);
     paths[path] ??= { serverRelativeURL: `/openapi/v3/${path}` };
   }
@@ -95,9 +95,9 @@ interface Group {
   readonly versions: readonly string[];
 }
 
-function groups(core = false): readonly Group[] {
+function groups(served: readonly Resource[], core = false): readonly Group[] {
   const found = new Map<string, Set<string>>();
-  for (const { group, version } of SERVED_KINDS) {
+  for (const { group, version } of served) {
     if ((group === '') !== core) continue;
     const versions = found.get(group) ?? new Set();
     found.set(group, versions.add(version));

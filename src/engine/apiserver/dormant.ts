@@ -3,6 +3,7 @@ import { extended } from '../api/share.ts';
 import type { ApiRequest, WatchEvents } from '../client/messages.ts';
 import { type Address, type Effect, send } from '../kernel/types.ts';
 import { KINDS } from '../kinds/index.ts';
+import type { Kind } from '../kinds/kind.ts';
 import type { ApiServerState, Watcher } from './state.ts';
 import { existing, resourceOfPrefix, watcherKey } from './watch.ts';
 import type { WatchFilter } from './watch-filter.ts';
@@ -26,7 +27,7 @@ export function noteDormant(state: ApiServerState, from: Address, request: ApiRe
 /** Opens the watches that wait for a kind, if it has objects. */
 export function wakeDormant(state: ApiServerState, prefix: string): Effect[] {
   if (state.watchers.keysBy('dormant', prefix).size === 0 || !hasObjects(state, prefix)) return [];
-  const events = existing(state, resourceOfPrefix(prefix), EVERYTHING)
+  const events = existing(state, resourceOfPrefix(prefix) as Kind, EVERYTHING)
     .sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
     .map((object) => ({ type: 'ADDED', object }) as const);
   return state.watchers.by('dormant', prefix).map((carrier) => {

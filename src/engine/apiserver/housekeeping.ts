@@ -3,6 +3,8 @@ import { type Address, type Effect, type Env, timer } from '../kernel/types.ts';
 import { ENDPOINTS_KEY, keepEndpoints } from './bootstrap.ts';
 import { askEtcd } from './etcd-requests.ts';
 import { DEADLINES, endLate, RECONNECT, REWATCH, reconnect, rewatch } from './etcd-trouble.ts';
+import { reconcileExtensions } from './extensions/reconcile.ts';
+import { EXTENSIONS } from './extensions/wake.ts';
 import { HEALTH, healthTimeout } from './health.ts';
 import { renewMasterLease, writeEndpoints } from './master-leases.ts';
 import { respond } from './respond.ts';
@@ -44,6 +46,8 @@ export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[
       return endLate(state, env);
     case HEALTH:
       return healthTimeout(state, env);
+    case EXTENSIONS:
+      return reconcileExtensions(state, env);
     case COMPACT:
       return compact(state);
     case ENDPOINTS:

@@ -1,6 +1,6 @@
 import { methodNotAllowed, unknownResource } from '../api/status.ts';
 import type { ApiRequest } from '../client/messages.ts';
-import { SERVED_KINDS } from '../kinds/index.ts';
+import type { Kind } from '../kinds/kind.ts';
 import {
   aggregatedDiscovery,
   apiGroup,
@@ -19,8 +19,9 @@ import type { OtherPath } from './request-info.ts';
 export function answerOtherPath(
   request: ApiRequest,
   { path, underVersion }: OtherPath,
+  served: readonly Kind[],
 ): { code: number; body: unknown } {
-  const document = documentAt(path.replace(/\/$/, ''), request);
+  const document = documentAt(path.replace(/\/$/, ''), request, served);
   if (document !== undefined && request.method === 'GET') return { code: 200, body: document };
   if (document !== undefined || underVersion) {
     const status = document === undefined ? unknownResource() : methodNotAllowed();
@@ -29,24 +30,24 @@ export function answerOtherPath(
   return { code: 404, body: '404 page not found\n' };
 }
 
-function documentAt(path: string, { accept }: ApiRequest): unknown {
+function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[]): unknown {
   const aggregated = negotiate(accept) === 'discovery';
   switch (path) {
     case '':
-      return rootPaths();
+      return rootPaths(served);
     case '/api':
-      return aggregated ? aggregatedDiscovery('/api') : apiVersions();
+      return aggregated ? aggregatedDiscovery('/api', served) : apiVersions();
     case '/apis':
-      return aggregated ? aggregatedDiscovery('/apis') : apiGroupList();
+      return aggregated ? aggregatedDiscovery('/apis', served) : apiGroupList(served);
     case '/version':
       return VERSION;
     case '/openapi/v3':
-      return openApiIndex();
+      return openApiIndex(served);
   }
-  if (path.startsWith('/openapi/')) return openApiDocument(path, SERVED_KINDS);
+  if (path.startsWith('/openapi/')) return openApiDocument(path, served);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
-  if (root === 'api' && second === undefined) return apiResourceList(first ?? '');
+  if (root === 'api' && second === undefined) return apiResourceList(first ?? '', served);
   if (root !== 'apis' || first === undefined) return undefined;
-  return second === undefined ? apiGroup(first) : apiResourceList(`${first}/${second}`);
+  return second === undefined ? apiGroup(first, served) : apiResourceList(`${first}/${second}`, served);
 }

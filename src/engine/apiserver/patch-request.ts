@@ -1,7 +1,7 @@
 import type { Status } from '../api/generated/types.ts';
 import { parseJson } from '../api/json.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { type FieldType, fieldTypeOf } from '../api/patch/field-type.ts';
+import type { FieldType } from '../api/patch/field-type.ts';
 import { isObject, type JsonObject } from '../api/patch/json.ts';
 import { applyJsonPatch, JsonPatchError, MAX_JSON_PATCH_OPERATIONS } from '../api/patch/json-patch.ts';
 import { applyMergePatch } from '../api/patch/merge-patch.ts';
@@ -14,16 +14,19 @@ import {
   invalidStatus,
   notFound,
   unprocessable,
+  unsupportedMediaType,
   unsupportedPatchType,
   untypedError,
 } from '../api/status.ts';
 import { applyDefaults } from '../kinds/defaults.ts';
 import { createObject, decodeBody, fromYaml, namespaceMismatch } from './create.ts';
 import { applyConfiguration } from './patch/server-side-apply.ts';
-import { answer, current, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
+import { answer, current, fieldsOfKind, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
 import { nameMismatch, replaceObject } from './update.ts';
 
 const APPLY = 'application/apply-patch+yaml';
+/** A strategic merge needs Go's types. */
+const CUSTOM_PATCHES = ['application/json-patch+json', 'application/merge-patch+json', APPLY];
 
 /**
  * PATCH of an object or its status: the patch is carried out on the live object, and again if another write was faster.
@@ -33,12 +36,13 @@ export function patch(handling: Handling): Result {
   const { info, request } = handling;
   const type = request.contentType ?? 'application/json';
   if (type === APPLY) return apply(handling);
+  if (info.resource.custom && !CUSTOM_PATCHES.includes(type)) return refuse(unsupportedMediaType(CUSTOM_PATCHES));
   const key = keyOfRequest(handling);
   const live = current(handling, key);
   const read = readPatch(request.body, type);
   if ('status' in read) return refuse(read.status);
   if (live === undefined) return refuse(notFound(info.resource, info.name));
-  const patched = applyPatch(live as unknown as JsonObject, read.patch, type, fieldTypeOf(info.resource.kind));
+  const patched = applyPatch(live as unknown as JsonObject, read.patch, type, fieldsOfKind(info.resource));
   if ('status' in patched) return refuse(patched.status);
   const decoded = decodeBody(handling, patched.value, live);
   if ('status' in decoded) return refuse(decoded.status);
@@ -137,7 +141,7 @@ function apply(handling: Handling): Result {
   const version = named.metadata.resourceVersion;
   if (version && version !== live?.metadata.resourceVersion) return refuse(conflict(info.resource, info.name));
   const force = request.query?.force === 'true';
-  const type = fieldTypeOf(info.resource.kind);
+  const type = fieldsOfKind(info.resource);
   const applied = applyConfiguration(live, named, type, writerOf(handling, 'Apply'), force);
   if ('conflicts' in applied) {
     const causes = applied.conflicts.map(({ message, field }) => ({ reason: 'FieldManagerConflict', message, field }));

@@ -4,6 +4,8 @@ import type { Resource } from '../api/resources.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../api/status.ts';
 import type { ApiRequest } from '../client/messages.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
+import type { Kind } from '../kinds/kind.ts';
+import { asServed } from './conversion.ts';
 import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, readToken, versionProblem, wantsExact, writeToken } from './list-options.ts';
 import { type Form, negotiate } from './negotiation.ts';
@@ -33,11 +35,11 @@ export function get(handling: Handling): Result {
 }
 
 /** An object in the form that the client asked for. */
-function shown({ request, env }: Handling, object: KubernetesObject): unknown {
+function shown({ request, env, info }: Handling, object: KubernetesObject): unknown {
   if (negotiate(request.accept) !== 'table') return object;
   const metadata = { resourceVersion: object.metadata.resourceVersion };
   return tableOf(
-    object.kind,
+    info.resource,
     [object],
     metadata,
     env.wallNow,
@@ -126,16 +128,18 @@ const TOKEN_EXPIRED =
   'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.';
 
 export function listBody(
-  { kind, apiVersion }: Resource,
-  objects: readonly KubernetesObject[],
+  resource: Kind,
+  stored: readonly KubernetesObject[],
   metadata: object,
   form: Form,
   now: number,
   include: IncludeObject | undefined,
 ): object {
-  if (form === 'table') return tableOf(kind, objects, metadata, now, include);
-  const items = form === 'protobuf' ? objects : objects.map(withoutKind);
-  return { kind: `${kind}List`, apiVersion, metadata, items };
+  const { kind, apiVersion, custom, conversion } = resource;
+  const objects = conversion ? stored.map((object) => asServed(resource, object)) : stored;
+  if (form === 'table') return tableOf(resource, objects, metadata, now, include);
+  const items = form === 'protobuf' || custom ? objects : objects.map(withoutKind);
+  return { kind: custom?.definition.spec.names.listKind ?? `${kind}List`, apiVersion, metadata, items };
 }
 
 /** Items of a JSON list say their kind only once, in the list's. */

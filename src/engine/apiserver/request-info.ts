@@ -1,7 +1,9 @@
 import { isFlagSet } from '../api/strconv.ts';
 import type { ApiRequest } from '../client/messages.ts';
-import { kindAt, SERVED_KINDS } from '../kinds/index.ts';
+import { SERVED_KINDS } from '../kinds/index.ts';
 import type { Kind } from '../kinds/kind.ts';
+import { servedAt } from './extensions/served.ts';
+import type { ApiServerState } from './state.ts';
 
 /** '': a method that no resource has. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | '';
@@ -36,15 +38,15 @@ export function isResourceRequest(info: RequestInfo | OtherPath): info is Reques
 }
 
 /** Reads a request's path. Source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go */
-export function requestInfo(request: ApiRequest): RequestInfo | OtherPath {
+export function requestInfo(state: ApiServerState, request: ApiRequest): RequestInfo | OtherPath {
   const { path } = request;
   let target = known.get(path);
   if (target === undefined) {
-    const found = targetOf(path);
+    const found = targetOf(state, path);
     if ('path' in found) return found;
     target = found;
     if (known.size >= MAX_KNOWN) known.clear();
-    known.set(path, target);
+    if (!target.resource.custom) known.set(path, target);
   }
   const { resource, namespace, name, subresource } = target;
   return { verb: verbOf(request, name), resource, namespace, name, subresource };
@@ -55,7 +57,7 @@ type Target = Omit<RequestInfo, 'verb'>;
 const known = new Map<string, Target>();
 const MAX_KNOWN = 1000;
 
-function targetOf(path: string): Target | OtherPath {
+function targetOf(state: ApiServerState, path: string): Target | OtherPath {
   const parts = path.split('/');
   let at: number;
   let apiVersion: string;
@@ -72,7 +74,7 @@ function targetOf(path: string): Target | OtherPath {
     namespace = parts[at + 1] ?? '';
     at += 2;
   }
-  const resource = kindAt(apiVersion, parts[at] ?? '');
+  const resource = servedAt(state, apiVersion, parts[at] ?? '');
   const misplaced = namespace !== '' && resource?.namespaced === false;
   if (resource === undefined || misplaced || (parts.length > at + 3 && parts[at + 2] !== 'proxy')) {
     return { path, underVersion: parts.length > at && SERVED.has(apiVersion) };

@@ -1,26 +1,27 @@
-import type { Deployment, Scale } from '../api/generated/types.ts';
+import type { CustomResourceSubresourceScale, Deployment, Scale } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { fieldTypeOf } from '../api/patch/field-type.ts';
 import type { JsonObject } from '../api/patch/json.ts';
+import { applyMergePatch } from '../api/patch/merge-patch.ts';
 import { type Labels, selectorOf, selectorText } from '../api/selectors.ts';
 import { badRequest, conflict, invalidStatus, notFound } from '../api/status.ts';
 import { validateScale } from '../api/validation/requests.ts';
+import { valueAt } from '../kinds/custom/schema.ts';
 import { decode } from '../kinds/decode.ts';
+import type { Kind } from '../kinds/kind.ts';
 import { withEntries } from './managed-fields.ts';
 import { difference, type FieldSet, isEmptySet } from './patch/field-set.ts';
 import { applyPatch, readPatch } from './patch-request.ts';
-import { answer, current, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
+import { answer, asStored, current, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
 import { replaceObject } from './update.ts';
-
-type Scalable = Deployment;
 
 /** Reads or changes the replicas of a workload. Source: pkg/registry/apps/deployment/storage/storage.go (ScaleREST) */
 export function scale(handling: Handling): Result {
   const { info, request } = handling;
   const key = keyOfRequest(handling);
-  const live = current(handling, key) as Scalable | undefined;
+  const live = current(handling, key);
   if (live === undefined) return refuse(notFound(info.resource, info.name));
-  const before = scaleOf(live);
+  const before = scaleOf(info.resource, live);
   if (info.verb === 'get') return answer(200, before);
   const endpoint = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
   let body: unknown = request.body;
@@ -45,42 +46,70 @@ export function scale(handling: Handling): Result {
   const errors = validateScale(after);
   if (errors.length > 0) return refuse(invalidStatus('Scale', 'autoscaling', info.name, errors));
   const replicas = after.spec?.replicas ?? 0;
-  const changed = { ...live, spec: { ...live.spec, replicas } };
-  const owned = replicas === live.spec.replicas ? changed : withScaleOwner(handling, live, changed);
+  const path = pathsOf(info.resource).specReplicasPath;
+  const changed = applyMergePatch(live, nested(path, replicas)) as KubernetesObject;
+  const owned =
+    replicas === before.spec.replicas
+      ? changed
+      : withScaleOwner(handling, live, changed, nested(path, {}, 'f:') as FieldSet);
   const main = { ...handling, info: { ...info, subresource: '' } };
   const result = replaceObject(main, key, live, owned, false);
-  if (result.type === 'answer' && result.code === 200) return answer(200, scaleOf(result.body as Scalable));
-  return result.type === 'write' ? { ...result, show: 'scale' } : result;
+  if (result.type === 'answer' && result.code === 200)
+    return answer(200, scaleOf(info.resource, result.body as KubernetesObject));
+  return result.type === 'write' && result.object
+    ? { ...result, object: asStored(scaleOf(info.resource, result.object)) }
+    : result;
 }
 
-/** What the scale subresource shows of a workload. */
-export function scaleOf({ kind, metadata, spec, status }: Omit<Scalable, 'kind'> & KubernetesObject): Scale {
-  const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
+const BUILT_IN: CustomResourceSubresourceScale = {
+  specReplicasPath: '.spec.replicas',
+  statusReplicasPath: '.status.replicas',
+};
+const pathsOf = ({ custom }: Kind): CustomResourceSubresourceScale => custom?.scale ?? BUILT_IN;
+
+/** `{ spec: { replicas: value } }` for `.spec.replicas`. */
+function nested(path: string, value: unknown, prefix = ''): unknown {
+  return path
+    .split('.')
+    .slice(1)
+    .reduceRight((inner, name) => ({ [prefix + name]: inner }), value);
+}
+
+/** What the scale subresource shows of an object. */
+function scaleOf(kind: Kind, object: KubernetesObject): Scale {
+  const { name, namespace, uid, resourceVersion = '', creationTimestamp } = object.metadata;
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath } = pathsOf(kind);
+  const selector = kind.custom ? labelSelectorPath && valueAt(object, labelSelectorPath) : podsOf(object);
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
-    metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
-    spec: { replicas: spec.replicas },
-    status: {
-      replicas: status?.replicas ?? 0,
-      selector: selectorText(
-        selectorOf(kind === 'ReplicationController' ? { matchLabels: spec.selector as Labels } : spec.selector),
-      ),
-    },
+    metadata: { name, ...(namespace && { namespace }), uid, resourceVersion, creationTimestamp },
+    spec: { replicas: valueAt(object, specReplicasPath) ?? 0 },
+    status: { replicas: valueAt(object, statusReplicasPath) ?? 0, ...(selector !== undefined && { selector }) },
   } as Scale;
 }
 
-const REPLICAS: FieldSet = { 'f:spec': { 'f:replicas': {} } };
+function podsOf(workload: KubernetesObject): string {
+  const { selector } = (workload as Deployment).spec;
+  return selectorText(
+    selectorOf(workload.kind === 'ReplicationController' ? { matchLabels: selector as Labels } : selector),
+  );
+}
 
 /**
  * Whoever scales owns the replicas from then on; the entry has no time.
  * Source: staging/src/k8s.io/apimachinery/pkg/util/managedfields/scalehandler.go
  */
-function withScaleOwner(handling: Handling, live: KubernetesObject, changed: KubernetesObject): KubernetesObject {
+function withScaleOwner(
+  handling: Handling,
+  live: KubernetesObject,
+  changed: KubernetesObject,
+  replicas: FieldSet,
+): KubernetesObject {
   const writer = writerOf(handling);
   const rest = [];
   for (const entry of live.metadata.managedFields ?? []) {
-    const fields = difference(entry.fieldsV1 as FieldSet, REPLICAS);
+    const fields = difference(entry.fieldsV1 as FieldSet, replicas);
     if (!isEmptySet(fields)) rest.push(fields === entry.fieldsV1 ? entry : { ...entry, fieldsV1: fields });
   }
   const own = {
@@ -88,7 +117,7 @@ function withScaleOwner(handling: Handling, live: KubernetesObject, changed: Kub
     operation: 'Update' as const,
     apiVersion: live.apiVersion,
     fieldsType: 'FieldsV1',
-    fieldsV1: REPLICAS,
+    fieldsV1: replicas,
     subresource: 'scale',
   };
   return withEntries(changed, [own, ...rest]);

@@ -1,5 +1,6 @@
 import type { ManagedFieldsEntry, Status } from '../api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../api/object.ts';
+import { type FieldType, fieldTypeOf } from '../api/patch/field-type.ts';
 import { deepEqual, extended, without } from '../api/share.ts';
 import { invalidStatus } from '../api/status.ts';
 import { storageKey } from '../api/storage-keys.ts';
@@ -12,6 +13,7 @@ import type { Address, Env } from '../kernel/types.ts';
 import { KINDS } from '../kinds/index.ts';
 import { hasStatus, type Kind } from '../kinds/kind.ts';
 import type { User } from './authentication.ts';
+import { asServed } from './conversion.ts';
 import type { Writer } from './managed-fields.ts';
 import type { Reset } from './patch/compare.ts';
 import type { RequestInfo } from './request-info.ts';
@@ -66,6 +68,15 @@ export const refuse = (status: Status): Answered => ({ type: 'answer', code: sta
 
 /** An object as the server knows it: from etcd's last word, its own last write, or the watch cache. */
 export function current(handling: Handling, key: string): KubernetesObject | undefined {
+  const { resource } = handling.info;
+  const object = lastKnown(handling, key);
+  return object && resource.conversion && key.startsWith(resource.storage) ? asServed(resource, object) : object;
+}
+
+/** How the fields of a kind's objects merge and are owned. */
+export const fieldsOfKind = ({ custom, kind }: Kind): FieldType => custom?.fieldType ?? fieldTypeOf(kind);
+
+function lastKnown(handling: Handling, key: string): KubernetesObject | undefined {
   const fresh = handling.fresh.get(key);
   if (fresh !== undefined) return fresh ?? undefined;
   const written = handling.state.written.get(key);
@@ -127,6 +138,7 @@ export function asStored(object: KubernetesObject): KubernetesObject {
 
 /** Paths that an endpoint never changes. Source: GetResetFields of each pkg/registry/<group>/<resource>/strategy.go */
 const STATUS_RESET = resetting(['status']);
+const SPEC_RESET = resetting(['spec']);
 const NO_RESET = resetting([]);
 const ofStatus = new Map(KINDS.map((kind) => [kind, resetting(['spec'], kind.keptByStatus)]));
 
@@ -135,7 +147,7 @@ export function resetting(fields: readonly string[], metadata: readonly string[]
 }
 
 function resetOf(kind: Kind, subresource: string): Reset {
-  if (subresource === 'status') return ofStatus.get(kind) as Reset;
+  if (subresource === 'status') return ofStatus.get(kind) ?? SPEC_RESET;
   return hasStatus(kind) ? STATUS_RESET : NO_RESET;
 }
 

@@ -70,6 +70,7 @@ export type Waiting =
         | 'eventLease'
         | 'bootstrap'
         | 'compact'
+        | 'extension'
         | 'health'
         | 'masterLease'
         | 'masterKey'
@@ -128,6 +129,8 @@ export interface Watcher {
   readonly table?: 'None' | 'Metadata' | 'Object';
   /** A table's columns travel with its first event only. */
   readonly columnsSent: boolean;
+  /** The path's version and resource, where objects have to be converted for it. */
+  readonly of?: readonly [apiVersion: string, plural: string];
   /** Prefixes of its client's dormant informers, in the order of their ids; '' for those that wait no longer. */
   readonly dormant?: readonly string[];
 }
@@ -138,9 +141,12 @@ const newObjects = defineTable<KubernetesObject>('apiserver/objects', {
   /** `/registry/pods/`; what has no namespace is in its collection only. */
   resource: (object, key) => (object.metadata.namespace === undefined ? undefined : folderAbove(folderOf(key))),
   /** What Services have been given: addresses and ports. */
-  allocated: (object) => (object.kind === 'Service' ? allocationsOf(object as Service) : undefined),
+  allocated: (object) =>
+    object.kind === 'Service' && object.apiVersion === 'v1' ? allocationsOf(object as Service) : undefined,
   node: (object) =>
-    object.kind === 'Pod' ? (object as { spec?: { nodeName?: string } }).spec?.nodeName || undefined : undefined,
+    object.kind === 'Pod' && object.apiVersion === 'v1'
+      ? (object as { spec?: { nodeName?: string } }).spec?.nodeName || undefined
+      : undefined,
 });
 /** A Service's cluster IP, and its node ports as text. */
 export function allocationsOf({ spec }: Service): string[] {

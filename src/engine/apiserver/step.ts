@@ -1,4 +1,4 @@
-import type { Deployment, Status } from '../api/generated/types.ts';
+import type { Status } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { methodNotAllowed, notAcceptable, unknownResource, unsupportedMediaType, untypedError } from '../api/status.ts';
 import type { KubeletResponse, StreamData, StreamInput } from '../client/kubelet-api.ts';
@@ -10,6 +10,7 @@ import { REVIEWS } from '../kinds/reviews.ts';
 import { userOf } from './authentication.ts';
 import { authorize, speakFor } from './authorization/index.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
+import { inStoredVersion } from './conversion.ts';
 import { create } from './create.ts';
 import { remove, removeCollection } from './delete.ts';
 import { noteDormant, withInUse } from './dormant.ts';
@@ -24,6 +25,7 @@ import {
   watchDeadline,
 } from './etcd-trouble.ts';
 import { beginLease, takeLease, waitForLease } from './event-leases.ts';
+import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
 import { firstEndpoints } from './first-endpoints.ts';
 import { checkHealth, etcdAnswered, isHealthPath } from './health.ts';
@@ -37,7 +39,6 @@ import { get, list, pastProblem } from './read.ts';
 import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
 import { review } from './reviews.ts';
-import { scaleOf } from './scale.ts';
 import { CHARGED, type Handling, keyOfRequest, optionsProblem, type Result, refuse } from './server.ts';
 import type { ApiServerProcess, ApiServerState, Waiting } from './state.ts';
 import { handleSubresource } from './subresources.ts';
@@ -111,11 +112,11 @@ function serve(
   fresh: ReadonlyMap<string, KubernetesObject | null>,
   since: number,
 ): Effect[] {
-  const info = requestInfo(request);
+  const info = requestInfo(state, request);
   const warnings: string[] = [];
   if (!isResourceRequest(info)) {
     if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
-    return [respond(from, request, answerOtherPath(request, info), warnings)];
+    return [respond(from, request, answerOtherPath(request, info, servedKinds(state)), warnings)];
   }
   const needsCache = info.verb === 'watch' || info.verb === 'list';
   if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {
@@ -218,7 +219,10 @@ function carryOut(handling: Handling, result: Result): Effect[] {
     case 'write':
       if (result.expires && !takeLease(state, handling.env))
         return [...waitForLease(state, handling), ...watchDeadline(state)];
-      return [...writeToEtcd(state, handling, result, warnings), ...watchDeadline(state)];
+      return [
+        ...writeToEtcd(state, handling, inStoredVersion(handling.info.resource, result), warnings),
+        ...watchDeadline(state),
+      ];
     case 'read': {
       const missing = result.keys.filter((key) => !fresh.has(key));
       const waiting: Waiting = { wait: 'read', from, request, attempt, since, keys: missing, known: [...fresh] };
@@ -367,8 +371,7 @@ function takeTxn(state: ApiServerState, env: Env, waiting: Waiting & { wait: 'tx
   if (next !== undefined) return writeToEtcd(state, waiting, next, warnings);
   if (write.body !== undefined) return [respond(from, request, { code: write.code, body: write.body }, warnings)];
   object ??= stamped(write.object as KubernetesObject, revision);
-  const body = write.show === 'scale' ? scaleOf(object as Deployment) : object;
-  return [respond(from, request, { code: write.code, body }, warnings)];
+  return [respond(from, request, { code: write.code, body: object }, warnings)];
 }
 
 /** The write that follows when one has succeeded. */

@@ -1,6 +1,5 @@
 import type { Namespace, Status } from '../api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../api/object.ts';
-import { fieldTypeOf } from '../api/patch/field-type.ts';
 import { badRequest, conflict, type FieldError, invalidStatus, notFound, untypedError } from '../api/status.ts';
 import { integerProblem } from '../api/strconv.ts';
 import type { Operation } from '../etcd/messages.ts';
@@ -17,6 +16,7 @@ import {
   answer,
   asStored,
   current,
+  fieldsOfKind,
   type Handling,
   isDryRun,
   isSameObject,
@@ -112,17 +112,17 @@ export function replaceObject(
   if (resource.namespaced && object.metadata.namespace === undefined) {
     object = { ...object, metadata: { ...object.metadata, namespace: live.metadata.namespace } };
   }
-  if (track) object = trackUpdate(live, object, fieldTypeOf(resource.kind), writerOf(handling));
+  if (track) object = trackUpdate(live, object, fieldsOfKind(resource), writerOf(handling));
   const admission = admit(handling, 'update', object, live);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
-  object = prepareForUpdate(admission.object, live, subresource);
-  if (resource.kind === 'Service' && subresource === '') {
+  object = prepareForUpdate(admission.object, live, subresource, resource);
+  if (resource.kind === 'Service' && !resource.custom && subresource === '') {
     const allocated = allocateForUpdate(state, env, object, live);
     if ('status' in allocated) return refuse(allocated.status);
     object = allocated.object;
   }
-  const errors = validateUpdate(object, live, subresource);
+  const errors = validateUpdate(object, live, subresource, resource);
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), info.name, errors));
   }
@@ -163,7 +163,11 @@ function needsVersion(object: KubernetesObject): Status {
 function isReadyToGo(object: KubernetesObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;
   if (deletionTimestamp === undefined || finalizers.length > 0 || deletionGracePeriodSeconds > 0) return false;
-  return object.kind !== 'Namespace' || ((object as Namespace).spec.finalizers ?? []).length === 0;
+  return (
+    object.kind !== 'Namespace' ||
+    object.apiVersion !== 'v1' ||
+    ((object as Namespace).spec.finalizers ?? []).length === 0
+  );
 }
 
 function removal(key: string, live: KubernetesObject, object: KubernetesObject): Write {

@@ -6,6 +6,7 @@ import { KINDS } from '../kinds/index.ts';
 import { isPolicy } from './authorization/rbac.ts';
 import { wakeDormant } from './dormant.ts';
 import { ask, askEtcd, etcdOf } from './etcd-requests.ts';
+import { wakeExtensions } from './extensions/wake.ts';
 import { remember } from './history.ts';
 import type { ApiServerState, Change } from './state.ts';
 import { endWatches, fanOut, resourceOfPrefix } from './watch.ts';
@@ -57,8 +58,7 @@ export function fillCache(state: ApiServerState, prefix: string, response: Range
   if (state.caches.has(prefix)) {
     effects.push(...endWatches(state, prefix));
     const read = new Set(response.kvs.map(({ key }) => key));
-    const known = resourceOfPrefix(prefix).namespaced ? 'resource' : 'collection';
-    for (const key of [...state.objects.keysBy(known, prefix)]) if (!read.has(key)) forget(state, key);
+    for (const key of keysUnder(state, prefix)) if (!read.has(key)) forget(state, key);
     for (const key of state.written.keys()) if (key.startsWith(prefix)) state.written.delete(key);
   }
   state.caches.set(prefix, { oldest: revision, changes: [], head: 0 });
@@ -70,8 +70,13 @@ export function fillCache(state: ApiServerState, prefix: string, response: Range
   state.broken.set(prefix, revision + 1);
   // What was read first may be older than what is read last, until its watch has told what came between.
   if (state.phase === 'loading') state.revision = Math.min(...state.broken.values()) - 1;
-  effects.push(...watchBroken(state, [prefix]), ...wakeDormant(state, prefix));
+  effects.push(...watchBroken(state, [prefix]), ...wakeDormant(state, prefix), ...wakeExtensions(state, prefix));
   return effects;
+}
+
+/** The keys of all objects of a resource, with or without namespaces. */
+export function keysUnder({ objects }: ApiServerState, prefix: string): string[] {
+  return [...objects.keysBy('resource', prefix), ...objects.keysBy('collection', prefix)];
 }
 
 /** Opens watches at etcd, each from where its resource is known. */
@@ -100,7 +105,7 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
   const wasBroken = state.broken.delete(prefix);
   const effects: Effect[] =
     response.filled
-      ?.flatMap((one) => [...(resourceOfPrefix(one).readsAlso ?? []), one])
+      ?.flatMap((one) => [...(resourceOfPrefix(one)?.readsAlso ?? []), one])
       .flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
   for (const event of response.events) effects.push(...applyEvent(state, env, prefix, event));
   if (response.revision > state.seen) state.seen = response.revision;
@@ -149,6 +154,7 @@ function change(
   const row: Change = { revision, at: env.now, key, object, old, deleted };
   remember(state, prefix, row);
   const effects = fanOut(state, prefix, row, env.wallNow);
+  effects.push(...wakeExtensions(state, prefix, row));
   if (old === undefined) effects.push(...wakeDormant(state, prefix));
   return effects;
 }

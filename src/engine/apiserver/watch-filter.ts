@@ -5,6 +5,7 @@ import { matches, parseSelector, type Selector } from '../api/selectors.ts';
 import { badRequest } from '../api/status.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { type FieldTerm, matchesFields, parseFieldSelector } from '../kinds/field-selectors.ts';
+import type { Kind } from '../kinds/kind.ts';
 
 /** Which objects a list or watch wants to see; plain data. */
 export interface WatchFilter {
@@ -18,7 +19,7 @@ type Query = Readonly<Record<string, string>>;
 const NO_QUERY: Query = {};
 
 /** The filter of a list or watch; a Status if a selector cannot be read. */
-export function filterOf(resource: Resource, namespace: string, query: Query = NO_QUERY): WatchFilter | Status {
+export function filterOf(resource: Kind, namespace: string, query: Query = NO_QUERY): WatchFilter | Status {
   let labels: NonNullable<Selector> = [];
   let fields: readonly FieldTerm[] = [];
   if (query.labelSelector) {
@@ -27,7 +28,7 @@ export function filterOf(resource: Resource, namespace: string, query: Query = N
     labels = parsed.selector ?? [];
   }
   if (query.fieldSelector) {
-    const parsed = parseFieldSelector(resource.kind, query.fieldSelector);
+    const parsed = parseFieldSelector(resource, query.fieldSelector);
     if ('error' in parsed) return badRequest(parsed.error);
     fields = parsed.terms;
   }
@@ -57,7 +58,7 @@ export function topicOf(resource: Resource, filter: WatchFilter): string {
     if (field === 'metadata.name' && (filter.namespace !== '' || !resource.namespaced)) {
       return storageKey(resource, filter.namespace, value);
     }
-    if (field === 'spec.nodeName' && value !== '') return nodeTopic(value);
+    if (resource.group === '' && field === 'spec.nodeName' && value !== '') return nodeTopic(value);
   }
   const prefix = resource.storage;
   return filter.namespace === '' ? prefix : `${prefix}${filter.namespace}/`;

@@ -7,6 +7,9 @@ import { isFlagSet } from '../api/strconv.ts';
 import { type ApiRequest, PROTOBUF, type WatchEvent } from '../client/messages.ts';
 import { type Address, type Effect, type Env, send, timer } from '../kernel/types.ts';
 import { KINDS } from '../kinds/index.ts';
+import type { Kind } from '../kinds/kind.ts';
+import { asServed } from './conversion.ts';
+import { servedAt } from './extensions/served.ts';
 import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, versionProblem } from './list-options.ts';
 import { negotiate } from './negotiation.ts';
@@ -25,8 +28,14 @@ export const BOOKMARKS = 'bookmarks';
 const CLOSE = 'close/';
 const byPrefix = new Map(KINDS.map((resource) => [resource.storage, resource]));
 
-export function resourceOfPrefix(prefix: string): Resource {
-  return byPrefix.get(prefix) as Resource;
+/** The built-in kind whose objects are there; undefined for those of a custom resource. */
+export function resourceOfPrefix(prefix: string): Kind | undefined {
+  return byPrefix.get(prefix);
+}
+
+/** Undefined when its definition has gone. */
+function kindWatched(state: ApiServerState, { of, prefix }: Watcher): Kind | undefined {
+  return of ? servedAt(state, ...of) : byPrefix.get(prefix);
 }
 
 /**
@@ -69,6 +78,7 @@ export function openWatch(
     until: env.now + lifeMs,
     ...(wanted === 'table' && { table: (query.includeObject as Watcher['table']) ?? 'Metadata' }),
     columnsSent: false,
+    ...(resource.conversion && { of: [resource.apiVersion, resource.plural] as const }),
   };
   const key = watcherKey(from, request.requestId);
   let events: WatchEvent[];
@@ -79,7 +89,7 @@ export function openWatch(
     }
     events = existing(state, resource, filter).map((object) => ({ type: 'ADDED', object }));
     if (watcher.bookmarks && wanted !== 'table')
-      events.push({ type: 'BOOKMARK', object: mark(prefix, known, INITIAL_EVENTS_END) });
+      events.push({ type: 'BOOKMARK', object: mark(resource, known, INITIAL_EVENTS_END) });
   } else if (Number(version) === 0) events = [];
   else {
     const changes = changesAfter(state, prefix, Number(version));
@@ -191,22 +201,33 @@ function deliver(
   events: readonly WatchEvent[],
 ): Effect {
   const { peer, watchId, table } = watcher;
+  const kind = (watcher.of || table) && kindWatched(state, watcher);
   let shown = events;
-  if (table !== undefined) {
-    shown = events.map((event, i) => asTable(event, table, now, !watcher.columnsSent && i === 0));
+  if (kind?.conversion)
+    shown = events.map((event) =>
+      event.type === 'BOOKMARK' ? event : { ...event, object: asServed(kind, event.object) },
+    );
+  if (kind && table) {
+    shown = shown.map((event, i) => asTable(kind, event, table, now, !watcher.columnsSent && i === 0));
     if (!watcher.columnsSent) state.watchers.set(key, { ...watcher, columnsSent: true });
   }
   return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
 }
 
-function asTable(event: WatchEvent, include: NonNullable<Watcher['table']>, now: number, columns: boolean): WatchEvent {
+function asTable(
+  kind: Kind,
+  event: WatchEvent,
+  include: NonNullable<Watcher['table']>,
+  now: number,
+  columns: boolean,
+): WatchEvent {
   const { object } = event;
   const table = {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata: { resourceVersion: object.metadata.resourceVersion },
-    ...(columns && { columnDefinitions: columnsOf(object.kind) }),
-    rows: [rowOf(object, now, include)],
+    ...(columns && { columnDefinitions: columnsOf(kind) }),
+    rows: [rowOf(object, now, include, kind)],
   };
   return { type: event.type, object: table as unknown as KubernetesObject };
 }
@@ -215,17 +236,18 @@ function asTable(event: WatchEvent, include: NonNullable<Watcher['table']>, now:
 export function bookmark(state: ApiServerState, env: Env): Effect[] {
   const effects: Effect[] = [timer(BOOKMARKS, BOOKMARK_MS, { periodic: true })];
   const ended: string[] = [];
-  const marks = new Map<string, readonly WatchEvent[]>();
+  const marks = new Map<Kind, readonly WatchEvent[]>();
   for (const [key, watcher] of state.watchers.entries()) {
     const { peer, watchId, prefix, table } = watcher;
-    if (watcher.until <= env.now) {
+    const kind = kindWatched(state, watcher);
+    if (kind === undefined || watcher.until <= env.now) {
       ended.push(key);
       effects.push(send(peer, { type: 'watchClosed', reply: true, watchId } as never, { periodic: true }));
     } else if (watcher.bookmarks && table === undefined && (watcher.after ?? 0) <= knownTo(state, prefix)) {
-      let events = marks.get(prefix);
+      let events = marks.get(kind);
       if (events === undefined) {
-        events = [{ type: 'BOOKMARK', object: mark(prefix, knownTo(state, prefix)) }];
-        marks.set(prefix, events);
+        events = [{ type: 'BOOKMARK', object: mark(kind, knownTo(state, prefix)) }];
+        marks.set(kind, events);
       }
       effects.push(send(peer, { type: 'watchEvents', reply: true, watchId, events } as never, { periodic: true }));
     }
@@ -247,8 +269,7 @@ export const FIRST_BOOKMARK = timer(BOOKMARKS, BOOKMARK_MS, { periodic: true });
 
 const INITIAL_EVENTS_END = { annotations: { 'k8s.io/initial-events-end': 'true' } };
 
-function mark(prefix: string, revision: number, more?: object): KubernetesObject {
-  const { kind, apiVersion } = resourceOfPrefix(prefix);
+function mark({ kind, apiVersion }: Resource, revision: number, more?: object): KubernetesObject {
   return { kind, apiVersion, metadata: { resourceVersion: String(revision), ...more } } as KubernetesObject;
 }
 
@@ -267,5 +288,7 @@ export function watcherKey(peer: Address, watchId: number): string {
 }
 
 function nodeNameOf(object: KubernetesObject): string | undefined {
-  return object.kind === 'Pod' ? (object as { spec?: { nodeName?: string } }).spec?.nodeName || undefined : undefined;
+  return object.kind === 'Pod' && object.apiVersion === 'v1'
+    ? (object as { spec?: { nodeName?: string } }).spec?.nodeName || undefined
+    : undefined;
 }

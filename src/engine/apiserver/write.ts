@@ -11,8 +11,6 @@ export interface Write {
   readonly object?: KubernetesObject;
   /** Answer that does not depend on the write. */
   readonly body?: unknown;
-  /** Turns the stored object into the answer. */
-  readonly show?: 'scale';
   /** The put only announces a deletion that follows at once. */
   readonly thenDelete?: boolean;
   /** Another write, when this one has succeeded; its answer counts. */

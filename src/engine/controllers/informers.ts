@@ -30,7 +30,7 @@ const byLabel: IndexOf<KubernetesObject> = (object) => {
 const namespaced = { namespace: byNamespace };
 const owned = { namespace: byNamespace, controller: byController, orphan: byOrphanNamespace };
 const pods = defineTable<KubernetesObject>('controllers/pods', { ...owned, node: byNode, label: byLabel });
-const workloads = defineTable<KubernetesObject>('controllers/workloads', owned);
+export const workloads = defineTable<KubernetesObject>('controllers/workloads', owned);
 const plain = defineTable<KubernetesObject>('controllers/objects', namespaced);
 const byService: IndexOf<KubernetesObject> = (slice) => {
   const name = slice.metadata.labels?.['kubernetes.io/service-name'];

@@ -14,6 +14,7 @@ import type { Body, Effect, Env, Message, Step } from '../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import type { Crew } from './crew.ts';
+import { followDefinition, isCustomInformer } from './custom-informers.ts';
 import {
   type ControllerManager,
   type ControllerManagerState,
@@ -90,7 +91,11 @@ class Turn {
   }
 
   observe(delta: Delta): void {
-    for (const controller of this.crew.observersOf(delta.informer)) {
+    if (delta.informer === 'customresourcedefinitions')
+      this.effects.push(...followDefinition(this.state.client, delta, this.env));
+    // Who watches definitions watches their objects too.
+    const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
+    for (const controller of this.crew.observersOf(watched)) {
       const own = this.state.controllers[controller.name];
       if (own) controller.observe(own.own, delta, this.context(controller, own));
       else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);

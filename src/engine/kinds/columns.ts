@@ -2,11 +2,21 @@ import type { KubernetesObject } from '../api/object.ts';
 import { age } from './age.ts';
 
 /** What stands in one column of one row. */
-export type Cell = string | number | boolean;
+export type Cell = string | number | boolean | null;
+
+export interface TableColumn {
+  readonly name: string;
+  readonly type: string;
+  readonly format: string;
+  readonly description: string;
+  readonly priority: number;
+}
 
 export interface Columns<Object extends KubernetesObject = KubernetesObject> {
   /** `*` marks columns that only `-o wide` shows, `:i`, `:b` and `:d` integers, booleans and dates. */
   readonly names: string;
+  /** Further ones, whose names may be any text. */
+  readonly more?: readonly TableColumn[];
   /** `now` is what ages are relative to. */
   cells(object: Object, now: number): Cell[];
 }

@@ -3,8 +3,9 @@ import type { Status } from '../api/generated/types.ts';
 import { parseJson } from '../api/json.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { DecodeError, describe, isRecord } from '../api/scalars.ts';
-import { badRequest } from '../api/status.ts';
+import { badRequest, invalidStatus } from '../api/status.ts';
 import { KINDS } from './index.ts';
+import type { CustomKind } from './kind.ts';
 
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 
@@ -26,6 +27,7 @@ export interface KindInfo {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
+  readonly custom?: CustomKind;
 }
 
 /**
@@ -49,12 +51,14 @@ export function decode(endpoint: KindInfo, body: unknown, options: DecodeOptions
     const found = `json: cannot unmarshal ${describe(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
     return unrecognized(endpoint, `couldn't get version/kind; json parse error: ${found}`, text);
   }
-  const mismatch = checkKind(endpoint, value);
+  const mismatch = (endpoint.custom ? checkCustomKind : checkKind)(endpoint, value);
   if (mismatch !== undefined) return { status: mismatch };
   const reader = new FieldReader();
   let object: KubernetesObject;
   try {
-    object = reader.readRoot(value, apiVersionOf(endpoint), endpoint.kind, options.prior);
+    object =
+      endpoint.custom?.read(value, reader) ??
+      reader.readRoot(value, apiVersionOf(endpoint), endpoint.kind, options.prior);
   } catch (error) {
     if (error instanceof DecodeError) return { status: cannotBeHandled(endpoint, error.message) };
     throw error;
@@ -87,6 +91,22 @@ function checkKind(endpoint: KindInfo, body: Record<string, unknown>): Status | 
     ? `converting (${sent.version}.${kind}) to (${internalPackage(endpoint.group)}.${endpoint.kind}): unknown conversion`
     : `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
   return badRequest(`${kind} in version "${sent.version}" cannot be handled as a ${endpoint.kind}: ${sentence}`);
+}
+
+/** A custom resource has to say what it is. */
+function checkCustomKind(endpoint: KindInfo, body: Record<string, unknown>): Status | undefined {
+  const { apiVersion = '', kind } = body;
+  if (!kind)
+    return unrecognizedStatus(endpoint, `Object 'Kind' is missing in '${JSON.stringify(body)}'`, JSON.stringify(body));
+  if (apiVersion !== apiVersionOf(endpoint))
+    return badRequest(
+      `the API version in the data (${apiVersion}) does not match the expected API version (${apiVersionOf(endpoint)})`,
+    );
+  if (kind === endpoint.kind) return undefined;
+  const name = isRecord(body.metadata) ? String(body.metadata.name ?? '') : '';
+  return invalidStatus(String(kind), endpoint.group, name, [
+    { type: 'Invalid', field: 'kind', value: kind, detail: `must be ${endpoint.kind}` },
+  ]);
 }
 
 function internalPackage(group: string): string {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
-import { kindNamed } from './index.ts';
+import { kindOf } from './index.ts';
 
 /**
  * The object with what the API server fills in before admission; the same reference if nothing is missing.
@@ -7,7 +7,7 @@ import { kindNamed } from './index.ts';
  */
 export function applyDefaults<Any extends KubernetesObject>(object: Any, prior?: Any): Any {
   if (prior !== undefined && object.kind === 'Pod' && specOf(object) === specOf(prior)) return object;
-  return (kindNamed(object.kind)?.defaults?.(object) as Any | undefined) ?? object;
+  return (kindOf(object)?.defaults?.(object) as Any | undefined) ?? object;
 }
 
 function specOf(object: KubernetesObject): unknown {

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../api/object.ts';
-import { kindNamed } from './index.ts';
+import { fieldAt } from './fields.ts';
+import { kindOf } from './index.ts';
 import type { FieldReaders, Kind } from './kind.ts';
 
 export interface FieldTerm {
@@ -17,9 +18,11 @@ const METADATA: FieldReaders<KubernetesObject> = {
  * The terms of a field selector for a kind, or upstream's sentence of what is wrong with it.
  * Source: staging/src/k8s.io/apimachinery/pkg/fields/selector.go
  */
-export function parseFieldSelector(name: string, text: string): { terms: readonly FieldTerm[] } | { error: string } {
+export function parseFieldSelector(
+  kind: Kind | undefined,
+  text: string,
+): { terms: readonly FieldTerm[] } | { error: string } {
   const terms: FieldTerm[] = [];
-  const kind = kindNamed(name);
   for (const part of splitTerms(text)) {
     if (part === '') continue;
     const match = /^([^=!]*)(!=|==|=)(.*)$/s.exec(part);
@@ -42,9 +45,9 @@ function isSelectable(kind: Kind | undefined, field: string): boolean {
 
 /** Whether an object has the fields that the terms ask for. */
 export function matchesFields(terms: readonly FieldTerm[], object: KubernetesObject): boolean {
-  const own = kindNamed(object.kind)?.fields;
+  const own = kindOf(object)?.fields;
   for (const term of terms) {
-    const value = (METADATA[term.field] ?? own?.[term.field])?.(object);
+    const value = (METADATA[term.field] ?? own?.[term.field] ?? fieldAt(...term.field.split('.')))(object);
     if ((String(value ?? '') === term.value) !== term.isEqual) return false;
   }
   return true;

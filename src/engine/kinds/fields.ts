@@ -6,7 +6,8 @@ export function selectable(...names: string[]): FieldReaders<KubernetesObject> {
   return Object.fromEntries(names.map((name) => [name, fieldAt(...name.split('.'))]));
 }
 
-function fieldAt(...path: string[]): (object: KubernetesObject) => unknown {
+/** The reader of the field at the end of these names. */
+export function fieldAt(...path: string[]): (object: KubernetesObject) => unknown {
   return (object) => {
     let value: unknown = object;
     for (const name of path) value = (value as Record<string, unknown> | undefined)?.[name];

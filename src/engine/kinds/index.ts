@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../api/object.ts';
+import { groupOf, type KubernetesObject } from '../api/object.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { apiService } from './apiservice.ts';
 import { horizontalPodAutoscaler } from './autoscaler/index.ts';
@@ -6,6 +6,7 @@ import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
 import { cronJob } from './cronjob.ts';
+import { customResourceDefinition } from './custom/definition.ts';
 import { daemonSet } from './daemonset.ts';
 import { deployment } from './deployment.ts';
 import { endpoints } from './endpoints.ts';
@@ -79,6 +80,7 @@ export const kinds = {
   csidrivers: csiDriver,
   storageclasses: storageClass,
   volumeattachments: volumeAttachment,
+  customresourcedefinitions: customResourceDefinition,
   priorityclasses: priorityClass,
   leases: lease,
   runtimeclasses: runtimeClass,
@@ -116,6 +118,12 @@ export function kindOf({ apiVersion, kind }: Pick<KubernetesObject, 'apiVersion'
 /** A kind whose group is not known; kinds that are served have different names. */
 export function kindNamed(name: string): Kind | undefined {
   return byName.get(name);
+}
+
+/** Its kind, with the group where a custom resource has the name of a built-in kind: `Service.serving.knative.dev`. */
+export function distinctKindOf({ apiVersion, kind }: Pick<KubernetesObject, 'apiVersion' | 'kind'>): string {
+  const builtIn = byName.get(kind);
+  return builtIn === undefined || builtIn.apiVersion === apiVersion ? kind : `${kind}.${groupOf(apiVersion)}`;
 }
 
 /** The kind under `/api/v1/<plural>` or `/apis/<group>/<version>/<plural>`. */

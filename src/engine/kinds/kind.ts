@@ -1,6 +1,13 @@
-import type { ObjectMeta, PodTemplateSpec } from '../api/generated/types.ts';
+import type { FieldReader } from '../api/field-reader.ts';
+import type {
+  CustomResourceDefinition,
+  CustomResourceSubresourceScale,
+  ObjectMeta,
+  PodTemplateSpec,
+} from '../api/generated/types.ts';
 import type { Complaints } from '../api/names.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import type { FieldType } from '../api/patch/field-type.ts';
 import type { Resource, Subresource } from '../api/resources.ts';
 import type { Errors } from '../api/validation/field.ts';
 import type { Columns } from './columns.ts';
@@ -63,8 +70,21 @@ interface Behaviour<Object extends KubernetesObject> {
   readonly orphansByDefault?: { readonly warning?: string };
   /** The warning that every answer about it has. */
   readonly deprecation?: string;
+  /** Of a version that need not be the one in etcd. */
+  readonly conversion?: { toServed(stored: KubernetesObject): Object; toStored(object: Object): KubernetesObject };
+  /** Of a custom resource, which has no generated type. */
+  readonly custom?: CustomKind;
+  readonly openApiSchema?: object;
   /** It expires with a lease of the server's. */
   readonly isTransient?: boolean;
+}
+
+export interface CustomKind {
+  readonly definition: CustomResourceDefinition;
+  readonly scale: CustomResourceSubresourceScale | undefined;
+  readonly fieldType: FieldType;
+  /** A body as its schema has it; the reader notes what is unknown or unreadable. */
+  read(body: Readonly<Record<string, unknown>>, reader: FieldReader): KubernetesObject;
 }
 
 /** Quantities by name, as in a quota's `hard` and `used`. */

@@ -32,8 +32,7 @@ export function isQuotaResource(name: string): boolean {
  * What one object uses of every quota resource that concerns it.
  * Source: pkg/quota/v1/evaluator/core/{pods,services}.go, staging/src/k8s.io/apiserver/pkg/quota/v1/generic
  */
-export function quotaUsage(object: KubernetesObject): Usage {
-  const kind = kindOf(object);
+export function quotaUsage(object: KubernetesObject, kind: Kind | undefined = kindOf(object)): Usage {
   if (kind === undefined || !isCounted(kind)) return {};
   const name = qualifiedResource(kind);
   const counts = { [`count/${name}`]: '1', ...(PLAIN_COUNTS.has(name) && { [name]: '1' }) };

@@ -11,9 +11,11 @@ import { hasStatus, type Kind } from './kind.ts';
  * Source: pkg/registry/<group>/<resource>/strategy.go (PrepareForCreate),
  * staging/src/k8s.io/apiserver/pkg/registry/rest/create.go
  */
-export function prepareForCreate<Any extends KubernetesObject>(object: Any): Any {
+export function prepareForCreate<Any extends KubernetesObject>(
+  object: Any,
+  kind: Kind | undefined = kindNamed(object.kind),
+): Any {
   const fresh: KubernetesObject = put(object, 'metadata', freshMetadata(object.metadata));
-  const kind = kindNamed(object.kind);
   if (kind === undefined) return fresh as Any;
   return (kind.prepareForCreate?.(fresh) ?? started(kind, fresh)) as Any;
 }
@@ -24,10 +26,14 @@ export function prepareForCreate<Any extends KubernetesObject>(object: Any): Any
  * Source: pkg/registry/<group>/<resource>/strategy.go (PrepareForUpdate),
  * staging/src/k8s.io/apiserver/pkg/registry/rest/update.go
  */
-export function prepareForUpdate<Any extends KubernetesObject>(object: Any, old: Any, subresource = ''): Any {
+export function prepareForUpdate<Any extends KubernetesObject>(
+  object: Any,
+  old: Any,
+  subresource = '',
+  kind: Kind | undefined = kindNamed(object.kind),
+): Any {
   const kept: KubernetesObject =
     object.metadata === old.metadata ? object : put(object, 'metadata', keptMetadata(object.metadata, old.metadata));
-  const kind = kindNamed(object.kind);
   if (kind === undefined) return kept as Any;
   return (kind.prepareForUpdate?.(kept, old, subresource) ?? replaced(kind, kept, old, subresource)) as Any;
 }

@@ -3,15 +3,17 @@ import type { FieldError } from '../api/status.ts';
 import type { Errors } from '../api/validation/field.ts';
 import { validateMetadata, validateMetadataUpdate } from '../api/validation/metadata.ts';
 import { kindNamed } from './index.ts';
-import type { Checks } from './kind.ts';
+import type { Checks, Kind } from './kind.ts';
 
 /**
  * What is wrong with a new object after defaults, `prepareForCreate` and admission; in upstream's order.
  * Source: pkg/apis/<group>/validation/validation.go
  */
-export function validateCreate(object: KubernetesObject): FieldError[] {
+export function validateCreate(
+  object: KubernetesObject,
+  kind: Kind | undefined = kindNamed(object.kind),
+): FieldError[] {
   const errors: Errors = [];
-  const kind = kindNamed(object.kind);
   validateMetadata(errors, object.metadata, kind?.namespaced !== false, kind?.checkName);
   kind?.checks.create?.(errors, object);
   return errors;
@@ -22,10 +24,14 @@ export function validateCreate(object: KubernetesObject): FieldError[] {
  * is not looked at again. `subresource` is '' for the main resource.
  * Source: pkg/apis/<group>/validation/validation.go, staging/src/k8s.io/apiserver/pkg/registry/rest/update.go
  */
-export function validateUpdate(object: KubernetesObject, old: KubernetesObject, subresource = ''): FieldError[] {
+export function validateUpdate(
+  object: KubernetesObject,
+  old: KubernetesObject,
+  subresource = '',
+  kind: Kind | undefined = kindNamed(object.kind),
+): FieldError[] {
   const errors: Errors = [];
   if (object === old) return errors;
-  const kind = kindNamed(object.kind);
   validateMetadataUpdate(errors, object.metadata, old.metadata, kind?.leavesMetadata !== true);
   const checks: Checks<KubernetesObject> = kind?.checks ?? {};
   if (subresource === 'status') checks.status?.(errors, object, old);

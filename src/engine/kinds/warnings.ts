@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../api/object.ts';
-import { kindNamed } from './index.ts';
+import { kindOf } from './index.ts';
 
 /** What the server warns of when it stores an object. Source: WarningsOnCreate and WarningsOnUpdate of each strategy */
 export const warningsOn = (object: KubernetesObject, old?: KubernetesObject): string[] =>
-  kindNamed(object.kind)?.warnings?.(object, old) ?? [];
+  kindOf(object)?.warnings?.(object, old) ?? [];

@@ -11,7 +11,7 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
  * Source: staging/src/k8s.io/kubectl/pkg/util/apply.go (GetModifiedConfiguration)
  */
 export function withLastApplied(object: KubernetesObject, namespace: string): KubernetesObject {
-  const isNamespaced = kindOf(object)?.namespaced ?? false;
+  const isNamespaced = kindOf(object)?.namespaced ?? namespace !== '';
   const metadata = isNamespaced
     ? { ...object.metadata, namespace: object.metadata.namespace || namespace }
     : object.metadata;

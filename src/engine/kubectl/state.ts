@@ -59,6 +59,12 @@ export interface RawOutcome {
   readonly warnings?: readonly string[];
 }
 
+/** What kubectl has to know of a kind to find its path. */
+export interface Mapping {
+  readonly plural: string;
+  readonly namespaced: boolean;
+}
+
 /** A command that is being carried out. */
 export interface Running {
   readonly id: number;
@@ -67,6 +73,8 @@ export interface Running {
   /** Of the object that is being written: as it was found, and how often it was another one by then. */
   readonly live?: KubernetesObject;
   readonly retries?: number;
+  /** What discovery said of its kind, if that is not built in. */
+  readonly mapping?: Mapping;
 }
 
 export interface KubectlState {

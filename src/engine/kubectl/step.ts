@@ -3,10 +3,21 @@ import { internalError, serviceUnavailable } from '../api/status.ts';
 import { call, receive } from '../client/client.ts';
 import { type Answer, isSuccess } from '../client/messages.ts';
 import { type Body, type Effect, type Env, type Step, send, type TimerBody, timer } from '../kernel/types.ts';
+import { kindOf } from '../kinds/index.ts';
 import { laptopPart, type Place } from '../laptop/part.ts';
 import type { Laptop } from '../laptop/state.ts';
-import { pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
-import type { ApplyCommand, Downloaded, KubectlState, LeaveEditor, Outcome, RawCommand, Running, TypeCommand } from './state.ts';
+import { mappingIn, pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
+import type {
+  ApplyCommand,
+  Downloaded,
+  KubectlState,
+  LeaveEditor,
+  Mapping,
+  Outcome,
+  RawCommand,
+  Running,
+  TypeCommand,
+} from './state.ts';
 
 /** A person waits for minutes, not for ten seconds. */
 const TIMEOUT_MS = 60_000;
@@ -17,7 +28,7 @@ const RETRY = 'retry/';
 
 type Tag =
   | { readonly raw: number }
-  | { readonly apply: number; readonly step: 'get' | 'write' }
+  | { readonly apply: number; readonly step: 'discover' | 'get' | 'write' }
   /** Of a program in a terminal. */
   | { readonly process: string };
 
@@ -93,7 +104,24 @@ function next(state: KubectlState, running: Running, env: Env): Effect[] {
     return [];
   }
   state.running.set(String(id), running);
-  const refused = refusalOf(object, command.namespace);
+  // The group of a custom resource has a dot.
+  if (kindOf(object) || !/\..*\//.test(object.apiVersion)) return begin(state, running, env);
+  return call(state.client, env, { method: 'GET', path: `/apis/${object.apiVersion}` }, tag(id, 'discover'), {
+    timeoutMs: TIMEOUT_MS,
+  });
+}
+
+function takeDiscovery(state: KubectlState, running: Running, answer: Answer, env: Env): Effect[] {
+  if (!isSuccess(answer) && answer.status !== 404) return finish(state, running, failure(answer), env);
+  const mapped: Running = { ...running, mapping: mappingIn(answer.body, objectOf(running).kind) };
+  state.running.set(String(running.id), mapped);
+  return begin(state, mapped, env);
+}
+
+const mappingOf = (running: Running): Mapping | undefined => running.mapping ?? kindOf(objectOf(running));
+
+function begin(state: KubectlState, running: Running, env: Env): Effect[] {
+  const refused = refusalOf(objectOf(running), mappingOf(running));
   return refused === undefined
     ? read(state, running, env)
     : finish(state, running, { verb: 'failed', status: refused }, env);
@@ -102,11 +130,11 @@ function next(state: KubectlState, running: Running, env: Env): Effect[] {
 /** Asks for the live object. */
 function read(state: KubectlState, running: Running, env: Env): Effect[] {
   const object = objectOf(running);
-  const path = `${pathOf(object, running.command.namespace)}/${object.metadata.name}`;
+  const path = `${pathOf(object, running.command.namespace, mappingOf(running) as Mapping)}/${object.metadata.name}`;
   return call(state.client, env, { method: 'GET', path }, tag(running.id, 'get'), { timeoutMs: TIMEOUT_MS });
 }
 
-const tag = (apply: number, at: 'get' | 'write'): Tag => ({ apply, step: at });
+const tag = (apply: number, at: 'discover' | 'get' | 'write'): Tag => ({ apply, step: at });
 const objectOf = ({ command, outcomes }: Running): KubernetesObject =>
   command.objects[outcomes.length] as KubernetesObject;
 
@@ -123,13 +151,14 @@ function take(state: KubectlState, answer: Answer, env: Env): Effect[] {
     return [];
   }
   const running = state.running.get(String(where.apply)) as Running;
+  if (where.step === 'discover') return takeDiscovery(state, running, answer, env);
   return where.step === 'get' ? takeLive(state, running, answer, env) : takeWritten(state, running, answer, env);
 }
 
 function takeLive(state: KubectlState, running: Running, answer: Answer, env: Env): Effect[] {
   if (!isSuccess(answer) && answer.status !== 404) return finish(state, running, failure(answer), env);
   const live = answer.status === 404 ? undefined : (answer.body as KubernetesObject);
-  const write = writeFor(objectOf(running), running.command.namespace, live);
+  const write = writeFor(objectOf(running), running.command.namespace, live, mappingOf(running) as Mapping);
   if ('verb' in write) {
     const warnings = live && remarksOn(live, live);
     return finish(state, running, warnings?.length ? { ...write, warnings } : write, env);

@@ -6,6 +6,7 @@ import type { Store } from '../etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MAX_FRAME_HAPPENED, MAX_FRAME_IN_FLIGHT } from '../kernel/limits.ts';
 import type { Machine, Message } from '../kernel/types.ts';
+import { distinctKindOf } from '../kinds/index.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import { LAPTOP } from '../setup/machines.ts';
 import { health } from './health.ts';
@@ -28,7 +29,8 @@ export function objectOf(kv: KeyValue): KubernetesObject {
   return object;
 }
 
-const keyOf = ({ kind, metadata }: KubernetesObject): string => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** The same fact within this time is about the same. */
 const SAME_MS = 500;

@@ -1,8 +1,8 @@
 import type { Fact } from '../../words/facts.ts';
 import { endpointsSoFar } from '../api/endpoints.ts';
-import type { EndpointSlice, Pod, Service } from '../api/generated/types.ts';
+import type { CustomResourceDefinition, EndpointSlice, Pod, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { collectionPath } from '../api/resources.ts';
+import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { timeOf } from '../api/time.ts';
 import type { Cause, Consequences, MessageView, ObjectRef, Trace } from '../door.ts';
@@ -11,6 +11,7 @@ import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../etcd/st
 import { FaultError } from '../faults/catalogue.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
+import { customResources } from '../kinds/custom/resources.ts';
 import { kindNamed } from '../kinds/index.ts';
 import { iptablesSave } from '../kube-proxy/iptables-save.ts';
 import type { MachineState } from '../machine/state.ts';
@@ -45,13 +46,13 @@ export class Reading {
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
     if (kind === 'Endpoints')
       return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
-    const resource = kindNamed(kind);
+    const resource = this.resourceNamed(kind);
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
     return kv && objectOf(kv);
   }
 
   list(kind: string, namespace?: string): KubernetesObject[] {
-    const resource = kindNamed(kind);
+    const resource = this.resourceNamed(kind);
     const store = this.store();
     if (resource === undefined || store === undefined) return [];
     if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
@@ -146,15 +147,23 @@ export class Reading {
     return runtime && name ? podLog(runtime, namespace, pod, name) : '';
   }
 
+  /** `Pod`, `Backup`, or `Backup.example.com`. */
+  private resourceNamed(name: string): Resource | undefined {
+    const isIt = ({ group, kind }: Resource): boolean => kind === name || qualifiedKind(group, kind) === name;
+    return (
+      kindNamed(name) ?? customResources(this.list('CustomResourceDefinition') as CustomResourceDefinition[]).find(isIt)
+    );
+  }
+
   /** Where etcd has an object; undefined for a kind that is not served. */
   private keyOf({ kind, namespace, name }: ObjectRef): string | undefined {
-    const resource = kindNamed(kind);
+    const resource = this.resourceNamed(kind);
     return resource && storageKey(resource, namespace ?? 'default', name);
   }
 
   /** REST path of an object; undefined for a kind that is not served. */
   pathOf({ kind, namespace, name }: ObjectRef): string | undefined {
-    const resource = kindNamed(kind);
+    const resource = this.resourceNamed(kind);
     return resource && `${collectionPath(resource, namespace ?? 'default')}/${name}`;
   }
 

@@ -4,6 +4,7 @@ import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import type { EtcdState } from '../etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Address } from '../kernel/types.ts';
+import { distinctKindOf } from '../kinds/index.ts';
 import type { UsersView } from '../users/view.ts';
 import type { Happening } from './happening.ts';
 import { condition } from './written.ts';
@@ -163,8 +164,8 @@ export class Scene {
 /** Label of an EndpointSlice: the Service that it belongs to. */
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 
-export const keyOf = ({ kind, metadata }: KubernetesObject): string =>
-  `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 const nameOf = (key: string): App => ({ key, name: key.slice(key.lastIndexOf('/') + 1) });
 

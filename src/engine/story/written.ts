@@ -11,6 +11,7 @@ import type {
   ReplicaSet,
 } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import { distinctKindOf } from '../kinds/index.ts';
 import type { What } from './happening.ts';
 
 /** What a committed write has changed, and the reason that it gives. */
@@ -27,7 +28,7 @@ export interface Write {
 
 /** What a write means; undefined for bookkeeping that nobody needs to hear of. */
 export function written(write: Write): Written | undefined {
-  const kind = (write.after ?? write.before)?.kind ?? '';
+  const kind = distinctKindOf((write.after ?? write.before) as KubernetesObject);
   if (QUIET.has(kind)) return undefined;
   const known = KINDS[kind];
   return known === undefined ? plainly(write) : known(write);

@@ -7,6 +7,7 @@ import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
 import { cronJob } from './cronjob.ts';
 import { csiDriver } from './csidriver.ts';
+import { customResourceDefinition } from './customresourcedefinition.ts';
 import { daemonSet } from './daemonset.tsx';
 import { deployment } from './deployment.tsx';
 import { endpoints } from './endpoints.ts';
@@ -67,6 +68,7 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   ClusterRole: clusterRole,
   ClusterRoleBinding: clusterRoleBinding,
   ControllerRevision: controllerRevision,
+  CustomResourceDefinition: customResourceDefinition,
   CSIDriver: csiDriver,
   Event: event,
   IngressClass: ingressClass,

@@ -203,7 +203,7 @@ export class Mirror {
       this.#objects.set(key, object);
     }
     this.#topics.changed(`object:${key}`);
-    const kind = object?.kind ?? old?.kind ?? '';
+    const kind = key.slice(0, key.indexOf('/'));
     if (object === null || old === undefined) {
       if (object === null) this.#byKind.delete(kind, key);
       else this.#byKind.add(kind, key);

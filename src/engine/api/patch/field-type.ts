@@ -35,6 +35,10 @@ export interface Field {
 /** What a strategic merge patch puts before a list's name to say how it is ordered. */
 export const ORDER = '$setElementOrder/';
 
+/** Whether a value is owned and replaced as a whole; a custom resource may have a list where its type knows none. */
+export const isWhole = (type: FieldType, value: unknown): boolean =>
+  type.atomic || (type.shape !== 'list' && Array.isArray(value));
+
 const SCALAR: FieldType = { shape: 'scalar', atomic: true, deep: false };
 const known = new Map<string, FieldType>();
 

@@ -45,7 +45,7 @@ export function admit(
   old: KubernetesObject | undefined,
 ): Admission {
   let admitted = object;
-  for (const plugin of MUTATING) {
+  for (const plugin of handling.info.resource.custom ? [namespaceLifecycle] : MUTATING) {
     const result = plugin(handling, verb, admitted, old);
     if (!('object' in result)) return result;
     admitted = result.object;
@@ -60,7 +60,7 @@ export function review(
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): Status | undefined {
-  for (const plugin of VALIDATING) {
+  for (const plugin of handling.info.resource.custom ? [] : VALIDATING) {
     const result = plugin(handling, verb, object, old);
     if ('status' in result) return result.status;
   }

@@ -28,12 +28,12 @@ export function chargeQuota(
   old?: KubernetesObject,
 ): Charge | { readonly status: Status } {
   const { state, info } = handling;
-  // Only pods and services can grow by an update.
-  const grows = old === undefined || info.resource.kind === 'Pod' || info.resource.kind === 'Service';
+  // Only pods, services and claims can grow by an update.
+  const grows = old === undefined || info.resource.usage !== undefined;
   if (!info.resource.namespaced || (info.subresource !== '' && info.subresource !== 'resize') || !grows) return FREE;
   const keys = state.objects.keysBy('collection', `${QUOTAS}${info.namespace}/`);
   if (keys.size === 0) return FREE;
-  const added = withoutOld(quotaUsage(object), old);
+  const added = withoutOld(quotaUsage(object, info.resource), old);
   const compare: Compare[] = [];
   const operations: Operation[] = [];
   const missing: string[] = [];
@@ -42,7 +42,8 @@ export function chargeQuota(
     if (quota === undefined || !quotaConcerns(quota, object)) continue;
     const { hard = {}, used } = quota.status ?? {};
     const limited = Object.keys(quota.spec?.hard ?? {}).filter((name) => added[name] !== undefined);
-    if (object.kind === 'Pod' && old === undefined) collectMissing(object as Pod, quota, missing);
+    if (object.kind === 'Pod' && !info.resource.custom && old === undefined)
+      collectMissing(object as Pod, quota, missing);
     if (missing.length > 0) {
       const detail = `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`;
       return { status: forbidden(info.resource, object.metadata.name, detail) };

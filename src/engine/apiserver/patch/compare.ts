@@ -1,4 +1,4 @@
-import type { FieldType } from '../../api/patch/field-type.ts';
+import { type FieldType, isWhole } from '../../api/patch/field-type.ts';
 import { isObject, type JsonObject } from '../../api/patch/json.ts';
 import { deepEqual, extended } from '../../api/share.ts';
 import { EMPTY_SET, type FieldSet, MEMBER } from './field-set.ts';
@@ -166,7 +166,7 @@ function compareAnew(next: unknown, type: FieldType): Difference {
 }
 
 function compare(old: unknown, next: unknown, type: FieldType): Difference {
-  if (type.atomic) return deepEqual(old, next) ? undefined : LEAF_CHANGED;
+  if (isWhole(type, next)) return deepEqual(old, next) ? undefined : LEAF_CHANGED;
   if (isObject(next)) {
     if (!isObject(old)) return { changed: fieldsOf(next, type) };
     const oldIsEmpty = isEmpty(old);
@@ -243,7 +243,7 @@ const known = new WeakMap<object, { readonly type: FieldType; readonly set: Fiel
 
 /** All fields of a value that was not there before; the value itself is a member. */
 function fieldsOf(value: unknown, type: FieldType): FieldSet {
-  if (type.atomic || typeof value !== 'object' || value === null) return MEMBER;
+  if (isWhole(type, value) || typeof value !== 'object' || value === null) return MEMBER;
   const found = type.deep ? known.get(value) : undefined;
   if (found?.type === type) return found.set;
   const set: Record<string, FieldSet> = {};

@@ -1,6 +1,6 @@
 import type { ManagedFieldsEntry } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
-import type { FieldType } from '../../api/patch/field-type.ts';
+import { type FieldType, isWhole } from '../../api/patch/field-type.ts';
 import { isObject, type JsonObject } from '../../api/patch/json.ts';
 import { deepEqual } from '../../api/share.ts';
 import { arranged, newEntry, tracked, type Writer, withEntries } from '../managed-fields.ts';
@@ -138,7 +138,7 @@ function configuredFields(value: JsonObject, type: FieldType): FieldSet {
 }
 
 function configured(value: unknown, type: FieldType): FieldSet | undefined {
-  if (type.atomic || value === null) return MEMBER;
+  if (isWhole(type, value) || value === null) return MEMBER;
   if (Array.isArray(value)) {
     if (value.length === 0) return MEMBER;
     const set: Record<string, FieldSet> = {};
@@ -169,7 +169,7 @@ function mergeStruct(live: JsonObject, configuration: JsonObject, type: FieldTyp
 }
 
 function merge(old: unknown, next: unknown, type: FieldType): unknown {
-  if (old === undefined || old === null || type.atomic) return deepEqual(old, next) ? old : next;
+  if (old === undefined || old === null || isWhole(type, next)) return deepEqual(old, next) ? old : next;
   if (isObject(next) && isObject(old)) return mergeStruct(old, next, type);
   if (Array.isArray(next) && Array.isArray(old)) return mergeLists(old, next, type);
   return deepEqual(old, next) ? old : next;

@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../api/object.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { age, humanDuration } from '../../kinds/age.ts';
 import type { Cell } from '../../kinds/columns.ts';
-import { KINDS } from '../../kinds/index.ts';
+import { KINDS, kindNamed } from '../../kinds/index.ts';
 import { podCells } from '../../kinds/pod/cells.ts';
 import { agreement } from '../../testing/agreement.ts';
 import { columnsOf, rowOf, tableOf } from './table.ts';
@@ -20,7 +20,12 @@ describe('columns', () => {
   const agrees = agreement('table columns, kinds', KINDS.length);
 
   it.each(KINDS.map((resource) => [resource.apiVersion, resource.kind]))('of %s %s as recorded', (version, kind) => {
-    const columns = columnsOf(kind).map(({ name, type, format, priority }) => ({ name, type, format, priority }));
+    const columns = columnsOf(kindNamed(kind)!).map(({ name, type, format, priority }) => ({
+      name,
+      type,
+      format,
+      priority,
+    }));
     expect(columns).toEqual(recorded[`${version} ${kind}`]);
     agrees();
   });
@@ -258,7 +263,7 @@ describe('cells', () => {
 
   it('come with the metadata of their object', () => {
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'o' } };
-    const table = tableOf('ConfigMap', [object], { resourceVersion: '7' }, NOW);
+    const table = tableOf(kindNamed('ConfigMap')!, [object], { resourceVersion: '7' }, NOW);
     expect(table).toMatchObject({ kind: 'Table', metadata: { resourceVersion: '7' } });
     expect(table.rows).toEqual([
       {

@@ -1,14 +1,7 @@
 import type { KubernetesObject, ObjectMeta } from '../../api/object.ts';
-import { type Cell, CREATED_AT } from '../../kinds/columns.ts';
+import { type Cell, CREATED_AT, type TableColumn } from '../../kinds/columns.ts';
 import { kindNamed } from '../../kinds/index.ts';
-
-export interface TableColumn {
-  readonly name: string;
-  readonly type: 'string' | 'integer' | 'boolean' | 'date';
-  readonly format: '' | 'name';
-  readonly description: string;
-  readonly priority: 0 | 1;
-}
+import type { Kind } from '../../kinds/kind.ts';
 
 export interface TableRow {
   readonly cells: readonly Cell[];
@@ -31,13 +24,13 @@ export type IncludeObject = 'None' | 'Metadata' | 'Object';
 const TYPES = { i: 'integer', b: 'boolean', d: 'date' } as const;
 const SUCCEEDED = [finished('Succeeded', 'The pod has completed successfully.')];
 const FAILED = [finished('Failed', 'The pod failed.')];
-const known = new Map<string, readonly TableColumn[]>();
+const known = new WeakMap<Kind, readonly TableColumn[]>();
 
 /** The columns of a kind; descriptions are left out. */
-export function columnsOf(kind: string): readonly TableColumn[] {
+export function columnsOf(kind: Kind): readonly TableColumn[] {
   const found = known.get(kind);
   if (found !== undefined) return found;
-  const columns = (kindNamed(kind)?.columns ?? CREATED_AT).names.split(',').map((text): TableColumn => {
+  const columns = kind.columns.names.split(',').map((text): TableColumn => {
     const priority = text.endsWith('*') ? 1 : 0;
     const [name = '', type] = (priority === 1 ? text.slice(0, -1) : text).split(':');
     const isName = name === 'Name' || name === 'Attacher';
@@ -49,13 +42,19 @@ export function columnsOf(kind: string): readonly TableColumn[] {
       priority,
     };
   });
+  columns.push(...(kind.columns.more ?? []));
   known.set(kind, columns);
   return columns;
 }
 
 /** One object as a row of its kind's table, with ages relative to `now`. */
-export function rowOf(object: KubernetesObject, now: number, include: IncludeObject = 'Metadata'): TableRow {
-  const cells = (kindNamed(object.kind)?.columns ?? CREATED_AT).cells(object, now);
+export function rowOf(
+  object: KubernetesObject,
+  now: number,
+  include: IncludeObject = 'Metadata',
+  kind: Kind | undefined = kindNamed(object.kind),
+): TableRow {
+  const cells = (kind?.columns ?? CREATED_AT).cells(object, now);
   const phase = object.kind === 'Pod' ? (object as { status?: { phase?: string } }).status?.phase : undefined;
   const conditions = phase === 'Succeeded' ? SUCCEEDED : phase === 'Failed' ? FAILED : undefined;
   const row = conditions === undefined ? { cells } : { cells, conditions };
@@ -65,7 +64,7 @@ export function rowOf(object: KubernetesObject, now: number, include: IncludeObj
 
 /** A table of objects of one kind. `metadata` is the list's, or only the resourceVersion of a single object. */
 export function tableOf(
-  kind: string,
+  kind: Kind,
   objects: readonly KubernetesObject[],
   metadata: object,
   now: number,
@@ -76,7 +75,7 @@ export function tableOf(
     apiVersion: 'meta.k8s.io/v1',
     metadata,
     columnDefinitions: columnsOf(kind),
-    rows: objects.map((object) => rowOf(object, now, include)),
+    rows: objects.map((object) => rowOf(object, now, include, kind)),
   };
 }
 

@@ -11,6 +11,7 @@ import {
   ORPHAN,
   objectAt,
   placeOf,
+  resourceOf,
   waitsForDependents,
 } from './state.ts';
 
@@ -33,20 +34,21 @@ export function attemptToDelete(
   const uid = object.metadata.uid ?? '';
   if (object.metadata.deletionTimestamp !== undefined) {
     if (!waitsForDependents(object) || state.dependents.keysBy('blocks', uid).size > 0) return DONE;
-    return { calls: [withoutFinalizer(object, FOREGROUND)] };
+    return { calls: [withoutFinalizer(object, FOREGROUND, context)] };
   }
   const owners = object.metadata.ownerReferences ?? [];
   if (owners.length === 0) return DONE;
   const standings = owners.map((owner) => verified.get(owner.uid) ?? standingOf(state, owner, object, context));
   const unknown = owners.filter((_owner, i) => standings[i] === undefined);
-  if (unknown.length > 0) return verify(unknown, object);
+  if (unknown.length > 0) return verify(unknown, object, context);
   const doomed = owners.filter((_owner, i) => standings[i] !== 'solid');
-  if (doomed.length < owners.length) return doomed.length === 0 ? DONE : { calls: [withoutOwners(object, doomed)] };
+  if (doomed.length < owners.length)
+    return doomed.length === 0 ? DONE : { calls: [withoutOwners(object, doomed, context)] };
   const hasDependents = state.dependents.keysBy('owner', uid).size > 0;
-  if (standings.includes('waiting') && hasDependents) return { calls: [deletion(object, 'Foreground')] };
+  if (standings.includes('waiting') && hasDependents) return { calls: [deletion(object, 'Foreground', context)] };
   const finalizers = object.metadata.finalizers ?? [];
   const asked = finalizers.includes(ORPHAN) ? 'Orphan' : finalizers.includes(FOREGROUND) ? 'Foreground' : 'Background';
-  return { calls: [deletion(object, asked)] };
+  return { calls: [deletion(object, asked, context)] };
 }
 
 /** Undefined when only the API can tell. */
@@ -56,7 +58,7 @@ function standingOf(
   object: KubernetesObject,
   context: ControllerContext,
 ): Standing | undefined {
-  const place = placeOf(owner, object.metadata.namespace);
+  const place = placeOf(owner, object.metadata.namespace, context);
   // A kind that nobody serves cannot be proved absent.
   if (place === undefined) return 'solid';
   const known = place.id === undefined ? undefined : objectAt(place.id, context);
@@ -65,9 +67,9 @@ function standingOf(
 }
 
 /** Asks the API for owners that the caches do not have: they may be newer than the caches, or gone. */
-function verify(owners: readonly OwnerReference[], object: KubernetesObject): Outcome {
+function verify(owners: readonly OwnerReference[], object: KubernetesObject, context: ControllerContext): Outcome {
   const calls = owners.map((owner): Call => {
-    const path = placeOf(owner, object.metadata.namespace)?.path as string;
+    const path = placeOf(owner, object.metadata.namespace, context)?.path as string;
     return { method: 'GET', path };
   });
   return { calls, progress: owners.map((owner) => owner.uid) };
@@ -86,7 +88,8 @@ export function takeVerified(
     const found = answer.body as KubernetesObject | undefined;
     if (isSuccess(answer) && found?.metadata.uid === uid) {
       verified.set(uid, waitsForDependents(found) ? 'waiting' : 'solid');
-    } else if (isSuccess(answer) || answer.status === 404) {
+    } else if (isSuccess(answer) || (answer.status === 404 && typeof answer.body !== 'string')) {
+      // A 404 in plain text is of a server that does not know the kind yet.
       noteGone(state, uid);
       verified.set(uid, 'absent');
     } else return { retry: String(answer.status) };
@@ -106,46 +109,70 @@ export function attemptToOrphan(state: GarbageCollectorState, id: string, contex
   for (const key of state.dependents.keysBy('owner', uid)) {
     const dependent = objectAt(key, context);
     const owners = dependent?.metadata.ownerReferences?.filter((owner) => owner.uid === uid) ?? [];
-    if (dependent !== undefined && owners.length > 0) calls.push(withoutOwners(dependent, owners));
+    if (dependent !== undefined && owners.length > 0) calls.push(withoutOwners(dependent, owners, context));
   }
-  return calls.length > 0 ? { calls, progress: 'orphaned' } : { calls: [withoutFinalizer(object, ORPHAN)] };
+  return calls.length > 0 ? { calls, progress: 'orphaned' } : { calls: [withoutFinalizer(object, ORPHAN, context)] };
 }
 
 export function afterOrphaning(id: string, answers: readonly Answer[], context: ControllerContext): Outcome {
   const failed = answers.find((answer) => !isSuccess(answer) && answer.status !== 404);
   if (failed) return { retry: String(failed.status) };
   const object = objectAt(id, context);
-  return object?.metadata.finalizers?.includes(ORPHAN) ? { calls: [withoutFinalizer(object, ORPHAN)] } : DONE;
+  return object?.metadata.finalizers?.includes(ORPHAN) ? { calls: [withoutFinalizer(object, ORPHAN, context)] } : DONE;
 }
 
-function selfPath(object: KubernetesObject): string {
-  const resource = kindOf(object) as Resource;
+function selfPath(object: KubernetesObject, context: ControllerContext): string {
+  const resource = resourceOf(object, context) as Resource;
   return `${collectionPath(resource, object.metadata.namespace)}/${object.metadata.name}`;
 }
 
-function deletion(object: KubernetesObject, propagationPolicy: 'Orphan' | 'Foreground' | 'Background'): Call {
+function deletion(
+  object: KubernetesObject,
+  propagationPolicy: 'Orphan' | 'Foreground' | 'Background',
+  context: ControllerContext,
+): Call {
   const preconditions = { uid: object.metadata.uid };
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', preconditions, propagationPolicy };
-  return { method: 'DELETE', path: selfPath(object), body };
+  return { method: 'DELETE', path: selfPath(object, context), body };
 }
 
-function withoutOwners(object: KubernetesObject, owners: readonly OwnerReference[]): Call {
+function withoutOwners(object: KubernetesObject, owners: readonly OwnerReference[], context: ControllerContext): Call {
+  if (!kindOf(object))
+    return withOnly(
+      object,
+      'ownerReferences',
+      object.metadata.ownerReferences?.filter((one) => !owners.includes(one)),
+      context,
+    );
   const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner.uid }));
   return {
     method: 'PATCH',
-    path: selfPath(object),
+    path: selfPath(object, context),
     contentType: 'application/strategic-merge-patch+json',
     body: { metadata: { ownerReferences, uid: object.metadata.uid } },
   };
 }
 
-function withoutFinalizer(object: KubernetesObject, finalizer: string): Call {
-  const { resourceVersion, finalizers = [] } = object.metadata;
-  const left = finalizers.filter((name) => name !== finalizer);
+function withoutFinalizer(object: KubernetesObject, finalizer: string, context: ControllerContext): Call {
+  return withOnly(
+    object,
+    'finalizers',
+    object.metadata.finalizers?.filter((name) => name !== finalizer),
+    context,
+  );
+}
+
+/** Replaces a list in the metadata by a merge patch, which custom resources take too. */
+function withOnly(
+  object: KubernetesObject,
+  field: string,
+  left: readonly unknown[] | undefined,
+  context: ControllerContext,
+): Call {
   return {
     method: 'PATCH',
-    path: selfPath(object),
+    path: selfPath(object, context),
     contentType: 'application/merge-patch+json',
-    body: { metadata: { resourceVersion, finalizers: left.length > 0 ? left : null } },
+    body: { metadata: { resourceVersion: object.metadata.resourceVersion, [field]: left?.length ? left : null } },
   };
 }

@@ -87,7 +87,7 @@ function ownerIn(
   namespace: string | undefined,
   context: ControllerContext,
 ): KubernetesObject | undefined {
-  const id = placeOf(owner, namespace)?.id;
+  const id = placeOf(owner, namespace, context)?.id;
   return id === undefined ? undefined : objectAt(id, context);
 }
 
@@ -98,7 +98,7 @@ function releaseOwners(
   context: ControllerContext,
 ): void {
   for (const owner of owners ?? []) {
-    const id = placeOf(owner, namespace)?.id;
+    const id = placeOf(owner, namespace, context)?.id;
     if (id !== undefined && waitsForDependents(objectAt(id, context))) context.enqueue(DELETE + id);
   }
 }

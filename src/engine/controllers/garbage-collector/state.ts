@@ -1,9 +1,11 @@
 import type { OwnerReference } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
-import { collectionPath } from '../../api/resources.ts';
+import { groupOf } from '../../api/object.ts';
+import { collectionPath, qualifiedResource, type Resource } from '../../api/resources.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { kindOf } from '../../kinds/index.ts';
 import type { ControllerContext } from '../controller.ts';
+import { customResourcesIn } from '../custom-informers.ts';
 import { COLLECTED, type InformerName } from '../informers.ts';
 
 export const FOREGROUND = 'foregroundDeletion';
@@ -56,15 +58,32 @@ export interface Place {
 }
 
 /** Undefined for a kind that is not served, and for a namespaced owner of an object without a namespace. */
-export function placeOf(owner: OwnerReference, namespace: string | undefined): Place | undefined {
-  const resource = kindOf(owner);
+export function placeOf(
+  owner: OwnerReference,
+  namespace: string | undefined,
+  context: ControllerContext,
+): Place | undefined {
+  const resource = resourceOf(owner, context);
   if (resource === undefined || (resource.namespaced && namespace === undefined)) return undefined;
   const key = resource.namespaced ? `${namespace}/${owner.name}` : owner.name;
   const path = `${collectionPath(resource, namespace)}/${owner.name}`;
+  if (!kindOf(owner)) return { id: `${qualifiedResource(resource)}|${key}`, path };
   return KNOWN.has(resource.plural) ? { id: `${resource.plural}|${key}`, path } : { path };
 }
 
+/** The resource of an object or an owner, built in or custom. */
+export function resourceOf(
+  it: Pick<OwnerReference, 'apiVersion' | 'kind'>,
+  context: ControllerContext,
+): Resource | undefined {
+  return (
+    kindOf(it) ??
+    customResourcesIn(context).find(({ group, kind }) => kind === it.kind && group === groupOf(it.apiVersion))
+  );
+}
+
+/** Undefined also when its kind is no longer watched. */
 export function objectAt(id: string, context: ControllerContext): KubernetesObject | undefined {
   const bar = id.indexOf('|');
-  return context.store(id.slice(0, bar) as InformerName).get(id.slice(bar + 1));
+  return context.store(id.slice(0, bar) as InformerName)?.get(id.slice(bar + 1));
 }

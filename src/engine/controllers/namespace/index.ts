@@ -5,6 +5,7 @@ import { toRFC3339 } from '../../api/time.ts';
 import { type Answer, type Call, isSuccess, PROTOBUF } from '../../client/messages.ts';
 import { KINDS } from '../../kinds/index.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { customResourcesIn } from '../custom-informers.ts';
 import { conditionsFor, NOTHING_LEFT, type Remains } from './conditions.ts';
 
 /** Time for other API servers to see that the namespace ends. */
@@ -34,7 +35,7 @@ interface Progress {
 export const namespaceController: Controller = {
   name: 'namespace-controller',
   watches: ['namespaces'],
-  reads: ['pods'],
+  reads: ['pods', 'customresourcedefinitions'],
   workers: 10,
   backoff: [5, 60_000],
   // It asks for every resource of a namespace, and so it may ask more often than others.
@@ -53,21 +54,22 @@ export const namespaceController: Controller = {
     const { stage: reached, estimate } = progress as Progress;
     const namespace = context.store<Namespace>('namespaces').get(key);
     if (namespace === undefined) return DONE;
+    const rest = [...REST, ...customResourcesIn(context).filter(isContent)];
     switch (reached) {
       case 'pods deleted':
       case 'rest deleted': {
-        const of = reached === 'pods deleted' ? PODS : REST;
+        const of = reached === 'pods deleted' ? PODS : rest;
         const failures = failuresOf(answers);
         if (failures.length > 0) return conclude(namespace, { ...NOTHING_LEFT, failures }, 0, context);
         return stage(lists(of, key), reached === 'pods deleted' ? 'pods listed' : 'rest listed', estimate);
       }
       case 'pods listed': {
         const remains = remainsOf(PODS, answers);
-        if (isEmpty(remains)) return stage(deletions(REST, key), 'rest deleted', 0);
+        if (isEmpty(remains)) return stage(deletions(rest, key), 'rest deleted', 0);
         return conclude(namespace, remains, estimate, context);
       }
       case 'rest listed':
-        return conclude(namespace, remainsOf(REST, answers), estimate, context);
+        return conclude(namespace, remainsOf(rest, answers), estimate, context);
       case 'status': {
         const [answer] = answers as [Answer];
         if (!isSuccess(answer)) return answer.status === 404 ? DONE : { retry: String(answer.status) };

@@ -1,6 +1,7 @@
 import type { ResourceQuota } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../api/quantity.ts';
+import { qualifiedResource } from '../../api/resources.ts';
 import { objectKey } from '../../client/informer.ts';
 import type { Delta } from '../../client/state.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
@@ -8,7 +9,8 @@ import { kinds } from '../../kinds/index.ts';
 import type { Usage } from '../../kinds/kind.ts';
 import { isQuotaResource, quotaConcerns, quotaUsage } from '../../kinds/quota.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
-import { COLLECTED } from '../informers.ts';
+import { customResourcesIn, isCustomInformer } from '../custom-informers.ts';
+import { COLLECTED, type InformerName } from '../informers.ts';
 
 interface Tally {
   readonly namespace: string;
@@ -34,7 +36,7 @@ const COUNTED = COLLECTED.filter((name) => kinds[name].namespaced);
  */
 export const resourceQuotaController: Controller<ResourceQuotaState> = {
   name: 'resourcequota-controller',
-  watches: COUNTED,
+  watches: [...COUNTED, 'customresourcedefinitions'],
   workers: 5,
   create: () => ({ tallies: newTallies() }),
   start: (_state, context) => context.setTimer('resync', RESYNC_MS, { periodic: true }),
@@ -44,6 +46,7 @@ export const resourceQuotaController: Controller<ResourceQuotaState> = {
   },
   observe(state, delta, context) {
     if (delta.informer === 'resourcequotas') observeQuota(state, delta, context);
+    if (delta.informer === 'customresourcedefinitions') recount(state, context);
     if (state.tallies.size > 0) keepTally(state, delta, context);
   },
   sync(state, key, context) {
@@ -73,6 +76,17 @@ function observeQuota(state: ResourceQuotaState, delta: Delta, context: Controll
   context.enqueue(key);
 }
 
+/** A quota may have waited for the kind that it counts. */
+function recount({ tallies }: ResourceQuotaState, context: ControllerContext): void {
+  for (const [key, { namespace }] of [...tallies.entries()]) {
+    tallies.set(key, { namespace });
+    context.enqueue(key);
+  }
+}
+
+const usageOf = (informer: string, object: KubernetesObject): Usage =>
+  isCustomInformer(informer) ? { [`count/${informer}`]: '1' } : quotaUsage(object);
+
 const NOTHING: Usage = {};
 
 /** Adds what came and takes off what went. */
@@ -80,8 +94,8 @@ function keepTally(state: ResourceQuotaState, delta: Delta, context: ControllerC
   const { object, old, type } = delta;
   const keys = state.tallies.keysBy('namespace', object.metadata.namespace ?? '');
   if (keys.size === 0) return;
-  const had = old === undefined ? NOTHING : quotaUsage(old);
-  const has = type === 'delete' ? NOTHING : quotaUsage(object);
+  const had = old === undefined ? NOTHING : usageOf(delta.informer, old);
+  const has = type === 'delete' ? NOTHING : usageOf(delta.informer, object);
   const isSame = sameUsage(had, has);
   for (const key of [...keys]) {
     const quota = context.store<ResourceQuota>('resourcequotas').get(key);
@@ -107,11 +121,13 @@ function keepTally(state: ResourceQuotaState, delta: Delta, context: ControllerC
 /** Counts a namespace: once for a quota, and when what it asks for changes. */
 function count(quota: ResourceQuota, context: ControllerContext): Usage {
   const used: Record<string, string> = {};
-  for (const name in quota.spec.hard) if (isQuotaResource(name)) used[name] = '0';
-  for (const informer of COUNTED) {
+  const custom = customResourcesIn(context).map(qualifiedResource) as InformerName[];
+  for (const name in quota.spec.hard)
+    if (isQuotaResource(name) || custom.some((one) => name === `count/${one}`)) used[name] = '0';
+  for (const informer of [...COUNTED, ...custom]) {
     for (const object of context.store<KubernetesObject>(informer).by('namespace', quota.metadata.namespace ?? '')) {
       if (!quotaConcerns(quota, object)) continue;
-      const usage = quotaUsage(object);
+      const usage = usageOf(informer, object);
       for (const name in used) if (usage[name] !== undefined) used[name] = addQuantities(used[name], usage[name]);
     }
   }

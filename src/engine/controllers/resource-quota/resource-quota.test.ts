@@ -67,7 +67,7 @@ test('what is charged is also counted', () => {
     return Object.keys(usage).length > 0;
   });
   const offered = namespaced.filter((resource) => isQuotaResource(`count/${qualifiedResource(resource)}`));
-  const counted = [...resourceQuotaController.watches].sort();
+  const counted = [...resourceQuotaController.watches.filter((name) => name !== 'customresourcedefinitions')].sort();
   expect(charged.map(({ plural }) => plural).sort()).toEqual(counted);
   expect(offered.map(({ plural }) => plural).sort()).toEqual(counted);
 });

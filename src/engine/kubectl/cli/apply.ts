@@ -78,7 +78,7 @@ function* applyOne(kubectl: Kubectl, manifest: Manifest, dryRun: DryRun): Run<Ap
         ? { object: withLastApplied(object, namespace), done: 'created' }
         : { object: live, done: 'configured' };
     for (const remark of live === undefined ? [] : remarksOn(live, live)) kubectl.err(`Warning: ${remark}\n`);
-    const write = writeFor(object, namespace, live);
+    const write = writeFor(object, namespace, live, resource);
     if ('verb' in write) {
       if (write.status !== undefined) throw wrong((write.status as { message: string }).message);
       return { object: live as KubernetesObject, done: 'unchanged' };

@@ -84,7 +84,7 @@ function* merged(kubectl: Kubectl, manifest: Manifest, live: KubernetesObject | 
       query: dryRun,
       body: object,
     });
-  const write = writeFor(object, namespace, live);
+  const write = writeFor(object, namespace, live, resource);
   return 'verb' in write ? live : yield* kubectl.call({ ...write, query: dryRun });
 }
 

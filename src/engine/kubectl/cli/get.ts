@@ -1,11 +1,11 @@
-import { apiCallOf } from '../../laptop/http.ts';
+import { findAll, parseJsonPath } from '../../api/jsonpath.ts';
 import type { KubernetesObject } from '../../api/object.ts';
+import { apiCallOf } from '../../laptop/http.ts';
 import { close, next, open, type Run } from '../../laptop/program.ts';
 import { type Resource, singularName } from './discovery.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
-import { findAll, parseJsonPath } from './print/jsonpath.ts';
 import { type Printer, printerOf, relaxed } from './print/printer.ts';
 import { type Row, type Table, type TableOptions, TablePrinter } from './print/table.ts';
 import { pathOfTarget, type Target, type Targets, targetsOf } from './targets.ts';

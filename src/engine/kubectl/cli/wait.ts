@@ -1,10 +1,10 @@
 import { goValue } from '../../api/go-value.ts';
+import { findAll, parseJsonPath } from '../../api/jsonpath.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { type Run, sleep } from '../../laptop/program.ts';
 import { Failure, wrong } from './failure.ts';
 import { type Found, objectName, objectsFound } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
-import { findAll, parseJsonPath } from './print/jsonpath.ts';
 import { nameOf, printerOf, relaxed } from './print/printer.ts';
 import { follow } from './waiting.ts';
 

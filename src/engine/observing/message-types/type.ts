@@ -2,6 +2,7 @@ import type { MessageFact, Speaker } from '../../../words/facts.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { MessageView, Traffic } from '../../door.ts';
 import type { Body, Message } from '../../kernel/types.ts';
+import { distinctKindOf } from '../../kinds/index.ts';
 
 /** Looks up a message that is still remembered. */
 export type Find = (id: number) => Message | undefined;
@@ -35,8 +36,8 @@ export const whole = (body: Body): Body => body;
 /** Of a batch of events so many are named. */
 export const MOST_NAMED = 20;
 
-export const keyOf = ({ kind, metadata }: KubernetesObject): string =>
-  `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** What is left of an object in a light body. */
 export function nameOf(object: unknown): object | undefined {

@@ -5,6 +5,7 @@ import type { CreateContainer, PullImage, RunPodSandbox, StopContainer } from '.
 import type { Caption } from '../../door.ts';
 import type { EtcdEvent, EtcdWatchResponse } from '../../etcd/messages.ts';
 import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../../kernel/types.ts';
+import { distinctKindOf } from '../../kinds/index.ts';
 import type { IptablesRestore } from '../../machine/messages.ts';
 import type { RuleChange } from '../../network/packet-filter.ts';
 import { isLight } from '../light-body.ts';
@@ -56,7 +57,8 @@ function tell(message: Message, past: Past): Told[] {
   }
 }
 
-const keyOf = ({ kind, metadata }: KubernetesObject): string => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** What a committed write means; undefined for bookkeeping that nobody needs to read. */
 export const narrateEvent = (event: EtcdEvent, past: Past): Fact | undefined => written(event, past)[0]?.fact;

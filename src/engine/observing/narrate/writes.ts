@@ -10,6 +10,7 @@ import type {
   Service,
 } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
+import { distinctKindOf } from '../../kinds/index.ts';
 
 /** A committed write: who, what it was before, what it is now. */
 export interface Write {
@@ -21,7 +22,7 @@ export interface Write {
 
 /** What a write means, or undefined for bookkeeping that nobody needs to read. */
 export function narrateWrite(write: Write): Fact | undefined {
-  const kind = (write.after ?? write.before)?.kind ?? '';
+  const kind = distinctKindOf((write.after ?? write.before) as KubernetesObject);
   const special = KINDS[kind]?.(write);
   return special === QUIET ? undefined : (special ?? plainFact(write));
 }

@@ -1,5 +1,6 @@
 import { goJson } from '../../../api/go-json.ts';
 import { goValue } from '../../../api/go-value.ts';
+import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from '../../../api/jsonpath.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
 import { without } from '../../../api/share.ts';
 import { absolute } from '../../../laptop/paths.ts';
@@ -7,7 +8,6 @@ import { type Run, readFile } from '../../../laptop/program.ts';
 import { wrong } from '../failure.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { parseTemplate, printTemplate, type Template, TemplateError } from './go-template.ts';
-import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from './jsonpath.ts';
 import { kyaml } from './kyaml.ts';
 import { align, GET_TABS } from './tab-writer.ts';
 import { goYaml } from './yaml.ts';

@@ -1,5 +1,5 @@
-import { goJson } from '../../../api/go-json.ts';
-import { goValue } from '../../../api/go-value.ts';
+import { goJson } from './go-json.ts';
+import { goValue } from './go-value.ts';
 
 /** A template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`, read. */
 export type JsonPath = readonly Node[];
