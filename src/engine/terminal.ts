@@ -2,6 +2,7 @@ import { completions } from './kubectl/cli/complete.ts';
 import { kubectl } from './kubectl/cli/index.ts';
 import { adminConfig, SERVER } from './laptop/credentials.ts';
 import { HOME } from './laptop/desk.ts';
+import { examples } from './laptop/examples/index.ts';
 import { install } from './laptop/files.ts';
 import { laptopWith } from './laptop/index.ts';
 import { addLaptop } from './laptop/part.ts';
@@ -31,5 +32,6 @@ export function loadTerminal(): void {
 function create(): Laptop {
   const laptop = newLaptop();
   install(laptop.files, undefined, { [`${HOME}/.kube/config`]: adminConfig(SERVER, 'kind-kind') });
+  for (const [path, text] of examples()) install(laptop.files, undefined, { [`${HOME}/examples/${path}`]: text });
   return laptop;
 }

@@ -24,10 +24,7 @@ export function proxy(handling: Handling): Result {
   }
   const portName = (object.spec.ports?.find((one) => one.port === Number(port)) ?? { name: port }).name ?? '';
   const ready = (
-    handling.state.objects.by(
-      'collection',
-      `${kinds.endpointslices.storage}${info.namespace}/`,
-    ) as readonly EndpointSlice[]
+    handling.state.objects.by('collection', `${kinds.endpointslices.storage}${info.namespace}/`) as EndpointSlice[]
   )
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
     .flatMap(({ endpoints, ports }) => {

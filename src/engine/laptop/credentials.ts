@@ -7,12 +7,13 @@ export const SERVER = 'https://127.0.0.1:39011';
 export const isApiServer = (origin: string): boolean =>
   /^https:\/\/((127\.0\.0\.1|localhost):39011|(kind-control-plane|172\.18\.0\.2):6443)$/.test(origin);
 
-/** Keys and certificates here say whom they name, and nothing else. */
+/** Keys and certificates here say whom they name, and nothing else; they begin with the byte that real ones do. */
 export const pem = (kind: string, subject: string): string =>
-  `-----BEGIN ${kind}-----\n${encodeBase64(subject)}\n-----END ${kind}-----\n`;
+  `-----BEGIN ${kind}-----\n${encodeBase64(`0${subject}`)}\n-----END ${kind}-----\n`;
 
 /** `O=ops,CN=dev`. */
-export const subjectIn = (text: string): string => decodeBase64(text.replace(/-----[^-]+-----|\s/g, ''));
+export const subjectIn = (text: string): string =>
+  decodeBase64(text.replace(/-----[^-]+-----|\s/g, '')).replace(/^0/, '');
 
 /** Whom credentials name: the subject of a token or certificate, with the certificate's groups on lines of their own. */
 export function userIn(token: string | undefined, certificate: string | undefined): string {

@@ -1,5 +1,6 @@
 import type { Answer, Call } from '../client/messages.ts';
 import type { HttpReply, HttpRequest } from './errands.ts';
+import { examples } from './examples/index.ts';
 import type { Invocation, Run } from './program.ts';
 
 const REASONS: Readonly<Record<number, string>> = {
@@ -46,9 +47,16 @@ export function apiReplyOf({ status, body, error }: Answer): HttpReply {
   return { status, text: JSON.stringify(body, null, 2), contentType: 'application/json' };
 }
 
+/** Where k8s.io has its examples from, on a server that lets web pages read. */
+const EXAMPLES_SOURCE = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/';
+
 /** An address outside the model; status 0 when it could not be had. */
 export function* download(invocation: Invocation, address: string): Run<{ status: number; text: string }> {
-  const url = address.replace(/^http:/, 'https:');
+  const url = address
+    .replace(/^http:/, 'https:')
+    .replace(/^https:\/\/(k8s|kubernetes)\.io\/examples\//, EXAMPLES_SOURCE);
+  const text = examples().get(url.replace(EXAMPLES_SOURCE, ''));
+  if (text !== undefined) return { status: 200, text };
   invocation.err(`Your browser fetches ${url}, which is outside the model.\n`);
   return (yield { ask: 'download', url }) as { status: number; text: string };
 }

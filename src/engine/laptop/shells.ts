@@ -23,7 +23,11 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
   const { laptop, tasks, effects, env } = desk;
   const shell = laptop.shells.get(id);
   if (shell === undefined) return;
-  const { state, wait, lines } = runShell(shell.state, worldOf(desk, id, speaker), answer);
+  const { state, wait, lines } = runShell(
+    answer?.for === 'line' ? sized(desk, shell) : shell.state,
+    worldOf(desk, id, speaker),
+    answer,
+  );
   const text = lines.map((line) => `${line}\n`).join('') + state.partial;
   const said = shell.owner === undefined ? '' : shell.said + text;
   // What it started may have changed its jobs.
@@ -53,6 +57,12 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
     case 'signal':
       break;
   }
+}
+
+/** Before each command bash looks how large its window is. */
+function sized({ laptop }: Desk, { state, terminal }: Shell): Shell['state'] {
+  const { columns, rows } = (laptop.terminals.get(terminal) as Terminal).size;
+  return { ...state, vars: { ...state.vars, COLUMNS: String(columns), LINES: String(rows) } };
 }
 
 /** Lets a process that has just been started run, now or after a breath. */

@@ -1,5 +1,6 @@
 import type { Member, Raft } from '../etcd/raft/state.ts';
 import type { EtcdState, Store } from '../etcd/state.ts';
+import { sha256Hex } from '../kernel/sha256.ts';
 import type { ToolResult } from '../laptop/errands.ts';
 import { type Options, readOptions } from '../shell/tools/options.ts';
 import { machineNamed } from './http.ts';
@@ -37,12 +38,15 @@ export const etcdctl: Tool = (visit, argv) => {
 const MEMBER_TITLES = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'];
 const STATUS_TITLES = ['ENDPOINT', 'ID', 'IS LEADER', 'RAFT TERM', 'RAFT INDEX', 'RAFT APPLIED INDEX'];
 
+/** The model's ids are names; etcd's are numbers. */
+const hexOf = (id: string): string => sha256Hex(id).slice(0, 16);
+
 const statusOf = ({ id, leader, term, commit, applied }: Raft): string[] =>
-  [id, leader === id, term, commit, applied].map(String);
+  [hexOf(id), leader === id, term, commit, applied].map(String);
 
 function memberRow(visit: Visit, { id, started, name, host, learner }: Member): string[] {
   const url = `https://${machineNamed(visit, host)?.internalIP}`;
-  return [id, started ? 'started' : 'unstarted', name, `${url}:2380`, `${url}:2379`, String(learner)];
+  return [hexOf(id), started ? 'started' : 'unstarted', name, `${url}:2380`, `${url}:2379`, String(learner)];
 }
 
 function rows(options: Options, titles: readonly string[], cells: readonly string[][]): ToolResult {

@@ -1,4 +1,4 @@
-import { goYaml } from '../kubectl/cli/print/yaml.ts';
+import { goYaml } from '../api/go-yaml.ts';
 import { adminConfig, pem } from '../laptop/credentials.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import { dnsAddress } from '../setup/machines.ts';

@@ -94,6 +94,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>'],
   [/[A-Z][a-z]{2} [A-Z][a-z]{2} +\d+ [\d:]{8} (UTC )?\d{4}/g, '<time>'],
   [/\d\d\/[A-Z][a-z]{2}\/\d{4}:[\d:]{8}/g, '<time>'],
+  [/\d{4}-\d\d-\d\d [\d:.]+ \+0000/g, '<time>'],
   [/milliseconds=\d+/g, '<age>'],
   [/(worker process) \d+/g, '$1 <pid>'],
   [/^ +\d+(?= root )/gm, '<pid>'],

@@ -3,11 +3,14 @@ import { matches, parseSelector } from '../../api/selectors.ts';
 import { type Run, sleep } from '../../laptop/program.ts';
 import { remarksOn, writeFor } from '../apply.ts';
 import { withLastApplied } from '../last-applied.ts';
+import { removeOne, untilGone } from './delete.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';
 import { type Manifest, manifestsOf } from './files.ts';
 import { pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { nameOf, printerOf } from './print/printer.ts';
+import { prune } from './prune.ts';
+import { recorded } from './record.ts';
 import { type DryRun, dryRunOf, writeQuery } from './writing.ts';
 
 const MAX_RETRIES = 5;
@@ -27,19 +30,23 @@ export function* apply(kubectl: Kubectl): Run {
   if (flags.isOn('force-conflicts') && !isServerSide) throw wrong('--force-conflicts only works with --server-side');
   if (dryRun === 'client' && isServerSide)
     throw wrong("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
+  if (flags.isOn('prune') && !flags.isOn('all') && !flags.has('selector'))
+    throw wrong(
+      'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+    );
   const output = flags.text('output');
   const print = yield* printerOf(kubectl);
   const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
   const failures: Failure[] = [];
   const shown: KubernetesObject[] = [];
-  for (const manifest of (yield* manifestsOf(kubectl)).filter(isWanted(flags.text('selector')))) {
+  for (const manifest of (yield* manifestsOf(kubectl, failures)).filter(isWanted(flags.text('selector')))) {
     try {
       const { object, done } = isServerSide
         ? yield* applyOnServer(kubectl, manifest, dryRun)
         : yield* applyOne(kubectl, manifest, dryRun);
       if (print === undefined) kubectl.out(`${nameOf(object)} ${done}${suffix}\n`);
       else if (output === 'name') kubectl.out(print(object));
-      else shown.push(object);
+      shown.push(object);
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       failures.push(error);
@@ -47,9 +54,11 @@ export function* apply(kubectl: Kubectl): Run {
   }
   const [only, ...more] = shown;
   const list = { apiVersion: 'v1', items: shown, kind: 'List', metadata: {} } as unknown as KubernetesObject;
-  if (print !== undefined && only !== undefined) kubectl.out(print(more.length === 0 ? only : list));
+  if (print !== undefined && output !== 'name' && only !== undefined)
+    kubectl.out(print(more.length === 0 ? only : list));
   const failure = joined(failures);
   if (failure !== undefined) throw failure;
+  if (flags.isOn('prune')) yield* prune(kubectl, shown, dryRun);
   return 0;
 }
 
@@ -61,7 +70,8 @@ function isWanted(text: string): (manifest: Manifest) => boolean {
 }
 
 function* applyOne(kubectl: Kubectl, manifest: Manifest, dryRun: DryRun): Run<Applied> {
-  const { object, resource, namespace, source } = manifest;
+  const { resource, namespace, source } = manifest;
+  const object = recorded(kubectl, manifest.object);
   const { name, generateName } = object.metadata ?? {};
   if (!name && generateName) throw wrong(`from ${generateName}: cannot use generate name with apply`);
   if (!name)
@@ -83,10 +93,25 @@ function* applyOne(kubectl: Kubectl, manifest: Manifest, dryRun: DryRun): Run<Ap
       if (write.status !== undefined) throw wrong((write.status as { message: string }).message);
       return { object: live as KubernetesObject, done: 'unchanged' };
     }
-    const query = writeQuery(kubectl, dryRun);
+    const query = writeQuery(kubectl, dryRun, 'kubectl-client-side-apply');
     const answer = yield* kubectl.ask({ ...write, query });
     if (answer.status < 400)
-      return { object: answer.body as KubernetesObject, done: live === undefined ? 'created' : 'configured' };
+      return {
+        object: answer.body as KubernetesObject,
+        done: live === undefined && tries === 0 ? 'created' : 'configured',
+      };
+    if (
+      answer.status === 422 &&
+      live !== undefined &&
+      tries === 0 &&
+      kubectl.flags.isOn('force') &&
+      dryRun === 'none'
+    ) {
+      const place = { resource, namespace, name };
+      const gone = yield* removeOne(kubectl, place, { grace: -1, cascade: 'Background', dryRun, quiet: true });
+      yield* untilGone(kubectl, [{ ...place, ...gone }]);
+      continue;
+    }
     if (answer.status !== 409 || live === undefined || tries >= MAX_RETRIES)
       throw refusalOf(statusOf(answer), `${live === undefined ? 'creating' : 'patching'} ${JSON.stringify(source)}`);
     if (tries > 0) yield* sleep(kubectl.invocation, 1000);

@@ -1,11 +1,11 @@
 import { encodeBase64 } from '../../api/base64.ts';
+import { goYaml } from '../../api/go-yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Run, readFile, writeFile } from '../../laptop/program.ts';
 import { configDelete } from './config.ts';
 import { wrong } from './failure.ts';
 import { type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
 import type { Kubectl } from './kubectl.ts';
-import { goYaml } from './print/yaml.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type List = 'clusters' | 'contexts' | 'users';

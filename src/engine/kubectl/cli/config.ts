@@ -1,3 +1,4 @@
+import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { without } from '../../api/share.ts';
 import type { Run } from '../../laptop/program.ts';
@@ -6,7 +7,6 @@ import { type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
 import type { Kubectl } from './kubectl.ts';
 import { printerOf } from './print/printer.ts';
 import { align, GET_TABS } from './print/tab-writer.ts';
-import { goYaml } from './print/yaml.ts';
 
 /** What only those see who ask with `--raw`. Source: staging/src/k8s.io/client-go/tools/clientcmd/api/helpers.go */
 const HIDDEN: Readonly<Record<string, string>> = {

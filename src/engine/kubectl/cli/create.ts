@@ -11,6 +11,7 @@ import { disruptionBudget, priorityClass, quota } from './generate/policies.ts';
 import { ingress, service } from './generate/services.ts';
 import { cronJob, deployment, job, needed, object } from './generate/workloads.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
+import { recorded } from './record.ts';
 import { targetsOf } from './targets.ts';
 import { type DryRun, dryRunOf, reporterOf, saved, writeQuery } from './writing.ts';
 
@@ -24,9 +25,9 @@ export function* create(kubectl: Kubectl): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const failures: Failure[] = [];
-  for (const manifest of yield* manifestsOf(kubectl)) {
+  for (const manifest of yield* manifestsOf(kubectl, failures)) {
     const { resource, namespace, source } = manifest;
-    const made = saved(kubectl, manifest.object, namespace);
+    const made = saved(kubectl, recorded(kubectl, manifest.object), namespace);
     const call = {
       method: 'POST',
       path: collectionOf(resource, namespace),

@@ -1,15 +1,16 @@
+import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
-import { without } from '../../api/share.ts';
+import { put, without } from '../../api/share.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { unifiedDiff } from '../../api/unified-diff.ts';
 import { type Run, random } from '../../laptop/program.ts';
 import { writeFor } from '../apply.ts';
+import { LAST_APPLIED } from '../last-applied.ts';
 import { collectionOf } from './discovery.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import { type Manifest, manifestsOf } from './files.ts';
 import { pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
-import { goYaml } from './print/yaml.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/diff/diff.go */
 export function* diff(kubectl: Kubectl): Run {
@@ -85,7 +86,12 @@ function* merged(kubectl: Kubectl, manifest: Manifest, live: KubernetesObject | 
       body: object,
     });
   const write = writeFor(object, namespace, live, resource);
-  return 'verb' in write ? live : yield* kubectl.call({ ...write, query: dryRun });
+  if ('verb' in write) return live;
+  const after = yield* kubectl.call({ ...write, query: dryRun });
+  // What apply notes for itself is no difference.
+  const old = live.metadata.annotations?.[LAST_APPLIED];
+  const noted = { ...without(after.metadata.annotations ?? {}, LAST_APPLIED), ...(old && { [LAST_APPLIED]: old }) };
+  return put(after, 'metadata', put(after.metadata, 'annotations', Object.keys(noted).length > 0 ? noted : undefined));
 }
 
 /** Of a Secret it is only shown where its values differ. */

@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/generated/types.ts';
 import { goJson } from '../../api/go-json.ts';
+import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { without } from '../../api/share.ts';
 import { absolute } from '../../laptop/paths.ts';
@@ -7,7 +8,6 @@ import type { Run } from '../../laptop/program.ts';
 import { collectionOf, resourceNamed } from './discovery.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { containersOf } from './pods.ts';
-import { goYaml } from './print/yaml.ts';
 
 const DUMPED = ['events', 'replicationcontrollers', 'services', 'daemonsets', 'deployments', 'replicasets'];
 

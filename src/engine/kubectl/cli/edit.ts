@@ -1,3 +1,4 @@
+import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { parseYaml } from '../../api/yaml.ts';
@@ -5,7 +6,6 @@ import { type Run, random, readFile, runCommand, writeFile } from '../../laptop/
 import { type Failure, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
-import { goYaml } from './print/yaml.ts';
 import { patchBetween } from './set.ts';
 import { reporterOf, writeQuery } from './writing.ts';
 

@@ -1,10 +1,11 @@
-import { download, NOT_FETCHED, statusLine } from '../../laptop/http.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import { NOT_FETCHED, statusLine } from '../../laptop/http.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { listDirectory, nextOrLine, type Run, readFile } from '../../laptop/program.ts';
+import { transfer, urlOf } from '../../laptop/programs/transfer.ts';
 import { type Resource, resourceOf } from './discovery.ts';
-import { wrong } from './failure.ts';
+import { Failure, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { kustomize } from './kustomize.ts';
 
@@ -21,9 +22,17 @@ export interface Manifest {
 const ENDINGS = /\.(json|yaml|yml)$/;
 
 /** Every object that `-f`, `-R` and `-k` name. Source: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go */
-export function* manifestsOf(kubectl: Kubectl): Run<readonly Manifest[]> {
+export function* manifestsOf(kubectl: Kubectl, skipped?: Failure[]): Run<readonly Manifest[]> {
   const manifests: Manifest[] = [];
-  for (const { object, source } of yield* objectsOf(kubectl)) manifests.push(yield* placed(kubectl, object, source));
+  for (const { object, source } of yield* objectsOf(kubectl)) {
+    try {
+      manifests.push(yield* placed(kubectl, object, source));
+    } catch (error) {
+      // Who collects them goes on with the other objects, unless the server cannot be reached.
+      if (!(error instanceof Failure && error.message.startsWith('error: ')) || skipped === undefined) throw error;
+      skipped.push(error);
+    }
+  }
   return manifests;
 }
 
@@ -42,7 +51,7 @@ export function* objectsOf(kubectl: Kubectl): Run<readonly Sourced[]> {
   const found: Sourced[] = [];
   for (const { text, source } of yield* textsOf(kubectl, names))
     found.push(...readObjects(text, source).map((object) => ({ object, source })));
-  if (found.length === 0) throw wrong('no objects passed to apply'.replace('apply', kubectl.command));
+  if (found.length === 0) throw wrong(`no objects passed to ${kubectl.command}`);
   return found;
 }
 
@@ -102,10 +111,15 @@ function* filesIn(path: string, name: string, isDeep: boolean): Run<Text[] | und
 }
 
 function* textAt({ invocation }: Kubectl, url: string): Run<string> {
-  const { status, text } = yield* download(invocation, url);
-  if (status === 0) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
+  const address = urlOf(url);
+  if (address === undefined) throw wrong(`the URL passed to filename ${JSON.stringify(url)} is not valid`);
+  const reply = yield* transfer(invocation, address, { method: 'GET', path: address.path, headers: {} });
+  if (!('status' in reply)) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
+  const { status, text } = reply;
   if (status !== 200)
-    throw wrong(`unable to read URL ${JSON.stringify(url)}, server reported ${statusLine(status)}, status code=${status}`);
+    throw wrong(
+      `unable to read URL ${JSON.stringify(url)}, server reported ${statusLine(status)}, status code=${status}`,
+    );
   return text;
 }
 

@@ -1,11 +1,11 @@
 import { goJson } from '../../api/go-json.ts';
+import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { Run } from '../../laptop/program.ts';
 import { fullName, groupVersion, type Resource, resources } from './discovery.ts';
 import { wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { align, GET_TABS } from './print/tab-writer.ts';
-import { goYaml } from './print/yaml.ts';
 
 const CLIENT_VERSION = 'v1.35.6';
 const KUSTOMIZE_VERSION = 'v5.7.1';

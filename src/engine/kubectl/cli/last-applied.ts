@@ -1,11 +1,11 @@
 import { goJson } from '../../api/go-json.ts';
+import { goYaml } from '../../api/go-yaml.ts';
 import type { Run } from '../../laptop/program.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
 import { objectsFound, pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
-import { goYaml } from './print/yaml.ts';
 import { dryRunOf, reporterOf } from './writing.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_view_last_applied.go */

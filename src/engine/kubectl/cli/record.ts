@@ -1,3 +1,4 @@
+import type { KubernetesObject } from '../../api/object.ts';
 import type { Kubectl } from './kubectl.ts';
 
 /** What `--record` leaves at an object: the command that changed it. */
@@ -5,4 +6,13 @@ export function recordOf({ flags, invocation }: Kubectl): Readonly<Record<string
   if (!flags.isOn('record')) return undefined;
   const words = invocation.argv.map((word) => (word === '--record' ? '--record=true' : word));
   return { 'kubernetes.io/change-cause': words.join(' ') };
+}
+
+/** An object with that annotation, where it is asked for. */
+export function recorded(kubectl: Kubectl, object: KubernetesObject): KubernetesObject {
+  const record = recordOf(kubectl);
+  const { metadata } = object;
+  return record
+    ? { ...object, metadata: { ...metadata, annotations: { ...metadata.annotations, ...record } } }
+    : object;
 }

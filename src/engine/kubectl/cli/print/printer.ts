@@ -1,6 +1,7 @@
 import { goJson } from '../../../api/go-json.ts';
 import { goValue } from '../../../api/go-value.ts';
 import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from '../../../api/jsonpath.ts';
+import { goYaml } from '../../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
 import { without } from '../../../api/share.ts';
 import { absolute } from '../../../laptop/paths.ts';
@@ -10,7 +11,6 @@ import type { Kubectl } from '../kubectl.ts';
 import { parseTemplate, printTemplate, type Template, TemplateError } from './go-template.ts';
 import { kyaml } from './kyaml.ts';
 import { align, GET_TABS } from './tab-writer.ts';
-import { goYaml } from './yaml.ts';
 
 /** Writes objects one after another, each in the light of those before it. */
 export type Printer = (object: KubernetesObject) => string;
