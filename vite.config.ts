@@ -21,9 +21,11 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-/** The page with the terminal may fetch what somebody types there: `kubectl apply -f https://...`. */
+/** Pages with the terminal may fetch what somebody types there (`kubectl apply -f https://...`), and call a class's broker. */
 const policyOf = (path: string): string =>
-  path === '/index.html' ? CONTENT_SECURITY_POLICY.replace("connect-src 'self'", '$& https:') : CONTENT_SECURITY_POLICY;
+  ['/index.html', '/class.html'].includes(path)
+    ? CONTENT_SECURITY_POLICY.replace("connect-src 'self'", '$& https: ws: wss:')
+    : CONTENT_SECURITY_POLICY;
 
 /** Only in the build: the dev server puts scripts of its own into the page. */
 function contentSecurityPolicy(): Plugin {
@@ -91,7 +93,11 @@ export default defineConfig(({ command }) => ({
   ...(command === 'build' && {
     environments: {
       client: {
-        build: { rolldownOptions: { input: [page('index.html'), page('compare.html'), page('learn/index.html')] } },
+        build: {
+          rolldownOptions: {
+            input: [page('index.html'), page('compare.html'), page('class.html'), page('learn/index.html')],
+          },
+        },
       },
       embed: EMBED,
     },

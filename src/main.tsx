@@ -7,6 +7,7 @@ import { offerOf } from './ui/shared/offer.ts';
 import { connectEngine } from './ui/store/connect.ts';
 import { keepPreferences, preferences } from './ui/store/preferences.ts';
 import { view } from './ui/store/view.ts';
+import { resumeClass } from './ui/teach/room.ts';
 import './ui/styles/fonts.css';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
@@ -25,6 +26,7 @@ if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
 } else {
   connectEngine(start);
   if (offerOf('bridge')) void import('./ui/bridge/link.ts').then(({ startBridge }) => startBridge());
+  resumeClass();
   // Also when another run's link is put into the address of this page.
   void loadRunOfAddress();
   addEventListener('hashchange', () => void loadRunOfAddress());

@@ -79,7 +79,7 @@ it('through a broker that passes on anything, students take nothing forged and n
   const teacher = teach(url, secret);
   const { heard, acts } = await attend(url, teacher);
   const other = await mqtt.connectAsync(url);
-  const forged = seal({ ...news(0, 'forged'), term: 2 * Date.now(), seq: 1 }, newSecret());
+  const forged = seal({ ...news(0, 'forged'), term: 2 * Date.now(), seq: 1, sceneNumber: 9 }, newSecret());
   for (const payload of [forged, seal({ ...news(0, 'old'), term: 1, seq: 999 }, secret), 'null'])
     for (const part of ['stage', 'seats'] as const)
       await other.publishAsync(topicOf(teacher.room, part), Buffer.from(payload), { qos: 1 });

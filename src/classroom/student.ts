@@ -1,5 +1,4 @@
 import type { MqttClient } from 'mqtt';
-import type { RunActs } from '../worker/protocol.ts';
 import { dial } from './dial.ts';
 import { unseal } from './seal.ts';
 import { type Bulletin, HEARTBEAT_MS, joined, type News, SEAT_MS, type Seat, topicOf, type Vote } from './wire.ts';
@@ -26,7 +25,7 @@ export class Student<Scene> {
   private readonly enrolment: Enrolment<Scene>;
   private readonly watch = setInterval(() => this.lookAround(), HEARTBEAT_MS);
   private client: MqttClient;
-  private acts: RunActs | undefined;
+  private known: (News<Scene> & { readonly sceneNumber: number }) | undefined;
   private newest = { term: 0, seq: 0 };
   private ownVote: Vote | undefined;
   private isBehind = false;
@@ -76,15 +75,15 @@ export class Student<Scene> {
     if (!(term > newest.term || (term === newest.term && seq > newest.seq))) return;
     this.newest = { term, seq };
     this.heardAt = Date.now();
-    if (term > newest.term) this.acts = undefined;
-    const acts = joined(this.acts, news.acts);
-    if (acts === undefined && !this.isBehind) this.askForRun();
-    if (acts !== undefined) {
+    if (term > newest.term) this.known = undefined;
+    const acts = joined(this.known?.acts, news.acts);
+    const scene = news.sceneNumber === this.known?.sceneNumber ? this.known.scene : news.scene;
+    if (acts !== undefined && scene !== undefined) {
       if (this.isBehind) this.client.unsubscribe(topicOf(this.enrolment.room, 'run'));
       this.isBehind = false;
-      this.acts = acts;
-      this.enrolment.onNews({ ...news, acts });
-    }
+      this.known = { ...news, acts, scene };
+      this.enrolment.onNews(this.known);
+    } else if (!this.isBehind) this.askForRun();
     // The teacher may have missed who is there, and what they answered.
     if (term > newest.term || this.state === 'waiting' || this.state === 'calling') this.speak();
     this.state = isOver ? 'over' : this.isBehind ? 'behind' : 'live';

@@ -25,6 +25,7 @@ export class Teacher<Scene> {
   private readonly heartbeat = setInterval(() => this.beat(), HEARTBEAT_MS);
   private readonly term = Date.now();
   private seq = 0;
+  private sceneNumber = 0;
   private line: 'calling' | 'live' | 'offline' | 'replaced' = 'calling';
   private isTooLarge = false;
   private all: RunActs | undefined;
@@ -62,8 +63,10 @@ export class Teacher<Scene> {
   tell(news: News<Scene>): void {
     if (news.acts.branch !== this.all?.branch) this.isTooLarge = false;
     this.all = joined(this.all, news.acts);
+    const isOther = JSON.stringify(news.scene) !== JSON.stringify(this.last?.scene);
+    if (isOther) this.sceneNumber++;
     this.last = repeated(news);
-    this.send('stage', news);
+    this.send('stage', isOther ? news : { ...news, scene: undefined });
   }
 
   /** Tells the class that it is over, and hangs up. */
@@ -80,7 +83,7 @@ export class Teacher<Scene> {
 
   private beat(): void {
     if (++this.unheard > MOST_UNHEARD) this.underWay.clear();
-    this.send('stage', this.last);
+    this.send('stage', this.last && { ...this.last, scene: undefined });
   }
 
   private sendRun(): void {
@@ -88,9 +91,9 @@ export class Teacher<Scene> {
     if (!this.isTooLarge) this.send('run', this.last && this.all && { ...this.last, acts: this.all });
   }
 
-  private send(part: 'stage' | 'run', news: Omit<Bulletin<Scene>, 'term' | 'seq'> | undefined): void {
+  private send(part: 'stage' | 'run', news: Omit<Bulletin<Scene>, 'term' | 'seq' | 'sceneNumber'> | undefined): void {
     if (news === undefined || this.line !== 'live') return;
-    const sealed = seal({ ...news, term: this.term, seq: ++this.seq }, this.secret);
+    const sealed = seal({ ...news, term: this.term, seq: ++this.seq, sceneNumber: this.sceneNumber }, this.secret);
     if (part === 'stage') this.underWay.add(markOf(sealed));
     if (sealed.length > MAX_BULLETIN_BYTES) this.isTooLarge = true;
     else this.client.publish(topicOf(this.room, part), sealed as Parameters<MqttClient['publish']>[1]);

@@ -21,7 +21,10 @@ export interface News<Scene> {
   readonly scene: Scene;
 }
 
-export interface Bulletin<Scene> extends News<Scene> {
+export interface Bulletin<Scene> extends Omit<News<Scene>, 'scene'> {
+  /** The scene travels when it has changed, and with the whole run; its number always. */
+  readonly scene?: Scene;
+  readonly sceneNumber: number;
   /** Grows whenever a page begins to teach the room: the newest one counts. */
   readonly term: number;
   readonly seq: number;

@@ -247,6 +247,13 @@ const VIEW: readonly Act[] = [
     run: () => view.setState({ dialog: 'bridge' }),
   },
   {
+    id: 'class',
+    label: 'Teach a class…',
+    group: 'view',
+    enabled: connected,
+    run: () => view.setState({ dialog: 'class' }),
+  },
+  {
     id: 'keys',
     label: 'Keyboard shortcuts',
     keys: ['?'],

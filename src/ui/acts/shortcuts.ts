@@ -33,7 +33,8 @@ export function nameOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' 
   ].join('');
 }
 
-function isWriting(target: EventTarget | null): boolean {
+/** Whether keys that are pressed there make text. */
+export function isWriting(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement && (target.isContentEditable || target.closest('input, textarea, select') !== null)
   );
@@ -47,6 +48,7 @@ function isScroller(target: EventTarget | null): boolean {
   return target.scrollHeight > target.clientHeight + 1 && getComputedStyle(target).overflowY !== 'visible';
 }
 
-function isPressable(target: EventTarget | null): boolean {
+/** Whether Space presses it. */
+export function isPressable(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('button, a, summary, [role="button"], [role="tab"]') !== null;
 }

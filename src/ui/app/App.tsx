@@ -19,13 +19,13 @@ import { ContextMenu } from './ContextMenu.tsx';
 import { Dialogs } from './Dialogs.tsx';
 import { Dock, DockOnPhone, PanelButtons } from './Dock.tsx';
 import { Notices } from './Notices.tsx';
-import { Presenter } from './presenter/Presenter.tsx';
 import { TopBar } from './TopBar.tsx';
 import { TEXT } from './text.ts';
 
 const Inspector = lazy(() =>
   import('../panels/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
 );
+const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
 const DrawingBar = lazy(() => import('../faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })));
 const Compare = lazy(() => import('../compare/Compare.tsx').then(({ Compare }) => ({ default: Compare })));
 
@@ -37,20 +37,24 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const showsGuide = useShowsGuide();
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
   useEffect(() => listenToKeys(document), []);
-  if (isPresenting) {
-    return (
-      <>
-        <Presenter diagram={<Diagram />} caption={<Below />} />
-        <Explanation />
-      </>
-    );
-  }
   const stage = (
     <div className={styles.stage}>
       <Stage />
       <Notices addressProblems={addressProblems} />
     </div>
   );
+  if (isPresenting) {
+    return (
+      <>
+        <Late>
+          <Presenter stage={stage} caption={<Below />} details={<Details isOver />} />
+        </Late>
+        <Dialogs />
+        <ContextMenu />
+        <Explanation />
+      </>
+    );
+  }
   return (
     <div className={showsGuide === 'column' ? `${styles.page} ${styles.withGuide}` : styles.page}>
       <TopBar showsGuide={showsGuide !== undefined} />

@@ -10,6 +10,12 @@ const NewClusterDialog = lazy(() =>
 const BridgeDialog = lazy(() =>
   import('../bridge/BridgeDialog.tsx').then(({ BridgeDialog }) => ({ default: BridgeDialog })),
 );
+const ClassDialog = lazy(() =>
+  import('../teach/ClassDialog.tsx').then(({ ClassDialog }) => ({ default: ClassDialog })),
+);
+const LessonsDialog = lazy(() =>
+  import('./presenter/LessonsDialog.tsx').then(({ LessonsDialog }) => ({ default: LessonsDialog })),
+);
 const KeysDialog = lazy(() => import('./dialogs/KeysDialog.tsx').then(({ KeysDialog }) => ({ default: KeysDialog })));
 const HistoryDialog = lazy(() =>
   import('./dialogs/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
@@ -25,6 +31,8 @@ export function Dialogs() {
       {dialog === 'new-cluster' && <NewClusterDialog />}
       {dialog === 'history' && <HistoryDialog />}
       {dialog === 'bridge' && <BridgeDialog />}
+      {dialog === 'class' && <ClassDialog />}
+      {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'keys' && <KeysDialog />}
     </Suspense>
   );

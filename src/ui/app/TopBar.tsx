@@ -15,6 +15,7 @@ import { attempt } from '../store/cluster.ts';
 import { preferences, THEMES } from '../store/preferences.ts';
 import { useFaults, useNow, usePlannedFaults, usePlayback } from '../store/selectors.ts';
 import { openBreak } from '../store/view.ts';
+import { ClassButton } from '../teach/ClassButton.tsx';
 import { Logo } from './Logo.tsx';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
@@ -47,6 +48,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
           </button>
         )}
         <Suspense>{offerOf('bridge') && <Connected />}</Suspense>
+        {!isPhone && <ClassButton />}
       </div>
       <TimeControls />
       <div className={styles.end}>
@@ -132,7 +134,7 @@ function Faults() {
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
   [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
   [TEXT.menu.run, ['copy-link', 'save-run', 'open-run', 'history']],
-  [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'toggle-periodic', 'keys']],
+  [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],
 ];
 
 /** Whatever is not the story. */

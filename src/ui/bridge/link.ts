@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { ToPage, Visit } from '../../worker/protocol.ts';
 import { socketOf } from '../shared/offer.ts';
+import { store, stored } from '../shared/stored.ts';
 import { cluster } from '../store/cluster.ts';
 import { TEXT } from './text.ts';
 
@@ -35,12 +36,12 @@ const owners = new Map<number, string>();
 
 /** Connects, unless that was switched off in this tab before a reload. */
 export function startBridge(): void {
-  if (socket === undefined && !remembered((storage) => storage.getItem(REFUSED))) allow(true);
+  if (socket === undefined && !stored('sessionStorage', REFUSED)) allow(true);
 }
 
 /** Lets real programs into this page's cluster, or no longer. */
 export function allow(isAllowed: boolean): void {
-  remembered((storage) => storage.setItem(REFUSED, isAllowed ? '' : 'yes'));
+  store('sessionStorage', REFUSED, isAllowed ? undefined : 'yes');
   hangUp(isAllowed ? 'calling' : 'off');
   if (!isAllowed) return;
   const own = new WebSocket(socketOf('bridge'));
@@ -51,14 +52,6 @@ export function allow(isAllowed: boolean): void {
     if (said.do === 'greet') bridge.setState({ state: said.isYours ? 'ours' : 'taken', exportLine: said.exportLine });
     else pass(said, own);
   };
-}
-
-function remembered<T>(use: (storage: Storage) => T): T | undefined {
-  try {
-    return use(sessionStorage);
-  } catch {
-    return undefined;
-  }
 }
 
 function hangUp(state: Bridge['state']): void {

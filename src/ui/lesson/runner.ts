@@ -48,7 +48,7 @@ let branch = 1;
 lessonStore.subscribe((now, before) => {
   const { lesson, index, phase, saysOnStage } = now;
   const stop = stopOf(now);
-  if (stop === stopOf(before) && phase === before.phase) return;
+  if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
   const lead = saysOnStage ? sentenceOf(now)?.replaceAll('`', '') : undefined;
   const points = phase === 'playing' ? undefined : stop?.look;
   direct({ only: lesson && shownAt(lesson, index), points, says: lead === undefined ? undefined : { lead } });

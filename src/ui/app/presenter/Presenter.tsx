@@ -1,117 +1,122 @@
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { clockText } from '../../shared/time.ts';
-import { useNow, usePlayback } from '../../store/selectors.ts';
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { Goal } from '../../lesson/Goal.tsx';
+import { lessonStore, stopOf } from '../../lesson/store.ts';
+import { direction } from '../../store/direction.ts';
+import { preferences } from '../../store/preferences.ts';
+import { usePreferences } from '../../store/selectors.ts';
 import { view } from '../../store/view.ts';
+import { Experiment } from '../../teach/Experiment.tsx';
+import { Poll } from '../../teach/Poll.tsx';
+import { room } from '../../teach/room.ts';
+import { Spotlight } from '../../teach/Spotlight.tsx';
+import { experimentNow, questionNow } from '../../teach/scene.ts';
+import { POLL } from '../../teach/text.ts';
+import { wall } from '../../teach/wall.ts';
+import { Dock } from '../Dock.tsx';
+import { Bar } from './Bar.tsx';
+import { setBlank, tellAsides } from './moves.ts';
+import { serveNotes } from './notes.ts';
+import { Pen } from './Pen.tsx';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
+import { fullScreen, listenToPresenterKeys } from './tools.ts';
 
-/** How long the keys are told at the start. */
-const HELP_MS = 6000;
+interface PresenterProps {
+  /** The diagram, or the two of a comparison. */
+  readonly stage: ReactNode;
+  readonly caption: ReactNode;
+  readonly details: ReactNode;
+}
 
-/** The arrangement for a room: full screen, large type, diagram and caption only. Driven by keys or a clicker. */
-export function Presenter({ diagram, caption }: { readonly diagram: ReactNode; readonly caption: ReactNode }) {
+/** The arrangement for a room: full screen, large type, the stage and its sentence. Driven by keys or a clicker. */
+export function Presenter({ stage, caption, details }: PresenterProps) {
   const element = useRef<HTMLElement>(null);
-  const [isBlank, setBlank] = useState(false);
-  const showsHelp = useForAWhile(HELP_MS);
-  useLayoutEffect(() => {
-    // All type grows, the diagram's too: it is read from the last row.
-    const { dataset } = document.documentElement;
-    dataset.presenting = '';
-    return () => {
-      delete dataset.presenting;
-    };
-  }, []);
-  useEffect(() => {
-    element.current?.focus();
-    return fullScreen(document.documentElement);
-  }, []);
-  useEffect(
-    () =>
-      listenToPresenterKeys(document, {
-        blank: () => setBlank((was) => !was),
-        leave,
-        other: () => setBlank(false),
-      }),
-    [],
-  );
+  const { isBlank, tool, spot } = useStore(wall);
+  const lesson = useStore(lessonStore);
+  const { problems } = lesson;
+  const goal = stopOf(lesson)?.goal;
+  usePreferences((state) => state.dockOpen);
+  const says = useStore(direction, (state) => state.says);
+  useLayoutEffect(clearWall, []);
+  useEffect(() => element.current?.focus(), []);
+  useEffect(fullScreen, []);
+  useEffect(listenToPresenterKeys, []);
+  useEffect(serveNotes, []);
+  useEffect(tellAsides, []);
   return (
     <main ref={element} tabIndex={-1} className={styles.presenter}>
       <h1 className="visually-hidden">{TEXT.title}</h1>
-      <div className={styles.stage}>
-        <div className={styles.diagram}>{diagram}</div>
-        <div className={styles.caption}>{caption}</div>
-      </div>
-      <Status />
-      {showsHelp && !isBlank && <p className={styles.help}>{TEXT.help}</p>}
-      <button type="button" className={styles.leave} onClick={leave}>
-        {TEXT.leave}
-      </button>
-      {isBlank && (
-        <div className={styles.blank} role="status" aria-label={TEXT.blank}>
-          <span className="visually-hidden">{TEXT.blank}</span>
+      <Bar />
+      <div className={styles.columns}>
+        <div className={styles.diagram} onClickCapture={tool === 'spotlight' ? aim : undefined}>
+          {experimentNow() ? <Experiment sentence={says?.lead} /> : stage}
+          {spot !== undefined && <Spotlight part={spot} />}
+          {tool === 'pen' && <Pen />}
         </div>
+        {details}
+      </div>
+      <p className="visually-hidden" aria-live="polite">
+        {says?.lead}
+      </p>
+      {says === undefined && caption}
+      {problems.length > 0 && (
+        <p role="alert" className={styles.problem}>
+          {problems.join(' ')}
+        </p>
+      )}
+      {goal !== undefined && (
+        <div className={styles.goal}>
+          <Goal goal={goal} />
+        </div>
+      )}
+      <ShowOfHands />
+      <Dock />
+      {isBlank && (
+        <div className={styles.blank} role="status" aria-label={TEXT.blank} onPointerUp={() => setBlank(false)} />
       )}
     </main>
   );
 }
 
-function Status() {
-  const now = useNow();
-  const isPlaying = usePlayback((state) => state.playing);
-  return (
-    <p className={styles.status}>
-      {clockText(now)}
-      {!isPlaying && <span> · {TEXT.paused}</span>}
-    </p>
-  );
-}
-
-const leave = (): void => view.setState({ presenting: false });
-
-/** Full screen as long as it is shown; leaving it by the browser's own Escape leaves the presentation. */
-function fullScreen(root: HTMLElement): () => void {
-  const onChange = (): void => {
-    if (document.fullscreenElement === null) leave();
-  };
-  // Without a click before it, or in a frame that may not, the browser refuses: then it is as large as the window.
-  root.requestFullscreen?.().catch(() => undefined);
-  document.addEventListener('fullscreenchange', onChange);
+/** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
+function clearWall(): () => void {
+  const { dataset } = document.documentElement;
+  const { dockOpen } = preferences.getState();
+  const { saysOnStage = true } = lessonStore.getState();
+  dataset.presenting = '';
+  preferences.setState({ dockOpen: false });
+  view.setState({ selection: null, sheet: null });
+  lessonStore.setState({ saysOnStage: true });
   return () => {
-    document.removeEventListener('fullscreenchange', onChange);
-    if (document.fullscreenElement !== null) void document.exitFullscreen();
+    delete dataset.presenting;
+    setBlank(false);
+    wall.setState({ tool: undefined, spot: undefined });
+    preferences.setState({ dockOpen });
+    lessonStore.setState({ saysOnStage });
   };
 }
 
-interface PresenterActs {
-  blank(): void;
-  leave(): void;
-  /** Any key that does something else, which it goes on to do. */
-  other(): void;
+function aim(event: MouseEvent): void {
+  event.stopPropagation();
+  wall.setState({ spot: (event.target as Element).closest<HTMLElement>('[data-part]')?.dataset.part });
 }
 
-/** What means something else here than on the page. The story is told with the page's own keys, which clickers send too. */
-function listenToPresenterKeys(target: Document, acts: PresenterActs): () => void {
-  const keys: Record<string, () => void> = { b: acts.blank, B: acts.blank, Escape: acts.leave, p: acts.leave };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const run = keys[event.key];
-    if (run === undefined) {
-      acts.other();
-      return;
-    }
-    event.preventDefault();
-    event.stopPropagation();
-    run();
-  };
-  target.addEventListener('keydown', onKeyDown, { capture: true });
-  return () => target.removeEventListener('keydown', onKeyDown, { capture: true });
-}
-
-function useForAWhile(ms: number): boolean {
-  const [isNow, setNow] = useState(true);
-  useEffect(() => {
-    const timer = setTimeout(() => setNow(false), ms);
-    return () => clearTimeout(timer);
-  }, [ms]);
-  return isNow;
+/** The question waits here until the teacher goes on. Hands are seen by all anyway; votes are not shown before that. */
+function ShowOfHands() {
+  const { hands, votes } = useStore(wall);
+  const students = useStore(room, (state) => state.students);
+  const question = questionNow();
+  if (question === undefined) return null;
+  const { id, answers } = question;
+  const raise = (answer: number): void =>
+    wall.setState({ hands: { ...hands, [id]: answers.map((_, i) => (hands[id]?.[i] ?? 0) + Number(i === answer)) } });
+  const voted = votes[id]?.reduce((sum, count) => sum + count, 0) ?? 0;
+  return (
+    <Poll
+      question={{ counts: hands[id], ...question }}
+      hint={students > 0 ? POLL.answered(voted, students) : POLL.hands}
+      onChoose={raise}
+    />
+  );
 }

@@ -1,0 +1,15 @@
+import { createStore } from 'zustand/vanilla';
+
+/** What a teacher does to the picture, besides the cluster. */
+export interface Wall {
+  readonly isBlank: boolean;
+  readonly tool?: 'spotlight' | 'pen';
+  /** The part in the spotlight. */
+  readonly spot?: string;
+  /** By question: hands that were counted for each answer. */
+  readonly hands: Readonly<Record<string, readonly number[]>>;
+  /** The same from the students' own screens. */
+  readonly votes: Readonly<Record<string, readonly number[]>>;
+}
+
+export const wall = createStore<Wall>(() => ({ isBlank: false, hands: {}, votes: {} }));
