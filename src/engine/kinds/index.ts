@@ -121,9 +121,11 @@ export function kindNamed(name: string): Kind | undefined {
 }
 
 /** Its kind, with the group where a custom resource has the name of a built-in kind: `Service.serving.knative.dev`. */
-export function distinctKindOf({ apiVersion, kind }: Pick<KubernetesObject, 'apiVersion' | 'kind'>): string {
+export function distinctKindOf({ apiVersion, kind }: { readonly apiVersion?: string; readonly kind: string }): string {
   const builtIn = byName.get(kind);
-  return builtIn === undefined || builtIn.apiVersion === apiVersion ? kind : `${kind}.${groupOf(apiVersion)}`;
+  // Old messages in the log keep no apiVersion.
+  if (builtIn === undefined || apiVersion === undefined || builtIn.group === groupOf(apiVersion)) return kind;
+  return `${kind}.${groupOf(apiVersion)}`;
 }
 
 /** The kind under `/api/v1/<plural>` or `/apis/<group>/<version>/<plural>`. */
