@@ -178,7 +178,8 @@ async function costOfRequests(page) {
   const apply = async (text) => {
     await page.keyboard.press('y');
     await page.getByRole('textbox', { name: 'Manifest' }).fill(text);
-    for (const key of ['Control+Enter', 'Escape', 'Escape']) await page.keyboard.press(key);
+    for (const key of ['Control+Enter', 'Escape']) await page.keyboard.press(key);
+    await page.getByRole('button', { name: 'YAML' }).click();
   };
   const costs = [];
   for (const hasUsers of [false, true]) {

@@ -15,6 +15,8 @@ import type { Topic } from './topic.ts';
 
 /** Time in which there was nothing to tell is worth a word from here on. */
 const LATER_MS = 10_000;
+/** A new leader has heard that it is one so long after that was written. */
+const HEARS_MS = 20;
 /** Words for the page to draw, not an archive. */
 const MAX_MESSAGES = 400;
 const FAILS: ReadonlySet<Topic> = new Set(['image', 'crashed', 'crashing', 'refused', 'cut-off', 'ended']);
@@ -133,7 +135,10 @@ export class Teller {
   private add(fact: BeatFact, groups: readonly Group[], end = this.until): void {
     const happenings = groups.flatMap(({ list }) => list);
     const from = this.until;
-    const to = groups.reduce((latest, { last }) => Math.max(latest, last), Math.max(end, from));
+    const to = groups.reduce(
+      (latest, { last, topic }) => Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0)),
+      Math.max(end, from),
+    );
     const messages = this.flights.to(
       happenings.map(({ message }) => message),
       this.isInFull,

@@ -1,8 +1,10 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import { useFollowed } from '../requests/following.ts';
+import { Button } from '../shared/Button.tsx';
 import { isConnected } from '../store/cluster.ts';
 import { Scissors } from './hands/Scissors.tsx';
 import { StrandLayer } from './requests/StrandLayer.tsx';
+import { showWhole, useShowsWhole } from './whole.ts';
 import { Wishes } from './wishes/Wishes.tsx';
 import '@xyflow/react/dist/base.css';
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react';
@@ -62,6 +64,7 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
   const isReady = useIsReady();
   const told = useTold();
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
+  const showsWhole = useShowsWhole();
   const isFollowing = useFollowed() !== null;
   const isTelling = useIsTelling();
   useEffect(() => {
@@ -77,7 +80,9 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
           <p className={styles.starting}>{TEXT.starting}</p>
         )}
       </div>
-      {isPhone && hasWords && !isFollowing && told !== undefined && <ToldPanel told={told} hasKeys={!isEmbedded} />}
+      {isPhone && hasWords && !isFollowing && !showsWhole && told !== undefined && (
+        <ToldPanel told={told} hasKeys={!isEmbedded} />
+      )}
     </div>
   );
 }
@@ -106,7 +111,9 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
   const recedes = useToldParts().size > 0 || (told !== undefined && !told.isDirected);
   const request = useFollowed();
   // The control plane stays in view where there is room: that it has no part in a request is worth seeing.
-  const followsFrom = size.height / scale - layout.gutter.y >= FOLLOWED_HEIGHT ? layout.gutter.y * scale : 0;
+  const followsFrom =
+    !isPhone && size.height / scale - layout.gutter.y >= FOLLOWED_HEIGHT ? layout.gutter.y * scale : 0;
+  const isWhole = layout.cards['system-services'] !== undefined;
   const isDrawing = useIsDrawing();
   const extent: CoordinateExtent = [
     [0, 0],
@@ -167,7 +174,12 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
               <Drawing layout={layout} />
             </Suspense>
           )}
-          {!(isPhone && told !== undefined) && <Controls onFit={fit} />}
+          {isWhole && (hasWords || !isEmbedded) && <Controls onFit={fit} />}
+          {!isWhole && hasHands && !isPhone && (
+            <Button small look="plain" className={styles.whole} onClick={showWhole}>
+              {TEXT.showWhole}
+            </Button>
+          )}
           {showsMap && <Overview />}
         </ReactFlow>
       </div>

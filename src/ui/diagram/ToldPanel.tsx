@@ -5,6 +5,7 @@ import { Halves, Later } from './Sentence.tsx';
 import styles from './ToldPanel.module.css';
 import type { Told } from './telling.ts';
 import { TEXT } from './text.ts';
+import { showWhole } from './whole.ts';
 
 interface ToldPanelProps {
   readonly told: Told;
@@ -28,8 +29,8 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
           <Marks place={place} count={count} />
           <div className={styles.buttons}>
             <Button icon="chevronLeft" label={TEXT.previous} disabled={!hasPrevious} onClick={previousBeat} />
-            <Button look="primary" disabled={!hasNext} onClick={nextBeat}>
-              {TEXT.next}
+            <Button look="primary" onClick={hasNext || !told.isShown ? nextBeat : showWhole}>
+              {hasNext || !told.isShown ? TEXT.next : TEXT.showWhole}
             </Button>
           </div>
         </>

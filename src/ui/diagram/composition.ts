@@ -30,7 +30,7 @@ export function compose(layout: Layout, told: Told, hasSentence: boolean, measur
     const travelled = isCurtain ? bundle(ways, layout) : ways;
     return { travelled, next: waysOn(next, travelled, layout, undefined), words: undefined };
   }
-  if (layout.under.height > layout.gutter.height)
+  if (beat.isOfRequests && layout.under.height > layout.gutter.height)
     return { travelled: [], next: [], words: belowNodes(layout, told, measure) };
   const said: Said = { lead, rest, hasCounts: beat.meanwhile !== undefined, beside: alikeWithFirst(beat.actors) };
   const resting = layout.edges.filter(({ isHidden }) => isHidden !== true);

@@ -20,7 +20,7 @@ export type FlowNodeType =
 export type FlowNode = ReactFlowNode<{ readonly key: string }, FlowNodeType>;
 
 /** Words in places that are empty. */
-const NOTES = ['workers', 'no-service'];
+const NOTES = ['workers', 'no-service', 'more-nodes', 'more-services'];
 const PARTS = ['etcd', 'scheduler', 'controller-manager', 'cloud'];
 
 /** The cards of a layout as flow nodes; pods and agents are drawn inside their machine's card. */

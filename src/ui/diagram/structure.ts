@@ -1,4 +1,5 @@
 import type { Service } from '../../engine/api/generated/types.ts';
+import { mainUsers } from '../requests/users.ts';
 import { componentOf, hostOf } from '../store/keys.ts';
 import type { Mirror } from '../store/mirror.ts';
 
@@ -19,6 +20,8 @@ export interface Structure {
   readonly systemServices: readonly string[];
   /** How many Services have no row. */
   readonly moreServices: number;
+  /** Users ask the first of the Services, and come in at this node. */
+  readonly entry?: string;
 }
 
 /** Rows of the Service band; what is more is counted. */
@@ -43,7 +46,10 @@ export function structureOf(mirror: Mirror): Structure {
       .map(hostOf)
       .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const [system, users] = partition(mirror.keysOfKind('Service'), isSystemService);
-  const services = users.toSorted((a, b) => madeAt(mirror, a) - madeAt(mirror, b));
+  const { service: asked, entry } = mainUsers(mirror.users) ?? {};
+  const services = users.toSorted(
+    (a, b) => Number(b === asked) - Number(a === asked) || madeAt(mirror, a) - madeAt(mirror, b),
+  );
   return {
     controlPlanes,
     workers,
@@ -54,6 +60,7 @@ export function structureOf(mirror: Mirror): Structure {
     hasCloud: addresses.some((address) => componentOf(address) === 'cloud-controller-manager'),
     services: services.slice(0, MAX_SERVICE_ROWS),
     systemServices: system.slice(0, MAX_SYSTEM_SERVICES),
+    entry: services.length > 1 ? entry : undefined,
     moreServices: Math.max(0, services.length - MAX_SERVICE_ROWS),
   };
 }

@@ -25,6 +25,7 @@ export const TEXT = {
       ? `has no place: 0 of ${many(all, 'node')} would do`
       : `went to ${node}: ${possible} of ${all} would do`,
   controller: (name: string) => `${name} controller`,
+  controllers: 'Manager',
   controllerManager: 'Controller manager',
   controllerManagerIs: ['makes what is match what was asked for', 'makes what was asked for', 'makes it so'],
   cloud: 'Cloud controller',
@@ -113,7 +114,7 @@ export const TEXT = {
   nodePort: (port: number) => `node port ${port}`,
   endpoints: (ready: number, all: number) => `${ready} of ${all} endpoints ready`,
   noEndpoints: 'no endpoints',
-  nobodyBehind: 'nobody behind it yet',
+  nobodyBehind: 'nobody behind it',
   podsBehind: (ready: number, all: number) =>
     ready === all ? `${many(all, 'pod')} behind it` : `${ready} of ${many(all, 'pod')} ready`,
   addresses: (count: number) => many(count, 'address', 'addresses'),
@@ -129,6 +130,9 @@ export const TEXT = {
   idleLead: 'Nothing to do yet.',
   idleRest: 'Ask for something, and watch who does what.',
   more: (count: number) => `${count} more`,
+  moreNodes: (count: number) => `and ${many(count, 'more node')}`,
+  moreServices: (count: number) => `and ${many(count, 'more Service')}`,
+  showWhole: 'Show the whole cluster',
   askFor: (count: number) => `ask for ${count}`,
   copiesOf: (name: string) => `Copies of ${name}`,
   dragToScale: 'Drag for more or fewer copies, or use the arrow keys and Enter',

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { mainUsers } from '../requests/users.ts';
 import { direction } from '../store/direction.ts';
 import { mirror } from '../store/mirror.ts';
 import { useMirror, useView } from '../store/selectors.ts';
@@ -11,12 +12,14 @@ import { excerpt } from './layout/excerpt.ts';
 import type { Layout } from './layout/types.ts';
 import { measureText } from './measure-text.ts';
 import { cardUnder, partsNamed } from './named-parts.ts';
+import { shownOf } from './nodes/use-process.ts';
 import { isShownBy } from './parts.ts';
 import { isSystemPodKey } from './pod-status.ts';
 import { placeBetween } from './sentence.ts';
 import { type Structure, structureId, structureOf } from './structure.ts';
 import { type Told, useIsTelling, useTold, useToldParts } from './telling.ts';
 import { TEXT } from './text.ts';
+import { useShowsWhole } from './whole.ts';
 
 /** In a lower view only the parts of the beat are drawn. */
 const EXCERPT_HEIGHT = 470;
@@ -40,8 +43,10 @@ export function usePicture(room: Size, isPhone: boolean, says: 'all' | 'story' |
   const told = useTold();
   const isTelling = useIsTelling();
   const isIdle = useIsIdle() && !isTelling && says === 'all';
-  const only = useOnly(structure, told !== undefined && (isPhone || room.height < EXCERPT_HEIGHT));
-  const hasSentence = !isPhone && says !== 'nothing' && (isTelling || isIdle);
+  const isSmall = told !== undefined && (isPhone || room.height < EXCERPT_HEIGHT);
+  const isWhole = useShowsWhole() && isSmall;
+  const only = useOnly(structure, isSmall && !isWhole);
+  const hasSentence = !isPhone && !isWhole && says !== 'nothing' && (isTelling || isIdle);
   const insides = useView(({ selection }) => selection !== null && PLANES.some((part) => isShownBy(part, selection)));
   const side = told?.beat.isOfRequests ? 'below' : 'above';
   const layout = useMemo(
@@ -66,9 +71,10 @@ function useOnly(structure: Structure, followsBeat: boolean): ReadonlySet<string
   const roles = useToldParts();
   const ofBeat = followsBeat && asked === undefined && roles.size > 0 ? roles : undefined;
   return useMemo(() => {
-    if (asked === undefined) return ofBeat && new Set(ofBeat.keys());
+    const server = shownOf(partsNamed('apiserver').slice(1))?.address ?? '';
+    if (asked === undefined) return ofBeat && new Set([...ofBeat.keys(), server]);
     const band = structure.etcd.length > 1 && asked.includes('etcd') ? ['quorum'] : [];
-    return new Set([...band, ...asked.flatMap(partsNamed).map((part) => cardUnder(part) ?? part)]);
+    return new Set([server, ...band, ...asked.flatMap(partsNamed).flatMap((part) => [part, cardUnder(part) ?? part])]);
   }, [asked, ofBeat, structure]);
 }
 
@@ -79,6 +85,7 @@ function useStructure(): Structure {
   useMirror('machines', () => mirror.machineNames());
   useMirror('components', () => mirror.addresses());
   useMirror('kind:Service', () => mirror.keysOfKind('Service'));
+  useMirror('users', () => `${mainUsers(mirror.users)?.service} ${mainUsers(mirror.users)?.entry}`);
   const id = structureId(structureOf(mirror));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the id stands for the structure.
   return useMemo(() => structureOf(mirror), [id]);

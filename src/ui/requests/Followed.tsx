@@ -3,6 +3,7 @@ import type { Pod, Service } from '../../engine/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../engine/door.ts';
 import { PodGlyph } from '../diagram/nodes/PodGlyph.tsx';
 import { podColour } from '../diagram/pod-status.ts';
+import { listedBy } from '../diagram/requests/ends.ts';
 import { TEXT as STAGE } from '../diagram/text.ts';
 import { Why } from '../panels/inspector/Why.tsx';
 import { Button } from '../shared/Button.tsx';
@@ -96,7 +97,7 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
           {step.matches.length > 0 && <MetRules matches={step.matches} />}
           {place === steps.length - 1 && request.about !== undefined && <Why target={request.about} title={TEXT.why} />}
         </div>
-        <Goal step={step} pod={pod} />
+        {step.goal === undefined ? <Candidates request={request} /> : <Goal step={step} pod={pod} />}
         <Senders request={request} />
         {step.came && <i className={styles.way} />}
       </div>
@@ -171,6 +172,19 @@ function Goal({ step: { goal, machine, what }, pod }: { readonly step: Step; rea
           {goal.address}
         </code>
       </p>
+    </div>
+  );
+}
+
+/** Before a rule has chosen: whom the Service lists as ready. */
+function Candidates({ request }: { readonly request: FollowedRequest }) {
+  const { service } = mirror.users.find(({ name }) => name === request.users) ?? {};
+  if (service === undefined) return null;
+  const ready = listedBy(service).flatMap(({ address, isReady }) => (isReady ? [address] : []));
+  return (
+    <div className={`${styles.goal} ${styles.open}`}>
+      <h3>{TEXT.whichPod}</h3>
+      {TEXT.candidates(ready)}
     </div>
   );
 }

@@ -98,7 +98,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
         >
           {TEXT.begin}
         </Button>
-        {users?.isAsking === true && (
+        {users?.isAsking === true && !users.isScript && (
           <Button small onClick={sendUsersAway}>
             {TEXT.end}
           </Button>

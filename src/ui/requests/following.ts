@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { FollowedRequest } from '../../engine/door.ts';
+import type { FollowedRequest, RequestLike } from '../../engine/door.ts';
 import { cluster, isConnected } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
 import { playback } from '../store/playback.ts';
@@ -27,7 +27,7 @@ playback.subscribe(({ frameNow, playing }) => {
 });
 
 /** Follows the newest request of that sort hop by hop; false when none is kept any more. */
-export async function followOne(like: { readonly endpoint?: string; readonly isBad?: boolean }): Promise<boolean> {
+export async function followOne(like: RequestLike): Promise<boolean> {
   if (!isConnected()) return false;
   const wasPlaying = playback.getState().playing || followed.getState().wasPlaying;
   cluster().pause();

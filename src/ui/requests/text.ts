@@ -1,4 +1,5 @@
 import type { Failure } from '../../engine/door.ts';
+import { listed } from '../../words/en/numbers.ts';
 import { durationText } from '../shared/time.ts';
 
 const nameOf = (service = ''): string => service.replace(/^Service\//, '').replace(/^[^/]*\//, '');
@@ -35,6 +36,9 @@ export const TEXT = {
   packet: 'the packet',
   decide: 'These rules decide, one after the other',
   fewRules: 'Only those that decide',
+  whichPod: 'Which pod?',
+  candidates: (ready: readonly string[]) =>
+    `The sender does not know. The Service lists ${ready.length === 0 ? 'no pod' : listed(ready)} as ready.`,
   sameNode: 'On the same machine',
   noPower: 'No power',
   serviceIs: 'no process: only a list of pods, and rules on every node',

@@ -9,9 +9,9 @@ const PER_SECOND = 10;
 
 export const useUsers = (): readonly UsersView[] => useMirror('users', () => mirror.users);
 
-/** Those whom the lower edge of the diagram is about: who asks now, else who asked last. */
+/** Those whom the lower edge of the diagram is about: who asks now, else who was let in last. */
 export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
-  users.find(({ isAsking }) => isAsking) ?? users.at(-1);
+  users.find(({ isAsking }) => isAsking) ?? users.findLast(({ isScript }) => !isScript);
 
 /** From where a Service is asked unless somebody says: from outside where it has a port there, else from one of the nodes. */
 export function senderFor(service: string): string {

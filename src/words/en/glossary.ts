@@ -20,6 +20,12 @@ export const GLOSSARY: Glossary = {
     isCommon: true,
     text: 'A loop that compares what was asked for with what is there, and does something about the difference.',
   },
+  'node controller': {
+    text: 'Watches for the heartbeats of the nodes. When they stop, it marks the node, and later has its pods removed.',
+  },
+  Unknown: {
+    text: 'What the API says of a node that it no longer hears from: it may be dead, or only cut off. kubectl prints NotReady.',
+  },
   'controller manager': { text: 'One program in which most controllers of the cluster run.' },
   'cloud controller manager': {
     text: 'Orders from a cloud what the cluster needs of it: load balancers, routes, and news of machines that are gone.',
@@ -141,6 +147,15 @@ export const GLOSSARY: Glossary = {
   'node port': { text: 'The same port on every node, which leads to a Service from outside the cluster.' },
 
   // Asking the API server.
+  Ingress: {
+    text: 'Rules that send HTTP requests to Services by host and path. A proxy that runs as a pod carries them out.',
+  },
+  NetworkPolicy: {
+    text: 'Says who may talk to the pods that it selects, or whom they may talk to. Other packets are dropped.',
+  },
+  'connection tracking': {
+    text: 'Linux remembers how it changed the first packet of a connection, and treats all later ones and the answers to match.',
+  },
   authn: { also: ['authentication'], text: 'Who is asking? A certificate or a token proves it.' },
   authz: { also: ['authorization'], text: 'May they do that? Mostly answered by roles.' },
   RBAC: { text: 'Rights by role: a role lists what may be done to what, a binding says who has the role.' },

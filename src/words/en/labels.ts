@@ -29,7 +29,7 @@ export const LABELS: Words<MessageFacts> = {
       case 'delete':
         return `delete ${name}`;
       default:
-        return subresource === 'status' ? `how ${name} is` : `change ${name}`;
+        return subresource === 'status' ? `status of ${name}` : `change ${name}`;
     }
   },
   answered: ({ status }) => statusLabel(status),

@@ -69,8 +69,12 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
     machines,
     fleet,
     tiles: fleet && tilesIn(fleet, nodes),
-    services,
+    services: underEntry(
+      services,
+      machines.find(({ name }) => name === structure.entry),
+    ),
     systemServices,
+    more: structure.services.length + structure.moreServices - services.length,
     gutter: rowRect(rows.get('gutter')!, wide(view, measures)),
     under: rowRect(rows.get('under')!, wide(view, measures)),
     hasBand,
@@ -79,6 +83,7 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
   const cards = {
     ...placed.cards,
     users,
+    ...(placed.more > 0 && { 'more-services': rowRect({ ...rows.get('last')!, height: 18 }, wide(view, measures)) }),
     'system-services': own,
     ...notesIn(grid, rows, structure, upper.hasMachines),
   };
@@ -144,6 +149,15 @@ function notesIn(
 }
 
 type Services = Pick<Layout, 'services' | 'systemServices'> & { readonly own: Rect };
+
+/** The first Service changes places with the one that requests pass on their way to that node. */
+function underEntry(services: Layout['services'], entry: MachineBox | undefined): Layout['services'] {
+  const passed = Math.max(
+    0,
+    services.findLastIndex(({ rect: { x } }) => x <= (entry?.rect.x ?? 0)),
+  );
+  return services.map(({ id }, i) => ({ id, rect: services[i === 0 ? passed : i === passed ? 0 : i]!.rect }));
+}
 
 /** One Service through all columns; the cluster's own are a line of small print above its name. */
 function bandIn(

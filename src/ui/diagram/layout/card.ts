@@ -47,14 +47,15 @@ export function nodeCard(
   card: Rect,
   look: CardLook,
   measures: Measures,
+  agents = AGENTS,
 ): MachineBox {
   const { pad, top, name: line, mark, between } = insideOf(look, measures);
   const inner = card.width - 2 * pad;
   const head = rect(card.x, card.y, card.width, top + line);
   const under = bottom(head) + 6;
-  const marks = marksIn(rect(card.x + pad, under, inner, 0), AGENTS, widthsFor(AGENT_WIDTHS, measures), mark, between);
+  const marks = marksIn(rect(card.x + pad, under, inner, 0), agents, widthsFor(AGENT_WIDTHS, measures), mark, between);
   const afterMarks = marks.end + 8;
-  const hasMarks = look === 'full' && bottom(card) - afterMarks >= LEAST_PODS;
+  const hasMarks = look === 'full' && agents.length > 0 && bottom(card) - afterMarks >= LEAST_PODS;
   const hasWords = role === 'control-plane' && look === 'full' && bottom(card) - (hasMarks ? afterMarks : under) >= 76;
   const words = hasWords ? rect(card.x + pad, (hasMarks ? afterMarks : under) + 4, inner, WORDS_HEIGHT) : undefined;
   const from = words === undefined ? (hasMarks ? afterMarks : under) : bottom(words) + 8;

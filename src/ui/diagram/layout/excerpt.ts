@@ -1,11 +1,11 @@
-import { type Rect, rect } from '../geometry.ts';
+import { bottom, type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
 import { arrange, type Size } from './arrange.ts';
 import { nodeCard } from './card.ts';
-import { equal } from './columns.ts';
+import { type Column, equal } from './columns.ts';
 import { LARGE, type Measures, SMALL } from './measures.ts';
-import { elastic, fixed, type Placed, type Row, stack } from './stack.ts';
-import type { Layout } from './types.ts';
+import { elastic, fixed, type Row, stack } from './stack.ts';
+import { AGENTS, type Layout, type MachineBox } from './types.ts';
 import { clientRect, rowRect } from './upper.ts';
 import { wiresOf } from './wires.ts';
 
@@ -14,9 +14,9 @@ const LEAST_COLUMN = 150;
 const MOST_COLUMNS = 4;
 const MOST_ROWS = 2;
 /** From this size on the larger type has room. */
-const ROOMY: Size = { width: 860, height: 640 };
-/** From this height on a card has room for the marks of its agents. */
-const WITH_AGENTS = 112;
+const ROOMY: Size = { width: 700, height: 600 };
+/** From this height on a card has room for a line of agents. */
+const WITH_ONE_AGENT = 90;
 
 /**
  * For a small view while something is told: only the parts that the beat is about, in their usual order from top to
@@ -28,84 +28,115 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
     return hasWorkers
       ? arrange(structure, view, { sentence: hasSentence ? 'above' : undefined })
       : planesOnly(structure, view, hasSentence);
-  const measures = view.width >= ROOMY.width && view.height >= ROOMY.height ? LARGE : SMALL;
-  const { margin, gap, top, client, rise, bar, service, nodeGap, gutters } = measures;
-  const width = view.width - 2 * margin;
-  const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
-  const concerned = [...structure.controlPlanes, ...structure.workers].filter((name) => parts.has(`node/${name}`));
-  const columns = equal(
-    margin,
-    width,
-    Math.max(
-      2,
-      Math.min(
-        MOST_COLUMNS,
-        Math.max(3, planes.length, concerned.length),
-        Math.floor((width + gap) / (LEAST_COLUMN + gap)),
-      ),
-    ),
-    gap,
-  );
-  const nodes = concerned.slice(0, columns.length * MOST_ROWS);
-  const services = [...structure.systemServices, ...structure.services]
-    .filter((key) => parts.has(key))
-    .slice(0, columns.length);
-  const planeRows = Math.ceil(planes.length / columns.length);
-  const nodeRows = Math.ceil(nodes.length / columns.length);
-  const hasClient = parts.has('kubectl');
-  const rows = stack(view.height, [
-    elastic('top', { least: top, wanted: 28, most: 72 }),
-    ...(hasClient ? [fixed('client', client), fixed('under client', rise)] : []),
-    ...Array.from({ length: planeRows }, (_, i) => [
-      fixed(`planes ${i}`, measures.part.wanted),
-      elastic(`under planes ${i}`, { least: rise, wanted: 14, most: 22 }),
-    ]).flat(),
-    fixed('bar', bar),
-    elastic('gutter', hasSentence ? gutters.open : { least: 24, wanted: 64, most: 96 }),
-    ...Array.from({ length: nodeRows }, (_, i): Row[] => [
-      { id: `nodes ${i}`, least: 64, wanted: nodeRows === 1 ? 132 : 84, most: 140 },
-      fixed(`under nodes ${i}`, nodeGap),
-    ]).flat(),
-    elastic('under', gutters.closed),
-    ...(services.length > 0 ? [fixed('services', service)] : []),
-    ...(parts.has('users') ? [elastic('last', gutters.closed), fixed('users', measures.users)] : []),
-    elastic('bottom', { least: top, wanted: 28, most: 72 }),
-  ]);
-  const place = (row: string, i: number): Rect =>
+  const isHigh = view.height + (hasSentence ? 0 : LARGE.gutters.open.least) >= ROOMY.height;
+  const measures = view.width >= ROOMY.width && isHigh ? LARGE : SMALL;
+  const whole = { x: measures.margin, width: view.width - 2 * measures.margin };
+  const cast = castOf(structure, parts, whole, measures);
+  const rows = stack(view.height, rowsOf(cast, parts, hasSentence, measures));
+  const across = (row: string): Rect => rowRect(rows.get(row)!, whole);
+  const place = (row: string, { columns }: Group, i: number): Rect =>
     rowRect(rows.get(`${row} ${Math.floor(i / columns.length)}`)!, columns[i % columns.length]!);
-  const whole = { x: margin, width };
-  const end = rows.get('bottom')!;
-  const isWorker = new Set(structure.workers);
-  const cards: Record<string, Rect> = Object.fromEntries(planes.map((id, i) => [id, place('planes', i)]));
-  if (hasClient) cards.kubectl = clientRect(rows, measures);
-  if (parts.has('users')) cards.users = rowRect(rows.get('users')!, whole);
+  const { planes, nodes, services, more } = cast;
+  const cards: Record<string, Rect> = Object.fromEntries(planes.ids.map((id, i) => [id, place('planes', planes, i)]));
+  if (parts.has('kubectl')) cards.kubectl = clientRect(rows, measures);
+  if (parts.has('users')) cards.users = across('users');
+  if (more > 0) cards['more-nodes'] = across('under');
+  const servers = structure.apiservers.map((host) => `apiserver@${host}`);
+  const server = [...parts].find((part) => servers.includes(part)) ?? servers[0]!;
   const layout = {
     width: view.width,
-    height: Math.max(view.height, end.y + end.height),
+    height: Math.max(view.height, bottom(across('bottom'))),
     measures,
     cards,
     members: structure.etcd.slice(0, 1).map((host) => ({ id: `etcd@${host}`, rect: cards.etcd ?? rect(0, 0, 0, 0) })),
-    apiservers: structure.apiservers
-      .slice(0, 1)
-      .map((host) => ({ id: `apiserver@${host}`, rect: rowRect(rows.get('bar')!, whole) })),
+    apiservers: [{ id: server, rect: across('bar') }],
     controllers: [],
     loadBalancer: undefined,
-    machines: nodes.map((name, i) => {
-      const card = place('nodes', i);
-      const look = card.height >= WITH_AGENTS ? 'full' : 'small';
-      return nodeCard(name, isWorker.has(name) ? 'worker' : 'control-plane', card, look, measures);
-    }),
+    machines: nodes.ids.map((name, i) => machineOf(name, place('nodes', nodes, i), structure, parts, measures)),
     fleet: undefined,
-    services: services.map((id, i) => ({
-      id,
-      rect: serviceRect(rows.get('services')!, i, services.length, measures, width),
-    })),
+    services: services.ids.map((id, i) => ({ id, rect: place('services', services, i) })),
     systemServices: [],
-    gutter: rowRect(rows.get('gutter')!, whole),
-    under: rowRect(rows.get('under')!, whole),
-    more: concerned.length - nodes.length,
+    gutter: across('gutter'),
+    under: across('under'),
+    more,
   };
-  return { ...layout, edges: wiresOf(layout) };
+  // The one bar stands for all API servers, and for what is in front of them.
+  const others = [...servers, structure.loadBalancer ?? server].filter((id) => id !== server);
+  const edges = wiresOf(layout).flatMap((edge) => [
+    edge,
+    ...(edge.to === server ? others : []).map((to) => ({ ...edge, id: `${edge.from}-${to}`, to, isHidden: true })),
+  ]);
+  return { ...layout, edges };
+}
+
+/** Things of one sort, and the columns that they stand in, row after row. */
+interface Group {
+  readonly ids: readonly string[];
+  readonly columns: readonly Column[];
+}
+
+type Cast = Readonly<Record<'planes' | 'nodes' | 'services', Group>> & { readonly more: number };
+
+function castOf(structure: Structure, parts: ReadonlySet<string>, { x, width }: Column, { gap }: Measures): Cast {
+  const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
+  const machines = [...structure.controlPlanes, ...structure.workers];
+  // Those that it is most about come first.
+  const concerned = [...parts].flatMap((part) => machines.find((name) => part === `node/${name}`) ?? []);
+  const most = Math.min(MOST_COLUMNS, Math.floor((width + gap) / (LEAST_COLUMN + gap)));
+  const count = Math.max(2, Math.min(most, Math.max(3, planes.length, concerned.length)));
+  const shown = concerned.slice(0, count * MOST_ROWS);
+  const services = [...structure.systemServices, ...structure.services].filter((key) => parts.has(key)).slice(0, count);
+  const group = (ids: readonly string[], columns: number): Group => ({ ids, columns: equal(x, width, columns, gap) });
+  return {
+    planes: group(planes, count),
+    // Three narrow ones say more than two and one.
+    nodes: group(
+      machines.filter((name) => shown.includes(name)),
+      shown.length === 3 ? Math.max(3, count) : count,
+    ),
+    services: group(services, Math.max(1, services.length)),
+    more: concerned.length - shown.length,
+  };
+}
+
+function rowsOf(
+  { planes, nodes, services }: Cast,
+  parts: ReadonlySet<string>,
+  hasSentence: boolean,
+  measures: Measures,
+): Row[] {
+  const { top, client, rise, part, bar, service, users, nodeGap, gutters } = measures;
+  const each = ({ ids, columns }: Group, rows: (i: number) => Row[]): Row[] =>
+    Array.from({ length: Math.ceil(ids.length / columns.length) }, (_, i) => rows(i)).flat();
+  const wanted = nodes.ids.length > nodes.columns.length ? 92 : 132;
+  return [
+    elastic('top', { least: top, wanted: 28, most: 72 }),
+    ...(parts.has('kubectl') ? [fixed('client', client), fixed('under client', rise)] : []),
+    ...each(planes, (i) => [
+      fixed(`planes ${i}`, part.wanted),
+      elastic(`under planes ${i}`, { least: rise, wanted: 14, most: 22 }),
+    ]),
+    fixed('bar', bar),
+    elastic('gutter', hasSentence ? gutters.open : { least: 24, wanted: 64, most: 96 }),
+    ...each(nodes, (i) => [{ id: `nodes ${i}`, least: 64, wanted, most: 190 }, fixed(`under nodes ${i}`, nodeGap)]),
+    elastic('under', gutters.closed),
+    ...each(services, (i) => [fixed(`services ${i}`, service)]),
+    ...(parts.has('users') ? [elastic('last', gutters.closed), fixed('users', users)] : []),
+    elastic('bottom', { least: top, wanted: 28, most: 72 }),
+  ];
+}
+
+/** A card has the marks of only those agents that have a part. */
+function machineOf(
+  name: string,
+  card: Rect,
+  { workers }: Structure,
+  parts: ReadonlySet<string>,
+  measures: Measures,
+): MachineBox {
+  const agents = AGENTS.filter((agent) => parts.has(`${agent}@${name}`));
+  const look = (agents.length > 0 || card.width >= LEAST_COLUMN) && card.height >= WITH_ONE_AGENT ? 'full' : 'small';
+  return nodeCard(name, workers.includes(name) ? 'worker' : 'control-plane', card, look, measures, agents);
 }
 
 /** About what workers, Services and users take below the control planes. */
@@ -126,8 +157,4 @@ function planesOnly(structure: Structure, { width, height }: Size, hasSentence: 
     services: [],
     systemServices: [],
   };
-}
-
-function serviceRect(placed: Placed, i: number, count: number, { margin, gap }: Measures, width: number): Rect {
-  return rowRect(placed, equal(margin, width, count, gap)[i]!);
 }

@@ -40,7 +40,7 @@ const ROWS: Readonly<Record<Measures['type'], Readonly<Record<'one' | 'many' | '
   },
   small: {
     one: { least: 92, wanted: 150, most: 240 },
-    many: { least: 72, wanted: 72, most: 120 },
+    many: { least: 61, wanted: 72, most: 120 },
     line: { least: 32, wanted: 32, most: 40 },
   },
 };

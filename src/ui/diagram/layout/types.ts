@@ -75,7 +75,7 @@ export interface Layout {
   readonly services: readonly Part[];
   /** Those of the cluster itself, which share the card `system-services`. */
   readonly systemServices: readonly Part[];
-  /** Nodes that an excerpt has no room for. */
+  /** How many the note `more-nodes` or `more-services` counts, which have no room. */
   readonly more?: number;
   /** Where the told sentence stands, and where things without a place wait. */
   readonly gutter: Rect;

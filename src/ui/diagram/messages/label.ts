@@ -15,7 +15,7 @@ export function labelledIn({
     messages.filter(({ from, to }) => componentOf(from) === one && componentOf(to) === other);
   const sent = between(componentOf(actor), 'apiserver');
   const message = sent.at(-1) ?? between('apiserver', componentOf(actor)).at(-1);
-  if (message?.fact === undefined || !('count' in message.fact)) return message;
+  if (message?.fact?.say !== 'object-wanted') return message;
   // Three that say the same are one.
   const count = sent.filter((one) => labelOf(one) === labelOf(message)).length;
   return count > 1 ? { ...message, fact: { ...message.fact, count } } : message;

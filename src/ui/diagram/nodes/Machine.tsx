@@ -13,8 +13,11 @@ import type { Rect } from '../geometry.ts';
 import type { FlowNode } from '../graph.ts';
 import { Plug } from '../hands/Plug.tsx';
 import { AGENTS, type Agent, type MachineBox } from '../layout/types.ts';
+import { measureText } from '../measure-text.ts';
 import { Part } from '../Part.tsx';
+import { isSystemPodKey } from '../pod-status.ts';
 import { seatsOf } from '../seats.ts';
+import { shortHost, tinyHost } from '../short-host.ts';
 import { useRole } from '../telling.ts';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
@@ -85,33 +88,50 @@ export function stateOf(node: Node | undefined, { powered }: MachineView): State
 /** Narrower cards say that all is well with a tick alone. */
 const WORDS_FROM = 240;
 
+/** A name loses what all names have in common before the word beside it goes, and never its end. */
+function headIn(
+  { name, look, rect }: MachineBox,
+  isLarge: boolean,
+  word: string,
+): { readonly name: string; readonly hasWord: boolean } {
+  const size = look !== 'full' ? 13 : isLarge ? 16 : 14;
+  const room = rect.width - (size === 16 ? 56 : 48);
+  const within = (width: number): string | undefined =>
+    [name, shortHost(name), tinyHost(name)].find((one) => measureText(one, size, true) <= width);
+  const beside = word === '' ? undefined : within(room - measureText(word, 13, true) - 4);
+  return { name: beside ?? within(room) ?? tinyHost(name), hasWord: beside !== undefined };
+}
+
 function Head({ box, machine }: { readonly box: MachineBox; readonly machine: MachineView }) {
   const node = useObject<Node>(`Node//${box.name}`);
-  const pods = usePodsOnNode(box.name).length;
+  const pods = usePodsOnNode(box.name);
+  const { type } = useDrawn().layout.measures;
   const { status, word, look, icon } = stateOf(node, machine);
   const label = [
     `${box.role === 'etcd' ? TEXT.machine : TEXT.node} ${box.name}`,
     box.role === 'etcd' ? TEXT.etcdOnly : machine.powered ? status : `${TEXT.noPower}, ${TEXT.apiSays(status)}`,
     machine.zone === undefined ? '' : TEXT.zone(machine.zone),
     node?.spec?.unschedulable === true ? TEXT.cordoned : '',
-    box.role === 'etcd' ? '' : TEXT.pods(pods),
+    box.role === 'etcd' ? '' : TEXT.pods(pods.length),
   ];
   const pad = box.look === 'full' ? 'var(--pad)' : '12px';
   const isWellOff = look === 'good' || box.role === 'etcd';
-  const showsWord = !isWellOff || (box.rect.width >= WORDS_FROM && box.look === 'full');
+  const hasWord = box.look !== 'line' && (!isWellOff || (box.rect.width >= WORDS_FROM && box.look === 'full'));
+  const count = box.look === 'line' ? TEXT.pods(pods.filter((key) => !isSystemPodKey(key)).length) : '';
+  const shown = headIn(box, type === 'large', hasWord ? word : count);
   return (
     <Part
       id={`node/${box.name}`}
       label={label.filter(Boolean).join(', ')}
       className={styles.head}
-      style={{ height: box.head.height, padding: `0 calc(${pad} - 1px)` }}
+      style={{ height: box.look === 'line' ? '100%' : box.head.height, padding: `0 calc(${pad} - 1px)` }}
     >
-      <b className={`${card.name} ${styles.name}`}>{box.name}</b>
-      {box.look === 'line' && <span>{TEXT.pods(pods)}</span>}
+      <b className={`${card.name} ${styles.name}`}>{shown.name}</b>
+      {count !== '' && shown.hasWord && <span>{count}</span>}
       {(box.role !== 'etcd' || !machine.powered) && (
         <span className={`${styles.state} ${look === 'bad' ? card.bad : styles[look]}`}>
           <Icon name={icon} size={14} />
-          {showsWord && box.look !== 'line' && word}
+          {hasWord && shown.hasWord && word}
         </span>
       )}
     </Part>
@@ -157,7 +177,8 @@ function ProcessMark({ address, place }: { readonly address: string; readonly pl
     >
       <i className={isDown ? `${card.mark} ${card.hollow}` : `${card.mark} ${styles.mark}`} />
       <span>
-        {name} {word === TEXT.leads ? <b>{word}</b> : word}
+        {component !== 'scheduler' && Number(place.width) < 149 ? TEXT.controllers : name}{' '}
+        {word === TEXT.leads ? <b>{word}</b> : word}
       </span>
     </Part>
   );

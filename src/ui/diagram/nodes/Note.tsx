@@ -9,7 +9,9 @@ import styles from './Note.module.css';
 
 /** Words in a place where there is nothing to press. */
 export const NoteNode = memo(function NoteNode({ id }: NodeProps<FlowNode>) {
-  const { cards, measures } = useDrawn().layout;
+  const { cards, measures, more = 0 } = useDrawn().layout;
+  if (id.startsWith('more-'))
+    return <p className={styles.more}>{(id === 'more-nodes' ? TEXT.moreNodes : TEXT.moreServices)(more)}</p>;
   if (id === 'workers') {
     return (
       <div className={styles.head}>

@@ -23,7 +23,7 @@ interface PodProps {
   readonly mode: Exclude<PodMode, 'dots' | 'density'> | 'glyph';
 }
 
-const GLYPHS = { glyph: 40, named: 40, short: 26, tag: 10 } as const;
+const GLYPHS = { glyph: 40, named: 40, short: 26, tag: 8 } as const;
 /** How wide a letter is at 14, 13 and 12 px. */
 const LETTERS = { glyph: 1, named: 8.2, short: 7.6, tag: 6.8 } as const;
 
@@ -71,7 +71,8 @@ export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodP
 /** All of its name if it fits, as kubectl prints it; else without the part that its sisters share. */
 function nameIn(pod: PodObject, letters: number, mode: PodProps['mode']): string {
   const { name = '' } = pod.metadata;
-  return mode === 'named' && name.length <= letters ? name : shortPodName(pod, Math.max(8, letters));
+  if (pod.metadata.labels?.['k8s-app'] === 'kube-dns' && name.length > letters) return 'CoreDNS';
+  return mode === 'named' && name.length <= letters ? name : shortPodName(pod, Math.max(9, letters));
 }
 
 const FAILING: ReadonlySet<PodLook> = new Set(['crash-loop', 'failed']);

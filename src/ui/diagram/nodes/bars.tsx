@@ -38,7 +38,7 @@ export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodePr
     >
       <i className={isDown ? `${card.mark} ${card.hollow}` : card.mark} />
       <b className={card.name}>{TEXT.apiserver}</b>
-      {(isAlone || height >= 44 || isDown) && (
+      {(isAlone || height >= 44) && (
         <span className={isDown ? `${styles.says} ${card.bad}` : styles.says}>
           {isAlone && !isDown && does === TEXT.apiserverIs ? <Passing room={width / 2 - 160} otherwise={says} /> : says}
         </span>

@@ -18,6 +18,9 @@ export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProp
   const { name, address, ports, ready, all } = useService(key);
   const { services, measures, hasBand } = useDrawn().layout;
   const { width = 0 } = services.find(({ id }) => id === key)?.rect ?? {};
+  const isAsked = useMirror('users', () =>
+    mirror.users.some(({ service, total }) => service === key && total.sent > 0),
+  );
   const behind = all === 0 ? TEXT.nobodyBehind : TEXT.podsBehind(ready, all);
   // On a low view all of it is one line, and what has no room is left out.
   const isOneLine = measures.type === 'small';
@@ -40,9 +43,13 @@ export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProp
       ) : (
         <>
           {showsAddress && <span className={styles.address}>{address}</span>}
-          {showsAddress && !isOneLine && ports.map((port) => <span key={port}>{TEXT.nodePort(port)}</span>)}
+          {afterName > address.length * 7.4 + 10 + ports.length * 108 &&
+            !isOneLine &&
+            ports.map((port) => <span key={port}>{TEXT.nodePort(port)}</span>)}
           {showsBehind && (
-            <span className={all > 0 && ready === 0 ? `${styles.behind} ${card.bad}` : styles.behind}>{behind}</span>
+            <span className={(all > 0 || isAsked) && ready === 0 ? `${styles.behind} ${card.bad}` : styles.behind}>
+              {behind}
+            </span>
           )}
         </>
       )}

@@ -6,7 +6,6 @@ import { percentNow, unansweredOf } from '../../requests/tallies.ts';
 import { letUsersIn, mainUsers } from '../../requests/users.ts';
 import { Button } from '../../shared/Button.tsx';
 import { hueOf } from '../../shared/hues.ts';
-import { isConnected } from '../../store/cluster.ts';
 import { splitKey } from '../../store/keys.ts';
 import { mirror } from '../../store/mirror.ts';
 import { useMirror } from '../../store/selectors.ts';
@@ -45,7 +44,7 @@ function saysOf(users: UsersView | undefined, first: string | undefined): readon
 
 /** The lower edge of the stage: requests come from here, and what became of them is told here. */
 export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
-  const { structure, layout } = useDrawn();
+  const { structure, layout, hasHands } = useDrawn();
   const { width, measures } = layout;
   const users = useMainUsers();
   const [first] = structure.services;
@@ -68,7 +67,7 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
         </span>
         <span>{fitting(says, room)}</span>
       </Part>
-      {users === undefined && first !== undefined && isConnected() && (
+      {users === undefined && first !== undefined && hasHands && (
         <Button small className={`nopan ${styles.begin}`} onClick={() => letUsersIn(first)}>
           {TEXT.letUsersIn}
         </Button>
@@ -84,12 +83,13 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
 
 function Figures({ users }: { readonly users: UsersView }) {
   const { spec, total, seconds, isAsking } = users;
+  const { hasHands } = useDrawn();
   const percent = percentNow(seconds);
   const isBad = percent !== undefined && percent < 100;
   return (
     <>
       <p className={`${styles.figure} ${styles.rate}`}>
-        <b>{isAsking ? (spec.perSecond ?? 1) : 0}</b> {TEXT.aSecond}
+        <b>{isAsking ? (users.isScript ? rateOf(users) : (spec.perSecond ?? 1)) : 0}</b> {TEXT.aSecond}
       </p>
       <p className={styles.figure} data-bad={isBad ? '' : undefined}>
         <b>{percent === undefined ? '–' : `${percent} %`}</b> {TEXT.answered}
@@ -98,13 +98,27 @@ function Figures({ users }: { readonly users: UsersView }) {
         <b>{unansweredOf(total)}</b> {TEXT.failedSoFar}
       </p>
       <Minute users={users} />
-      {isConnected() && (
-        <Button small className="nopan" onClick={() => void followOne({ isBad })} disabled={percent === undefined}>
+      {hasHands && (
+        <Button
+          small
+          className="nopan"
+          onClick={() => void followOne({ isBad, users: users.name })}
+          disabled={percent === undefined}
+        >
           {TEXT.followOne}
         </Button>
       )}
     </>
   );
+}
+
+/** A script keeps to no rate: this is what it has sent lately. */
+function rateOf({ seconds }: UsersView): number {
+  const lately = seconds.slice(-11);
+  const sent = lately.slice(0, -1).reduce((sum, second) => sum + second.sent, 0);
+  return sent === 0
+    ? (lately[0]?.sent ?? 0)
+    : Number(((sent * 1_000) / (lately.at(-1)!.at - lately[0]!.at)).toPrecision(2));
 }
 
 const SECONDS = 60;

@@ -44,18 +44,20 @@ function widthOf({ kind, name, says, cells = [], replicas, isBrief }: Wish): num
 
 /** What was asked for stands beside who asked, in one row; `first` are shown before others when not all have room. */
 export function wishPlaces(
-  { cards: { kubectl }, width, measures }: Layout,
+  { cards, width, measures }: Layout,
   first: { has(key: string): boolean } = new Set(),
 ): { readonly places: readonly (Wish & Part)[]; readonly more: number; readonly end: number } {
+  const { kubectl } = cards;
   if (kubectl === undefined) return { places: [], more: 0, end: 0 };
   let x = right(kubectl) + measures.gap;
-  const limit = width - measures.margin - KEYS;
+  const limit = width - measures.margin - (cards['system-services'] === undefined ? 0 : KEYS);
   const fits = (some: readonly Wish[]): boolean => some.reduce((sum, one) => sum + widthOf(one) + GAP, x) <= limit;
   const all = allWishes();
   const brief = all.map((one) => ({ ...one, isBrief: true }));
-  const whole = [all, brief].find(fits);
+  const bare = brief.map((one) => ({ ...one, cells: one.cells && [] }));
+  const whole = [all, brief, bare].find(fits);
   const places: (Wish & Part)[] = [];
-  for (const wish of whole ?? brief.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id)))) {
+  for (const wish of whole ?? bare.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id)))) {
     const place = rect(x, kubectl.y, widthOf(wish), kubectl.height);
     if (whole === undefined && right(place) > limit - MORE) break;
     places.push({ ...wish, rect: place });
