@@ -35,6 +35,9 @@ export interface ApiRequest extends Body, Call {
   readonly dormant?: readonly string[];
 }
 
+/** The user of a request whose token names nobody. */
+export const UNKNOWN_USER = '\n';
+
 export interface ApiResponse extends Body {
   readonly type: 'apiResponse';
   readonly reply: true;

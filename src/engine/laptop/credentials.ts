@@ -1,4 +1,5 @@
 import { decodeBase64, encodeBase64 } from '../api/base64.ts';
+import { UNKNOWN_USER } from '../client/messages.ts';
 
 /** Where kind makes the API server of a cluster reachable. */
 export const SERVER = 'https://127.0.0.1:39011';
@@ -19,7 +20,7 @@ export const subjectIn = (text: string): string =>
 export function userIn(token: string | undefined, certificate: string | undefined): string {
   if (token) {
     const payload = token.split('.')[1]?.replaceAll('-', '+').replaceAll('_', '/') ?? '';
-    return /"sub":"([^"]+)"/.exec(decodeBase64(payload))?.[1] ?? '';
+    return /"sub":"([^"]+)"/.exec(decodeBase64(payload))?.[1] ?? UNKNOWN_USER;
   }
   const subject = subjectIn(certificate ?? '');
   const name = /CN=([^,/\n]+)/.exec(subject)?.[1] ?? '';

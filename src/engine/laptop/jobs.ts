@@ -1,41 +1,52 @@
-import { cancel } from '../kernel/types.ts';
+import { cancel, timer } from '../kernel/types.ts';
+import { Failure } from '../shell/failure.ts';
 import type { Io } from '../shell/world.ts';
 import { release } from './asks.ts';
 import { type Desk, SHELL_TIMER } from './desk.ts';
 import { forget } from './process.ts';
+import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 
 /** Process ids look like those of a computer that has been on for a while. */
-const pidOf = (process: string): string => String(16_000 + Number(process));
+const FIRST_PID = 16_000;
+const MOST_SHELLS = 100;
 
-/** Ends a process, and the shells that run for it with all that runs in them. */
+/** Ends a process, and the shells that run for it. */
 export function stop(desk: Desk, id: string): void {
-  const { laptop } = desk;
-  for (const [name, shell] of [...laptop.shells.entries()]) {
-    if (shell.owner !== id) continue;
-    laptop.shells.delete(name);
-    desk.effects.push(cancel(SHELL_TIMER + name));
-    for (const [other, process] of [...laptop.processes.entries()]) if (process.shell === name) stop(desk, other);
-  }
+  for (const [name, { owner }] of [...desk.laptop.shells.entries()]) if (owner === id) stopShell(desk, name);
   release(desk, id);
-  forget(laptop, id);
+  forget(desk.laptop, id);
 }
 
-/** `&`: the process goes on, and the shell does not wait for it. */
-export function addJob(laptop: Laptop, id: string, process: string, io: Io): void {
-  const shell = laptop.shells.get(id) as Shell;
+/** Ends a shell with what it waits for, and its jobs. */
+export function stopShell(desk: Desk, id: string): void {
+  const { state, jobs = [] } = desk.laptop.shells.delete(id) ?? {};
+  desk.effects.push(cancel(SHELL_TIMER + id));
+  if (state?.pending?.wait.for === 'program') stop(desk, state.pending.wait.id);
+  for (const { pid } of jobs) stopShell(desk, pid);
+}
+
+/** `&`: a copy of the shell goes on beside it. */
+export function addJob({ laptop, effects }: Desk, parent: string, state: Shell['state']): string {
+  if (laptop.shells.size >= MOST_SHELLS) throw new Failure('fork: Resource temporarily unavailable');
+  const shell = laptop.shells.get(parent) as Shell;
+  const { terminal, host } = shell;
+  const pid = String(FIRST_PID + laptop.nextProcess++);
   const number = 1 + (shell.jobs.at(-1)?.number ?? 0);
-  const line = laptop.processes.get(process)?.argv.join(' ') ?? '';
-  laptop.shells.set(id, { ...shell, jobs: [...shell.jobs, { number, process, line }] });
-  io.set('!', pidOf(process));
-  io.err(`[${number}] ${pidOf(process)}`);
+  const source = state.frames[0]?.source ?? '';
+  const line = source.slice(0, source.lastIndexOf('&')).trim();
+  laptop.shells.set(parent, { ...shell, jobs: [...shell.jobs, { number, pid, line }] });
+  laptop.shells.set(pid, { state, terminal, parent, said: '', jobs: [], ...(host && { host }) });
+  if (parent === terminal) show(laptop, terminal, `[${number}] ${pid}\n`);
+  effects.push(timer(SHELL_TIMER + pid, 1));
+  return pid;
 }
 
-/** Notes how a process in the background has ended. */
-export function endJob(laptop: Laptop, id: string, process: string, end: string): void {
+/** Notes how a shell in the background has ended. */
+export function endJob(laptop: Laptop, id: string, pid: string, end: string): void {
   const ended = (shell: Shell): Shell => ({
     ...shell,
-    jobs: shell.jobs.map((job) => (job.process === process ? { ...job, end } : job)),
+    jobs: shell.jobs.map((job) => (job.pid === pid ? { ...job, end } : job)),
     ...(shell.outer && { outer: ended(shell.outer) }),
   });
   laptop.shells.set(id, ended(laptop.shells.get(id) as Shell));
@@ -58,19 +69,16 @@ type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => n
 const runningIn = ({ laptop }: Desk, id: string): readonly Job[] =>
   (laptop.shells.get(id) as Shell).jobs.filter(({ end }) => end === undefined);
 
-function terminate(desk: Desk, id: string, { process }: Job): void {
-  stop(desk, process);
-  endJob(desk.laptop, id, process, 'Terminated');
+function terminate(desk: Desk, id: string, { pid }: Job): void {
+  stopShell(desk, pid);
+  endJob(desk.laptop, id, pid, 'Terminated');
 }
 
 const kill: Command = (desk, id, args, io) => {
   const codes = args
     .filter((arg) => !arg.startsWith('-'))
     .map((arg) => {
-      const job = runningIn(desk, id).findLast((one) =>
-        [`%${one.number}`, '%', '%%', pidOf(one.process)].includes(arg),
-      );
-      if (job === undefined && io.signalJob(arg, 'TERM')) return 0;
+      const job = runningIn(desk, id).findLast((one) => [`%${one.number}`, '%', '%%', one.pid].includes(arg));
       if (job !== undefined) terminate(desk, id, job);
       else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
       return job === undefined ? 1 : 0;
@@ -92,7 +100,7 @@ export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
   killall: killByName,
   pkill: killByName,
   jobs: (desk, id, args, io) => {
-    const pids = runningIn(desk, id).map(({ process }) => `${pidOf(process)}\n`);
+    const pids = runningIn(desk, id).map(({ pid }) => `${pid}\n`);
     io.out(args.includes('-p') ? pids.join('') : reportJobs(desk.laptop, id, 'all'));
     return 0;
   },

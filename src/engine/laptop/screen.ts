@@ -36,7 +36,8 @@ export function viewTerminal(laptop: Laptop | undefined, id: string, since: numb
     return { id, from: 0, all, text: '', waitsFor: 'command', status: 0, isClosed: true };
   const { isClosed = false } = terminal;
   const process = laptop.processes.get(foregroundOf(laptop, id) ?? '');
-  const takesLine = process?.ask?.ask === 'next' && process.ask.line === true;
+  const takesLine =
+    process === undefined ? isReading(laptop, id) : process?.ask?.ask === 'next' && process.ask.line === true;
   const edit = waitingAt(laptop, id, 'edit')?.ask;
   const editor = edit && { path: edit.path, text: edit.text };
   const download = waitingAt(laptop, id, 'download')?.ask.url;
@@ -44,8 +45,20 @@ export function viewTerminal(laptop: Laptop | undefined, id: string, since: numb
   const waitsFor = terminal.waitsFor === 'nothing' ? busy : terminal.waitsFor;
   const { state, host } = laptop.shells.get(id) ?? {};
   const more = { ...(editor && { editor }), ...(download && { download }), ...(host && { host }) };
-  return { id, all, ...shownSince(laptop, id, terminal, since), waitsFor, status: state?.status ?? 0, isClosed, ...more };
+  return {
+    id,
+    all,
+    ...shownSince(laptop, id, terminal, since),
+    waitsFor,
+    status: state?.status ?? 0,
+    isClosed,
+    ...more,
+  };
 }
+
+/** `read` and its like; a shell that only takes a breath between pasted lines has them waiting. */
+const isReading = ({ shells, terminals }: Laptop, id: string): boolean =>
+  shells.get(id)?.state.pending?.wait.for === 'line' && !terminals.get(id)?.typed.includes('\n');
 
 function shownSince(laptop: Laptop, id: string, terminal: Terminal, since: number): Piece {
   let text = '';

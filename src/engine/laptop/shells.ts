@@ -1,13 +1,13 @@
-import { cancel, timer } from '../kernel/types.ts';
+import { timer } from '../kernel/types.ts';
 import { builtins } from '../shell/builtins.ts';
-import { isUnfinished } from '../shell/interactive.ts';
+import { INTERACT, isUnfinished } from '../shell/interactive.ts';
 import { runShell } from '../shell/run.ts';
 import { isShell } from '../shell/shells.ts';
 import { quoted, type ShellWait } from '../shell/state.ts';
 import type { Answer, Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import { listDirectory, makeDirectory, pathOn, READ_ONLY, readFile, removePath, writeFile } from './files.ts';
-import { addJob, JOB_COMMANDS, reportJobs, stop } from './jobs.ts';
+import { addJob, endJob, JOB_COMMANDS, reportJobs, stopShell } from './jobs.ts';
 import { promptOf } from './logins.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
@@ -33,14 +33,15 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
   // What it started may have changed its jobs.
   const { jobs } = laptop.shells.get(id) as Shell;
   laptop.shells.set(id, { ...shell, jobs, said, state: { ...state, partial: '' } });
-  if (shell.owner === undefined) show(laptop, shell.terminal, text);
+  if (shell.owner === undefined) showFrom(desk, shell, text);
   switch (wait.for) {
     case 'program':
       // One that has only been started has not run yet.
       if (laptop.processes.get(wait.id)?.ask === undefined) launch(desk, wait.id);
       break;
     case 'line':
-      readCommand(desk, id);
+      if (state.pending?.argv[0] === INTERACT) readCommand(desk, id);
+      else readLine(desk, id);
       break;
     case 'time':
       effects.push(timer(SHELL_TIMER + id, Math.max(0, wait.until - env.now)));
@@ -57,6 +58,18 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
     case 'signal':
       break;
   }
+}
+
+/** What a job says while its shell asks for a command takes the prompt's line, and the prompt comes again below. */
+function showFrom({ laptop }: Desk, { terminal, parent }: Shell, text: string): void {
+  const isPrompted = parent !== undefined && text !== '' && laptop.terminals.get(terminal)?.waitsFor === 'command';
+  show(laptop, terminal, isPrompted ? `\r\x1b[K${text}${promptOf(laptop.shells.get(terminal) as Shell)}` : text);
+}
+
+/** A line for `read`, once it is typed. */
+function readLine(desk: Desk, id: string): void {
+  const line = desk.laptop.terminals.has(id) ? nextLine(desk.laptop, id) : {};
+  if (line !== undefined) desk.tasks.push({ shell: id, answer: { for: 'line', ...line } });
 }
 
 /** Before each command bash looks how large its window is. */
@@ -127,10 +140,13 @@ function addLine({ laptop }: Desk, id: string, line: string | undefined): string
 
 /** A shell is over, and its jobs with it: whoever it ran for is told, or its terminal is closed. */
 function end(desk: Desk, id: string, code: number): void {
-  const { laptop, tasks, effects } = desk;
-  const shell = laptop.shells.delete(id) as Shell;
-  effects.push(cancel(SHELL_TIMER + id));
-  for (const { process } of shell.jobs) stop(desk, process);
+  const { laptop, tasks } = desk;
+  const shell = laptop.shells.get(id) as Shell;
+  stopShell(desk, id);
+  if (shell.parent !== undefined) {
+    endJob(laptop, shell.parent, id, code === 0 ? 'Done' : `Exit ${code}`);
+    return;
+  }
   if (shell.owner !== undefined) {
     tasks.push({ process: shell.owner, reply: { out: shell.said, code } });
     return;
@@ -164,7 +180,8 @@ function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorl
     list: (path) => listDirectory(files, pathOn(host, path)),
     makeDirectory: (path) => makeDirectory(files, pathOn(host, path)),
     start: (argv, io) => (io.answer?.for === 'program' ? hear(io, speaker) : start(desk, id, argv, io)),
-    leave: (wait, io) => leave(desk, id, wait, io),
+    detach: (job) => addJob(desk, id, job),
+    hasOpenInput: laptop.terminals.has(id),
   };
 }
 
@@ -211,10 +228,4 @@ function start(desk: Desk, shell: string, argv: readonly string[], io: Io): Outc
     inbox: [],
   });
   return { for: 'program', id } as const;
-}
-
-function leave(desk: Desk, id: string, wait: ShellWait, io: Io): void {
-  if (wait.for !== 'program') return;
-  addJob(desk.laptop, id, wait.id, io);
-  launch(desk, wait.id);
 }

@@ -60,7 +60,9 @@ export interface Shell {
   /** The process that it runs a command line for, which gets what it says. */
   readonly owner?: string;
   readonly said: string;
-  /** Processes in the background, oldest first. */
+  /** The shell whose job it is. */
+  readonly parent?: string;
+  /** Shells in the background, oldest first. */
   readonly jobs: readonly Job[];
   /** The node on which it runs. */
   readonly host?: string;
@@ -70,7 +72,8 @@ export interface Shell {
 
 export interface Job {
   readonly number: number;
-  readonly process: string;
+  /** Also the name of its shell. */
+  readonly pid: string;
   readonly line: string;
   /** `Done`, `Exit 1`, `Terminated`: it is over, and nobody has been told yet. */
   readonly end?: string;

@@ -1,20 +1,20 @@
 import type { StreamData } from '../client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../client/messages.ts';
-import { type Body, cancel, type Message } from '../kernel/types.ts';
 import type { TerminalSize } from '../door.ts';
+import { type Body, cancel, type Message } from '../kernel/types.ts';
 import { interruptShell } from '../shell/interactive.ts';
 import type { Said } from '../shell/world.ts';
 import { answer, goOnWith, notify, type ProcessTag, release } from './asks.ts';
 import { type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import type { ErrandDone } from './errands.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
-import { endJob, stop } from './jobs.ts';
-import { logIn, promptOf } from './logins.ts';
+import { stop } from './jobs.ts';
+import { logIn } from './logins.ts';
 import { forget, goOn } from './process.ts';
 import type { Happening } from './program.ts';
 import { show } from './screen.ts';
 import { runShellOf } from './shells.ts';
-import type { Process, Terminal } from './state.ts';
+import type { Terminal } from './state.ts';
 
 const USUAL_SIZE: TerminalSize = { columns: 120, rows: 30 };
 
@@ -165,28 +165,10 @@ function runProcess(desk: Desk, id: string, reply: unknown): void {
     release(desk, id);
     forget(laptop, id);
   }
-  if (said.length > 0 || code !== undefined) tell(desk, process, id, said, code);
-}
-
-/** What a process says goes where its shell wants it; from the background it comes between everything else. */
-function tell(
-  { laptop, tasks }: Desk,
-  { shell: name, isSeen }: Process,
-  id: string,
-  said: readonly Said[],
-  code: number | undefined,
-): void {
-  const shell = laptop.shells.get(name);
-  const wait = shell?.state.pending?.wait;
-  if (wait?.for === 'program' && wait.id === id) {
-    const answer = { for: 'program', said, ...(code !== undefined && { code }) } as const;
-    tasks.push({ shell: name, answer, process: id });
-    return;
-  }
-  if (shell === undefined) return;
-  const text = isSeen ? said.map((one) => one.text).join('') : '';
-  // At a prompt it takes the prompt's line, and the prompt comes again below.
-  const isPrompted = text !== '' && laptop.terminals.get(name)?.waitsFor === 'command';
-  show(laptop, shell.terminal, isPrompted ? `\r\x1b[K${text}${promptOf(shell)}` : text);
-  if (code !== undefined) endJob(laptop, name, id, code === 0 ? 'Done' : `Exit ${code}`);
+  if (said.length === 0 && code === undefined) return;
+  desk.tasks.push({
+    shell: process.shell,
+    process: id,
+    answer: { for: 'program', said, ...(code !== undefined && { code }) },
+  });
 }

@@ -119,6 +119,10 @@ function jumps(m: Machine, op: Extract<Op, { to: number }>, frame: Frame): boole
     case 'fork':
       // A world that runs programs of its own keeps the jobs itself.
       if (!m.world.leave) fork(m);
+      if (m.world.detach) {
+        m.set('!', m.world.detach((s.jobs.at(-1) as ShellState['jobs'][0]).state));
+        s.jobs = [];
+      }
       return !m.world.leave;
     case 'function':
       s.functions = { ...s.functions, [op.name]: { source: frame.source, pc: frame.pc + 1 } };

@@ -1,4 +1,4 @@
-import type { ShellWait } from './state.ts';
+import type { ShellState, ShellWait } from './state.ts';
 
 /** The container around the script. Paths are absolute; nothing here takes time. */
 export interface ShellWorld {
@@ -24,6 +24,8 @@ export interface ShellWorld {
   readonly start?: (argv: readonly string[], io: Io, isLast: () => boolean) => Outcome | undefined;
   /** What was started goes on by itself, after `&`. */
   readonly leave?: (wait: ShellWait, io: Io) => void;
+  /** Runs the copy of the shell that `&` has made, and gives its process id. */
+  readonly detach?: (job: ShellState) => string;
   /** How much a pipe or a `$(...)` takes. */
   readonly captureMax?: number;
   /** Whether there is a program of this name; without it there are all tools. */

@@ -1,6 +1,7 @@
 import type { Status } from '../../api/generated/types.ts';
 import { forbidden } from '../../api/status.ts';
 import type { ApiRequest } from '../../client/messages.ts';
+import { UNKNOWN_USER } from '../../client/messages.ts';
 import { impersonated, nodeOf, type User } from '../authentication.ts';
 import type { Attributes } from '../request-info.ts';
 import type { ApiServerState } from '../state.ts';
@@ -14,6 +15,7 @@ export function authorize(
   info: Attributes,
   request: ApiRequest,
 ): Status | undefined {
+  if (user.id === UNKNOWN_USER) return UNAUTHORIZED;
   if (user.groups.includes(MASTERS)) return undefined;
   const selector = request.query?.fieldSelector;
   const asked = selector === undefined ? info : withSelectedName(info, selector);
@@ -84,3 +86,13 @@ function refusal(user: User, { verb, resource, subresource, namespace, name }: A
   const sentence = `User ${JSON.stringify(user.name)} cannot ${verb} resource ${asked} in API group "${resource.group}" ${scope}`;
   return forbidden(resource, name, sentence);
 }
+
+const UNAUTHORIZED: Status = {
+  kind: 'Status',
+  apiVersion: 'v1',
+  metadata: {},
+  status: 'Failure',
+  message: 'Unauthorized',
+  reason: 'Unauthorized',
+  code: 401,
+};

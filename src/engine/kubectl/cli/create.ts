@@ -11,6 +11,7 @@ import { disruptionBudget, priorityClass, quota } from './generate/policies.ts';
 import { ingress, service } from './generate/services.ts';
 import { cronJob, deployment, job, needed, object } from './generate/workloads.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
+import { sendRaw } from './raw.ts';
 import { recorded } from './record.ts';
 import { targetsOf } from './targets.ts';
 import { type DryRun, dryRunOf, reporterOf, saved, writeQuery } from './writing.ts';
@@ -18,6 +19,7 @@ import { type DryRun, dryRunOf, reporterOf, saved, writeQuery } from './writing.
 /** `create -f`. Source: staging/src/k8s.io/kubectl/pkg/cmd/create/create.go */
 export function* create(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
+  if (flags.has('raw')) return yield* sendRaw(kubectl, 'POST');
   if (!flags.has('filename') && !flags.has('kustomize')) {
     kubectl.err('error: must specify one of -f and -k\n\n');
     throw args[0] === undefined ? new Failure('') : kubectl.usage(`unknown command ${JSON.stringify(args.join(' '))}`);
@@ -91,13 +93,17 @@ export function* createOne(kubectl: Kubectl): Run {
   const plain = made === undefined || 'metadata' in made ? made : yield* made;
   if (plain === undefined) throw wrong(`unknown command ${JSON.stringify(kind)}`);
   const hashed = flags.isOn('append-hash') ? withHash(plain) : plain;
-  report(yield* submit(kubectl, hashed, dryRun, FAILED[kind] ?? kind), 'created');
+  report(yield* submit(kubectl, hashed, dryRun, kind in FAILED ? FAILED[kind] : kind), 'created');
   return 0;
 }
 
-/** How a refusal names what was to be made, where that is not the word that was typed. */
-const FAILED: Readonly<Record<string, string>> = {
-  'secret docker-registry': 'secret docker-registry',
+/** How a refusal names what was to be made, where that is not the word that was typed; some pass on the server's. */
+const FAILED: Readonly<Record<string, string | undefined>> = {
+  clusterrole: undefined,
+  namespace: undefined,
+  poddisruptionbudget: 'poddisruptionbudgets',
+  role: undefined,
+  'secret docker-registry': 'secret',
   'secret generic': 'secret',
   'secret tls': 'secret',
   'service clusterip': 'ClusterIP service',
@@ -138,7 +144,9 @@ export function* submit(
   });
   if (answer.status < 400) return answer.body as KubernetesObject;
   const status = statusOf(answer);
-  throw called === undefined ? refusalOf(status) : wrong(`failed to create ${called}: ${status.message}`);
+  throw called === undefined
+    ? refusalOf(status)
+    : wrong(`failed to create ${called}${called === 'secret' ? '' : ':'} ${status.message}`);
 }
 
 function* jobFrom(kubectl: Kubectl, name: string): Run<KubernetesObject> {

@@ -5,6 +5,7 @@ import { Failure, joined, wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
 import { objectName } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
+import { sendRaw } from './raw.ts';
 import { targetsOf } from './targets.ts';
 import { follow } from './waiting.ts';
 import { type DryRun, dryRunOf } from './writing.ts';
@@ -30,6 +31,7 @@ export interface Deletion {
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/delete/delete.go */
 export function* remove(kubectl: Kubectl): Run {
   const { flags } = kubectl;
+  if (flags.has('raw')) return yield* sendRaw(kubectl, 'DELETE');
   const output = flags.text('output');
   if (output !== '' && output !== 'name')
     throw wrong(`unexpected -o output mode: ${output}. We only support '-o name'`);

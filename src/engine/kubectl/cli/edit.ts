@@ -2,6 +2,7 @@ import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import { kindOf } from '../../kinds/index.ts';
 import { type Run, random, readFile, runCommand, writeFile } from '../../laptop/program.ts';
 import { type Failure, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
@@ -91,7 +92,7 @@ function* save(kubectl: Kubectl, list: readonly Found[], text: string, file: str
     const { apiVersion, kind, metadata } = found.object;
     if (object.apiVersion !== apiVersion || object.kind !== kind || object.metadata.name !== metadata.name)
       throw kept(kubectl, file, 'At least one of apiVersion, kind and name was changed');
-    const contentType = 'application/strategic-merge-patch+json';
+    const contentType = `application/${kindOf(object) ? 'strategic-' : ''}merge-patch+json`;
     const body = patchBetween(found, after) ?? {};
     if (kubectl.flags.isOn('output-patch')) kubectl.out(`Patch: ${JSON.stringify(body)}\n`);
     const subresource = kubectl.flags.text('subresource');

@@ -45,5 +45,6 @@ function invalid(message: string, details: Status['details']): string {
 export function joined(failures: readonly Failure[]): Failure | undefined {
   const [first] = failures;
   if (failures.length < 2) return first;
-  return new Failure([...new Set(failures.map(({ message }) => message))].join('\n'));
+  // Of several, none begins with "error:".
+  return new Failure(failures.map(({ message }) => message.replace(/^error: /, '')).join('\n'));
 }

@@ -12,6 +12,8 @@ import { kustomize } from './kustomize.ts';
 /** An object of a file, with where it belongs. */
 export interface Manifest {
   readonly object: KubernetesObject;
+  /** As the file has it, without the namespace that was filled in. */
+  readonly written: KubernetesObject;
   readonly resource: Resource;
   /** '' for what belongs to no namespace. */
   readonly namespace: string;
@@ -149,7 +151,7 @@ export function* placed(kubectl: Kubectl, object: KubernetesObject, source: stri
     throw wrong(
       `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}" from ${JSON.stringify(source)}: no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`,
     );
-  if (!resource.namespaced) return { object, resource, namespace: '', source };
+  if (!resource.namespaced) return { object, written: object, resource, namespace: '', source };
   const wanted = yield* kubectl.namespace();
   const own = metadata?.namespace;
   if (own && own !== wanted && kubectl.flags.has('namespace'))
@@ -157,5 +159,5 @@ export function* placed(kubectl: Kubectl, object: KubernetesObject, source: stri
       `the namespace from the provided object ${JSON.stringify(own)} does not match the namespace ${JSON.stringify(wanted)}. You must pass '--namespace=${own}' to perform this operation.`,
     );
   const namespace = own || wanted;
-  return { object: { ...object, metadata: { ...metadata, namespace } }, resource, namespace, source };
+  return { object: { ...object, metadata: { ...metadata, namespace } }, written: object, resource, namespace, source };
 }

@@ -57,6 +57,11 @@ export class Flags {
     return this.given.get(name) ?? [];
   }
 
+  /** All that were given, in their long form. */
+  spelled(): string[] {
+    return [...this.given].flatMap(([name, values]) => values.map((value) => `--${name}=${value}`));
+  }
+
   /** In milliseconds. */
   duration(name: string): number | undefined {
     const text = this.text(name);

@@ -51,6 +51,10 @@ export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: Ta
   };
   if (flags.has('filename') || flags.has('kustomize')) {
     const manifests = yield* manifestsOf(kubectl);
+    if (flags.isOn('local')) {
+      const own = manifests.map(({ written, ...one }) => ({ ...one, object: written, name: written.metadata?.name }));
+      return ended(own, own.length === 1, []);
+    }
     for (const { resource, namespace, object, source } of manifests)
       yield* look({ resource, namespace, name: object.metadata.name, source });
     return ended(list, manifests.length === 1, failures);

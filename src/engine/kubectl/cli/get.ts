@@ -1,13 +1,17 @@
 import { findAll, parseJsonPath } from '../../api/jsonpath.ts';
 import type { KubernetesObject } from '../../api/object.ts';
-import { apiCallOf } from '../../laptop/http.ts';
+import { compareQuantities, parseQuantity } from '../../api/quantity.ts';
+import type { Answer as Reply } from '../../client/messages.ts';
+import { age } from '../../kinds/age.ts';
 import { close, next, open, type Run } from '../../laptop/program.ts';
-import { type Resource, singularName } from './discovery.ts';
+import { numberAt } from './describe/at.ts';
+import { fullName, type Resource, singularName } from './discovery.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { type Printer, printerOf, relaxed } from './print/printer.ts';
 import { type Row, type Table, type TableOptions, TablePrinter } from './print/table.ts';
+import { sendRaw } from './raw.ts';
 import { pathOfTarget, type Target, type Targets, targetsOf } from './targets.ts';
 
 const TABLE =
@@ -16,8 +20,7 @@ const TABLE =
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/get/get.go */
 export function* get(kubectl: Kubectl): Run {
   const { flags } = kubectl;
-  const raw = flags.text('raw');
-  if (raw !== '') return yield* getRaw(kubectl, raw);
+  if (flags.has('raw')) return yield* sendRaw(kubectl, 'GET');
   if (kubectl.args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw kubectl.nothingNamed();
   const printer = yield* printerOf(kubectl, true);
   if (printer !== undefined && flags.isOn('show-labels'))
@@ -25,12 +28,6 @@ export function* get(kubectl: Kubectl): Run {
   const targets = yield* wantedOf(kubectl);
   if (flags.isOn('watch') || flags.isOn('watch-only')) return yield* watch(kubectl, targets, printer);
   return printer === undefined ? yield* printTables(kubectl, targets) : yield* printObjects(kubectl, targets, printer);
-}
-
-function* getRaw(kubectl: Kubectl, raw: string): Run {
-  const body = yield* kubectl.call<unknown>(apiCallOf({ method: 'GET', path: raw, headers: {} }));
-  kubectl.out(typeof body === 'string' ? body : `${JSON.stringify(body)}\n`);
-  return 0;
 }
 
 /** From the command line, or from files. */
@@ -72,11 +69,53 @@ function* readAll<Answer extends { readonly metadata?: object }>(
   const query = { ...queryOf(kubectl, target), ...more };
   const pieces: Answer[] = [];
   for (let rest = ''; ; ) {
-    const piece = yield* kubectl.get<Answer>(path, rest === '' ? query : { ...query, continue: rest }, accept);
+    const answer = yield* kubectl.ask({
+      method: 'GET',
+      path,
+      query: rest === '' ? query : { ...query, continue: rest },
+      ...(accept && { accept }),
+    });
+    if (answer.status >= 400) throw listRefusal(target, query, answer);
+    const piece = (
+      accept === TABLE ? asTable(answer.body as ObjectList, kubectl.invocation.now()) : answer.body
+    ) as Answer;
     pieces.push(piece);
     rest = target.name === undefined ? ((piece.metadata as { continue?: string } | undefined)?.continue ?? '') : '';
     if (rest === '') return pieces;
   }
+}
+
+/** Source: staging/src/k8s.io/cli-runtime/pkg/resource/helper.go (EnhanceListError), selector.go */
+function listRefusal({ resource, name }: Target, query: Record<string, string>, answer: Reply): Failure {
+  const status = statusOf(answer);
+  if (name !== undefined || (answer.status !== 400 && answer.status !== 404)) return refusalOf(status);
+  const { labelSelector = '', fieldSelector = '' } = query;
+  const what = `"${resource.group}/${resource.version}, Resource=${resource.plural}"`;
+  const doing =
+    labelSelector || fieldSelector
+      ? `find ${what} that match label selector ${JSON.stringify(labelSelector)}, field selector ${JSON.stringify(fieldSelector)}`
+      : `list ${what}`;
+  const asked = typeof answer.body === 'string' ? ` (get ${fullName(resource)})` : '';
+  return refusalOf({ ...status, message: `Unable to ${doing}: ${status.message}${asked}` });
+}
+
+/** For what a server sends as it is, though a table was asked for. */
+function asTable(answer: ObjectList, now: number): unknown {
+  if (answer.kind === 'Table') return answer;
+  const isScale = answer.kind === 'Scale';
+  const rows = (answer.items ?? [answer]).map((object) => {
+    const { name, creationTimestamp } = object.metadata ?? {};
+    const more = isScale
+      ? [numberAt(object, 'spec.replicas'), numberAt(object, 'status.replicas')]
+      : [age(creationTimestamp, now)];
+    return { object, cells: [name, ...more] };
+  });
+  const names = isScale ? ['Name', 'Desired', 'Available'] : ['Name', 'Age'];
+  return {
+    kind: 'Table',
+    rows,
+    columnDefinitions: names.map((name, i) => ({ name, priority: 0, format: i === 0 ? 'name' : '' })),
+  };
 }
 
 function* printTables(kubectl: Kubectl, { list }: Targets): Run {
@@ -139,6 +178,8 @@ function sorted(rows: readonly Row[], by: string): Row[] {
 function compare(a: unknown, b: unknown): number {
   if (a === undefined || b === undefined) return a === b ? 0 : a === undefined ? -1 : 1;
   if (typeof a === 'number' && typeof b === 'number') return a - b;
+  if ([a, b].every((one) => typeof parseQuantity(String(one)) !== 'string'))
+    return compareQuantities(String(a), String(b));
   return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0;
 }
 

@@ -58,7 +58,12 @@ export function* label(kubectl: Kubectl): Run {
       if (!(key in before)) kubectl.out(`label ${JSON.stringify(key)} not found.\n`);
     const record = recordOf(kubectl);
     const changes = { ...set, ...Object.fromEntries(removed.map((key) => [key, null])) };
-    const metadata = { [field]: changes, ...(record && { annotations: { ...(isLabel ? {} : changes), ...record } }) };
+    const version = flags.has('resource-version') && { resourceVersion: flags.text('resource-version') };
+    const metadata = {
+      [field]: changes,
+      ...version,
+      ...(record && { annotations: { ...(isLabel ? {} : changes), ...record } }),
+    };
     const done = isLabel ? doneTo(before, set, removed, flags.isOn('overwrite')) : 'annotated';
     if (dryRun === 'client') {
       report(changed(object, field, set, removed), done);

@@ -9,9 +9,9 @@ import { parseYaml } from '../../api/yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
 import type { Run } from '../../laptop/program.ts';
 import { readFile } from '../../laptop/program.ts';
-import { wrong } from './failure.ts';
+import { refusalOf, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
-import type { Kubectl } from './kubectl.ts';
+import { type Kubectl, statusOf } from './kubectl.ts';
 import { recordOf } from './record.ts';
 import { dryRunOf, reporterOf, writeQuery } from './writing.ts';
 
@@ -42,7 +42,13 @@ export function* patch(kubectl: Kubectl): Run {
       continue;
     }
     const { fieldValidation: _, ...query } = writeQuery(kubectl, dryRun);
-    let after = yield* kubectl.call({ method: 'PATCH', path, query, contentType, body });
+    const answer = yield* kubectl.ask({ method: 'PATCH', path, query, contentType, body });
+    if (answer.status === 415)
+      throw wrong(
+        `${contentType} is not supported by ${before.apiVersion}, Kind=${before.kind}: ${statusOf(answer).message}`,
+      );
+    if (answer.status >= 400) throw refusalOf(statusOf(answer));
+    let after = answer.body as KubernetesObject;
     const annotations = recordOf(kubectl);
     if (annotations !== undefined)
       after = yield* kubectl.call({

@@ -2,9 +2,9 @@ import type { KubernetesObject } from '../../api/object.ts';
 import type { Kubectl } from './kubectl.ts';
 
 /** What `--record` leaves at an object: the command that changed it. */
-export function recordOf({ flags, invocation }: Kubectl): Readonly<Record<string, string>> | undefined {
+export function recordOf({ flags, command, args }: Kubectl): Readonly<Record<string, string>> | undefined {
   if (!flags.isOn('record')) return undefined;
-  const words = invocation.argv.map((word) => (word === '--record' ? '--record=true' : word));
+  const words = ['kubectl', command, ...args, ...flags.spelled()];
   return { 'kubernetes.io/change-cause': words.join(' ') };
 }
 

@@ -6,11 +6,13 @@ import { Failure, joined, wrong } from './failure.ts';
 import { type Manifest, manifestsOf } from './files.ts';
 import { pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
+import { sendRaw } from './raw.ts';
 import { recordOf } from './record.ts';
 import { type DryRun, dryRunOf, reporterOf, saved, writeQuery } from './writing.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/replace/replace.go */
 export function* replace(kubectl: Kubectl): Run {
+  if (kubectl.flags.has('raw')) return yield* sendRaw(kubectl, 'PUT');
   const { flags } = kubectl;
   const isForced = flags.isOn('force');
   const grace = flags.number('grace-period') ?? -1;

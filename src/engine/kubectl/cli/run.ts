@@ -6,7 +6,7 @@ import { removeOne } from './delete.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { pairsOf } from './expose.ts';
 import { Failure, wrong } from './failure.ts';
-import { object as made } from './generate/workloads.ts';
+import { object as made, needed } from './generate/workloads.ts';
 import type { Kubectl } from './kubectl.ts';
 import { overridden } from './overrides.ts';
 import { defaultContainer, type PodContainer } from './pods.ts';
@@ -20,9 +20,8 @@ const RESTARTS = ['Always', 'OnFailure', 'Never'];
 export function* run(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   const [name] = args;
+  const image = needed(kubectl, 'image');
   if (name === undefined || flags.dash === 0) throw kubectl.usage('NAME is required for run');
-  const image = flags.text('image');
-  if (image === '') throw wrong('--image is required');
   if (!/^[\w][\w.:/@-]*$/.test(image))
     throw wrong(`Invalid image name ${JSON.stringify(image)}: invalid reference format`);
   const isInteractive = flags.isOn('stdin');

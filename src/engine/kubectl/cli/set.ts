@@ -1,5 +1,6 @@
 import type { Container, PodSpec } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
+import { kindOf } from '../../kinds/index.ts';
 import type { Run } from '../../laptop/program.ts';
 import type { JsonMap } from '../patch-type.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
@@ -8,7 +9,7 @@ import { type Found, objectsFound, pathOf } from './found.ts';
 import { limitsOf } from './generate/policies.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { parsePairs, splitPairs } from './pairs.ts';
-import { recordOf } from './record.ts';
+import { recorded } from './record.ts';
 import { dryRunOf, reporterOf, writeQuery } from './writing.ts';
 
 /** What one of the commands does to a pod's spec, wherever in an object it stands. */
@@ -113,12 +114,11 @@ export function changePodSpec(object: KubernetesObject, change: (spec: PodSpec) 
 export function* changeAll(kubectl: Kubectl, { named, done, what, change }: Change): Run {
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
-  const { list, failure } = yield* objectsFound(kubectl, named);
+  const { list, failure } = yield* objectsFound(kubectl, named, { allowsAll: kubectl.command.startsWith('rollout') });
   const failures = failure === undefined ? [] : [failure];
   for (const one of list) {
-    const annotations = recordOf(kubectl);
     try {
-      const after = annotated(change(one.object), annotations);
+      const after = recorded(kubectl, change(one.object));
       const body = patchBetween(one, after);
       if (body === undefined) continue;
       if (dryRun === 'client') {
@@ -140,19 +140,8 @@ export function* changeAll(kubectl: Kubectl, { named, done, what, change }: Chan
   return 0;
 }
 
-function annotated(
-  object: KubernetesObject,
-  annotations: Readonly<Record<string, string>> | undefined,
-): KubernetesObject {
-  if (annotations === undefined) return object;
-  return {
-    ...object,
-    metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...annotations } },
-  };
-}
-
 /** The strategic merge patch from what the server has to what it shall have; undefined: nothing changes. */
 export function patchBetween({ object }: Pick<Found, 'object'>, after: KubernetesObject): object | undefined {
   const before = object as unknown as JsonMap;
-  return threeWayPatch(object.kind, before, after as unknown as JsonMap, before);
+  return threeWayPatch(kindOf(object) ? object.kind : '', before, after as unknown as JsonMap, before);
 }

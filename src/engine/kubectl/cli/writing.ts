@@ -1,4 +1,3 @@
-import { log } from './verbose.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { Call } from '../../client/messages.ts';
 import type { Run } from '../../laptop/program.ts';
@@ -6,15 +5,22 @@ import { withLastApplied } from '../last-applied.ts';
 import { wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { nameOf, printerOf } from './print/printer.ts';
+import { log } from './verbose.ts';
 
 /** Whether a change is made, or only shown: as kubectl would ask for it, or as the server would make it. */
 export type DryRun = 'none' | 'client' | 'server';
 
 export function dryRunOf(kubectl: Kubectl): DryRun {
   const text = kubectl.flags.text('dry-run') || 'none';
+  if (kubectl.flags.isOn('local')) return 'client';
   if (text === 'none' || text === 'client' || text === 'server') return text;
   if (text === 'unchanged') {
-    log(kubectl.invocation, 'W', 'helpers.go:720', '--dry-run is deprecated and can be replaced with --dry-run=client.');
+    log(
+      kubectl.invocation,
+      'W',
+      'helpers.go:720',
+      '--dry-run is deprecated and can be replaced with --dry-run=client.',
+    );
     return 'client';
   }
   if (text !== 'true' && text !== 'false')
@@ -25,12 +31,11 @@ export function dryRunOf(kubectl: Kubectl): DryRun {
   return instead;
 }
 
-
-
 /** Says what was done with an object: in words, or as `-o` asks. */
 export function* reporterOf(kubectl: Kubectl, dryRun: DryRun): Run<(object: KubernetesObject, done: string) => void> {
   const print = yield* printerOf(kubectl);
-  const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
+  const suffix =
+    dryRun === 'none' || !kubectl.flags.has('dry-run') ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
   return (object, done) => kubectl.out(print === undefined ? `${nameOf(object)} ${done}${suffix}\n` : print(object));
 }
 

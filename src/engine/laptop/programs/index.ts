@@ -18,6 +18,7 @@ Tab completes, the arrows bring back lines, Ctrl-C stops.
 `;
 
 const says = (text: string, code = 0): Program =>
+  // biome-ignore lint/correctness/useYield: every program is a generator, also one that asks for nothing
   function* (invocation) {
     if (code === 0) invocation.out(text);
     else invocation.err(`${invocation.argv[0]}: ${text}\n`);
@@ -50,4 +51,5 @@ export const PROGRAMS: Programs = {
   vim: editor,
   watch: Object.assign(watch, { interrupted: 0 }),
   wget,
+  whoami: (invocation) => says(invocation.host ? 'root\n' : 'user\n')(invocation),
 };

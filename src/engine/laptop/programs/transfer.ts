@@ -1,3 +1,4 @@
+import type { Answer, Call } from '../../client/messages.ts';
 import { isApiServer, userIn } from '../credentials.ts';
 import type { HttpReply, HttpRequest } from '../errands.ts';
 import { apiCallOf, apiReplyOf, download } from '../http.ts';
@@ -12,7 +13,8 @@ export interface Url {
 
 /** Reads an address as people type it, with or without its scheme. */
 export function urlOf(text: string): Url | undefined {
-  const [, scheme = 'http', host, port, path = ''] = /^(?:(https?):\/\/)?([\w.-]+)(?::(\d*))?([/?].*)?$/.exec(text) ?? [];
+  const [, scheme = 'http', host, port, path = ''] =
+    /^(?:(https?):\/\/)?([\w.-]+)(?::(\d*))?([/?].*)?$/.exec(text) ?? [];
   if (host === undefined || Number(port) > 65_535) return undefined;
   return { scheme, host, port: Number(port || (scheme === 'https' ? 443 : 80)), path: path.replace(/^\/?/, '/') };
 }
@@ -44,14 +46,20 @@ export function* transfer(invocation: Invocation, url: Url, asked: HttpRequest, 
   return reply ?? { failure: 'silence' };
 }
 
-/** What comes in pieces is printed as it comes. */
 function* askApi(invocation: Invocation, asked: HttpRequest, as: Identity): Run<HttpReply> {
   const call = apiCallOf(asked);
-  if (!/[?&](watch|follow)\b/.test(asked.path)) return apiReplyOf(yield* request(call, as));
+  const answer = /[?&](watch|follow)\b/.test(asked.path)
+    ? yield* followApi(invocation, call, as)
+    : yield* request(call, as);
+  return answer ? apiReplyOf(answer) : { status: 200, text: '' };
+}
+
+/** Prints what comes in pieces as it comes; gives the answer that ends it, if there is one. */
+export function* followApi(invocation: Invocation, call: Call, as: Identity): Run<Answer | undefined> {
   yield* open(call, as);
   for (;;) {
     const happening = yield* next();
-    if (happening.type === 'end') return happening.answer ? apiReplyOf(happening.answer) : { status: 200, text: '' };
+    if (happening.type === 'end') return happening.answer;
     if (happening.type === 'data') invocation.out(happening.text);
     if (happening.type === 'events') for (const event of happening.events) invocation.out(`${JSON.stringify(event)}\n`);
   }

@@ -1,7 +1,7 @@
 import { goJson } from '../../../api/go-json.ts';
 import { goValue } from '../../../api/go-value.ts';
-import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from '../../../api/jsonpath.ts';
 import { goYaml } from '../../../api/go-yaml.ts';
+import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from '../../../api/jsonpath.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
 import { without } from '../../../api/share.ts';
 import { absolute } from '../../../laptop/paths.ts';
@@ -52,7 +52,7 @@ export function* printerOf(kubectl: Kubectl, isGet = false): Run<Printer | undef
     const custom = isGet ? ['custom-columns', 'custom-columns-file', 'wide'] : [];
     const allowed = isGet ? [...TEXTS, ...TEMPLATES, ...custom] : [...TEXTS, ...TEMPLATES];
     throw wrong(
-      `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: ${allowed.join(',')}`,
+      `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: ${allowed.sort().join(',')}`,
     );
   }
   const text = yield* textFor(kubectl, format, given ?? template);
