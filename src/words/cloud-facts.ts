@@ -11,6 +11,7 @@ export type CloudDeed =
   | 'CreateDisk'
   | 'DeleteDisk'
   | 'AttachDisk'
+  | 'ResizeDisk'
   | 'DetachDisk';
 
 export type CloudFaultName =

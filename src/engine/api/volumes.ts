@@ -16,6 +16,20 @@ export const LOCAL_PATH = 'rancher.io/local-path';
 export const LOCAL_PATH_NAMESPACE = 'local-path-storage';
 export const LOCAL_PATH_ACCOUNT = 'local-path-provisioner-service-account';
 
+/** The CSI driver of the cloud's disks. */
+export const DISK_DRIVER = 'disk.csi.cloud.example';
+export const DISKS_PER_MACHINE = 16;
+/** Source: pkg/controller/volume/attachdetach/attach_detach_controller.go (ReconcilerMaxWaitForUnmountDuration) */
+export const FORCED_DETACH_MS = 360_000;
+
+/** The cloud's name for the disk behind a volume, if it is one. */
+export const diskOf = ({ spec: { csi } }: PersistentVolume): string | undefined =>
+  csi?.driver === DISK_DRIVER ? csi.volumeHandle : undefined;
+
+/** What a Node's status calls a driver's volume. */
+export const attachedNameOf = ({ spec: { csi } }: PersistentVolume): string =>
+  `kubernetes.io/csi/${csi?.driver}^${csi?.volumeHandle}`;
+
 /** The name of the class of a claim or a volume, '' for none; the old annotation wins over the field. */
 export function classNameOf({ metadata, spec }: PersistentVolume | PersistentVolumeClaim): string {
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName ?? '';

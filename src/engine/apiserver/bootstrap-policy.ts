@@ -43,6 +43,7 @@ export const CONTROLLER_ROLES: Readonly<Record<string, string>> = {
   'node-controller': `cdglpuw /nodes;pu /nodes/status;pu /pods/status;dglw /pods;glw coordination.k8s.io/leases;${EVENTS}`,
   'node-ipam-controller': `glpuw /nodes;pu /nodes/status;${EVENTS}`,
   'attachdetach-controller': `lw /persistentvolumes,persistentvolumeclaims,pods;glw /nodes;pu /nodes/status;gcdlw storage.k8s.io/volumeattachments;glw storage.k8s.io/csidrivers;${EVENTS}`,
+  'csi-disk-controller': `cud /persistentvolumes;up /persistentvolumeclaims,persistentvolumeclaims/status;u storage.k8s.io/volumeattachments,volumeattachments/status;${EVENTS}`,
   'ephemeral-volume-controller': `glw /pods;u /pods/finalizers;glwc /persistentvolumeclaims;${EVENTS}`,
   'expand-controller': `glwup /persistentvolumes;up /persistentvolumeclaims/status;glw /persistentvolumeclaims;${EVENTS}`,
   'persistent-volume-binder': `glwucd /persistentvolumes;u /persistentvolumes/status,persistentvolumeclaims/status;glwu /persistentvolumeclaims;glwcd /pods;glw storage.k8s.io/storageclasses;${EVENTS}`,

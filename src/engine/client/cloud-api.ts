@@ -52,6 +52,7 @@ export type CloudOperation =
   | { readonly action: 'ListRoutes'; readonly name: string }
   | { readonly action: 'CreateRoute' | 'AttachDisk' | 'DetachDisk'; readonly name: string; readonly machine: string }
   | { readonly action: 'CreateDisk'; readonly name: string; readonly zone: string; readonly sizeGiB: number }
+  | { readonly action: 'ResizeDisk'; readonly name: string; readonly sizeGiB: number }
   /** `service`: `namespace/name` of the Service that it is for. */
   | { readonly action: 'GetLoadBalancer' | 'DeleteLoadBalancer'; readonly name: string; readonly service: string }
   | {

@@ -1,3 +1,4 @@
+import { DISKS_PER_MACHINE } from '../api/volumes.ts';
 import type { CloudAction, CloudOperation, CloudRoute } from '../client/cloud-api.ts';
 import type { Limited } from './messages.ts';
 import { type CloudState, instanceOf, QUOTAS, type Refused, troublesOf } from './state.ts';
@@ -17,7 +18,6 @@ const BALANCER_MS = 15_000;
 const CHANGE_MS = 3_000;
 const ROUTE_MS = 2_000;
 const DISK_MS = 4_000;
-const DISKS_PER_MACHINE = 16;
 
 /** Load balancers get addresses of a range that is set aside for documentation (RFC 5737). */
 export const PUBLIC_PREFIX = '198.51.100.';
@@ -87,10 +87,19 @@ export const OPERATIONS: { readonly [Action in CloudAction]: Operation<Asked<Act
     },
     finish: ({ disks }, { name }) => disks.get(name),
   },
+  ResizeDisk: {
+    begin: () => DISK_MS,
+    finish({ disks }, { name, sizeGiB }) {
+      const disk = disks.get(name);
+      if (disk && disk.sizeGiB < sizeGiB) disks.set(name, { ...disk, sizeGiB });
+      return disks.get(name);
+    },
+  },
   DeleteDisk: {
-    begin({ disks }, { name }) {
+    begin({ disks, contents }, { name }) {
       const machine = disks.get(name)?.machine;
       if (machine !== undefined) return inUse(`disk ${name} is attached to ${machine}`);
+      contents.delete(name);
       return disks.delete(name) ? DISK_MS : 0;
     },
     finish: () => ({}),

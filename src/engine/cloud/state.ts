@@ -1,5 +1,6 @@
 import type { BalancerSpec, CloudRequest, CloudRoute, Disk, Instance } from '../client/cloud-api.ts';
 import { type Limiter, newLimiter } from '../client/limiter.ts';
+import type { DiskContent } from '../cri/disks.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 import type { Address } from '../kernel/types.ts';
 import { prefixOf } from '../network/routes.ts';
@@ -42,11 +43,18 @@ export interface Work {
 /** A trouble, and the message that told of it. */
 export type KnownTrouble = Trouble & { readonly since: number };
 
+/** What is on a disk, and the machine that read it last. */
+interface Stored {
+  readonly content: DiskContent;
+  readonly machine: string;
+}
+
 export interface CloudState {
   readonly instances: Table<Instance>;
   readonly balancers: Table<Balancer>;
   readonly routes: Table<CloudRoute & { readonly isReady: boolean }>;
   readonly disks: Table<Disk>;
+  readonly contents: Table<Stored>;
   readonly checks: Table<Check>;
   /** By the id of the request's message. */
   readonly work: Table<Work>;
@@ -70,6 +78,7 @@ const newRoutes = defineTable<CloudRoute & { readonly isReady: boolean }>('cloud
   machine: ({ machine }) => machine,
 });
 const newDisks = defineTable<Disk>('cloud/disks', { machine: ({ machine }) => machine });
+const newContents = defineTable<Stored>('cloud/contents');
 const newChecks = defineTable<Check>('cloud/checks');
 const newWork = defineTable<Work>('cloud/work');
 const newTroubles = defineTable<KnownTrouble>('cloud/troubles');
@@ -86,6 +95,7 @@ export function createCloud(config: CloudConfig, disk: unknown): CloudState {
     balancers: newBalancers(),
     routes: newRoutes(),
     disks: newDisks(),
+    contents: newContents(),
     checks: newChecks(),
     limiter: newLimiter(CALLS_PER_SECOND, CALLS_AT_ONCE),
     addressesGiven: 0,

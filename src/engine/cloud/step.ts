@@ -1,5 +1,6 @@
 import type { CloudRequest, CloudResponse } from '../client/cloud-api.ts';
 import { reserve } from '../client/limiter.ts';
+import type { DiskAccess } from '../cri/disks.ts';
 import {
   type Address,
   type Effect,
@@ -12,12 +13,13 @@ import {
   timer,
 } from '../kernel/types.ts';
 import type { HealthChecked } from '../network/messages.ts';
+import { accessDisk } from './disk-contents.ts';
 import { CHECK_TIMER, checkAll, checked, planChecks } from './health-checks.ts';
 import type { FaultCloud, FaultRoute } from './messages.ts';
 import { detach, notFound, OPERATIONS, type Operation } from './operations.ts';
 import { type CloudState, type Refused, troublesOf, type Work } from './state.ts';
 
-type CloudBody = StartBody | TimerBody | CloudRequest | HealthChecked | FaultCloud | FaultRoute;
+type CloudBody = StartBody | TimerBody | CloudRequest | DiskAccess | HealthChecked | FaultCloud | FaultRoute;
 
 /** Every answer takes from this to twice as long, beside the work itself. */
 const LATENCY_MS = 80;
@@ -34,6 +36,9 @@ export const step: Step<CloudState, CloudBody> = (state, { body, from, cause }, 
       return body.key === CHECK_TIMER ? checkAll(state, env) : finish(state, body.key, env);
     case 'healthChecked':
       return checked(state, hostOf(from), body, env);
+    case 'readDisk':
+    case 'writeDisk':
+      return accessDisk(state, body, from);
     case 'faultCloud':
       noteTrouble(state, body, cause);
       return [];

@@ -31,7 +31,8 @@ export function cloudAccounts(): KubernetesObject[] {
   const objects: object[] = [
     clusterRole(manager, [
       events,
-      rule(['nodes', 'services'], ['list', 'watch']),
+      rule(['nodes', 'services', 'persistentvolumeclaims', 'persistentvolumes'], ['list', 'watch']),
+      rule(['storageclasses', 'volumeattachments'], ['list', 'watch'], 'storage.k8s.io'),
       rule(['leases'], ['create', 'get', 'update'], 'coordination.k8s.io'),
     ]),
     { ...binding(manager, manager, ''), subjects: [{ apiGroup: RBAC, kind: 'User', name: manager }] },

@@ -1,8 +1,10 @@
 import type { Node, PersistentVolume, PersistentVolumeClaim, Volume } from '../api/generated/types.ts';
-import { claimNameOf } from '../api/volumes.ts';
+import { claimNameOf, diskOf } from '../api/volumes.ts';
 import type { Answer } from '../client/index.ts';
 import { failureOf } from '../client/writes.ts';
+import { mountPointOf } from '../cri/disks.ts';
 import { matchesTerm } from './admission.ts';
+import { unmountIfUnused } from './disks.ts';
 import { ask, type Kubelet } from './kubelet.ts';
 import { type ClaimLookup, newClaims, type PodWorker } from './state.ts';
 import { syncSoon } from './work.ts';
@@ -72,7 +74,7 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
   const node = client.informers.node?.objects.get(config.name) as Node | undefined;
   if (node && nodeAffinity?.required?.nodeSelectorTerms.every((term) => !matchesTerm(term, node)))
     return `MountVolume.NodeAffinity check ${failed} no matching NodeSelectorTerms`;
-  if (csi === undefined) return undefined;
+  if (csi === undefined || (diskOf(volume) && config.isInCloud)) return undefined;
   return `MountVolume.MountDevice ${failed} kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name ${csi.driver} not found in the list of registered CSI drivers`;
 }
 
@@ -81,11 +83,12 @@ export function claimPathOf({ state }: Kubelet, { uid }: PodWorker, { name }: Vo
   const volume = state.claims?.get(`${uid}/${name}`)?.volume;
   if (volume === undefined) return undefined;
   const { hostPath, local } = volume.spec;
-  return (hostPath ?? local)?.path.replace(/(.)\/+$/, '$1') ?? `/var/lib/kubelet/plugins/${volume.metadata.name}`;
+  return (hostPath ?? local)?.path.replace(/(.)\/+$/, '$1') ?? mountPointOf(diskOf(volume) ?? volume.metadata.name);
 }
 
 /** A pod that has ended needs its volumes no longer. */
-export function releaseClaims({ state: { claims } }: Kubelet, { uid }: PodWorker): void {
+export function releaseClaims(k: Kubelet, { uid }: PodWorker): void {
+  const { claims } = k.state;
   if (claims === undefined) return;
-  for (const key of [...claims.keysBy('pod', uid)]) claims.delete(key);
+  for (const key of [...claims.keysBy('pod', uid)]) unmountIfUnused(k, claims.delete(key) as ClaimLookup);
 }

@@ -2,6 +2,7 @@ import type { Node, NodeCondition, NodeStatus } from '../api/generated/types.ts'
 import type { KubernetesObject } from '../api/object.ts';
 import { deepEqual } from '../api/share.ts';
 import type { Answer } from '../client/index.ts';
+import { disksInUse } from './disks.ts';
 import { after, ask, type Kubelet, nodeEvent, PATCH_TYPE } from './kubelet.ts';
 import { startLease } from './lease.ts';
 import { bootID, initialNode, nodeStatus, wantedConditions } from './node-content.ts';
@@ -90,7 +91,10 @@ export function sendNodeStatus(k: Kubelet): void {
   }
   const wanted = nodeStatus(k, stored.status);
   const old = stored.status?.conditions ?? [];
+  const inUse = disksInUse(k);
+  const hasSameDisks = deepEqual(stored.status?.volumesInUse ?? [], inUse);
   const isSame =
+    hasSameDisks &&
     (wanted.conditions ?? []).every(({ type, status, reason, message }) =>
       old.some((one) => one.type === type && one.status === status && one.reason === reason && one.message === message),
     ) &&
@@ -105,6 +109,7 @@ export function sendNodeStatus(k: Kubelet): void {
     conditions,
   };
   if (!deepEqual(stored.status?.images ?? [], images)) status.images = images;
+  if (!hasSameDisks) status.volumesInUse = inUse;
   for (const [field, value] of Object.entries(rest)) {
     if (field !== 'addresses' && !deepEqual(stored.status?.[field as keyof NodeStatus], value)) status[field] = value;
   }

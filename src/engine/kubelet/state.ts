@@ -99,6 +99,8 @@ export interface ClaimLookup {
   readonly claim?: PersistentVolumeClaim;
   readonly volume?: PersistentVolume;
   readonly problem?: string;
+  /** Of a disk. */
+  readonly isMounted?: true;
 }
 
 export const newClaims = defineTable<ClaimLookup>('kubelet/claims', { pod: ({ pod }) => pod });

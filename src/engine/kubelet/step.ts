@@ -1,9 +1,11 @@
 import type { Node, Pod } from '../api/generated/types.ts';
 import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../client/index.ts';
 import type { KubeletRequest, StreamData, StreamInput } from '../client/kubelet-api.ts';
+import type { DiskMounted } from '../cri/disks.ts';
 import type { ContainerEvent, CriResponse, MemoryNotification, PullProgress, RuntimeStatus } from '../cri/messages.ts';
 import type { Body, ConnectionRefusedBody, Message, Step, TimerBody } from '../kernel/types.ts';
 import { claimAnswered } from './claims.ts';
+import { diskMounted, lookForDisks } from './disks.ts';
 import { evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
 import type { Kubelet, Tag } from './kubelet.ts';
@@ -92,6 +94,9 @@ function fromRuntime(k: Kubelet, { body }: Message): void {
     case 'containerEvent':
       containerEvent(k, body as ContainerEvent);
       break;
+    case 'diskMounted':
+      diskMounted(k, body as DiskMounted);
+      break;
     case 'pullProgress':
       pullProgress(k, body as PullProgress);
       break;
@@ -115,6 +120,7 @@ function observe(k: Kubelet, { informer, type, object, old }: Delta): void {
     case 'node':
       if (type === 'delete') k.state.kept.delete('node');
       else nodeObserved(k, object as unknown as Node, old as unknown as Node | undefined);
+      lookForDisks(k);
       break;
     case 'services':
       k.state.serviceEnv.delete(object.metadata.namespace ?? '');

@@ -9,6 +9,7 @@ import type {
 import { beginContainer } from './begin-container.ts';
 import { claimsAreKnown } from './claims.ts';
 import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';
+import { disksAreMounted } from './disks.ts';
 import { hashOf } from './hash.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
 import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
@@ -67,6 +68,7 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
     after(k, `mount/${worker.uid}`, delay);
     return;
   }
+  if (!disksAreMounted(k, worker)) return;
   // A wrong clock makes a new container look older than the kubelet, as if it had been ready all the time.
   if (startProbes(k, worker)) worker = refreshStatus(k, worker);
   const actions = computePodActions(observedOf(k, worker));

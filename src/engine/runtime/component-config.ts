@@ -1,4 +1,4 @@
-import { LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from '../api/volumes.ts';
+import { DISK_DRIVER, LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from '../api/volumes.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 
 /**
@@ -30,7 +30,7 @@ export function componentProcess(
           serviceSubnet: flag('service-cluster-ip-range', machine.serviceSubnet),
           etcd: etcdServers(flag('etcd-servers', ''), machine),
           ...(machine.apiServer !== local && { isOneOfMany: true }),
-          provisioner: LOCAL_PATH,
+          provisioner: machine.isInCloud ? DISK_DRIVER : LOCAL_PATH,
         },
       };
     case 'kube-controller-manager':

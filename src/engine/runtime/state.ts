@@ -1,6 +1,7 @@
 import type { StreamInput } from '../client/kubelet-api.ts';
 import type { ApiResponse } from '../client/messages.ts';
 import type { CniConfig, CniResult } from '../cri/cni.ts';
+import type { DiskContent, DiskMount, DiskRead } from '../cri/disks.ts';
 import type { RuntimeFault } from '../cri/faults.ts';
 import type {
   ContainerConfig,
@@ -117,6 +118,8 @@ export type LogChunk = readonly (readonly [at: number, text: string])[];
 
 /** containerd: images, sandboxes, containers. */
 export interface ContainerdState {
+  /** The cloud's disks that are mounted, each with what was last written to it. */
+  disks?: Readonly<Record<string, DiskContent>>;
   readonly config: MachineConfig;
   /** Boot of the machine that the tables belong to. */
   readonly boots: number;
@@ -172,6 +175,8 @@ export interface Ask {
 }
 
 export type ContainerdBody =
+  | DiskMount
+  | DiskRead
   | CriRequest
   | WriteVolume
   | RuntimeFault
@@ -210,6 +215,7 @@ const newAsks = defineTable<Ask>('containerd/asks');
 
 /** What is on the machine's disk: everything, as the shims keep running when containerd is stopped. */
 export interface ContainerdDisk {
+  readonly disks?: ContainerdState['disks'];
   readonly boots: number;
   readonly nextId: number;
   readonly images: Table<RuntimeImage>;
@@ -242,6 +248,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     execs: newExecs(),
     followers: newFollowers(),
     pulls: newPulls(),
+    ...(disk?.disks && { disks: disk.disks }),
     files: disk?.files ?? newFiles(),
     volumes: disk?.volumes ?? newVolumes(),
     logs: disk?.logs ?? newLogs(),
@@ -259,8 +266,21 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
 
 export function saveContainerd(state: ContainerdState): ContainerdDisk {
   const { boots, nextId, images, sandboxes, containers, files, volumes, logs, logLengths, podSubnet } = state;
-  const { memoryUsedBytes } = state;
-  return { boots, nextId, images, sandboxes, containers, files, volumes, logs, logLengths, podSubnet, memoryUsedBytes };
+  const { memoryUsedBytes, disks } = state;
+  return {
+    boots,
+    nextId,
+    images,
+    sandboxes,
+    containers,
+    files,
+    volumes,
+    logs,
+    logLengths,
+    podSubnet,
+    memoryUsedBytes,
+    ...(disks && { disks }),
+  };
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   statusOf,
   stopContainer,
 } from './containers.ts';
+import { flushDisks, takeDiskMessage } from './disks.ts';
 import { etcdctlDone, execEtcdctl } from './etcdctl.ts';
 import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
@@ -43,7 +44,8 @@ import { type ContainerdBody, type ContainerdState, forgetProcesses } from './st
 
 /** containerd: answers the kubelet's CRI calls, and runs the containers' processes. */
 export const step: Step<ContainerdState, ContainerdBody> = (state, message, env) => {
-  const effects = act(state, message, env);
+  const done = act(state, message, env);
+  const effects = state.disks ? [...done, ...flushDisks(state)] : done;
   return state.followers.size === 0 ? effects : [...effects, ...tellFollowers(state)];
 };
 
@@ -100,6 +102,10 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'writeVolume':
       state.volumes.set(body.hostPath, body.files);
       return [];
+    case 'mountDisk':
+    case 'unmountDisk':
+    case 'diskRead':
+      return takeDiskMessage(state, body, env);
     case 'cniConfig':
       return cniConfig(state, body.subnet);
     case 'cniResult': {

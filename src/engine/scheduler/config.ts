@@ -9,6 +9,7 @@ import { nodePorts } from './plugins/node-ports.ts';
 import { nodeResourcesBalancedAllocation } from './plugins/node-resources-balanced-allocation.ts';
 import { nodeResourcesFit } from './plugins/node-resources-fit.ts';
 import { nodeUnschedulable } from './plugins/node-unschedulable.ts';
+import { nodeVolumeLimits } from './plugins/node-volume-limits.ts';
 import { podTopologySpread } from './plugins/pod-topology-spread.ts';
 import { taintToleration } from './plugins/taint-toleration.ts';
 import { volumeBinding } from './plugins/volume-binding.ts';
@@ -65,8 +66,7 @@ interface DefaultPlugin {
 }
 
 /**
- * In upstream's order, with upstream's weights. A plugin without `make` has nothing to decide here: NodeVolumeLimits
- * because no driver has a limit, the others because they act outside the cycle.
+ * In upstream's order, with upstream's weights. A plugin without `make` acts outside the filters and scores.
  * Source: pkg/scheduler/apis/config/v1/default_plugins.go
  */
 const DEFAULT_PLUGINS: readonly DefaultPlugin[] = [
@@ -79,7 +79,7 @@ const DEFAULT_PLUGINS: readonly DefaultPlugin[] = [
   { name: 'NodePorts', make: nodePorts },
   { name: 'NodeResourcesFit', weight: 1, make: nodeResourcesFit },
   { name: 'VolumeRestrictions', make: volumeRestrictions },
-  { name: 'NodeVolumeLimits' },
+  { name: 'NodeVolumeLimits', make: nodeVolumeLimits },
   { name: 'VolumeBinding', make: volumeBinding },
   { name: 'VolumeZone', make: volumeZone },
   { name: 'PodTopologySpread', weight: 2, make: podTopologySpread },

@@ -46,7 +46,14 @@ const PLUGINS_BY_EVENT: Partial<Record<ClusterEvent['type'], readonly string[]>>
   podUpdated: ['PodTopologySpread', 'InterPodAffinity', 'NodeResourcesFit'],
   claimChanged: ['VolumeRestrictions', 'VolumeBinding', 'VolumeZone'],
   storageChanged: ['VolumeBinding', 'VolumeZone'],
-  podDeleted: ['NodePorts', 'VolumeRestrictions', 'NodeResourcesFit', 'PodTopologySpread', 'InterPodAffinity'],
+  podDeleted: [
+    'NodeVolumeLimits',
+    'NodePorts',
+    'VolumeRestrictions',
+    'NodeResourcesFit',
+    'PodTopologySpread',
+    'InterPodAffinity',
+  ],
   nodeDeleted: ['PodTopologySpread'],
 };
 

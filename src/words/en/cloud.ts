@@ -16,6 +16,7 @@ const WISHES: Readonly<Record<CloudDeed, Wish>> = {
   CreateDisk: [({ of }) => `create the disk ${of}`, 'orders a disk'],
   DeleteDisk: [({ of }) => `delete the disk ${of}`, 'cancels a disk'],
   AttachDisk: [({ of, machine }) => `attach the disk ${of} to ${machine}`, 'attach the disk'],
+  ResizeDisk: [({ of }) => `enlarge the disk ${of}`, 'enlarge the disk'],
   DetachDisk: [({ of, machine }) => `detach the disk ${of} from ${machine}`, 'detach the disk'],
 };
 

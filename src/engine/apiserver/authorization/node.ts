@@ -53,8 +53,7 @@ export function isAllowedForNode(
     case 'secrets':
       return READ.includes(verb) && name !== '' && isUsedOn(objects, node, namespace, wanted, name);
     case 'persistentvolumeclaims':
-    case 'persistentvolumeclaims/status':
-      return (verb === 'get' || subresource !== '') && isClaimedOn(objects, node, `${namespace}/${name}`);
+      return verb === 'get' && isClaimedOn(objects, node, `${namespace}/${name}`);
     case 'persistentvolumes': {
       const volume = objects.get(`/registry/persistentvolumes/${name}`) as PersistentVolume | undefined;
       return verb === 'get' && volume !== undefined && isClaimedOn(objects, node, claimKeyOf(volume));

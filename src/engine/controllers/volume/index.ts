@@ -1,4 +1,5 @@
 import type { Controller } from '../controller.ts';
+import { attachDetachController } from './attach-detach.ts';
 import { persistentVolumeController } from './binder.ts';
 import { ephemeralVolumeController } from './ephemeral.ts';
 import { expandController } from './expand.ts';
@@ -11,4 +12,5 @@ export const VOLUME_CONTROLLERS: readonly Controller[] = [
   volumeProtectionController,
   ephemeralVolumeController,
   expandController,
+  attachDetachController,
 ];
