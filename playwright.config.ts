@@ -6,6 +6,8 @@ const port = Number(process.env.E2E_PORT ?? 4174);
 
 export default defineConfig({
   testDir: 'e2e',
+  // `npm run test:recipes` builds whole sites, and has a configuration of its own.
+  testIgnore: 'recipes/**',
   outputDir: 'test-results',
   workers: 1,
   forbidOnly: true,
@@ -16,7 +18,8 @@ export default defineConfig({
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     launchOptions: launchOptions(),
-    trace: 'retain-on-failure',
+    // Each test is a first visit, after which all files would be fetched for offline use.
+    serviceWorkers: 'block',
     screenshot: 'only-on-failure',
   },
   projects: [{ name: 'chromium', use: { ...devices['Desktop Chrome'], viewport: { width: 1280, height: 800 } } }],

@@ -1,7 +1,9 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import type { BuildEnvironment, EnvironmentOptions, Plugin } from 'vite';
+import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
@@ -42,45 +44,23 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/**
- * A frame that may only run scripts belongs to no origin, and ordinary servers let such a page fetch nothing: no module,
- * no font. So the embed is one classic script, and its fonts are in a style sheet.
- */
-const EMBED: EnvironmentOptions = {
-  consumer: 'client',
-  build: {
-    emptyOutDir: false,
-    // Otherwise the script would bring its styles itself, which a strict server forbids.
-    cssCodeSplit: false,
-    assetsInlineLimit: (file) => file.endsWith('.woff2'),
-    rolldownOptions: {
-      input: page('embed.html'),
-      output: { format: 'iife', name: 'orrery' },
-      // What is loaded on demand elsewhere is in the script already.
-      checks: { emptyImportMeta: false },
-    },
-  },
-};
-
-/** Scripts and styles as such a page can load them. */
-function withoutCors(): Plugin {
-  return {
-    name: 'without-cors',
-    apply: 'build',
-    transformIndexHtml: {
-      order: 'post',
-      handler(html, { path }) {
-        const plain = html.replaceAll(' crossorigin', '');
-        return path === '/embed.html' ? plain.replace('type="module"', 'defer') : plain;
-      },
-    },
-  };
-}
+/** These replace modules or globals, and so need a process of their own. */
+const MOCKING = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .map((file) => `src/${file.replaceAll('\\', '/')}`)
+  .filter((file) => /\.test\.tsx?$/.test(file) && /\bvi\.\w/.test(readFileSync(file, 'utf8')));
 
 export default defineConfig(({ command }) => ({
   // Relative, so that the build runs under any path.
   base: './',
-  plugins: [react(), contentSecurityPolicy(), lessonFiles(), learnPages(), recordedFrame(), withoutCors()],
+  plugins: [
+    react(),
+    contentSecurityPolicy(),
+    lessonFiles(),
+    learnPages(),
+    recordedFrame(),
+    withoutCors(),
+    offlineFiles(),
+  ],
   // One script that also a sandboxed frame can start.
   worker: { format: 'iife' },
   build: {
@@ -88,6 +68,7 @@ export default defineConfig(({ command }) => ({
     assetsInlineLimit: 0,
     // scripts/sizes.mjs says what is too large.
     chunkSizeWarningLimit: 2_000,
+    reportCompressedSize: false,
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
   ...(command === 'build' && {
@@ -99,17 +80,29 @@ export default defineConfig(({ command }) => ({
           },
         },
       },
-      embed: EMBED,
+      ...CLASSIC,
     },
     builder: {
+      sharedConfigBuild: true,
       async buildApp({ build, environments }) {
-        for (const name of ['client', 'embed']) await build(environments[name] as BuildEnvironment);
+        for (const name of ['client', ...Object.keys(CLASSIC)]) await build(environments[name] as BuildEnvironment);
       },
     },
   }),
   test: {
     environment: 'node',
-    include: ['src/**/*.test.{ts,tsx}'],
+    maxWorkers: '100%',
+    // Loading the engine anew for each file would take longer than most tests.
+    projects: [
+      {
+        extends: true,
+        test: { name: 'engine', include: ['src/{engine,worker}/**/*.test.ts'], exclude: MOCKING, isolate: false },
+      },
+      {
+        extends: true,
+        test: { name: 'page', include: ['src/*.test.ts', 'src/!(engine|worker)/**/*.test.{ts,tsx}', ...MOCKING] },
+      },
+    ],
     // Never a verdict on speed: a busy machine must not fail a test.
     testTimeout: 300_000,
     coverage: { provider: 'v8', include: ['src/**/*.{ts,tsx}'], reportsDirectory: 'coverage' },

@@ -55,18 +55,6 @@ test('without a worker the engine runs in the page, and the page says so', async
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
 });
 
-test('an embed runs in a sandboxed frame that may only run scripts', async ({ page, baseURL }) => {
-  await page.route('**/host-page.html', (route) =>
-    route.fulfill({
-      contentType: 'text/html',
-      body: `<!doctype html><title>Docs</title><iframe title="diagram" sandbox="allow-scripts" width="900" height="600" src="${baseURL}embed.html?seed=1"></iframe>`,
-    }),
-  );
-  await page.goto('host-page.html');
-  const frame = page.frameLocator('iframe');
-  await expect(frame.getByRole('button', { name: /^API server, running/ })).toBeVisible();
-});
-
 for (const [colorScheme, width, height] of [
   ['light', 1280, 800],
   ['dark', 1600, 1000],

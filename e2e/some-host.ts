@@ -16,9 +16,13 @@ export interface SomeHost {
 /** A web server as somebody has it: the built page below a path, or pages of their own, with the headers they like. */
 export async function someHost(
   path = '/',
-  { headers = {}, pages = {} }: { headers?: Record<string, string>; pages?: Record<string, string> } = {},
+  {
+    headers = {},
+    pages = {},
+    folder = 'dist',
+  }: { folder?: string; headers?: Record<string, string>; pages?: Record<string, string> } = {},
 ): Promise<SomeHost> {
-  const answer = filesOf('dist');
+  const answer = filesOf(folder);
   const missing: string[] = [];
   const server = createServer((request, response) => {
     const asked = request.url ?? '';

@@ -1,29 +1,24 @@
 import { resolve } from 'node:path';
-import { type Plugin, runnerImport } from 'vite';
+import { build, type Plugin, type Rolldown } from 'vite';
 import type { FromWorker } from '../src/worker/protocol.ts';
 import { RECORDED, RECORDED_SCRIPT } from '../src/worker/recorded.ts';
-
-/** The pages that show a cluster at once. */
-const SHOWING = ['/index.html', '/embed.html'];
 
 /**
  * Makes the default cluster while the page is built, and a script of its first frame: the page loads that beside its own
  * code and shows it while the engine is still on its way.
  */
 export function recordedFrame(): Plugin {
-  let frame: Promise<string> | undefined;
   return {
     name: 'recorded-frame',
     apply: 'build',
-    sharedDuringBuild: true,
+    applyToEnvironment: ({ name }) => name === 'client',
     async buildStart() {
-      frame ??= firstFrame();
-      const source = `recordedFrame = JSON.parse(${JSON.stringify(await frame)});`;
+      const source = `recordedFrame = JSON.parse(${JSON.stringify(await firstFrame())});`;
       this.emitFile({ type: 'asset', name: `${RECORDED_SCRIPT}.js`, source });
     },
     transformIndexHtml: (_html, { path, bundle = {} }) => {
       const script = Object.keys(bundle).find((name) => name.includes(RECORDED_SCRIPT));
-      if (script === undefined || !SHOWING.includes(path)) return [];
+      if (script === undefined || path !== '/index.html') return [];
       return [{ tag: 'script', attrs: { id: RECORDED_SCRIPT, async: true, src: `./${script}` }, injectTo: 'head' }];
     },
   };
@@ -33,10 +28,15 @@ const HOST = resolve(import.meta.dirname, '../src/worker/host.ts');
 
 /** What the worker says first of the default cluster, as JSON. */
 async function firstFrame(): Promise<string> {
-  const { module } = await runnerImport<typeof import('../src/worker/host.ts')>(HOST, {
+  // Bundled, it loads in a fraction of the time that a thousand modules take.
+  const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
-  });
+    ssr: { noExternal: true },
+    build: { ssr: HOST, write: false, rolldownOptions: { output: { codeSplitting: false } } },
+  })) as Rolldown.RolldownOutput;
+  const source = Buffer.from(`${output[0].code}\n//# sourceURL=engine.js`).toString('base64');
+  const module: typeof import('../src/worker/host.ts') = await import(`data:text/javascript;base64,${source}`);
   let first: string | undefined;
   const hear = (message: FromWorker): void => {
     if (message.type === 'frame') first ??= JSON.stringify(message);

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 const KB = 1000;
-/** What may not be exceeded. An embed has to load all at once what the page loads later. */
-const BUDGETS = { 'index.html': 300 * KB, 'embed.html': 220 * KB };
+/** What may not be exceeded. Of an embed it is all that comes before Play. */
+const BUDGETS = { 'index.html': 300 * KB, 'embed.html': 60 * KB, 'kube-orrery.js': 4 * KB };
 
 /** Comes beside the page, or after it. */
 const IS_LATER = /worker-|recorded-frame-|fonts-|\.woff2$/;

@@ -47,10 +47,12 @@ describe('docs/embedding.md', () => {
 
   it('names values that are read, and defaults that are so', () => {
     const rows = [...text.matchAll(/^\| `(\w+)` \| (.*?) \| (.*?) \|$/gm)];
-    expect(rows.map(([, option]) => option)).toEqual(['scenario', 'seed', 'theme', 'autoplay', 'speed', 'caption']);
+    expect(rows.map(([, option]) => option)).toEqual(
+      /options are v, (.*)\./.exec(embedOptions('x').problems[0] ?? '')?.[1]?.split(', '),
+    );
     for (const [, option = '', values = '', fallback = ''] of rows) {
       for (const value of codeIn(values)) expect(embedOptions(`${option}=${value}`).problems).toEqual([]);
-      expect(embedOptions(`${option}=${codeIn(fallback)[0]}`)).toEqual(embedOptions(''));
+      for (const value of codeIn(fallback)) expect(embedOptions(`${option}=${value}`)).toEqual(embedOptions(''));
     }
   });
 });

@@ -3,7 +3,9 @@ import { createRoot } from 'react-dom/client';
 import { loadRunOfAddress } from './ui/acts/runs.ts';
 import { App } from './ui/app/App.tsx';
 import { startOptions } from './ui/app/start.ts';
+import { keepForReload, momentBeforeReload } from './ui/moment/reload.ts';
 import { offerOf } from './ui/shared/offer.ts';
+import { keepForOffline } from './ui/shared/offline.ts';
 import { connectEngine } from './ui/store/connect.ts';
 import { keepPreferences, preferences } from './ui/store/preferences.ts';
 import { view } from './ui/store/view.ts';
@@ -27,8 +29,11 @@ if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
   connectEngine(start);
   if (offerOf('bridge')) void import('./ui/bridge/link.ts').then(({ startBridge }) => startBridge());
   resumeClass();
+  const before = momentBeforeReload();
+  if (before === undefined) void loadRunOfAddress();
+  void keepForReload(before);
+  keepForOffline();
   // Also when another run's link is put into the address of this page.
-  void loadRunOfAddress();
   addEventListener('hashchange', () => void loadRunOfAddress());
 }
 

@@ -6,7 +6,7 @@ import type { Query, QueryAnswers, Run } from './protocol.ts';
 export function answerOf(
   query: Exclude<Query, { ask: 'acts' | 'lesson' }>,
   cluster: SimulatedCluster,
-  run: () => Run,
+  run: (isQuick?: boolean) => Run,
 ): QueryAnswers[keyof QueryAnswers] {
   switch (query.ask) {
     case 'why':
@@ -20,9 +20,9 @@ export function answerOf(
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':
- return cluster.rules(query.node) ?? null;
- case 'ruleCounts':
- return cluster.ruleCounts(query.node);
+      return cluster.rules(query.node) ?? null;
+    case 'ruleCounts':
+      return cluster.ruleCounts(query.node);
     case 'events':
       return cluster.eventsOf(query.ref);
     case 'logs':
@@ -36,7 +36,7 @@ export function answerOf(
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':
-      return run();
+      return run(query.isQuick);
     case 'digest':
       return digestOf(cluster);
   }

@@ -163,7 +163,8 @@ export class Host {
     const { history } = this;
     if (history === undefined) return null;
     if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, this.asRun());
-    if (query.ask !== 'lesson') return answerOf(query, history.cluster, () => this.wholeRun()) ?? null;
+    if (query.ask !== 'lesson')
+      return answerOf(query, history.cluster, (isQuick) => (isQuick ? this.asRun() : this.wholeRun())) ?? null;
     const reply = serveLesson(query, history, this.player);
     this.tellHistory();
     return reply;

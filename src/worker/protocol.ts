@@ -70,7 +70,8 @@ export type Query =
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
-  | { readonly ask: 'run' }
+  /** `isQuick`: without the digest of its end. */
+  | { readonly ask: 'run'; readonly isQuick?: boolean }
   | { readonly ask: 'digest' };
 
 export interface MessageDetail {

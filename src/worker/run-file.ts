@@ -74,9 +74,15 @@ function checkOptions(options: Record<string, unknown>): void {
 
 function readInput(value: unknown, where: string): RunInput {
   const entered = record(value, where);
-  const input = record(entered.input, `${where}.input`);
+  const input = readAct(entered.input, `${where}.input`);
+  return { ...position(entered, where), input, ...(entered.refused === true && { refused: true }) };
+}
+
+/** Checks an act that comes from outside; throws a `RunError` that says what is wrong below `where`. */
+export function readAct(value: unknown, where: string): Input {
+  const input = record(value, where);
   const must = (name: string, type: string): void => {
-    if (typeof input[name] !== type) throw new RunError(`${where}.input.${name}: not a ${type}`);
+    if (typeof input[name] !== type) throw new RunError(`${where}.${name}: not a ${type}`);
   };
   switch (input.act) {
     case 'apply':
@@ -84,14 +90,14 @@ function readInput(value: unknown, where: string): RunInput {
       break;
     case 'delete':
     case 'evict':
-      checkRef(input.ref, `${where}.input.ref`);
+      checkRef(input.ref, `${where}.ref`);
       break;
     case 'scale':
-      checkRef(input.ref, `${where}.input.ref`);
+      checkRef(input.ref, `${where}.ref`);
       must('replicas', 'number');
       break;
     case 'patch':
-      checkRef(input.ref, `${where}.input.ref`);
+      checkRef(input.ref, `${where}.ref`);
       must('type', 'string');
       must('patch', 'object');
       must('line', 'string');
@@ -101,8 +107,8 @@ function readInput(value: unknown, where: string): RunInput {
       must('unschedulable', 'boolean');
       break;
     case 'etcd':
-      if (typeof record(input.command, `${where}.input.command`).do !== 'string')
-        throw new RunError(`${where}.input.command.do: not a string`);
+      if (typeof record(input.command, `${where}.command`).do !== 'string')
+        throw new RunError(`${where}.command.do: not a string`);
       break;
     case 'type':
       must('terminal', 'string');
@@ -118,34 +124,30 @@ function readInput(value: unknown, where: string): RunInput {
       if (input.text !== undefined) must('text', 'string');
       break;
     case 'request':
-      checkTexts(input.request, `${where}.input.request`, ['method', 'path']);
+      checkTexts(input.request, `${where}.request`, ['method', 'path']);
       break;
     case 'stream':
       must('call', 'number');
       if (input.text !== undefined) must('text', 'string');
       break;
     case 'inject':
-      if (typeof record(input.fault, `${where}.input.fault`).kind !== 'string')
-        throw new RunError(`${where}.input.fault.kind: not a string`);
+      if (typeof record(input.fault, `${where}.fault`).kind !== 'string')
+        throw new RunError(`${where}.fault.kind: not a string`);
       break;
     case 'heal':
       if (input.id !== undefined) must('id', 'string');
       break;
     case 'ask':
-      if (typeof record(input.users, `${where}.input.users`).to !== 'string')
-        throw new RunError(`${where}.input.users.to: not a string`);
+      if (typeof record(input.users, `${where}.users`).to !== 'string')
+        throw new RunError(`${where}.users.to: not a string`);
       break;
     case 'stopAsking':
       if (input.name !== undefined) must('name', 'string');
       break;
     default:
-      throw new RunError(`${where}.input.act: there is no act ${JSON.stringify(input.act) ?? 'of no name'}`);
+      throw new RunError(`${where}.act: there is no act ${JSON.stringify(input.act) ?? 'of no name'}`);
   }
-  return {
-    ...position(entered, where),
-    input: input as unknown as Input,
-    ...(entered.refused === true && { refused: true }),
-  };
+  return input as unknown as Input;
 }
 
 const checkRef = (value: unknown, where: string): void => checkTexts(value, where, ['kind', 'name']);

@@ -224,6 +224,13 @@ const VIEW: readonly Act[] = [
     run: () => void copyLink(),
   },
   {
+    id: 'copy-embed',
+    label: 'Copy embed…',
+    group: 'cluster',
+    enabled: isConnected,
+    run: () => view.setState({ dialog: 'embed' }),
+  },
+  {
     id: 'history',
     label: 'Branches and comparing…',
     keys: ['i'],

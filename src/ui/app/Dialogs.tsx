@@ -20,6 +20,9 @@ const KeysDialog = lazy(() => import('./dialogs/KeysDialog.tsx').then(({ KeysDia
 const HistoryDialog = lazy(() =>
   import('./dialogs/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
 );
+const EmbedDialog = lazy(() =>
+  import('../embed/copy/EmbedDialog.tsx').then(({ EmbedDialog }) => ({ default: EmbedDialog })),
+);
 
 /** At most one dialog is open; which one is in `view.dialog`. */
 export function Dialogs() {
@@ -33,6 +36,7 @@ export function Dialogs() {
       {dialog === 'bridge' && <BridgeDialog />}
       {dialog === 'class' && <ClassDialog />}
       {dialog === 'lessons' && <LessonsDialog />}
+      {dialog === 'embed' && <EmbedDialog />}
       {dialog === 'keys' && <KeysDialog />}
     </Suspense>
   );

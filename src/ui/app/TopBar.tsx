@@ -133,7 +133,7 @@ function Faults() {
 /** On a phone, also what else stands in the bar. */
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
   [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
-  [TEXT.menu.run, ['copy-link', 'save-run', 'open-run', 'history']],
+  [TEXT.menu.run, ['copy-link', 'copy-embed', 'save-run', 'open-run', 'history']],
   [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],
 ];
 

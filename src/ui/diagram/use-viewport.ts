@@ -1,6 +1,8 @@
-import { useReactFlow } from '@xyflow/react';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useReactFlow, useStoreApi } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { REDUCED_MOTION } from '../shared/use-media.ts';
+import { camera } from '../store/camera.ts';
 import { usePreferences } from '../store/selectors.ts';
 import type { Size } from './layout/arrange.ts';
 import type { Layout } from './layout/types.ts';
@@ -45,7 +47,8 @@ export function useViewport(
   scale: number,
 ): { onMove(event: unknown, viewport: Viewport): void; fit(): void } {
   const flow = useReactFlow();
-  const hasMoved = useRef(false);
+  const frame = useStoreApi();
+  const wanted = useStore(camera, (state) => state.wanted);
   const show = useCallback(
     (isSmooth: boolean) => {
       const smooth = isSmooth && !matchMedia(REDUCED_MOTION).matches;
@@ -54,18 +57,22 @@ export function useViewport(
     [flow, scale],
   );
   useEffect(() => {
+    if (wanted !== undefined)
+      void flow.setCenter(wanted.x * layout.width, wanted.y * layout.height, { zoom: wanted.zoom * scale });
     // A layout for another size begins at its own corner.
-    void layout;
-    if (!hasMoved.current) show(false);
-  }, [show, layout]);
+    else if (camera.getState().shown === undefined) show(false);
+  }, [flow, show, layout, scale, wanted]);
   return {
-    // Moves that we make ourselves have no event, and a mere click moves nothing.
     onMove: (event, { x, y, zoom }) => {
-      if (event === null) return;
-      hasMoved.current = Math.abs(x) > 3 || Math.abs(y) > 3 || Math.abs(zoom / scale - 1) > 0.01;
+      // Moves that we make ourselves have no event.
+      if (event === null && wanted !== undefined) return;
+      const { width, height } = frame.getState();
+      const hasMoved = Math.abs(x) > 3 || Math.abs(y) > 3 || Math.abs(zoom / scale - 1) > 0.01;
+      const middle = { x: (width / 2 - x) / zoom / layout.width, y: (height / 2 - y) / zoom / layout.height };
+      camera.setState({ shown: hasMoved ? { ...middle, zoom: zoom / scale } : undefined }, true);
     },
     fit: () => {
-      hasMoved.current = false;
+      camera.setState({}, true);
       show(true);
     },
   };

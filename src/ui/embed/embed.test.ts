@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createCluster } from '../../engine/index.ts';
-import { Mirror } from '../store/mirror.ts';
-import { embedOptions } from './options.ts';
+import { refusalOf } from './frame/page-line.ts';
+import { embedOptions, linkOf } from './options.ts';
 import { SCENARIO_NAMES } from './scenario-names.ts';
-import { SCENARIOS } from './scenarios.ts';
 
 describe('the address of an embed', () => {
   it('is read', () => {
@@ -11,6 +9,8 @@ describe('the address of an embed', () => {
     expect(embedOptions(search)).toEqual({
       scenario: 'node-death',
       seed: 7,
+      level: 'gist',
+      lang: 'en',
       theme: 'dark',
       autoplay: true,
       speed: 2,
@@ -32,45 +32,40 @@ describe('the address of an embed', () => {
       '“seed=-1” is not used: seed has to be a whole number from 0 to 4294967295. Instead it is 3.',
       '“theme=pink” is not used: theme has to be light, dark or auto. Instead it is auto.',
       '“speed” is not used: speed has to be story, or a number from 0.001 to 1000. Instead it is story.',
-      '“colour=red” means nothing here: the options are v, scenario, seed, theme, autoplay, speed, caption.',
-      '“__proto__=1” means nothing here: the options are v, scenario, seed, theme, autoplay, speed, caption.',
+      '“colour=red” means nothing here: the options are v, scenario, lesson, run, from, to, picture, seed, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
+      '“__proto__=1” means nothing here: the options are v, scenario, lesson, run, from, to, picture, seed, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
     ]);
     expect(options).toMatchObject({ scenario: 'deploy', seed: 3, theme: 'system', speed: 'story' });
   });
 });
 
-it.each(SCENARIO_NAMES)('the scenario %s can be played', (name) => {
-  const { before = [], acts } = SCENARIOS[name];
-  const cluster = createCluster({ seed: 1 });
-  const mirror = new Mirror();
-  cluster.observe((frame) => mirror.apply(frame, 1));
-  cluster.publish();
-  const play = (input: ReturnType<typeof acts>[number]): void => {
-    switch (input.act) {
-      case 'apply':
-        expect(cluster.apply(input.text).map(({ verb }) => verb)).not.toContain('failed');
-        break;
-      case 'inject':
-        cluster.inject(input.fault);
-        break;
-      case 'scale': {
-        const path = `${cluster.pathOf(input.ref)}/scale`;
-        const body = { spec: { replicas: input.replicas } };
-        const headers = { 'Content-Type': 'application/merge-patch+json' };
-        expect(cluster.request({ method: 'PATCH', path, headers, body }).status).toBe(200);
-        break;
-      }
-      default:
-        throw new Error(`no scenario has used ${input.act} so far`);
-    }
-  };
-  for (const input of before) {
-    play(input);
-    expect(cluster.settle()).toBe(true);
-  }
-  const deeds = acts(mirror);
-  expect(deeds.length > 0).toBe(name !== 'idle');
-  for (const input of deeds) play(input);
-  cluster.advance(60_000);
-  expect(mirror.now).toBe(cluster.now);
+it.each([
+  ['?scenario=scale&seed=7', '#top', './index.html?lesson=scale&seed=7'],
+  ['?lang=de', '#lesson=AbC_d&from=2', './index.html?lang=de#lesson=AbC_d'],
+  ['', '#run=AbC', './index.html?#run=AbC'],
+  ['?lesson=https://example.org/A.yaml', '', './index.html?lesson=https%3A%2F%2Fexample.org%2FA.yaml'],
+])('%s%s leads to the same story in the whole page', (search, hash, link) => {
+  const options = embedOptions(search, hash);
+  expect([linkOf(options), options.problems]).toEqual([link, []]);
+});
+
+describe('a command', () => {
+  const DOCS = 'https://docs.example';
+
+  it('acts only from the origin that the author has allowed', () => {
+    const act = { orrery: 1, command: 'act', act: 'kubectl get pods' };
+    expect(refusalOf(act, DOCS, DOCS)).toBeUndefined();
+    expect(refusalOf(act, DOCS, undefined)).toContain(`allow=${DOCS}`);
+    expect(refusalOf(act, 'https://other.example', DOCS)).toContain('refused');
+    expect(embedOptions('allow=null').allow).toBeUndefined();
+  });
+
+  it.each([
+    [{ orrery: 2, command: 'play' }, 'version 1'],
+    [{ orrery: 1, command: 'fly' }, 'no command “fly”'],
+    [{ orrery: 1, command: 'seek' }, 'needs “to”'],
+    [{ orrery: 1, command: 'theme', theme: 'dark', background: 'url(x)' }, 'hex digits'],
+  ])('%j is refused with the reason', (command, reason) => {
+    expect(refusalOf(command, DOCS, DOCS)).toContain(reason);
+  });
 });

@@ -7,7 +7,8 @@ import { preferences } from './preferences.ts';
 import { hearStory, isStill } from './story.ts';
 
 interface Start {
-  readonly options: ClusterOptions;
+  /** Without them no cluster is made, as a run is about to be loaded. */
+  readonly options?: ClusterOptions;
   readonly playing: boolean;
   readonly speed: Speed;
   /** Run the engine in this thread, without a worker. */
@@ -60,7 +61,7 @@ export function connectEngine({ options, playing, speed, inPage }: Start): void 
     follow: (lead, run) => engine.send({ type: 'follow', lead, run }),
     load: (run) => engine.send({ type: 'load', run }),
   });
-  engine.send({ type: 'create', options, playing, speed });
+  engine.send(options === undefined ? { type: 'speed', speed } : { type: 'create', options, playing, speed });
   engine.send({ type: 'tell', telling: preferences.getState().telling });
   const tellVisible = (): void => engine.send({ type: 'visible', visible: document.visibilityState === 'visible' });
   document.addEventListener('visibilitychange', tellVisible);

@@ -26,7 +26,7 @@ export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 't
 /** On a phone one of these covers the lower part of the diagram. */
 export type Sheet = 'guide' | 'inspector' | 'dock';
 
-export type Dialog = 'class' | 'lessons' | 'bridge' | 'break' | 'new-cluster' | 'keys' | 'history';
+export type Dialog = 'class' | 'lessons' | 'bridge' | 'break' | 'new-cluster' | 'keys' | 'history' | 'embed';
 
 /** The two ends of a line on the diagram, as machines and addresses. */
 export interface Link {

@@ -1,0 +1,23 @@
+import { expect, test } from '@playwright/test';
+import { someHost } from './some-host.ts';
+
+test.use({ serviceWorkers: 'allow' });
+
+test('with its server gone the page opens again, and a reload brings cluster and selection back', async ({ page }) => {
+  const host = await someHost('/sub/');
+  await page.goto(host.url);
+  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  const service = page.getByRole('button', { name: /^Service web, .*3 of 3/ });
+  await service.press('Enter');
+  await expect.poll(() => page.evaluate(() => sessionStorage['orrery.moment'])).toContain('"selection"');
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated');
+  host.close();
+  await page.reload();
+  await expect(service).toBeVisible();
+  await expect(
+    page.getByRole('complementary', { name: 'Details' }).getByRole('heading', { name: 'web' }),
+  ).toBeVisible();
+  await page.keyboard.press('y');
+  await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeVisible();
+});

@@ -1,0 +1,13 @@
+import { defineConfig } from '@playwright/test';
+import usual from '../../playwright.config.ts';
+
+export default defineConfig({
+  ...usual,
+  testDir: '.',
+  testIgnore: [],
+  outputDir: '../../test-results',
+  // Site generators are installed first.
+  timeout: 900_000,
+  reporter: 'list',
+  webServer: undefined,
+});

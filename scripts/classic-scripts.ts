@@ -1,0 +1,78 @@
+/**
+ * What is built as one classic script each. A frame that may only run scripts belongs to no origin, and ordinary servers
+ * let such a page fetch nothing: no module, no font.
+ */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { EnvironmentOptions, Plugin } from 'vite';
+
+/** In the order in which they are built: the embed names its player, and the offline worker all files. */
+export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
+  player: classic('src/ui/embed/player/embed-player.ts'),
+  embed: classic('embed.html'),
+  element: classic('src/ui/embed/element.ts', 'kube-orrery.js'),
+  offline: classic('src/worker/offline.worker.ts', 'offline.js'),
+};
+
+function classic(input: string, fileName = 'assets/[name]-[hash].js'): EnvironmentOptions {
+  return {
+    consumer: 'client',
+    build: {
+      emptyOutDir: false,
+      copyPublicDir: false,
+      // Otherwise the script would bring its styles itself, which a strict server forbids.
+      cssCodeSplit: false,
+      modulePreload: false,
+      assetsInlineLimit: (file) => file.endsWith('.woff2'),
+      rolldownOptions: {
+        input: resolve(import.meta.dirname, '..', input),
+        output: { format: 'iife', name: 'orrery', entryFileNames: fileName },
+        // What is loaded on demand elsewhere is in the script already.
+        checks: { emptyImportMeta: false },
+      },
+    },
+  };
+}
+
+/** Scripts and styles as a sandboxed frame can load them; the embed learns what to load when it is played. */
+export function withoutCors(): Plugin {
+  let player: string[] = [];
+  return {
+    name: 'without-cors',
+    apply: 'build',
+    writeBundle(_, bundle) {
+      if (this.environment.name === 'player')
+        player = Object.keys(bundle).filter((file) => /\/(embed-player|style)-/.test(file));
+    },
+    transformIndexHtml: {
+      order: 'post',
+      handler(html, { path }) {
+        const plain = html.replaceAll(' crossorigin', '');
+        if (path !== '/embed.html') return plain;
+        const attrs = { name: 'orrery-player', content: player.join(' ') };
+        return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
+      },
+    },
+  };
+}
+
+/** Pictures for previews of links, and what only an embed needs. */
+const NOT_KEPT = /\.png$|embed|assets\/(style|fonts)-.*\.css$|^(kube-orrery|offline)\.js$/;
+
+/** Tells the offline worker which files there are; with any change of them it is another worker. */
+export function offlineFiles(): Plugin {
+  return {
+    name: 'offline-files',
+    applyToEnvironment: ({ name }) => name === 'offline',
+    renderChunk(code) {
+      const { outDir } = this.environment.config.build;
+      const files = readdirSync(outDir, { recursive: true, encoding: 'utf8' })
+        .map((file) => file.replaceAll('\\', '/'))
+        .filter((file) => /\.\w+$/.test(file) && !NOT_KEPT.test(file));
+      const hash = createHash('sha256');
+      for (const file of files) hash.update(readFileSync(join(outDir, file)));
+      return `self.BUILD = ${JSON.stringify({ id: hash.digest('hex').slice(0, 12), files })};\n${code}`;
+    },
+  };
+}

@@ -1,0 +1,11 @@
+lesson: 1
+title: A node loses its power
+stops:
+  - name: A node loses its power
+    prepare:
+      - apply: web.yaml
+    let:
+      node: { pods: app=web, take: spec.nodeName }
+    do:
+      - break: { kind: node-power-off, target: $node }
+    say: No pod moved. The lost one was given up, and a new one took its place.

@@ -1,0 +1,12 @@
+lesson: 1
+title: From three copies to six
+stops:
+  - name: From three copies to six
+    prepare:
+      - apply: web.yaml
+    do:
+      - act:
+          act: scale
+          ref: { apiVersion: apps/v1, kind: Deployment, namespace: default, name: web }
+          replicas: 6
+    say: Six copies run. You changed one number, and the address is the same.

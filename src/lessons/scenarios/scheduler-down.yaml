@@ -1,0 +1,8 @@
+lesson: 1
+title: A Deployment while the scheduler is down
+stops:
+  - name: A Deployment while the scheduler is down
+    do:
+      - break: { kind: component-crash, target: kube-scheduler, stay: true }
+      - apply: web.yaml
+    say: The pods exist, but without a scheduler none of them gets a node.

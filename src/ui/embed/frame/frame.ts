@@ -1,0 +1,139 @@
+import { type EmbedOptions, linkOf } from '../options.ts';
+import type { Bookmark, Player } from '../player/player.ts';
+import { type Command, heightFor } from '../protocol.ts';
+import { showAccent, showTheme } from './colours.ts';
+import { firstPicture, plainPicture } from './first-picture.ts';
+import { loadPlayer } from './load-player.ts';
+import { listenToPage, tellNeighbours, tellPage } from './page-line.ts';
+import { type Picture, readPicture } from './picture.ts';
+import { type Poster, posterOf } from './poster.ts';
+import { FRAME_WORDS, type FrameWords } from './words.ts';
+
+/** How much of the frame has to be on the screen for time to run in it. */
+const SEEN = 0.1;
+
+/** What a frame remembers of itself while it has no engine. */
+interface Rested {
+  readonly picture: Picture;
+  readonly bookmark?: Bookmark;
+}
+
+/** Shows the still picture of an embed, and plays it when it is asked to. */
+export async function openFrame(options: EmbedOptions): Promise<void> {
+  document.documentElement.lang = options.lang;
+  showTheme(options.theme, options.background);
+  if (options.accent !== undefined) showAccent(options.accent);
+  addEventListener('hashchange', () => location.reload());
+  const rested = takeRested();
+  try {
+    new Frame(options, rested ?? { picture: await firstPicture(options) }).open(options.autoplay && !rested);
+  } catch (error) {
+    new Frame(options, { picture: plainPicture(options) }).open(false).fail(error);
+  }
+}
+
+/** A window's name outlives a reload, also in a sandbox, where nothing can be stored. */
+const restedName = (): string => `orrery ${location.href} `;
+
+function takeRested(): Rested | undefined {
+  if (!window.name.startsWith(restedName())) return undefined;
+  const { picture, bookmark, name } = JSON.parse(window.name.slice(restedName().length));
+  window.name = name;
+  return { picture: readPicture(picture), bookmark };
+}
+
+class Frame {
+  readonly #options: EmbedOptions;
+  readonly #first: Rested;
+  readonly #words: FrameWords;
+  readonly #poster: Poster;
+  #starting: Promise<Player> | undefined;
+  #player: Player | undefined;
+  /** When it was started; of two embeds the later one keeps its engine. */
+  #since = 0;
+  #isOnScreen = true;
+  #height = 0;
+
+  constructor(options: EmbedOptions, first: Rested) {
+    this.#options = options;
+    this.#first = first;
+    this.#words = FRAME_WORDS[options.lang];
+    this.#poster = posterOf({
+      picture: first.picture,
+      words: this.#words,
+      hasSentence: options.caption,
+      button: first.bookmark === undefined ? this.#words.play : this.#words.goOn,
+      link: linkOf(options),
+      problems: options.problems,
+      onPlay: () => this.#obey({ command: 'play' }),
+    });
+  }
+
+  open(playsWhenSeen: boolean): this {
+    document.body.append(this.#poster.element);
+    listenToPage(this.#options.allow, (command) => this.#obey(command));
+    addEventListener('resize', () => this.#tellHeight());
+    const observer = new IntersectionObserver(
+      (entries) => {
+        this.#isOnScreen = (entries.at(-1)?.intersectionRatio ?? 0) >= SEEN;
+        this.#player?.see(this.#isOnScreen);
+        if (playsWhenSeen && this.#isOnScreen && this.#since === 0) this.#obey({ command: 'play' });
+      },
+      { threshold: [0, SEEN] },
+    );
+    observer.observe(document.body);
+    this.#obey({ command: 'hello' });
+    return this;
+  }
+
+  fail(error: unknown): void {
+    const message = this.#words.notShown((error as Error).message.replace(/\.$/, ''));
+    this.#starting = undefined;
+    this.#poster.fail(message);
+    tellPage({ event: 'error', message });
+  }
+
+  #obey(said: Command): void {
+    if (said.command === 'hello') {
+      tellPage({ event: 'ready', title: this.#first.picture.title });
+      this.#height = 0;
+      this.#tellHeight();
+    } else if (said.command === 'theme') showTheme(said.theme, said.background);
+    else if (said.command === 'rest') this.#rest(said.since ?? Number.POSITIVE_INFINITY);
+    else if (said.command !== 'pause' || this.#starting !== undefined) {
+      this.#starting ??= this.#start();
+      this.#starting.then(
+        (player) => player.obey(said),
+        (error) => this.fail(error),
+      );
+    }
+  }
+
+  async #start(): Promise<Player> {
+    this.#since = Date.now() + Math.random();
+    tellNeighbours(this.#since);
+    tellPage({ event: 'start', since: this.#since });
+    this.#poster.wait();
+    const openPlayer = await loadPlayer().catch(() => Promise.reject(new Error(this.#words.notLoaded)));
+    const { bookmark } = this.#first;
+    const player = await openPlayer({ options: this.#options, bookmark, tell: tellPage });
+    this.#poster.element.remove();
+    this.#player = player;
+    player.see(this.#isOnScreen);
+    return player;
+  }
+
+  /** Loading itself anew is the one way to give back all memory, the worker's and React's. */
+  #rest(since: number): void {
+    if (this.#starting === undefined || this.#since >= since) return;
+    this.#starting = undefined;
+    window.name = restedName() + JSON.stringify({ ...(this.#player?.place() ?? this.#first), name: window.name });
+    location.reload();
+  }
+
+  #tellHeight(): void {
+    const height = heightFor(innerWidth);
+    if (height !== this.#height) tellPage({ event: 'height', height });
+    this.#height = height;
+  }
+}

@@ -1,0 +1,41 @@
+/** What an embed shows without an engine: one beat of its story, as the engine once told it. */
+export interface Picture {
+  readonly title: string;
+  readonly lead: string;
+  readonly rest: string;
+  /** Components that take part in the beat. */
+  readonly parts: readonly string[];
+  readonly nodes: readonly PicturedNode[];
+}
+
+export interface PicturedNode {
+  readonly name: string;
+  readonly isOff: boolean;
+  /** For each pod of the user's, whether it is ready. */
+  readonly pods: readonly boolean[];
+}
+
+export const MOST_NODES = 4;
+export const MOST_PODS = 6;
+
+/** Makes a picture of whatever a link says. */
+export function readPicture(value: unknown): Picture {
+  const { title, lead, rest, parts, nodes } = fieldsOf(value);
+  return {
+    title: textOf(title),
+    lead: textOf(lead),
+    rest: textOf(rest),
+    parts: listOf(parts, 12).map(textOf),
+    nodes: listOf(nodes, MOST_NODES)
+      .map(fieldsOf)
+      .map(({ name, isOff, pods }) => ({
+        name: textOf(name),
+        isOff: isOff === true,
+        pods: listOf(pods, MOST_PODS).map(Boolean),
+      })),
+  };
+}
+
+const fieldsOf = (value: unknown): Record<string, unknown> => Object(value);
+const textOf = (value: unknown): string => (typeof value === 'string' ? value.slice(0, 300) : '');
+const listOf = (value: unknown, most: number): unknown[] => (Array.isArray(value) ? value.slice(0, most) : []);

@@ -1,0 +1,25 @@
+import { createStore } from 'zustand/vanilla';
+import type { Bookmark } from './player.ts';
+
+/** The story of an embed, a lesson or a run, between `from` and `to`. */
+export interface Show {
+  readonly title: string;
+  /** Whether it goes on by itself. */
+  setPlaying(isPlaying: boolean): void;
+  next(): void;
+  previous(): void;
+  /** Throws a sentence when there is no such place. */
+  seek(to: string | number): void;
+  restart(): void;
+  bookmark(): Bookmark;
+  /** Leaves the cluster to another story. */
+  close(): void;
+}
+
+interface Showing {
+  readonly isPlaying: boolean;
+  readonly hasPrevious: boolean;
+  readonly isOver: boolean;
+}
+
+export const showing = createStore<Showing>(() => ({ isPlaying: false, hasPrevious: false, isOver: false }));

@@ -1,0 +1,34 @@
+/** What an embed and the page around it say to each other; docs/embed-protocol.md. Version 1 may grow, but never changes. */
+import type { Picture } from './frame/picture.ts';
+
+export const VERSION = 1;
+
+export type Command =
+  | { readonly command: 'hello' | 'play' | 'pause' | 'next' | 'previous' }
+  /** To a stop of a lesson, by name or number, or to a second of a run. */
+  | { readonly command: 'seek'; readonly to: string | number }
+  /** A command line, or an act as a saved run has it. */
+  | { readonly command: 'act'; readonly act: string | object }
+  | { readonly command: 'theme'; readonly theme: 'light' | 'dark' | 'auto'; readonly background?: string }
+  /** Gives up its engine, unless it has started later than `since`. */
+  | { readonly command: 'rest'; readonly since?: number };
+
+export type EmbedEvent =
+  | { readonly event: 'ready'; readonly title: string }
+  | { readonly event: 'start'; readonly since: number }
+  | {
+      readonly event: 'beat';
+      readonly place: number;
+      readonly count?: number;
+      readonly sentence: string;
+      readonly seconds: number;
+      readonly picture: Picture;
+    }
+  | { readonly event: 'stop'; readonly place: number; readonly name: string; readonly picture: Picture }
+  | { readonly event: 'answered'; readonly stop: string; readonly answer: string | null; readonly right: boolean }
+  | { readonly event: 'end' }
+  | { readonly event: 'height'; readonly height: number }
+  | { readonly event: 'error'; readonly message: string };
+
+/** The height in which the stage says all, in CSS pixels. Below 600 the sentence stands under the picture. */
+export const heightFor = (width: number): number => (width < 600 ? 580 : 520);
