@@ -47,6 +47,8 @@ export function addressesOf(server) {
 function withOffers(directory, extensions) {
   const files = filesOf(directory);
   return (request, response) => {
+    const location = extensions.find(({ name }) => request.url === `/${name}`)?.lead?.();
+    if (location !== undefined) return response.writeHead(302, { location }).end();
     const file = fileAt(directory, request.url);
     if (extensions.length === 0 || !file?.endsWith('index.html')) return files(request, response);
     const offers = extensions.map(({ name, offer }) => {

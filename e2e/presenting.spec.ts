@@ -17,7 +17,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
 
   await page.keyboard.press('PageDown');
   await expect(told(page)).toHaveText('2 of 8');
-  await page.keyboard.press('.');
+  await page.keyboard.press('ArrowRight');
   await expect(told(page)).toHaveText('3 of 8');
   await page.keyboard.press('PageUp');
   await expect(told(page)).toHaveText('2 of 8');

@@ -3,8 +3,6 @@
  * programs in Node it is index.ts.
  */
 
-import { viewRules } from './packets/rules-view.ts';
-import { networkOf } from './packets/machine-network.ts';
 import type { Fact } from '../words/facts.ts';
 import { Refusal, type Stage } from './acts/act.ts';
 import { deletionOf } from './acts/acts.ts';
@@ -32,8 +30,10 @@ import type {
   Frame,
   Mark,
   MessageView,
+  NodeRules,
   ObjectRef,
-  RequestLike, NodeRules, RuleCounts,
+  RequestLike,
+  RuleCounts,
   Status,
   Tally,
   TerminalSize,
@@ -55,6 +55,8 @@ import type { Connect } from './network/messages.ts';
 import { FrameBuilder } from './observing/frames.ts';
 import { lightBody } from './observing/light-body.ts';
 import { Reading } from './observing/reading.ts';
+import { networkOf } from './packets/machine-network.ts';
+import { viewRules } from './packets/rules-view.ts';
 import type { Site } from './packets/site.ts';
 import type { SchedulingDecision } from './scheduler/index.ts';
 import { LAPTOP, type Plan } from './setup/machines.ts';
@@ -78,7 +80,6 @@ export type { Crash } from './acts/safety-net.ts';
 export { lineOfField } from './api/yaml.ts';
 export { Aside } from './calls/aside.ts';
 export { unanswered } from './calls/calls.ts';
-export { answerForwarded } from './calls/forward.ts';
 export { isLastPiece, type Piece } from './calls/pieces.ts';
 export type { WatchEvent } from './client/messages.ts';
 export type * from './door.ts';
@@ -88,10 +89,10 @@ export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
 export type { Message } from './kernel/types.ts';
-export { loadTerminal } from './terminal.ts';
 export type { SchedulingDecision } from './scheduler/index.ts';
 export { OptionsError } from './setup/options.ts';
 export { Look } from './story/look.ts';
+export { loadTerminal } from './terminal.ts';
 
 const KUBECTL = `kubectl@${LAPTOP}`;
 const USERS = 'users@outside';
@@ -326,7 +327,9 @@ export class SimulatedCluster implements Stage {
     const last = this.kernel.log.acts.at(-1);
     if (last?.body.type === 'typed' && last.dueAt >= this.now) return true;
     const { terminals } = this.kubectl().laptop ?? {};
-    return terminals !== undefined && [...terminals.values()].some((one) => one.waitsFor === 'nothing' && !one.isClosed);
+    return (
+      terminals !== undefined && [...terminals.values()].some((one) => one.waitsFor === 'nothing' && !one.isClosed)
+    );
   }
 
   /** What users have seen, and what of theirs is on its way; what is over since that time is in it too. */

@@ -9,5 +9,7 @@ export interface Extension {
   readonly name: string;
   /** The content of that element for whoever asks for the page; undefined: it is not for them. */
   offer(request: IncomingMessage): string | undefined;
+  /** Where somebody who opens `/NAME` in a browser is sent. */
+  lead?(): string;
   upgrade(request: IncomingMessage, wire: Duplex, unread: Buffer): void;
 }

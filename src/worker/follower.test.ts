@@ -1,14 +1,8 @@
 import { expect, it } from 'vitest';
 import web from '../ui/examples/web.yaml?raw';
-import type { Query, QueryAnswers } from './protocol.ts';
 import { TestHost } from './test-host.ts';
 
 const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
-
-function ask<Q extends Query>(host: TestHost, query: Q): QueryAnswers[Q['ask']] {
-  host.send({ type: 'query', id: 0, query });
-  return host.said.findLast((message) => message.type === 'answer')?.answer as never;
-}
 
 function follow(student: TestHost, teacher: TestHost): void {
   const story = teacher.said.filter((one) => one.type === 'story').findLast(({ id }) => id === teacher.told?.story);
@@ -16,10 +10,10 @@ function follow(student: TestHost, teacher: TestHost): void {
   student.send({
     type: 'follow',
     lead: { times: [teacher.now], told },
-    run: ask(teacher, { ask: 'acts', branch: '', from: 0 }),
+    run: teacher.ask({ ask: 'acts', branch: '', from: 0 }),
   });
   student.pass();
-  const seen = (host: TestHost) => [host.now, ask(host, { ask: 'digest' }), host.beats[host.told?.beat ?? -1]?.fact];
+  const seen = (host: TestHost) => [host.now, host.ask({ ask: 'digest' }), host.beats[host.told?.beat ?? -1]?.fact];
   expect(seen(student)).toEqual(seen(teacher));
   expect(student.frame.playback.led).toBe('exactly');
 }

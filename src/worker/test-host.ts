@@ -1,6 +1,6 @@
 import type { Beat, Told } from '../engine/story/beat.ts';
 import { Host } from './host.ts';
-import type { FromWorker, Input, Speed, ToWorker } from './protocol.ts';
+import type { FromWorker, Input, Query, QueryAnswers, Speed, ToWorker } from './protocol.ts';
 
 type OfFrame = Extract<FromWorker, { type: 'frame' }>;
 type OfStory = Extract<FromWorker, { type: 'story' }>;
@@ -28,6 +28,11 @@ export class TestHost {
 
   input(input: Input): void {
     this.send({ type: 'input', id: this.nextInput++, input });
+  }
+
+  ask<Q extends Query>(query: Q): QueryAnswers[Q['ask']] {
+    this.send({ type: 'query', id: 0, query });
+    return this.said.findLast((message) => message.type === 'answer')?.answer as never;
   }
 
   /** Lets so much real time pass, or less when the host has nothing left to do; says how much it was. */

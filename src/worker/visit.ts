@@ -1,14 +1,9 @@
 /** What the bridge and a cluster say to each other about the requests of real programs. */
 import type { RestRequest } from '../engine/acts/rest.ts';
-import type { Forwarded, Piece } from '../engine/calls/pieces.ts';
-
-/** What an exchange begins with. */
-export type Opening =
-  | { readonly do: 'open'; readonly request: RestRequest }
-  | { readonly do: 'forward'; readonly forwarded: Forwarded };
+import type { Piece } from '../engine/calls/pieces.ts';
 
 export type Visit = { readonly id: number } & (
-  | Opening
+  | { readonly do: 'open'; readonly request: RestRequest }
   /** A line for a session; without text, the end of its input. */
   | { readonly do: 'type'; readonly text?: string }
   | { readonly do: 'close' }

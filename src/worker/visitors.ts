@@ -1,6 +1,5 @@
 import {
   Aside,
-  answerForwarded,
   isLastPiece,
   type Piece,
   type RestRequest,
@@ -50,7 +49,9 @@ const FULL = {
 /** Whether a request changes nothing. */
 const isRead = ({ method, path, query }: RestRequest): boolean =>
   !/\/pods\/[^/]+\/(exec|attach)$/.test(path) &&
-  (method === 'GET' || query?.dryRun === 'All' || /^\/apis\/auth(entic|oriz)ation\.k8s\.io\//.test(path));
+  (method === 'GET' ||
+    query?.dryRun === 'All' ||
+    /^\/apis\/auth(entic|oriz)ation\.k8s\.io\/|\/pods\/[^/]+\/portforward$/.test(path));
 
 /** Real programs that talk to the page's cluster: their writes are acts of the run, their reads are not, and time goes on for them. */
 export class Visitors {
@@ -101,7 +102,6 @@ export class Visitors {
     const { id } = visit;
     const history = this.house.history();
     if (history === undefined) this.tell(id, unanswered('refused'));
-    else if (visit.do === 'forward') this.tell(id, answerForwarded(history.cluster, visit.forwarded));
     else if (visit.do === 'open') {
       if (history.isPast) this.house.returnToNewest();
       if (isRead(visit.request)) this.read(history, id, visit.request);

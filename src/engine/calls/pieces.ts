@@ -17,12 +17,3 @@ export type Hear = (piece: Piece) => void;
 
 /** Whether nothing follows it. */
 export const isLastPiece = ({ is }: Piece): boolean => is === 'answer' || is === 'end';
-
-/** An HTTP request that has come through a forwarded port. */
-export interface Forwarded {
-  readonly namespace: string;
-  readonly pod: string;
-  readonly port: number;
-  readonly host: string;
-  readonly path: string;
-}

@@ -77,7 +77,7 @@ async function answer(
     admit(incoming, token);
     const request = await requestOf(incoming);
     if (out.destroyed) return;
-    const { close } = board.open({ do: 'open', request }, (piece) => {
+    const { close } = board.open(request, (piece) => {
       try {
         writePiece(out, request, piece);
       } catch (error) {

@@ -3,7 +3,8 @@ import { text } from 'node:stream/consumers';
 import * as k8s from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Api, openApi } from './api.ts';
-import { ask, CLUSTERS, type Plugged } from './test-bridge.ts';
+import { CLUSTERS, type Plugged } from './test-bridge.ts';
+import { ask } from './test-client.ts';
 
 const namespace = 'default';
 const MAPS = '/api/v1/namespaces/default/configmaps';

@@ -1,4 +1,4 @@
-import { answerForwarded, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
+import { isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
 import { type Clock, Pulse } from '../../worker/real-time.ts';
 import type { Visit } from '../../worker/visit.ts';
 import type { Switchboard } from './switchboard.ts';
@@ -34,8 +34,7 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
     pulse.catchUp(BUDGET_MS * 2);
     pulse.wake(BUSY_MS);
     const call = calls.get(id);
-    if (visit.do === 'forward') tell(id, answerForwarded(cluster, visit.forwarded));
-    else if (visit.do === 'open') {
+    if (visit.do === 'open') {
       waiting.add(id);
       calls.set(
         id,

@@ -1,8 +1,7 @@
 import { createServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { RestRequest, RestResponse } from '../../engine/acts/rest.ts';
-import type { Opening } from '../../worker/visit.ts';
+import type { RestRequest } from '../../engine/acts/rest.ts';
 import { messageOf } from './refusal.ts';
 import { Spdy, streamTo } from './spdy.ts';
 import type { Switchboard } from './switchboard.ts';
@@ -50,18 +49,15 @@ export function forwardOverChannels(
 
 /** The model's pods speak HTTP and nothing else, so requests are read here and answered one by one. */
 function serve({ port, data, errors }: Connection, head: RestRequest, board: Switchboard): void {
-  const [, , , , namespace = '', , pod = ''] = head.path.split('/');
-  const ask = (opening: Opening): Promise<RestResponse> =>
-    new Promise((resolve) => board.open(opening, (piece) => piece.is === 'answer' && resolve(piece.response)));
-  const server = createServer(async ({ url: path = '/', headers: { host = '' } }, out) => {
-    // The API server has to be there, and to allow it; that it has no tunnel to give is no refusal.
-    const asked = await ask({ do: 'open', request: { ...head, method: 'GET', query: {} } });
-    const forwarded = { namespace, pod, port, host, path };
-    const { status, body } = asked.status === 405 ? await ask({ do: 'forward', forwarded }) : asked;
-    if (typeof body === 'string') {
-      const type = body.startsWith('<') ? 'text/html' : 'text/plain';
-      out.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(body) }).end(body);
-    } else errors.write(messageOf(body), () => data.destroy());
+  const server = createServer(({ url: path = '/', method = 'GET', headers: { host = '' } }, out) => {
+    board.open({ ...head, method: 'POST', query: { ports: String(port), path, method, host } }, (piece) => {
+      if (piece.is !== 'answer') return;
+      const { status, body } = piece.response;
+      if (typeof body === 'string') {
+        const type = body.startsWith('<') ? 'text/html' : 'text/plain';
+        out.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(body) }).end(body);
+      } else errors.write(messageOf(body), () => data.destroy());
+    });
   });
   data.on('close', () => errors.end());
   // A client may have finished writing before its answer comes.

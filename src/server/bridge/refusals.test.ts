@@ -10,7 +10,7 @@ import type { Piece } from '../../engine/index.ts';
 import type { Visit } from '../../worker/visit.ts';
 import { type Api, openApi } from './api.ts';
 import { bridgeToPages } from './pages.ts';
-import { accessTo, ask } from './test-bridge.ts';
+import { accessTo, ask } from './test-client.ts';
 
 let api: Api;
 let server: Server;
@@ -50,7 +50,7 @@ it('the configuration is for its user alone, and is written over no other', asyn
 it('a flood is told to come back, and what was taken is answered', async () => {
   const taken: Visit[] = [];
   api.board.plug((visit) => taken.push(visit));
-  const opening = { do: 'open', request: { method: 'GET', path: '/' } } as const;
+  const opening = { method: 'GET', path: '/' };
   const flood = Array.from({ length: 200 }, () => new Promise<Piece>((resolve) => api.board.open(opening, resolve)));
   expect((await ask(api, '/')).resume()).toMatchObject({ statusCode: 429, headers: { 'retry-after': '1' } });
   for (const { id } of taken) api.board.hear({ id, piece: { is: 'end' } });

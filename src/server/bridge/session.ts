@@ -31,8 +31,7 @@ export class Session {
     const call = { ...head, method: 'POST', query: { ...asked, stdout: 'true' } };
     const isExec = head.path.endsWith('/exec');
     this.socket = socket;
-    this.open = (stdin) =>
-      board.open({ do: 'open', request: { ...call, body: { command, stdin } } }, (piece) => this.hear(piece));
+    this.open = (stdin) => board.open({ ...call, body: { command, stdin } }, (piece) => this.hear(piece));
     if (isFlagSet(asked.tty))
       this.press = lineDiscipline({ echo: (text) => this.show(text), line: (text) => this.type(text) });
     if (isExec && isFlagSet(asked.stdin) && !this.press) this.pause = setTimeout(() => this.begin(), PAUSE_MS);

@@ -1,5 +1,6 @@
+import type { RestRequest } from '../../engine/acts/rest.ts';
 import { type Hear, isLastPiece } from '../../engine/calls/pieces.ts';
-import type { Opening, Visit, VisitPiece } from '../../worker/visit.ts';
+import type { Visit, VisitPiece } from '../../worker/visit.ts';
 import { Refusal } from './refusal.ts';
 
 /** Requests of which nothing has been heard yet: upstream's `--max-mutating-requests-inflight`. */
@@ -33,7 +34,7 @@ export class Switchboard {
   }
 
   /** `hear` is never called before this has returned. */
-  open(opening: Opening, hear: Hear): Exchange {
+  open(request: RestRequest, hear: Hear): Exchange {
     const id = this.nextId++;
     const refusal = this.refusal();
     const send = (visit: Visit): void => {
@@ -46,7 +47,7 @@ export class Switchboard {
     };
     if (refusal === undefined) this.waiting.set(id, setTimeout(giveUp, SILENCE_MS).unref());
     else this.fail(id, refusal);
-    send({ ...opening, id });
+    send({ do: 'open', id, request });
     return {
       type: (text) => send({ do: 'type', id, text }),
       close: () => {

@@ -47,7 +47,7 @@ export function upgrade(incoming: IncomingMessage, wire: Duplex, unread: Buffer,
 function stream(socket: WebSocket, request: RestRequest, board: Switchboard): void {
   const sendText = (text: string): void =>
     socket.send(socket.protocol === BASE64 ? Buffer.from(text).toString('base64') : Buffer.from(text));
-  const { close } = board.open({ do: 'open', request }, (piece) => {
+  const { close } = board.open(request, (piece) => {
     if (piece.is === 'events') for (const event of piece.events) socket.send(JSON.stringify(event));
     if (piece.is === 'data') sendText(piece.text);
     if (piece.is === 'answer') {

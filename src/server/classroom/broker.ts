@@ -1,4 +1,4 @@
-import { Aedes, type PublishPacket } from 'aedes';
+import { Aedes, type Client, type PublishPacket } from 'aedes';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import { unseal } from '../../classroom/seal.ts';
 import { MAX_BULLETIN_BYTES, MAX_SEAT_BYTES } from '../../classroom/wire.ts';
@@ -17,12 +17,23 @@ export async function openBroker(addresses: () => readonly string[]): Promise<Ex
     authorizeSubscribe: (_client, wanted, done) => done(null, TOPIC.test(wanted.topic) ? wanted : null),
   });
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_BULLETIN_BYTES + 1024 });
+  // The short address leads to the class that is taught from this computer, never to one that a student has started.
+  const own = new WeakSet<Client>();
+  let taught: string | undefined;
+  broker.on('publish', ({ topic }, client) => {
+    if (client !== null && own.has(client) && topic.endsWith('/stage')) taught = TOPIC.exec(topic)?.[1];
+  });
   return {
     name: 'classroom',
     offer: () => addresses().join(' '),
+    lead: () => (taught === undefined ? '/class.html' : `/class.html#room=${taught}`),
     upgrade: (request, wire, unread) =>
       sockets.handleUpgrade(request, wire, unread, (socket) => {
-        broker.handle(createWebSocketStream(socket, { writableHighWaterMark: MOST_UNREAD_BYTES }), request);
+        const client = broker.handle(
+          createWebSocketStream(socket, { writableHighWaterMark: MOST_UNREAD_BYTES }),
+          request,
+        );
+        if (request.socket.remoteAddress === request.socket.localAddress) own.add(client);
       }),
     close() {
       for (const socket of sockets.clients) socket.terminate();

@@ -82,6 +82,13 @@ function Running({ name }: { readonly name: string }) {
             {state === 'live' ? ROOM.following(students) : ROOM.states[state]}
           </p>
           <p>{isLoopback(page) ? ROOM.onlyHere : ROOM.scan}</p>
+          {broker === '' && isLoopback(location.href) && (
+            <p className={styles.count}>
+              {new URL(page).host}
+              <wbr />
+              /classroom
+            </p>
+          )}
           <Copyable text={link} label={ROOM.copyLink} />
           {pages.length > 1 && (
             <select

@@ -5,10 +5,10 @@ import { usePlayback } from '../store/selectors.ts';
 import styles from './pages.module.css';
 import { Spotlight } from './Spotlight.tsx';
 import type { Scene } from './scene.ts';
+import { Typed } from './Typed.tsx';
 import { STUDENT } from './text.ts';
 
 const Experiment = lazy(() => import('./Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })));
-const Terminal = lazy(() => import('../panels/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })));
 
 /** The teacher's stage, drawn for this screen by an engine of its own. */
 export function FollowedStage({ scene }: { readonly scene: Scene }) {
@@ -37,13 +37,7 @@ export function FollowedStage({ scene }: { readonly scene: Scene }) {
         {scene.direction.says?.lead} {scene.question?.ask}
       </p>
       {scene.direction.says === undefined && scene.question === undefined && <CaptionStrip />}
-      {scene.showsTerminal && (
-        <div className={styles.terminal} inert>
-          <Suspense>
-            <Terminal />
-          </Suspense>
-        </div>
-      )}
+      {scene.terminal !== undefined && <Typed terminal={scene.terminal} />}
     </>
   );
 }

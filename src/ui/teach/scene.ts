@@ -1,4 +1,5 @@
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../lesson/store.ts';
+import { terminals } from '../panels/terminal/terminals.ts';
 import { type Direction, direction } from '../store/direction.ts';
 import { mirror } from '../store/mirror.ts';
 import { preferences } from '../store/preferences.ts';
@@ -24,7 +25,8 @@ export interface Scene {
   readonly experiment?: Pick<LessonState, 'lesson' | 'visits' | 'phase' | 'value'>;
   readonly spot?: string;
   readonly isBlank: boolean;
-  readonly showsTerminal: boolean;
+  /** Which one is open. */
+  readonly terminal?: string;
 }
 
 /** Runs are counted anew in every page. */
@@ -36,11 +38,12 @@ export function countsOf({ id, answers }: Asked): number[] {
   return answers.map((_, i) => (hands[id]?.[i] ?? 0) + (votes[id]?.[i] ?? 0));
 }
 
-/** The question of the present stop; while the cluster answers it, the stage has all the room. */
+/** The question of the present stop; while the cluster answers it, or the teacher types, the stage has all the room. */
 export function questionNow(): Asked | undefined {
   const state = lessonStore.getState();
   const question = stopOf(state)?.question;
-  if (question === undefined || state.phase === 'playing') return undefined;
+  const isCrowded = view.getState().presenting && preferences.getState().dockOpen;
+  if (question === undefined || state.phase === 'playing' || isCrowded) return undefined;
   const asked = {
     id: `${PAGE} ${mirror.run} ${state.index}`,
     ask: question.ask,
@@ -82,6 +85,6 @@ export function sceneNow(): Scene {
     experiment: experimentNow(),
     spot,
     isBlank,
-    showsTerminal: preferences.getState().dockOpen && dockTab === 'terminal',
+    terminal: preferences.getState().dockOpen && dockTab === 'terminal' ? terminals.getState().current : undefined,
   };
 }

@@ -48,7 +48,8 @@ export const STUDENT = {
     offline: 'The connection is lost. You will catch up when it is back.',
     over: 'The class is over. The cluster is yours to explore.',
   },
-  badLink: 'This link to a class is incomplete. Ask your teacher for it again, or scan their code.',
+  badLink:
+    'The class has not begun yet, or its link is incomplete. Open your teacher’s link again, or scan their code.',
   unreadable: (why: string) => `Your teacher's stage cannot be shown: ${why}.`,
   otherVersion: 'Your teacher runs another version of Orrery, so details may differ. Reloading both pages mends that.',
   explore: 'Explore',
@@ -56,6 +57,7 @@ export const STUDENT = {
   asked: 'Your teacher asks a question.',
   back: 'Back to the class',
   blank: 'Your teacher has blanked the screen.',
+  terminal: "Your teacher's terminal",
   details: 'Details',
   close: 'Close',
 } as const;

@@ -29,6 +29,8 @@ export function Bar() {
             label={TEXT.withKey(TEXT.labels[id], key)}
             aria-pressed={id === 'pen' || id === 'spotlight' ? id === tool : undefined}
             onClick={run}
+            // With the focus in it, the bar would stay on the wall.
+            onMouseDown={(event) => event.preventDefault()}
           >
             {icon === undefined ? (
               <>

@@ -14,6 +14,7 @@ import { experimentNow, questionNow } from '../../teach/scene.ts';
 import { POLL } from '../../teach/text.ts';
 import { wall } from '../../teach/wall.ts';
 import { Dock } from '../Dock.tsx';
+import { Notices } from '../Notices.tsx';
 import { Bar } from './Bar.tsx';
 import { setBlank, tellAsides } from './moves.ts';
 import { serveNotes } from './notes.ts';
@@ -21,6 +22,9 @@ import { Pen } from './Pen.tsx';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
+
+/** A few large lines: the diagram is what a command is typed for. */
+const DOCK_HEIGHT = 150;
 
 interface PresenterProps {
   /** The diagram, or the two of a comparison. */
@@ -44,13 +48,22 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
   useEffect(listenToPresenterKeys, []);
   useEffect(serveNotes, []);
   useEffect(tellAsides, []);
+  // What is typed right after T must not be taken for more keys of the presenter.
+  useEffect(() => void import('../../panels/terminal/Terminal.tsx'), []);
   return (
     <main ref={element} tabIndex={-1} className={styles.presenter}>
       <h1 className="visually-hidden">{TEXT.title}</h1>
       <Bar />
       <div className={styles.columns}>
         <div className={styles.diagram} onClickCapture={tool === 'spotlight' ? aim : undefined}>
-          {experimentNow() ? <Experiment sentence={says?.lead} /> : stage}
+          {experimentNow() ? (
+            <>
+              <Experiment sentence={says?.lead} />
+              <Notices addressProblems={[]} />
+            </>
+          ) : (
+            stage
+          )}
           {spot !== undefined && <Spotlight part={spot} />}
           {tool === 'pen' && <Pen />}
         </div>
@@ -82,17 +95,17 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
 function clearWall(): () => void {
   const { dataset } = document.documentElement;
-  const { dockOpen } = preferences.getState();
+  const { dockOpen, dockHeight } = preferences.getState();
   const { saysOnStage = true } = lessonStore.getState();
   dataset.presenting = '';
-  preferences.setState({ dockOpen: false });
+  preferences.setState({ dockOpen: false, dockHeight: DOCK_HEIGHT });
   view.setState({ selection: null, sheet: null });
   lessonStore.setState({ saysOnStage: true });
   return () => {
     delete dataset.presenting;
     setBlank(false);
     wall.setState({ tool: undefined, spot: undefined });
-    preferences.setState({ dockOpen });
+    preferences.setState({ dockOpen, dockHeight });
     lessonStore.setState({ saysOnStage });
   };
 }

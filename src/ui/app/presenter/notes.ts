@@ -79,5 +79,5 @@ function comingNow(): string | undefined {
   }
   if (state.phase !== 'reached') return stopOf(state)?.say ?? stopOf(state)?.name;
   const stop = stopOf(state, state.index + 1);
-  return stop && [stop.name, stop.question?.ask ?? stop.intro ?? stop.say].filter(Boolean).join(': ');
+  return stop && [stop.name, stop.question?.ask ?? stop.intro ?? stop.say].filter(Boolean).join(' · ');
 }

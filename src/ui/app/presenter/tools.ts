@@ -71,7 +71,8 @@ function meaningOf(key: string, place: EventTarget | null): (() => void) | undef
   // Many clickers have a button that starts a slide show with it, and would reload the page.
   if (key === 'F5') return fillScreen;
   // A clicker works also while the keyboard is in the terminal.
-  if (isWriting(place) && !key.startsWith('Page')) return undefined;
+  const isControl = place instanceof HTMLInputElement && ['range', 'radio'].includes(place.type);
+  if (isControl ? key.startsWith('Arrow') : isWriting(place) && !key.startsWith('Page')) return undefined;
   if (key.startsWith('Arrow') && place instanceof Element && place.matches('[data-part]:focus-visible'))
     return undefined;
   if (key === ' ') return isPressable(place) ? undefined : playOrPause;
