@@ -11,10 +11,20 @@ const OUT = 'src/engine/api/generated';
 const schemas = { ...JSON.parse(readFileSync(resolve(RECORD), 'utf8')), ...API_SERVICE_SCHEMAS };
 
 /** Bodies that are sent to a modelled resource without being stored. */
-const REQUEST_BODIES = ['core.v1.Binding', 'policy.v1.Eviction', 'autoscaling.v1.Scale', 'meta.v1.DeleteOptions'];
+const REQUEST_BODIES = [
+  'core.v1.Binding',
+  'policy.v1.Eviction',
+  'autoscaling.v1.Scale',
+  'autoscaling.v1.HorizontalPodAutoscaler',
+  'meta.v1.DeleteOptions',
+];
 
 /** Schemas whose short name another one has. */
 const OTHER_NAMES = {
+  'autoscaling.v1.HorizontalPodAutoscaler': 'AutoscalerV1',
+  'autoscaling.v1.HorizontalPodAutoscalerSpec': 'AutoscalerV1Spec',
+  'autoscaling.v1.HorizontalPodAutoscalerStatus': 'AutoscalerV1Status',
+  'autoscaling.v1.CrossVersionObjectReference': 'AutoscalerV1Reference',
   'core.v1.EndpointPort': 'EndpointsPort',
   'storage.v1.TokenRequest': 'DriverTokenRequest',
   'events.v1.Event': 'EventsEvent',
@@ -188,12 +198,12 @@ function tsType(node, field) {
 function interfaceOf(name, isRoot) {
   const schema = schemas[name];
   const required = new Set(schema.required ?? []);
-  const [kind] = (schema['x-kubernetes-group-version-kind'] ?? []).filter((gvk) => gvk.kind === nameOf(name));
+  const [kind] = (schema['x-kubernetes-group-version-kind'] ?? []).filter((gvk) => name.endsWith(`.${gvk.kind}`));
   const lines = Object.entries(schema.properties ?? {}).map(([field, node]) => {
     let type = tsType(node, field);
     let optional = !required.has(field);
     if (isRoot && kind && nameOf(name) !== 'DeleteOptions') {
-      if (field === 'kind') type = quoted(nameOf(name));
+      if (field === 'kind') type = quoted(kind.kind);
       if (field === 'apiVersion') type = quoted(kind.group === '' ? kind.version : `${kind.group}/${kind.version}`);
       // A stored object always has these: the server writes them even when they are empty.
       if (field === 'apiVersion' || field === 'kind' || field === 'metadata' || field === 'spec') optional = false;

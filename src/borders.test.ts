@@ -37,13 +37,14 @@ const COMPONENTS = [
   'kindnet',
   'coredns',
   'ingress-nginx',
+  'metrics-server',
 ];
 
 /** What several components share stands here. */
 const NEUTRAL = ['cri', 'network', 'shell', 'laptop'];
 
 /** What can be said, whatever the language. */
-const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts']);
+const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', 'words/workload-facts']);
 
 /** The wall clock, chance, and everything that answers later or outside the engine. */
 const FORBIDDEN_NAMES = new Set([

@@ -16,6 +16,7 @@ import { definition as kubectl } from './kubectl/index.ts';
 import { definition as kubelet } from './kubelet/index.ts';
 import { definition as loadBalancer } from './load-balancer/index.ts';
 import { definition as machine } from './machine/index.ts';
+import { definition as metricsServer } from './metrics-server/index.ts';
 import { definition as containerd } from './runtime/index.ts';
 import { definition as scheduler } from './scheduler/index.ts';
 
@@ -38,6 +39,7 @@ const all = [
   loadBalancer,
   localPath,
   machine,
+  metricsServer,
   scheduler,
 ];
 

@@ -6,9 +6,9 @@ import type { UsersView } from './users/view.ts';
 
 export type { Status } from './api/generated/types.ts';
 export type { BalancerView, CloudView } from './cloud/view.ts';
+export type * from './packets/node-rules.ts';
 export type { Match, Packet } from './packets/packet.ts';
 export type * from './users/view.ts';
-export type * from './packets/node-rules.ts';
 
 /** `etcd`: only an etcd member runs there; `outside`: not a part of the cluster (the load balancer, a hosted control plane). */
 export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'outside';
@@ -47,6 +47,8 @@ export interface ClusterOptions {
   readonly nodeResources?: { readonly cpu?: string; readonly memory?: string; readonly pods?: string };
   readonly podSubnet?: string;
   readonly serviceSubnet?: string;
+  /** Gates that are off in v1.35 unless switched on. */
+  readonly featureGates?: { readonly MaxUnavailableStatefulSet?: boolean };
   readonly schedulerConfig?: object;
   /** A KubeProxyConfiguration, for example `{ mode: 'nftables' }`. */
   readonly proxyConfig?: object;

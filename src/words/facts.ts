@@ -4,6 +4,7 @@
  */
 
 import type { CloudFaultName, CloudMessageFacts } from './cloud-facts.ts';
+import type { WorkloadAppFacts, WorkloadFacts } from './workload-facts.ts';
 
 /** One of the facts of a map, with its key: `{ say: 'pod-placed', pod, node }`. */
 export type OneOf<Facts> = { readonly [Key in keyof Facts]: { readonly say: Key } & Readonly<Facts[Key]> }[keyof Facts];
@@ -17,6 +18,7 @@ export type Speaker = string;
 /** All that is said in one sentence or two. */
 export interface Facts
   extends WriteFacts,
+    WorkloadFacts,
     NewsFacts,
     EtcdFacts,
     MessageFacts,
@@ -71,7 +73,7 @@ export type RuleFact = OneOf<RuleFacts>;
 // --- how the apps are ---------------------------------------------------------------------------------------------------
 
 /** What of the user's apps is not as asked for, in a few words; and why. */
-export interface AppFacts {
+export interface AppFacts extends WorkloadAppFacts {
   'app-starts': { app: string; ready: number; wanted: number };
   /** Nothing of it answers, and something holds it up. */
   'app-waits': { app: string; ready: number; wanted: number };
@@ -373,6 +375,7 @@ export type Call =
   | 'getContainerEvents'
   | 'runtimeStatus'
   | 'listPodStats'
+  | 'listUsage'
   | 'execSync'
   | 'networkProbe'
   | 'readLogs'

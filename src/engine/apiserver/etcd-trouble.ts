@@ -103,6 +103,7 @@ export function loseEtcd(state: ApiServerState): Effect[] {
       case 'list':
       case 'cacheList':
       case 'health':
+      case 'aggregated':
       case 'kubelet':
         break;
       default:

@@ -74,7 +74,8 @@ export function current(handling: Handling, key: string): KubernetesObject | und
 }
 
 /** How the fields of a kind's objects merge and are owned. */
-export const fieldsOfKind = ({ custom, kind }: Kind): FieldType => custom?.fieldType ?? fieldTypeOf(kind);
+export const fieldsOfKind = ({ custom, kind, struct = kind }: Kind): FieldType =>
+  custom?.fieldType ?? fieldTypeOf(struct);
 
 function lastKnown(handling: Handling, key: string): KubernetesObject | undefined {
   const fresh = handling.fresh.get(key);

@@ -18,6 +18,7 @@ export interface ApiServerConfig {
   /** Address that it puts into the endpoints of Service `kubernetes`. */
   readonly internalIP?: string;
   readonly serviceSubnet?: string;
+  readonly featureGates?: Readonly<Record<string, boolean>>;
 }
 
 /** What the server does when etcd has answered. All plain data: a snapshot may be taken in between. */
@@ -55,6 +56,8 @@ export type Waiting =
       readonly since: number;
       readonly past?: { readonly prefix: string; readonly revision: number };
     }
+  /** The answer of a server that an APIService names. */
+  | { readonly wait: 'aggregated'; readonly from: Address; readonly request: ApiRequest; readonly since: number }
   /** A kubelet's answer. */
   | {
       readonly wait: 'kubelet';

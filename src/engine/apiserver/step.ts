@@ -2,11 +2,12 @@ import type { Status } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { methodNotAllowed, notAcceptable, unknownResource, unsupportedMediaType, untypedError } from '../api/status.ts';
 import type { KubeletResponse, StreamData, StreamInput } from '../client/kubelet-api.ts';
-import type { ApiRequest, StopWatch } from '../client/messages.ts';
+import type { ApiRequest, ApiResponse, StopWatch } from '../client/messages.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { type Address, type Effect, type Env, type Message, send } from '../kernel/types.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { REVIEWS } from '../kinds/reviews.ts';
+import { aggregatedKinds, passBack, passOn } from './aggregator.ts';
 import { userOf } from './authentication.ts';
 import { authorize, speakFor } from './authorization/index.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
@@ -75,6 +76,8 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
       if (waiting?.wait !== 'kubelet') return NOTHING;
       return [respond(waiting.from, waiting.request, kubeletAnswer(status, content, waiting.request), [])];
     }
+    case 'apiResponse':
+      return passBack(state, body.requestId as number, body as ApiResponse);
     case 'streamData':
       return passDown(state, body as StreamData);
     case 'streamInput':
@@ -93,6 +96,7 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
       const { peer, requestId } = body as unknown as { peer: Address; requestId?: number };
       if (peer === etcdOf(state)) return requestId === undefined ? loseEtcd(state) : etcdRefuses(state, requestId);
       if (peer.startsWith('etcd@')) return NOTHING;
+      if (state.waiting.get(requestId ?? 0)?.wait === 'aggregated') return passBack(state, requestId as number);
       if (body.type === 'connectionRefused') return kubeletRefuses(state, env, requestId as number);
       closeWatchesOf(state, peer);
       return loseKubelet(state, peer);
@@ -116,7 +120,16 @@ function serve(
   const warnings: string[] = [];
   if (!isResourceRequest(info)) {
     if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
-    return [respond(from, request, answerOtherPath(request, info, servedKinds(state)), warnings)];
+    return (
+      passOn(state, env, from, request) ?? [
+        respond(
+          from,
+          request,
+          answerOtherPath(request, info, [...servedKinds(state), ...aggregatedKinds(state)]),
+          warnings,
+        ),
+      ]
+    );
   }
   const needsCache = info.verb === 'watch' || info.verb === 'list';
   if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {

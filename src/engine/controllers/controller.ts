@@ -34,6 +34,8 @@ export interface Outcome {
   readonly requeueAfterMs?: number;
   /** Give up this round and try again with back-off, for this reason. */
   readonly retry?: string;
+  /** The calls come round again and again, as heartbeats do: a cluster is settled in spite of them. */
+  readonly isRoutine?: boolean;
 }
 
 export const DONE: Outcome = {};

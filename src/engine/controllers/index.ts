@@ -1,3 +1,4 @@
+import { autoscalerController } from './autoscaler/index.ts';
 import { certificateController } from './certificates/index.ts';
 import { cronJobController } from './cronjob/index.ts';
 import { daemonSetController } from './daemonset/index.ts';
@@ -41,6 +42,7 @@ export const definition = controllerManager({ component: 'controller-manager', n
   statefulSetController,
   jobController,
   cronJobController,
+  autoscalerController,
   ttlAfterFinishedController,
   replicationController,
   endpointsController,

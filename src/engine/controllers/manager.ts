@@ -35,9 +35,10 @@ function view(crew: Crew, { manager }: ControllerManagerState): object {
   return {
     leading: manager.election.leading,
     running: manager.running,
-    controllers: crew.controllers.flatMap((controller) => {
+    controllers: crew.controllers.flatMap((controller): object => {
       const own = manager.controllers[controller.name];
-      if (own === undefined) return [];
+      if (manager.config.disabled?.includes(controller.name)) return [];
+      if (own === undefined) return { name: controller.name };
       return {
         name: controller.name,
         queued: own.queue.queued.size,

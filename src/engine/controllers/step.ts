@@ -191,7 +191,7 @@ class Turn {
       own.rounds.set(key, { waiting: calls.length, answers, methods, progress: outcome.progress });
       const context = this.context(controller, own, cause);
       calls.forEach((what, i) => {
-        context.send(what, { c: controller.name, key, i }, false);
+        context.send(what, { c: controller.name, key, i }, outcome.isRoutine === true && cause.periodic);
       });
       return;
     }

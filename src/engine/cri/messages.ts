@@ -1,5 +1,6 @@
 import type { PortRequest } from '../client/kubelet-api.ts';
 import type { Body } from '../kernel/types.ts';
+import type { ListUsage } from './usage.ts';
 
 /**
  * The container runtime interface between `kubelet@host` and `containerd@host`, with CRI's names. All times are virtual
@@ -477,6 +478,7 @@ export type CriRequest =
   | GetContainerEvents
   | StatusRequest
   | ListPodStats
+  | ListUsage
   | ExecSync
   | PortForward
   | UpdateContainerResources

@@ -27,6 +27,7 @@ export interface KindInfo {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
+  readonly struct?: string;
   readonly custom?: CustomKind;
 }
 
@@ -58,7 +59,8 @@ export function decode(endpoint: KindInfo, body: unknown, options: DecodeOptions
   try {
     object =
       endpoint.custom?.read(value, reader) ??
-      reader.readRoot(value, apiVersionOf(endpoint), endpoint.kind, options.prior);
+      reader.readRoot(value, apiVersionOf(endpoint), endpoint.struct ?? endpoint.kind, options.prior);
+    if (endpoint.struct) object = { ...object, kind: endpoint.kind };
   } catch (error) {
     if (error instanceof DecodeError) return { status: cannotBeHandled(endpoint, error.message) };
     throw error;

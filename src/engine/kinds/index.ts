@@ -2,6 +2,7 @@ import { groupOf, type KubernetesObject } from '../api/object.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { apiService } from './apiservice.ts';
 import { horizontalPodAutoscaler } from './autoscaler/index.ts';
+import { autoscalerV1 } from './autoscaler/v1.ts';
 import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
@@ -103,7 +104,9 @@ const FIRST_GROUPS = ['', 'apiregistration.k8s.io', 'apps'];
 export const SERVED_KINDS: readonly Kind[] = [
   ...KINDS.filter(({ group }) => FIRST_GROUPS.includes(group)),
   ...REVIEWS,
-  ...KINDS.filter(({ group }) => !FIRST_GROUPS.includes(group)),
+  ...KINDS.filter(({ group }) => !FIRST_GROUPS.includes(group)).flatMap((one) =>
+    one.kind === autoscalerV1.kind ? [one, autoscalerV1] : one,
+  ),
 ];
 
 const byName = new Map(KINDS.map((kind) => [kind.kind, kind]));
@@ -112,7 +115,7 @@ const byPath = new Map(SERVED_KINDS.map((kind) => [`${kind.apiVersion}/${kind.pl
 /** What is known of an object's kind; undefined if the API server does not serve it. */
 export function kindOf({ apiVersion, kind }: Pick<KubernetesObject, 'apiVersion' | 'kind'>): Kind | undefined {
   const found = byName.get(kind);
-  return found?.apiVersion === apiVersion ? found : undefined;
+  return found?.apiVersion === apiVersion ? found : found && kindAt(apiVersion, found.plural);
 }
 
 /** A kind whose group is not known; kinds that are served have different names. */

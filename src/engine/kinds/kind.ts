@@ -75,6 +75,8 @@ interface Behaviour<Object extends KubernetesObject> {
   /** Of a custom resource, which has no generated type. */
   readonly custom?: CustomKind;
   readonly openApiSchema?: object;
+  /** The name of its schema, where another version has that of the kind. */
+  readonly struct?: string;
   /** It expires with a lease of the server's. */
   readonly isTransient?: boolean;
 }

@@ -33,6 +33,7 @@ import type { CriCall, Found, PodWorker, Run, Sandbox } from './state.ts';
 import { staticPods } from './static-pods.ts';
 import { sandboxCreated, sandboxInspected } from './sync-pod.ts';
 import { containerStopped, preStopEnded, sandboxStopped } from './termination.ts';
+import { usageMeasured } from './usage.ts';
 import { syncSoon } from './work.ts';
 import { addPod } from './worker.ts';
 
@@ -47,6 +48,7 @@ export function runtimeAnswered(k: Kubelet, body: CriResponse): void {
   if (call === undefined) return;
   if (call.op === 'runtimeStatus') runtimeLost(k);
   else if (call.op === 'listPods') listed(k, body as ListPodsResponse);
+  else if (call.op === 'listUsage') usageMeasured(k, body);
   else if (call.op === 'listPodStats') statsMeasured(k, body as ListPodStatsResponse);
   else if (call.op === 'readLogs' || call.op === 'portForward' || call.detail === 'exec') {
     callerAnswered(k, body as ReadLogsResponse | ExecSyncResponse);

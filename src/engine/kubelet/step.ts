@@ -31,6 +31,7 @@ import type { KubeletState } from './state.ts';
 import { ensureMirror, isMirror, mirrorAnswered, mirrorGone, mirrorObserved } from './static-pods.ts';
 import { publishBatch, statusAnswered } from './status-manager.ts';
 import { preStopEnded, takeTurn } from './termination.ts';
+import { usageRequested } from './usage.ts';
 import { objectChanged, refreshVolumes } from './volumes.ts';
 import { syncSoon } from './work.ts';
 import { addPod, deletePod, podWork, relist, updatePod, workerTimer } from './worker.ts';
@@ -69,6 +70,9 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       break;
     case 'streamInput':
       passUp(k, message.from, body as StreamInput);
+      break;
+    case 'listUsage':
+      usageRequested(k, message);
       break;
     case 'kubeletRequest':
       kubeletRequested(k, message.from, body as KubeletRequest);

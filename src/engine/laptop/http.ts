@@ -1,6 +1,7 @@
 import type { Answer, Call } from '../client/messages.ts';
 import type { HttpReply, HttpRequest } from './errands.ts';
 import { examples } from './examples/index.ts';
+import { METRICS_SERVER_RELEASE, metricsServerRelease } from './examples/metrics-server.ts';
 import type { Invocation, Run } from './program.ts';
 
 const REASONS: Readonly<Record<number, string>> = {
@@ -55,7 +56,9 @@ export function* download(invocation: Invocation, address: string): Run<{ status
   const url = address
     .replace(/^http:/, 'https:')
     .replace(/^https:\/\/(k8s|kubernetes)\.io\/examples\//, EXAMPLES_SOURCE);
-  const text = examples().get(url.replace(EXAMPLES_SOURCE, ''));
+  const text = METRICS_SERVER_RELEASE.test(url)
+    ? metricsServerRelease()
+    : examples().get(url.replace(EXAMPLES_SOURCE, ''));
   if (text !== undefined) return { status: 200, text };
   invocation.err(`Your browser fetches ${url}, which is outside the model.\n`);
   return (yield { ask: 'download', url }) as { status: number; text: string };

@@ -32,6 +32,7 @@ export interface MachineConfig {
   readonly serviceSubnet: string;
   /** KubeProxyConfiguration, which kubeadm puts into a ConfigMap. */
   readonly proxyConfig?: object;
+  readonly featureGates?: Readonly<Record<string, boolean>>;
   readonly schedulerConfig?: object;
   /** What runs as services of the machine instead of as pods: node agents of clusters without addons, and what is no node. */
   readonly agents?: readonly { readonly component: string; readonly config: object }[];

@@ -7,6 +7,7 @@ import { answerHttp, type HttpAnswer } from '../runtime/http-answers.ts';
 import { containersAt } from '../runtime/network.ts';
 import { listens } from '../runtime/processes.ts';
 import type { Container, ContainerdState } from '../runtime/state.ts';
+import { countAnswer } from '../runtime/usage.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */
@@ -64,5 +65,6 @@ export function answerOf(kernel: Kernel, machine: string, server: string, reques
   if (id === PROXY)
     return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, Number(port), kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
+  countAnswer(runtime, id);
   return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now);
 }

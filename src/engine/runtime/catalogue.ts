@@ -328,6 +328,7 @@ const ROWS: Record<string, Row> = {
     mb: 20,
     user: '65534',
     entrypoint: ['/metrics-server'],
+    component: 'metrics-server',
     ports: [10250],
     tls: [10250],
     mib: 30,

@@ -31,6 +31,7 @@ export function componentProcess(
           etcd: etcdServers(flag('etcd-servers', ''), machine),
           ...(machine.apiServer !== local && { isOneOfMany: true }),
           provisioner: machine.isInCloud ? DISK_DRIVER : LOCAL_PATH,
+          ...(machine.featureGates && { featureGates: machine.featureGates }),
         },
       };
     case 'kube-controller-manager':
@@ -79,6 +80,15 @@ export function componentProcess(
     case 'local-path-provisioner': {
       const account = `system:serviceaccount:${LOCAL_PATH_NAMESPACE}:${LOCAL_PATH_ACCOUNT}`;
       return { component: image, config: { server: machine.apiServer, identity, account } };
+    }
+    case 'metrics-server': {
+      const resolution = flag('metric-resolution', '60s');
+      const resolutionMs = Math.max(
+        10_000,
+        Number.parseInt(resolution, 10) * (resolution.includes('m') ? 60_000 : 1000) || 0,
+      );
+      const trustsKubelets = argv.some((arg) => /^--kubelet-insecure-tls(=true)?$/.test(arg));
+      return { component: 'metrics-server', config: { server: machine.apiServer, resolutionMs, trustsKubelets } };
     }
     case 'coredns':
       return { component: 'coredns', config: { server: machine.apiServer } };

@@ -27,7 +27,11 @@ function processOf(state: ContainerdState, { containerId }: NetworkProbe): strin
   return row?.state === 'RUNNING' ? SELF_AWARE[row.program.component ?? ''] : undefined;
 }
 
-const SELF_AWARE: Record<string, string> = { 'kube-apiserver': 'apiserver', etcd: 'etcd' };
+const SELF_AWARE: Record<string, string> = {
+  'kube-apiserver': 'apiserver',
+  etcd: 'etcd',
+  'metrics-server': 'metrics-server',
+};
 
 /** What the process said to a probe, or that nobody listens there. */
 export function probeAnswered(

@@ -116,6 +116,14 @@ export interface FileRow {
 /** Fifty lines of a container's log. */
 export type LogChunk = readonly (readonly [at: number, text: string])[];
 
+/** A container's CPU in the window that ended at `at`, and the requests that it has answered since. */
+export interface Meter {
+  readonly at: number;
+  readonly windowMs: number;
+  readonly millis: number;
+  readonly answers: number;
+}
+
 /** containerd: images, sandboxes, containers. */
 export interface ContainerdState {
   /** The cloud's disks that are mounted, each with what was last written to it. */
@@ -147,6 +155,8 @@ export interface ContainerdState {
   subscriber: Address;
   memoryUsedBytes: number;
   memoryPressure: boolean;
+  /** By container; absent until somebody asks what they use. */
+  meters?: Table<Meter>;
   /** Images whose pulls fail, `*` for all. */
   registryFaults: readonly string[];
   probeFaults: readonly ProbeFault[];

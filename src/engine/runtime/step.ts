@@ -41,6 +41,7 @@ import {
 } from './sandboxes.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
 import { type ContainerdBody, type ContainerdState, forgetProcesses } from './state.ts';
+import { listUsage } from './usage.ts';
 
 /** containerd: answers the kubelet's CRI calls, and runs the containers' processes. */
 export const step: Step<ContainerdState, ContainerdBody> = (state, message, env) => {
@@ -83,6 +84,8 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return [send(message.from, reply('getContainerEventsResponse', body.requestId))];
     case 'runtimeStatus':
       return answerStatus(state, body.requestId, message.from);
+    case 'listUsage':
+      return listUsage(state, message, env);
     case 'listPodStats':
       return listPodStats(state, body, message);
     case 'execSync':

@@ -89,6 +89,7 @@ export function planMachines(options: ClusterOptions): Plan {
       podSubnet,
       serviceSubnet,
       proxyConfig: options.proxyConfig,
+      ...(options.featureGates && { featureGates: options.featureGates }),
       schedulerConfig: options.schedulerConfig,
       ...(options.addons === false && { agents: agents(spec.name, internalIP, server, podSubnet, options, manyNodes) }),
     };
@@ -145,7 +146,14 @@ function agents(
   options: ClusterOptions,
   manyNodes: object | false,
 ) {
-  const proxy = { server, nodeName, nodeIP, clusterCIDR, serviceCIDR: options.serviceSubnet ?? SERVICE_SUBNET, config: options.proxyConfig };
+  const proxy = {
+    server,
+    nodeName,
+    nodeIP,
+    clusterCIDR,
+    serviceCIDR: options.serviceSubnet ?? SERVICE_SUBNET,
+    config: options.proxyConfig,
+  };
   return [
     {
       component: 'kindnet',
@@ -160,7 +168,14 @@ function controlPlaneServices(server: string, clusterCIDR: string, serviceCIDR: 
   const identity = `${HOSTED}_0`;
   return [
     { component: 'etcd', config: { name: HOSTED } },
-    { component: 'apiserver', config: { internalIP: HOSTED_ADDRESS, serviceSubnet: serviceCIDR } },
+    {
+      component: 'apiserver',
+      config: {
+        internalIP: HOSTED_ADDRESS,
+        serviceSubnet: serviceCIDR,
+        ...(options.featureGates && { featureGates: options.featureGates }),
+      },
+    },
     { component: 'controller-manager', config: { server, identity, clusterCIDR, serviceCIDR } },
     { component: 'scheduler', config: { server, identity, config: options.schedulerConfig } },
   ];

@@ -34,6 +34,9 @@ export function checkOptions(options: ClusterOptions): void {
       throw new OptionsError(`${name} has to be a network such as 10.244.0.0/16, not ${subnet}`);
   }
   checkProxyMode(proxyModeOf(options));
+  for (const [gate, isOn] of Object.entries(options.featureGates ?? {}))
+    if (gate !== 'MaxUnavailableStatefulSet' || typeof isOn !== 'boolean')
+      throw new OptionsError(`featureGates.${gate}: only MaxUnavailableStatefulSet can be set, to true or false`);
   checkSizes('nodeResources', nodeResources);
   const names = new Set<string>();
   for (const [i, machine] of machines.entries()) {
@@ -55,7 +58,8 @@ export function checkOptions(options: ClusterOptions): void {
 }
 
 /** How kube-proxy is asked to write its rules. */
-export const proxyModeOf = ({ proxyConfig }: ClusterOptions): string => (proxyConfig as { mode?: string } | undefined)?.mode || 'iptables';
+export const proxyModeOf = ({ proxyConfig }: ClusterOptions): string =>
+  (proxyConfig as { mode?: string } | undefined)?.mode || 'iptables';
 
 function checkProxyMode(mode: string): void {
   if (['iptables', 'nftables', 'ipvs'].includes(mode)) return;

@@ -283,7 +283,7 @@ const isGated = ({ object }: Happening): boolean => ((object as Pod).spec?.sched
 const copiesOf = (object: KubernetesObject | undefined): number | undefined =>
   object !== undefined && COPIED.test(object.kind) ? ((object as Deployment).spec?.replicas ?? 1) : undefined;
 
-const COPIED = /^(Deployment|ReplicaSet|StatefulSet)$/;
+const COPIED = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet)$/;
 
 /** Any other writes of a person. */
 function kept(list: readonly Happening[]): Extract<BeatFact, { say: 'objects-kept' }> {

@@ -82,7 +82,7 @@ export function gistTopic(happening: Happening, scene: Scene, gathering: Gatheri
 const hasEnded = ({ object }: Happening): boolean =>
   statusesOf(object as Pod).some(({ state, ready }) => !ready && (state?.terminated ?? state?.waiting) !== undefined);
 
-const WORKLOADS = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet|Pod|Job|CronJob)\//;
+const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//;
 
 /** What leaves a Service with fewer pods. */
 const FEWER: readonly Topic[] = ['leaving', 'given-up', 'unready', 'crashed'];

@@ -3,6 +3,7 @@ import type { ActiveFault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import type { Beat, Telling } from './beat.ts';
+import { Clockwork } from './clockwork.ts';
 import { isFlight } from './flights.ts';
 import { gistTopic } from './gist.ts';
 import { Gathering, type Group } from './group.ts';
@@ -47,6 +48,7 @@ export class Look {
   private readonly witness: Witness;
   private readonly gathering = new Gathering<Topic>();
   private readonly scene: Scene;
+  private readonly clockwork: Clockwork;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
@@ -70,6 +72,7 @@ export class Look {
     this.scene = new Scene(copy, copy.kernel);
     this.requests = new RequestWatch(copy);
     this.teller = new Teller(copy.kernel, this.scene, this.requests, telling !== 'gist');
+    this.clockwork = new Clockwork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
   }
 
@@ -118,6 +121,7 @@ export class Look {
     if (what === 'fault' || what === 'healed') this.hasDeeds = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
+    this.clockwork.note(happening);
     if (this.telling === 'messages') return;
     const topicOf = this.telling === 'gist' ? gistTopic : partsTopic;
     const thread = THREADS.find((one) => one.takes(happening, this.scene));
@@ -141,6 +145,11 @@ export class Look {
     if (now < this.askAgainAt) return undefined;
     const quietMs = now - this.newsAt;
     if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
+    if (this.clockwork.isAllThatIsLeft(quietMs)) return 'settled';
+    if (this.clockwork.isAwaited(now, quietMs)) {
+      this.askAgainAt = now + ASK_AGAIN_MS;
+      return undefined;
+    }
     if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasDeeds ? ROUND_MS : 0)) {
       if (!this.scene.isWaiting()) return 'settled';
     }

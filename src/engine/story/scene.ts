@@ -155,6 +155,10 @@ export class Scene {
     return this.hit.has(address);
   }
 
+  all(kind: string, namespace?: string): readonly KubernetesObject[] {
+    return this.store.list(kind, namespace);
+  }
+
   find(key: string): KubernetesObject | undefined {
     const [kind = '', namespace = '', name = ''] = key.split('/');
     return this.store.get(kind, namespace === '' ? null : namespace, name);
@@ -170,7 +174,7 @@ export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string 
 const nameOf = (key: string): App => ({ key, name: key.slice(key.lastIndexOf('/') + 1) });
 
 const hasCopies = (object: KubernetesObject | undefined): object is Deployment =>
-  object !== undefined && ['Deployment', 'ReplicaSet', 'StatefulSet'].includes(object.kind);
+  object !== undefined && ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(object.kind);
 
 /** The cluster's own parts live there. */
 export const isSystem = (namespace: string | undefined): boolean => namespace === 'kube-system';

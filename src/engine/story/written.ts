@@ -43,6 +43,7 @@ const KINDS: Readonly<Record<string, (write: Write) => Written | undefined>> = {
   ReplicaSet: (write) => setWritten(write),
   Deployment: (write) => deploymentWritten(write),
   DaemonSet: (write) => withoutStatus(write),
+  ReplicationController: (write) => withoutStatus(write),
   EndpointSlice: (write) => sliceWritten(write),
   Lease: (write) => leaseWritten(write),
   Event: ({ before, after }) => (before === undefined ? eventWritten(after as Event | undefined) : undefined),

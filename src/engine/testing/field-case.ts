@@ -31,7 +31,8 @@ export function playCase({ given, steps }: FieldCase): string[] {
   return steps.flatMap((step) => play(cluster, given, step));
 }
 
-function play(cluster: SimulatedCluster, given: readonly string[], step: FieldStep): string[] {
+/** What one step says. */
+export function play(cluster: SimulatedCluster, given: readonly string[], step: FieldStep): string[] {
   if (step.advance !== undefined) cluster.advance(step.advance);
   if (step.apply !== undefined) {
     return cluster.apply(given[step.apply] as string).flatMap(({ verb, status, warnings = [] }) => {
@@ -65,8 +66,15 @@ function play(cluster: SimulatedCluster, given: readonly string[], step: FieldSt
 const pods = (cluster: SimulatedCluster, method: 'GET' | 'POST', path: string, body?: object): unknown =>
   cluster.request({ method, path: `/api/v1/namespaces/default/pods/${path}`, ...(body && { body }) }).body;
 
-function fieldOf(object: unknown, path: string): unknown {
+/** The value at a path such as `spec.replicas`. */
+export function fieldOf(object: unknown, path: string): unknown {
   let value = object;
   for (const name of path.split('.')) value = (value as Record<string, unknown> | undefined)?.[name];
   return value;
 }
+
+/** `…` stands for anything, `#` for a whole number. */
+export const patternOf = (shown: string): RegExp => {
+  const literal = shown.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(`^${literal.replaceAll('…', '.*').replaceAll('#', '\\d+')}$`, 's');
+};

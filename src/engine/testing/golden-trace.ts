@@ -29,13 +29,15 @@ const KINDS: Readonly<Record<string, string>> = {
   Deployment: 'deployments',
   ReplicaSet: 'replicasets',
   DaemonSet: 'daemonsets',
+  StatefulSet: 'statefulsets',
+  Job: 'jobs',
   Pod: 'pods',
   Event: 'events',
   EndpointSlice: 'endpointslices',
   Node: 'nodes',
 };
 
-const HAS_OWN_STORY = new Set(['deployments', 'replicasets', 'daemonsets', 'nodes']);
+const HAS_OWN_STORY = new Set(['deployments', 'replicasets', 'daemonsets', 'statefulsets', 'jobs', 'nodes']);
 
 export function readTrace(text: string): Recorded[] {
   return text
@@ -77,6 +79,10 @@ export function toRecorded({ at, type, object }: Change): Recorded | undefined {
     }
     case 'ReplicaSet':
       return { ...common, replicas: spec.replicas, annotations: metadata.annotations, status: shorten(status) };
+    case 'StatefulSet':
+      return { ...common, replicas: spec.replicas, status };
+    case 'Job':
+      return { ...common, status };
     case 'DaemonSet':
       return { ...common, status: shorten(status) };
     case 'Node': {
@@ -134,7 +140,9 @@ export function linesOf(records: readonly Recorded[], reporters: readonly string
   const mask = (text: string): string => {
     let masked = text;
     for (const [name, place] of names) masked = masked.replaceAll(name, place);
-    return masked.replace(/(#\d+-|agent-)[a-z0-9]{5}\b/g, '$1*');
+    return masked
+      .replace(/(#\d+-|agent-|five-|failing-|indexed-)(?:\d-)?[a-z0-9]{5}\b/g, '$1*')
+      .replace(/[0-9a-f]{8}-[0-9a-f-]{27}|\d{4}-[\d:T-]+Z/g, '*');
   };
   const learn = (name: string | undefined): void => {
     if (name && !names.has(name)) names.set(name, `#${names.size + 1}`);
@@ -142,6 +150,7 @@ export function linesOf(records: readonly Recorded[], reporters: readonly string
   for (const record of records) {
     const { kind, name, type, labels } = record as Recorded & { labels?: Record<string, string> };
     learn(kind === 'replicasets' ? name.slice(name.lastIndexOf('-') + 1) : undefined);
+    learn((record.status as { updateRevision?: string } | undefined)?.updateRevision);
     if (kind === 'pods') {
       learn(labels?.['pod-template-hash'] ?? labels?.['controller-revision-hash']);
       const told = toldOfPod(record);

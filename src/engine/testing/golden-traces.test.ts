@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Call } from '../client/messages.ts';
 import death from '../testdata/golden/traces/death.jsonl?raw';
+import jobs from '../testdata/golden/traces/jobs.jsonl?raw';
 import roll from '../testdata/golden/traces/roll.jsonl?raw';
 import sets from '../testdata/golden/traces/sets.jsonl?raw';
 import { ControlPlane } from './control-plane.ts';
@@ -31,19 +32,23 @@ interface Scenario {
 function partsOf(records: readonly Recorded[], images: readonly string[]): Record<string, Part[]> {
   const hashes: string[] = [];
   const parts: Record<string, Part[]> = Object.fromEntries(images.map((image) => [image, []]));
-  for (const { kind, type, name, labels } of records as (Recorded & { labels: Record<string, string> })[]) {
+  for (const { t, kind, type, name, labels } of records as (Recorded & { labels: Record<string, string> })[]) {
     if (kind !== 'pods' || type !== 'ADDED') continue;
-    const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? '';
+    const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? labels['job-name'] ?? '';
     if (!hashes.includes(hash)) hashes.push(hash);
-    const own = records.filter((record) => record.kind === 'pods' && record.name === name);
+    const own = records.filter(
+      (record) => record.kind === 'pods' && record.name === name && record.t >= t && record.deleting !== true,
+    );
     const bound = own.find((record) => record.node) as Recorded;
     const after = (found: Recorded | undefined) => found && { ms: Math.round((found.t - bound.t) * 1000) };
     const starts = after(own.find(({ ready }) => ready === 'False'));
     const isReady = after(own.find(({ ready }) => ready === 'True'));
+    const ended = own.find(({ phase }) => phase === 'Succeeded' || phase === 'Failed');
     parts[images[hashes.indexOf(hash)] as string]?.push({
       node: bound.node as string,
       ...(starts && { startsAfterMs: starts.ms }),
       ...(isReady && { readyAfterMs: isReady.ms }),
+      ...(ended && { endsAfterMs: after(ended)?.ms ?? 0, endsAs: ended.phase as string }),
     });
   }
   return parts;
@@ -166,10 +171,68 @@ const daemons: Scenario = {
   },
 };
 
+const SETS = '/apis/apps/v1/namespaces/sets/statefulsets';
+const scaleDb = (replicas: number): Call => ({
+  method: 'PATCH',
+  path: `${SETS}/db/scale`,
+  contentType: STRATEGIC,
+  body: { spec: { replicas } },
+});
+const db = {
+  replicas: 3,
+  serviceName: 'db',
+  selector: { matchLabels: { app: 'db' } },
+  template: template('db', 'db:1'),
+};
+
+const stateful: Scenario = {
+  namespace: 'sets',
+  trace: sets,
+  reporters: ['statefulset-controller'],
+  images: ['db:1', 'db:2'],
+  steps: [
+    [2.15, { method: 'POST', path: SETS, body: { metadata: { name: 'db' }, spec: db } }],
+    [12.3, scaleDb(1)],
+    [20.38, scaleDb(3)],
+    [30.46, setImage(`${SETS}/db`, 'db', 'db:2')],
+  ],
+  end: 48,
+  share: 0.9,
+  isPart: ({ t, kind, name, on }) =>
+    t < 48 && (kind === 'statefulsets' || (kind === 'pods' && name.startsWith('db-')) || on === 'StatefulSet/db'),
+};
+
+const createJob = (name: string, spec: object): Call => ({
+  method: 'POST',
+  path: '/apis/batch/v1/namespaces/jobs/jobs',
+  body: {
+    metadata: { name },
+    spec: { ...spec, template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: name }] } } },
+  },
+});
+
+/** Without the CronJob, whose Jobs are named after the day of the record. */
+const batch: Scenario = {
+  namespace: 'jobs',
+  trace: jobs,
+  reporters: ['job-controller'],
+  images: ['indexed', 'five', 'failing'],
+  steps: [
+    [2.15, createJob('five', { completions: 5, parallelism: 2 })],
+    [2.22, createJob('indexed', { completions: 3, parallelism: 3, completionMode: 'Indexed' })],
+    [2.29, createJob('failing', { backoffLimit: 2 })],
+  ],
+  end: 50,
+  share: 0.9,
+  isPart: ({ kind, name, on }) => kind !== 'nodes' && !`${name} ${on}`.includes('tick'),
+};
+
 describe('what the control plane did in the records, it does again', () => {
   test.each([
     ['roll.jsonl', rollout],
     ['sets.jsonl (the DaemonSet)', daemons],
+    ['sets.jsonl (the StatefulSet)', stateful],
+    ['jobs.jsonl', batch],
     ['death.jsonl', nodeDeath],
   ])('%s', (name, scenario) => {
     const recorded = readTrace(scenario.trace).filter((record) => scenario.isPart(record));

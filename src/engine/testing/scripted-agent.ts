@@ -13,6 +13,8 @@ export interface Part {
   readonly node: string;
   readonly startsAfterMs?: number;
   readonly readyAfterMs?: number;
+  readonly endsAfterMs?: number;
+  readonly endsAs?: string;
 }
 
 export interface AgentConfig {
@@ -128,10 +130,11 @@ function take(state: AgentState, delta: Delta): Effect[] {
   const old = delta.old as Pod | undefined;
   if (pod.metadata.deletionTimestamp && !old?.metadata.deletionTimestamp) return [timer(`stop ${key}`, STOP_AFTER_MS)];
   if (!pod.spec.nodeName || old?.spec.nodeName) return [];
-  const { startsAfterMs, readyAfterMs } = state.roles.get(key) as Part;
+  const { startsAfterMs, readyAfterMs, endsAfterMs } = state.roles.get(key) as Part;
   const effects: Effect[] = [];
   if (startsAfterMs !== undefined) effects.push(timer(`start ${key}`, startsAfterMs));
   if (readyAfterMs !== undefined) effects.push(timer(`ready ${key}`, readyAfterMs));
+  if (endsAfterMs !== undefined) effects.push(timer(`end ${key}`, endsAfterMs));
   return effects;
 }
 
@@ -171,7 +174,11 @@ function fire(state: AgentState, key: string, env: Env): Effect[] {
   const isStuck = part.readyAfterMs === undefined && pod.spec.nodeName !== state.config.dead?.node;
   const podIP = `10.244.${state.addresses >> 8}.${state.addresses++ & 255}`;
   const address = what === 'ready' || isStuck ? { podIP, podIPs: [{ ip: podIP }] } : {};
-  const status = { phase: what === 'ready' ? 'Running' : 'Pending', conditions, ...address };
+  const status = {
+    phase: what === 'ready' ? 'Running' : what === 'end' ? part.endsAs : 'Pending',
+    conditions,
+    ...address,
+  };
   const patch = { method: 'PATCH' as const, path: `${path}/status`, contentType: STRATEGIC_PATCH, body: { status } };
   return call(state.client, env, patch, what);
 }

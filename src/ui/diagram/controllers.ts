@@ -37,6 +37,15 @@ export const CONTROLLERS: readonly Controller[] = [
     part: 'controller/pod-garbage-collector-controller',
     speaksAs: 'pod-garbage-collector',
   },
+  { label: 'StatefulSet', width: 63, part: 'controller/statefulset-controller' },
+  { label: 'Job', width: 22, part: 'controller/job-controller' },
+  { label: 'CronJob', width: 49, part: 'controller/cronjob-controller' },
+  {
+    label: 'Autoscaler',
+    width: 62,
+    part: 'controller/horizontal-pod-autoscaler-controller',
+    speaksAs: 'horizontal-pod-autoscaler',
+  },
 ];
 
 /** The part of whoever speaks as that in the controller manager. */

@@ -1,18 +1,24 @@
 import antiAffinity from './anti-affinity.yaml?raw';
+import autoscaler from './autoscaler.yaml?raw';
 import crashLoop from './crash-loop.yaml?raw';
+import cronJob from './cronjob.yaml?raw';
 import daemonSet from './daemonset.yaml?raw';
 import gateClosed from './gate-closed.yaml?raw';
 import gateOpen from './gate-open.yaml?raw';
 import ingress from './ingress.yaml?raw';
 import initContainers from './init-containers.yaml?raw';
+import job from './job.yaml?raw';
 import livenessExec from './liveness-exec.yaml?raw';
+import metricsServer from './metrics-server.yaml?raw';
 import networkPolicy from './network-policy.yaml?raw';
 import nginxDeployment from './nginx-deployment.yaml?raw';
 import nodeAffinity from './node-affinity.yaml?raw';
 import quota from './quota.yaml?raw';
 import readiness from './readiness.yaml?raw';
+import replicationController from './replicationcontroller.yaml?raw';
 import rolloutBad from './rollout-bad.yaml?raw';
 import rolloutGood from './rollout-good.yaml?raw';
+import statefulSet from './statefulset.yaml?raw';
 import tooBig from './too-big.yaml?raw';
 import topologySpread from './topology-spread.yaml?raw';
 import web from './web.yaml?raw';
@@ -42,6 +48,38 @@ export const EXAMPLES: readonly Example[] = [
     description: 'Three web servers, and one address that spreads requests over those that are ready.',
     steps: one(web),
     page: 'concepts/services-networking/service/',
+  },
+  {
+    id: 'statefulset',
+    title: 'StatefulSet',
+    description:
+      'db-0, db-1 and db-2 start in order, each with its own volume. Delete one: it comes back with its name and its data.',
+    steps: one(statefulSet),
+    page: 'concepts/workloads/controllers/statefulset/',
+  },
+  {
+    id: 'job',
+    title: 'Job',
+    description: 'Five pieces of work, two at a time. Pods that are done stay, with their logs.',
+    steps: one(job),
+    page: 'concepts/workloads/controllers/job/',
+  },
+  {
+    id: 'cronjob',
+    title: 'CronJob',
+    description: 'A new Job every minute. The last three are kept.',
+    steps: one(cronJob),
+    page: 'concepts/workloads/controllers/cron-jobs/',
+  },
+  {
+    id: 'autoscaler',
+    title: 'Autoscaler',
+    description: 'Send requests to the Service shop and it gets more pods. Stop, and five minutes later they go again.',
+    steps: [
+      { label: '1. metrics-server', text: metricsServer },
+      { label: '2. app and autoscaler', text: autoscaler },
+    ],
+    page: 'tasks/run-application/horizontal-pod-autoscale-walkthrough/',
   },
   {
     id: 'ingress',
@@ -146,6 +184,13 @@ export const EXAMPLES: readonly Example[] = [
       { label: '2. gate open', text: gateOpen },
     ],
     page: 'concepts/scheduling-eviction/pod-scheduling-readiness/',
+  },
+  {
+    id: 'replicationcontroller',
+    title: 'ReplicationController',
+    description: 'Two pods, kept alive by the forerunner of the ReplicaSet.',
+    steps: one(replicationController),
+    page: 'concepts/workloads/controllers/replicationcontroller/',
   },
   {
     id: 'quota',

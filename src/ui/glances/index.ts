@@ -1,10 +1,16 @@
 import type { KindName } from '../../engine/kinds/index.ts';
 import { copies, daemons } from './copies.ts';
 import type { GlanceOfKind } from './glance.ts';
+import { completions, load, ordinals, runs } from './workloads.ts';
 
 /** The kinds that have a line on the diagram, in its order. They are part of the first screen: keep them small. */
 export const GLANCES: Readonly<Partial<Record<KindName, GlanceOfKind>>> = {
   Deployment: copies,
   ReplicaSet: copies,
+  ReplicationController: copies,
+  StatefulSet: ordinals,
+  HorizontalPodAutoscaler: load,
   DaemonSet: daemons,
+  Job: completions,
+  CronJob: runs,
 };

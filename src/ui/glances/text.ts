@@ -1,4 +1,10 @@
 /** What glances say. */
 export const TEXT = {
   ready: (ready: number, wanted: number) => `${ready} of ${wanted} ready`,
+  done: (done: number, wanted: number, failed: number) =>
+    `${done} of ${wanted} done${failed > 0 ? `, ${failed} failed` : ''}`,
+  failed: 'failed',
+  suspended: 'suspended',
+  load: (metric: string, current: string | undefined, target: string) =>
+    `${metric} ${current ?? '?'}, target ${target}`,
 } as const;

@@ -1,9 +1,10 @@
-import type { ReplicaSet } from '../../engine/api/generated/types.ts';
+import type { ReplicaSet, ReplicationController } from '../../engine/api/generated/types.ts';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
 import { useObject } from '../store/selectors.ts';
 import type { KindPage } from './kind.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
+import { WORDS } from './workloads/text.ts';
 
 export const replicaSet: KindPage = {
   about:
@@ -11,8 +12,10 @@ export const replicaSet: KindPage = {
   Body,
 };
 
+export const replicationController: KindPage = { about: WORDS.aboutReplicationController, Body };
+
 function Body({ of }: { readonly of: string }) {
-  const set = useObject<ReplicaSet>(of);
+  const set = useObject<ReplicaSet | ReplicationController>(of);
   if (set === undefined) return null;
   const { spec, status } = set;
   return (
@@ -25,7 +28,7 @@ function Body({ of }: { readonly of: string }) {
         more={[[TEXT.available, status?.availableReplicas ?? 0]]}
       />
       <Conditions of={status?.conditions} />
-      <Selector of={spec?.selector?.matchLabels} />
+      <Selector of={set.kind === 'ReplicaSet' ? set.spec.selector.matchLabels : set.spec.selector} />
       <Owned of={set} />
     </>
   );

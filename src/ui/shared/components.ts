@@ -109,6 +109,12 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     does: 'Answers the pods’ questions for names: the name of a Service becomes its virtual address.',
     doesNot: 'Only questions come here; the connections that follow do not.',
   },
+  'metrics-server': {
+    name: 'metrics-server',
+    isOfNode: true,
+    does: 'Asks every kubelet how much CPU and memory its pods use, and serves the last figures through the API server.',
+    doesNot: 'It keeps no history and scales nothing: autoscalers and kubectl top ask it.',
+  },
   machine: {
     name: 'Machine',
     hue: 'machine',

@@ -1,7 +1,9 @@
 import type { AppFacts, NodeRefusal, Refused } from '../facts.ts';
 import type { Words } from '../language.ts';
+import { WORKLOAD_APPS } from './workloads.ts';
 
 export const APPS: Words<AppFacts> = {
+  ...WORKLOAD_APPS,
   'app-starts': ({ app, ready, wanted }) => `${app} starts, ${ready} of ${wanted}`,
   'app-waits': ({ app, ready, wanted }) => `${app} waits, ${ready} of ${wanted}`,
   'app-short': ({ app, ready, wanted }) => `${app} has ${ready} of ${wanted} pods`,

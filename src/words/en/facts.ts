@@ -8,10 +8,12 @@ import { MESSAGES, OWN } from './messages.ts';
 import { NEWS } from './news.ts';
 import { RULES } from './rules.ts';
 import { USERS } from './users.ts';
+import { WORKLOADS } from './workloads.ts';
 import { WRITES } from './writes.ts';
 
 export const FACTS: Words<Facts> = {
   ...WRITES,
+  ...WORKLOADS,
   ...NEWS,
   ...ETCD,
   ...MESSAGES,

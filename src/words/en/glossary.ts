@@ -94,6 +94,14 @@ export const GLOSSARY: Glossary = {
     text: 'The wish for so many copies of an app. It replaces them little by little when the app changes.',
   },
   ReplicaSet: { text: 'Keeps the number of equal pods. A Deployment makes one for each version of its app.' },
+  StatefulSet: { text: 'Keeps pods with fixed names, such as db-0 and db-1, and gives each its own storage.' },
+  Job: { text: 'Runs pods until a number of them have succeeded, and then stops.' },
+  CronJob: { text: 'Creates a Job at each time of a schedule.' },
+  autoscaler: {
+    also: ['HorizontalPodAutoscaler', 'HPA'],
+    text: 'Sets the number of pods of an app by how busy they are.',
+  },
+  'metrics-server': { text: 'An add-on that asks every kubelet how much CPU and memory its pods use.' },
   DaemonSet: { text: 'Keeps one pod on every node, or on every node of a kind.' },
   rollout: { isCommon: true, text: 'The change from one version of an app to the next, a few pods at a time.' },
   revision: {

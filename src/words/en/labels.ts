@@ -146,6 +146,7 @@ const ASKED: Readonly<Record<Call, string>> = {
   listPods: 'which pods do you have?',
   getContainerEvents: 'watches containers',
   runtimeStatus: 'how are you?',
+  listUsage: 'how busy are pods?',
   listPodStats: 'how much do pods use?',
   execSync: 'run a command',
   networkProbe: 'does it answer?',

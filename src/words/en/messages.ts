@@ -96,6 +96,7 @@ const CALLS: Readonly<Record<Call, string>> = {
   listPods: 'list the pods that it has',
   getContainerEvents: 'tell of every container that starts or ends',
   runtimeStatus: 'say how it is',
+  listUsage: 'say how much CPU and memory each container uses',
   listPodStats: 'say how much the pods use',
   execSync: 'run a command in a container',
   networkProbe: 'probe the container over the network',

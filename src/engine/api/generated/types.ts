@@ -75,6 +75,35 @@ export interface AttachedVolume {
   name: string;
 }
 
+export interface AutoscalerV1 {
+  apiVersion: 'autoscaling/v1';
+  kind: 'HorizontalPodAutoscaler';
+  metadata: ObjectMeta;
+  spec: AutoscalerV1Spec;
+  status?: AutoscalerV1Status;
+}
+
+export interface AutoscalerV1Reference {
+  apiVersion?: string;
+  kind: string;
+  name: string;
+}
+
+export interface AutoscalerV1Spec {
+  maxReplicas: number;
+  minReplicas?: number;
+  scaleTargetRef: AutoscalerV1Reference;
+  targetCPUUtilizationPercentage?: number;
+}
+
+export interface AutoscalerV1Status {
+  currentCPUUtilizationPercentage?: number;
+  currentReplicas: number;
+  desiredReplicas: number;
+  lastScaleTime?: Time;
+  observedGeneration?: number;
+}
+
 export interface AzureDiskVolumeSource {
   cachingMode?: 'None' | 'ReadOnly' | 'ReadWrite';
   diskName: string;

@@ -4,6 +4,7 @@ import type { Handling } from '../server.ts';
 import { certificates } from './certificates.ts';
 import { defaultIngressClass } from './default-ingress-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
+import { featureGates } from './feature-gates.ts';
 import { limitRangerChecks, limitRangerDefaults } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
@@ -31,6 +32,7 @@ const MUTATING: readonly Plugin[] = [
   storageObjectInUseProtection,
   runtimeClass,
   certificates,
+  featureGates,
   defaultIngressClass,
 ];
 

@@ -4,7 +4,7 @@ import { VERSION } from '../discovery.ts';
 import { addStruct, referenceTo, type Schemas } from './schemas.ts';
 
 /** A resource; a custom one brings its own schema. */
-type Described = Resource & { readonly openApiSchema?: object };
+type Described = Resource & { readonly openApiSchema?: object; readonly struct?: string };
 
 const INFO = { title: 'Kubernetes', version: VERSION.gitVersion };
 const KIND = 'x-kubernetes-group-version-kind';
@@ -49,9 +49,9 @@ function partsOf(resources: readonly Described[]): Parts {
   return { paths, schemas };
 }
 
-function addKind(schemas: Schemas, { group, version, kind, openApiSchema }: Described): string {
+function addKind(schemas: Schemas, { group, version, kind, struct = kind, openApiSchema }: Described): string {
   const isBuiltIn = openApiSchema === undefined && hasSchema(kind);
-  const name = isBuiltIn ? addStruct(schemas, kind) : [...group.split('.').reverse(), version, kind].join('.');
+  const name = isBuiltIn ? addStruct(schemas, struct) : [...group.split('.').reverse(), version, kind].join('.');
   schemas[name] = { type: 'object', ...schemas[name], ...openApiSchema, [KIND]: [{ group, kind, version }] };
   return name;
 }

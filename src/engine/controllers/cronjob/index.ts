@@ -5,6 +5,7 @@ import { deepEqual } from '../../api/share.ts';
 import { EPOCH_SECONDS, timeOf, toRFC3339 } from '../../api/time.ts';
 import { objectKey } from '../../client/informer.ts';
 import { type Answer, isSuccess } from '../../client/messages.ts';
+import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { asking, createCall, deleteCall, getCall, statusCall, stored } from '../object-calls.ts';
 import { errorOf, isNamespaceTerminating } from '../pod-control.ts';
@@ -13,6 +14,9 @@ import { timesOf, zonedTime } from './times.ts';
 /** It looks this long after a time of the schedule, in case its clock is slow (nextScheduleDelta). */
 const DELTA_MS = 100;
 const TOO_MANY_MISSED = 100;
+/** For the inspector: when each is due next. */
+const newRuns = defineTable<number>('cronjob/next-runs');
+const MAX_SHOWN = 100;
 
 interface Work {
   readonly cron: CronJob;
@@ -27,19 +31,23 @@ type Round = Work &
   );
 
 /** Makes a Job for each time of a schedule, and keeps a few that have ended. Source: pkg/controller/cronjob/cronjob_controllerv2.go */
-export const cronJobController: Controller = {
+export const cronJobController: Controller<{ readonly nextRuns: Table<number> }> = {
   name: 'cronjob-controller',
   watches: ['cronjobs', 'jobs'],
   workers: 5,
   wakesOn: ({ informer }) => informer === 'cronjobs',
-  create: () => ({}),
+  create: () => ({ nextRuns: newRuns() }),
+  view: ({ nextRuns }) => ({ nextRuns: Object.fromEntries([...nextRuns.entries()].slice(0, MAX_SHOWN)) }),
   observe(_state, { informer, object, old }, context) {
     const owner = controllerOf(object) ?? (old && controllerOf(old));
     if (informer === 'cronjobs') context.enqueue(objectKey(object));
     else if (owner?.kind === 'CronJob') context.enqueue(`${object.metadata.namespace}/${owner.name}`);
   },
-  sync(_state, key, context) {
+  sync({ nextRuns }, key, context) {
     const cron = context.store<CronJob>('cronjobs').get(key);
+    const next = cron && timesOf(cron, context.wallNow).next;
+    if (next === undefined) nextRuns.delete(key);
+    else nextRuns.set(key, next);
     if (cron === undefined) return DONE;
     const known = new Set(jobsOf(cron, context).map(({ metadata }) => metadata.uid));
     const work = { cron, status: noteEnded(cron, context) };

@@ -18,6 +18,8 @@ interface Deeds {
   readonly set: StatefulSet;
   readonly plan: Plan;
   readonly size: number;
+  /** What is written afterwards, of the pods as they were before. */
+  readonly books: readonly Call[];
 }
 type Round = ClaimRound | Deeds | { readonly stage: 'failed'; readonly error: string };
 
@@ -54,9 +56,9 @@ export const statefulSetController: Controller<{ readonly claims: Claims }> = {
     const world = worldOf(set, context);
     if (Array.isArray(world)) return { calls: world };
     const plan = planFor(world);
-    return plan.length > 0
-      ? carryOut({ stage: 'deeds', set, plan, size: SLOW_START_BATCH }, context)
-      : keepBooks(world, context);
+    const books = keepBooks(world, context);
+    if (plan.length === 0) return books;
+    return carryOut({ stage: 'deeds', set, plan, size: SLOW_START_BATCH, books: books.calls ?? [] }, context);
   },
   resume({ claims }, key, progress, answers, context) {
     const round = progress as unknown as Round;
@@ -94,7 +96,7 @@ function carryOut(round: Deeds, context: ControllerContext): Outcome {
   for (const [deed] of round.plan.slice(0, round.size) as [Deed][]) {
     if (typeof deed.call === 'string') {
       tell(round.set, deed, deed.call, context);
-      return conclude(round.set, deed.call, context);
+      return conclude(round, deed.call);
     }
     calls.push(deed.call);
   }
@@ -110,7 +112,7 @@ function afterDeeds(round: Deeds, answers: readonly Answer[], context: Controlle
     return error ?? [];
   });
   const plan = round.plan.map((deeds, i) => (i < size ? deeds.slice(1) : deeds)).filter((deeds) => deeds.length > 0);
-  if (errors.length > 0 || plan.length === 0) return conclude(set, errors[0], context);
+  if (errors.length > 0 || plan.length === 0) return conclude(round, errors[0]);
   return carryOut({ ...round, plan, size: plan.length < round.plan.length ? size * 2 : size }, context);
 }
 
@@ -143,9 +145,7 @@ function tell(
 }
 
 /** The status is written also when a deed has failed. A write of a claim alone is no news that would bring the key back. */
-function conclude(set: StatefulSet, error: string | undefined, context: ControllerContext): Outcome {
-  const world = worldOf(set, context);
-  const { calls = [] } = Array.isArray(world) ? DONE : keepBooks(world, context);
+function conclude({ books: calls }: Deeds, error: string | undefined): Outcome {
   if (error === undefined) return { calls, requeueAfterMs: LOOK_AGAIN_MS };
   return calls.length > 0 ? asking<Round>(calls, { stage: 'failed', error }) : { retry: error };
 }

@@ -68,7 +68,7 @@ export function planFor(world: World): Plan {
 function create(world: World, ordinal: number): Deed[] {
   const { set } = world;
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
-  const kept = type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? set.status?.currentReplicas ?? 0);
+  const kept = type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? countOf(world, world.current));
   const pod = newMember(set, ordinal < firstOrdinal(set) + kept ? world.current : world.update, ordinal);
   if (claimsOf(world, pod).some(({ claim }) => claim && isStale(claim, pod))) return [];
   return [...missingClaims(world, pod), { pod: pod.metadata.name, verb: 'Create', call: createCall(pod) }];
@@ -147,12 +147,11 @@ function outdated(world: World): Pod[] {
 }
 
 /** Counts the pods; an update is over when all are new and ready. Source: the same file (computeReplicaStatus) */
-export function statusOf({ set, pods, current, update, now }: World): StatefulSetStatus {
+export function statusOf(world: World): StatefulSetStatus {
+  const { set, pods, current, update, now } = world;
   const all = [...pods.values()];
-  const countOf = ({ metadata }: ControllerRevision): number =>
-    all.filter((pod) => !isBeingDeleted(pod) && revisionOfPod(pod) === metadata.name).length;
   const ready = all.filter((pod) => isUp(pod, 0, now));
-  const updatedReplicas = countOf(update);
+  const updatedReplicas = countOf(world, update);
   const isOver =
     set.spec.updateStrategy?.type === 'RollingUpdate' &&
     [all.length, ready.length, updatedReplicas].every((count) => count === set.spec.replicas);
@@ -161,7 +160,7 @@ export function statusOf({ set, pods, current, update, now }: World): StatefulSe
     observedGeneration: set.metadata.generation,
     replicas: all.length,
     readyReplicas: ready.length,
-    currentReplicas: countOf(reached),
+    currentReplicas: countOf(world, reached),
     updatedReplicas,
     currentRevision: reached.metadata.name,
     updateRevision: update.metadata.name,
@@ -169,4 +168,8 @@ export function statusOf({ set, pods, current, update, now }: World): StatefulSe
     availableReplicas: ready.filter((pod) => isUp(pod, set.spec.minReadySeconds ?? 0, now)).length,
   };
   return stored(status, 'readyReplicas', 'currentReplicas', 'updatedReplicas');
+}
+
+function countOf({ pods }: World, { metadata }: ControllerRevision): number {
+  return [...pods.values()].filter((pod) => !isBeingDeleted(pod) && revisionOfPod(pod) === metadata.name).length;
 }

@@ -48,7 +48,7 @@ const UP: HPAScalingRules = {
 const DOWN: HPAScalingRules = { selectPolicy: 'Max', policies: [ALL] };
 
 /** Source: pkg/apis/autoscaling/v2/defaults.go */
-function fillIn(scaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
+export function fillIn(scaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
   const spec = mapField(fill(scaler.spec, { minReplicas: 1, metrics: CPU }), 'behavior', (behavior) =>
     put(put(behavior, 'scaleUp', fill(behavior.scaleUp ?? {}, UP)), 'scaleDown', fill(behavior.scaleDown ?? {}, DOWN)),
   );

@@ -18,6 +18,7 @@ export const RUNTIME: MessageTypes = {
     'getContainerEvents',
     'runtimeStatus',
     'listPodStats',
+    'listUsage',
     'execSync',
     'networkProbe',
     'readLogs',

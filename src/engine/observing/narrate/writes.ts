@@ -11,6 +11,7 @@ import type {
 } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { distinctKindOf } from '../../kinds/index.ts';
+import { WORKLOAD_WRITES } from './workloads.ts';
 
 /** A committed write: who, what it was before, what it is now. */
 export interface Write {
@@ -42,6 +43,7 @@ const KINDS: Readonly<Record<string, Narrate>> = {
   EndpointSlice: endpointSliceFact,
   Service: serviceFact,
   Namespace: namespaceFact,
+  ...WORKLOAD_WRITES,
   Event: () => QUIET,
   Lease: leaseFact,
   ControllerRevision: () => QUIET,

@@ -1,4 +1,7 @@
+import { AUTOSCALERS } from './autoscalers.ts';
+import { JOBS } from './jobs.ts';
 import { ROLLOUTS } from './rollouts.ts';
+import { STATEFUL_SETS } from './statefulsets.ts';
 import type { Thread } from './thread.ts';
 import { USERS } from './users.ts';
 
@@ -7,4 +10,7 @@ export const THREADS: readonly Thread[] = [
   // One module a line.
   ...USERS,
   ...ROLLOUTS,
+  ...AUTOSCALERS,
+  ...STATEFUL_SETS,
+  ...JOBS,
 ];

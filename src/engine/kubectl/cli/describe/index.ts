@@ -3,6 +3,7 @@ import type { Run } from '../../../laptop/program.ts';
 import { joined } from '../failure.ts';
 import { objectsFound } from '../found.ts';
 import type { Kubectl } from '../kubectl.ts';
+import { describeAutoscaler } from './autoscaler.ts';
 import { describeEvents } from './events.ts';
 import {
   describeBudget,
@@ -13,7 +14,7 @@ import {
 } from './limits.ts';
 import { describeEndpointSlice, describeEndpoints, describeIngress, describeService } from './network.ts';
 import { describeNode } from './node.ts';
-import { describeAnything, describeAutoscaler } from './others.ts';
+import { describeAnything } from './others.ts';
 import {
   describeBinding,
   describeConfigMap,
@@ -22,12 +23,14 @@ import {
   describeServiceAccount,
 } from './settings.ts';
 import { Sheet } from './sheet.ts';
+import { describeSigningRequest } from './signing-request.ts';
 import { describeClaim, describeStorageClass, describeVolume } from './storage.ts';
 import { describeCronJob, describeDeployment, describeJob, describePod, describeSet } from './workloads.ts';
 
 type Describer = (sheet: Sheet, object: KubernetesObject, kubectl: Kubectl) => void | Run<void>;
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
+  CertificateSigningRequest: describeSigningRequest,
   ClusterRole: describeRole,
   ClusterRoleBinding: describeBinding,
   ConfigMap: describeConfigMap,
@@ -48,6 +51,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   PodDisruptionBudget: describeBudget,
   PriorityClass: describePriorityClass,
   ReplicaSet: describeSet,
+  ReplicationController: describeSet,
   ResourceQuota: describeQuota,
   Role: describeRole,
   RoleBinding: describeBinding,

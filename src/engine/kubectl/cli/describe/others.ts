@@ -1,56 +1,5 @@
 import type { KubernetesObject } from '../../../api/object.ts';
-import { at, listAt, numberAt } from './at.ts';
-import { longTime, type Sheet, type Texts } from './sheet.ts';
-
-interface Metric {
-  readonly type: string;
-  readonly resource?: { readonly name: string; readonly target: Amounts; readonly current?: Amounts };
-}
-
-interface Amounts {
-  readonly averageValue?: string;
-  readonly averageUtilization?: number;
-}
-
-export function describeAutoscaler(sheet: Sheet, object: KubernetesObject): void {
-  sheet.head(object);
-  sheet.marks(object.metadata);
-  sheet.field('CreationTimestamp', longTime(object.metadata.creationTimestamp));
-  const kind = at(object, 'spec.scaleTargetRef.kind');
-  sheet.field('Reference', `${kind}/${at(object, 'spec.scaleTargetRef.name')}`);
-  sheet.field('Metrics', '( current / target )');
-  const current = listAt<Metric>(object, 'status.currentMetrics');
-  listAt<Metric>(object, 'spec.metrics').forEach(({ type, resource }, i) => {
-    if (type !== 'Resource' || resource === undefined) {
-      sheet.line(1, `<unknown metric type ${JSON.stringify(type)}>`);
-      return;
-    }
-    const now = current[i]?.resource?.current;
-    const what = `resource ${resource.name} on pods`;
-    if (resource.target.averageValue !== undefined)
-      sheet.field(what, `${now?.averageValue ?? '<unknown>'} / ${resource.target.averageValue}`, 1);
-    else {
-      const used =
-        now?.averageUtilization === undefined ? '<unknown>' : `${now.averageUtilization}% (${now.averageValue})`;
-      sheet.field(
-        `${what}  (as a percentage of request)`,
-        `${used} / ${resource.target.averageUtilization ?? '<auto>'}%`,
-        1,
-      );
-    }
-  });
-  sheet.field('Min replicas', at(object, 'spec.minReplicas') ?? '<unset>');
-  sheet.field('Max replicas', at(object, 'spec.maxReplicas'));
-  const desired = numberAt(object, 'status.desiredReplicas');
-  sheet.field(`${kind} pods`, `${numberAt(object, 'status.currentReplicas')} current / ${desired} desired`);
-  const conditions = listAt<Texts>(object, 'status.conditions');
-  if (conditions.length === 0) return;
-  sheet.line(0, 'Conditions:');
-  sheet.line(1, 'Type\tStatus\tReason\tMessage');
-  sheet.line(1, '----\t------\t------\t-------');
-  for (const { type, status, reason, message } of conditions)
-    sheet.line(1, `${type}\t${status}\t${reason}\t${message}`);
-}
+import type { Sheet } from './sheet.ts';
 
 /** Whatever has no form of its own: its fields, under their names in words. */
 export function describeAnything(sheet: Sheet, object: KubernetesObject): void {

@@ -108,7 +108,10 @@ export const REVISION = 'deployment.kubernetes.io/revision';
 /** ReplicaSets, StatefulSets and DaemonSets: each tells how its pods are. */
 export function* describeSet(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { kind, metadata } = object;
-  const selector = selectorLine(at(object, 'spec.selector'));
+  const selector =
+    kind === 'ReplicationController'
+      ? labelText(at<Texts>(object, 'spec.selector'))
+      : selectorLine(at(object, 'spec.selector'));
   sheet.head(object);
   if (kind === 'StatefulSet') sheet.field('CreationTimestamp', longTime(metadata.creationTimestamp));
   sheet.field('Selector', selector);
@@ -116,13 +119,14 @@ export function* describeSet(sheet: Sheet, object: KubernetesObject, kubectl: Ku
     sheet.field('Node-Selector', labelText(at<Texts>(object, 'spec.template.spec.nodeSelector')));
   sheet.marks(metadata);
   const count = (field: string): number => numberAt(object, `status.${field}`);
-  if (kind === 'ReplicaSet') {
+  if (kind.startsWith('Replica')) {
     sheet.field('Controlled By', controllerOf(object));
     sheet.field('Replicas', `${count('replicas')} current / ${at(object, 'spec.replicas')} desired`);
   } else if (kind === 'StatefulSet') {
     sheet.field('Replicas', `${at(object, 'spec.replicas')} desired | ${count('replicas')} total`);
     sheet.field('Update Strategy', at(object, 'spec.updateStrategy.type'));
     sheet.field('Partition', at(object, 'spec.updateStrategy.rollingUpdate.partition'), 1);
+    sheet.field('MaxUnavailable', at(object, 'spec.updateStrategy.rollingUpdate.maxUnavailable'), 1);
   } else {
     sheet.line(0, `Desired Number of Nodes Scheduled: ${count('desiredNumberScheduled')}`);
     sheet.line(0, `Current Number of Nodes Scheduled: ${count('currentNumberScheduled')}`);
@@ -140,7 +144,7 @@ export function* describeSet(sheet: Sheet, object: KubernetesObject, kubectl: Ku
     `${inPhase('Running')} Running / ${inPhase('Pending')} Waiting / ${inPhase('Succeeded')} Succeeded / ${inPhase('Failed')} Failed`,
   );
   podTemplate(sheet, templateOf(object));
-  if (kind === 'ReplicaSet') conditions(sheet, object);
+  if (kind.startsWith('Replica')) conditions(sheet, object);
   if (kind === 'StatefulSet') claimTemplates(sheet, listAt(object, 'spec.volumeClaimTemplates'));
 }
 
@@ -202,6 +206,8 @@ export function describeCronJob(sheet: Sheet, object: KubernetesObject): void {
   sheet.fieldOr('Selector', selector && selectorLine(selector), '<unset>');
   sheet.fieldOr('Parallelism', at(object, `${job}.parallelism`), '<unset>');
   sheet.fieldOr('Completions', at(object, `${job}.completions`), '<unset>');
+  const limit = at(object, `${job}.activeDeadlineSeconds`);
+  if (limit !== undefined) sheet.field('Active Deadline Seconds', `${limit}s`);
   podTemplate(sheet, templateOf(object, `${job}.template`));
   const last = at(object, 'status.lastScheduleTime');
   sheet.fieldOr('Last Schedule Time', last && longTime(last), '<unset>');

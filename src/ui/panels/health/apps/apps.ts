@@ -10,6 +10,7 @@ import { oldRules } from './old-rules.ts';
 import { whyAlone } from './services.ts';
 import { type Surroundings, surroundingsIn } from './surroundings.ts';
 import { whyPod } from './why-pod.ts';
+import { autoscalerLine, jobLine, whyHeld } from './workloads.ts';
 
 /** All apps at one glance: nothing to say about them, or what. */
 export interface Apps {
@@ -17,10 +18,14 @@ export interface Apps {
   readonly lines: readonly AppLine[];
 }
 
+const copiesOf = ({ spec, status }: Counted) => [spec?.replicas ?? 1, status?.readyReplicas ?? 0] as const;
+
 /** Kinds that stand for an app, unless something else has made them; how many pods they want and have. */
 const WORKLOADS: Readonly<Record<string, (object: Counted) => readonly [wanted: number, ready: number]>> = {
-  Deployment: ({ spec, status }) => [spec?.replicas ?? 1, status?.readyReplicas ?? 0],
-  ReplicaSet: ({ spec, status }) => [spec?.replicas ?? 1, status?.readyReplicas ?? 0],
+  Deployment: copiesOf,
+  ReplicaSet: copiesOf,
+  ReplicationController: copiesOf,
+  StatefulSet: copiesOf,
   DaemonSet: ({ status }) => [status?.desiredNumberScheduled ?? 0, status?.numberReady ?? 0],
 };
 
@@ -54,6 +59,12 @@ export function appsOf(mirror: Mirror): Apps {
       else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
     }
   }
+  const own = (kind: string): string[] =>
+    mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !isMade(mirror.object(key) as KubernetesObject));
+  const jobs = [...own('Job'), ...own('CronJob')];
+  count += jobs.length;
+  lines.push(...jobs.flatMap((key) => jobLine(key, nameOf(key), mirror, around) ?? []));
+  lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));
   for (const key of mirror.keysOfKind('Pod')) {
     const pod = mirror.object<Pod>(key) as Pod;
     if (isSystemPodKey(key) || isMade(pod)) continue;
@@ -104,7 +115,7 @@ function lineOf(
   around: Surroundings,
   workload?: Counted,
 ): AppLine {
-  const staying = pods.filter(([, pod]) => pod.metadata.deletionTimestamp === undefined);
+  const staying = pods.filter(([, pod]) => pod.metadata.deletionTimestamp === undefined || whyHeld(pod, around));
   const most = mostOf(reasonsOf(staying, around));
   const refused = conditionOf(workload?.status?.conditions, 'ReplicaFailure');
   const count = { app: nameOf(key), ready, wanted };
@@ -160,7 +171,7 @@ const reasonsOf = (pods: Pods, around: Surroundings): readonly Reason[] =>
     .filter(([, pod]) => !isReady(pod))
     .slice(0, MOST_ASKED)
     .flatMap(([of, pod]) => {
-      const why = whyPod(pod, around);
+      const why = whyHeld(pod, around) ?? whyPod(pod, around);
       return why === undefined ? [] : [{ of, why }];
     });
 

@@ -17,11 +17,14 @@ export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact |
     Object.entries(selector).every(([key, value]) => labels[key] === value);
   if (pods.some((pod) => pod.metadata.namespace === namespace && isMeant(pod))) return undefined;
   // What makes such pods is there: they come.
-  const isPromised = ['Deployment', 'ReplicaSet', 'DaemonSet'].some((kind) =>
-    mirror.keysOfKind(kind).some((key) => {
-      const { metadata: own, spec: wish } = mirror.object<Deployment>(key) as Deployment;
-      return own.namespace === namespace && isMeant({ metadata: { labels: wish?.template?.metadata?.labels } } as Pod);
-    }),
+  const isPromised = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job'].some(
+    (kind) =>
+      mirror.keysOfKind(kind).some((key) => {
+        const { metadata: own, spec: wish } = mirror.object<Deployment>(key) as Deployment;
+        return (
+          own.namespace === namespace && isMeant({ metadata: { labels: wish?.template?.metadata?.labels } } as Pod)
+        );
+      }),
   );
   if (isPromised) return undefined;
   const elsewhere = pods.find(isMeant);

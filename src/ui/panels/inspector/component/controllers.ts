@@ -18,6 +18,42 @@ const CONTROLLERS: Readonly<Record<string, AboutController>> = {
     name: 'DaemonSet',
     does: 'Sees to it that each node that is meant has its pod of a DaemonSet, and no other has one.',
   },
+  'statefulset-controller': {
+    name: 'StatefulSet',
+    does: 'Gives each number of a StatefulSet its pod and its claims. It never makes a pod while another of that name may still run.',
+  },
+  'job-controller': {
+    name: 'Job',
+    does: 'Makes the pods of each Job and counts how they end. A finalizer keeps each pod until it has been counted.',
+  },
+  'cronjob-controller': {
+    name: 'CronJob',
+    does: 'Makes a Job when a time of a schedule has come, and deletes the oldest that have ended.',
+  },
+  'horizontal-pod-autoscaler-controller': {
+    name: 'Autoscaler',
+    does: 'Reads every 15 seconds what pods use, and sets the replicas of their workload. It makes no pods itself.',
+  },
+  'ttl-after-finished-controller': {
+    name: 'TTL',
+    does: 'Deletes a finished Job when its time to live is over.',
+  },
+  'replicationcontroller-controller': {
+    name: 'Replication',
+    does: 'Does for ReplicationControllers what the ReplicaSet controller does for ReplicaSets.',
+  },
+  'endpoints-controller': {
+    name: 'Endpoints',
+    does: 'Lists the pods behind each Service in the older form, for programs that do not read EndpointSlices.',
+  },
+  'endpointslice-mirroring-controller': {
+    name: 'Mirroring',
+    does: 'Copies Endpoints that somebody has written by hand into EndpointSlices, so that kube-proxy sees them.',
+  },
+  'certificatesigningrequest-signing-controller': {
+    name: 'Certificate signing',
+    does: 'Issues the certificate for a request that has been approved.',
+  },
   'endpointslice-controller': {
     name: 'EndpointSlice',
     does: 'Writes down which pods stand behind each Service, with their addresses and whether they are ready.',

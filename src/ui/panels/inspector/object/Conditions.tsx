@@ -14,7 +14,8 @@ export interface Condition {
 }
 
 /** Conditions of which True is bad news. */
-const BAD_WHEN_TRUE = /Pressure$|^NetworkUnavailable$|^ReplicaFailure$|^DisruptionTarget$/;
+const BAD_WHEN_TRUE =
+  /Pressure$|^NetworkUnavailable$|^ReplicaFailure$|^DisruptionTarget$|^Fail|^Suspended$|^ScalingLimited$|^Denied$/;
 
 /** The conditions of an object, each with its reason. */
 export function Conditions({ of }: { readonly of: readonly Condition[] | undefined }) {

@@ -1,4 +1,3 @@
-import { RunButton } from '../../terminal/RunButton.tsx';
 import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../engine/api/generated/types.ts';
 import type { Input } from '../../../../worker/protocol.ts';
@@ -8,6 +7,7 @@ import { splitKey } from '../../../store/keys.ts';
 import { mirror } from '../../../store/mirror.ts';
 import { useObject } from '../../../store/selectors.ts';
 import { view } from '../../../store/view.ts';
+import { RunButton } from '../../terminal/RunButton.tsx';
 import { Section } from '../parts.tsx';
 import { useSecond, useSlowMirror } from '../use-slow.ts';
 import styles from './Offers.module.css';
@@ -26,8 +26,10 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   return (
     <Section title={T.title}>
       <ul className={styles.offers}>
-        {kind === 'Deployment' && <Scale objectKey={objectKey} deployment={object as Deployment} />}
-        {(kind === 'Deployment' || kind === 'DaemonSet') && (
+        {['Deployment', 'StatefulSet', 'ReplicationController'].includes(kind) && (
+          <Scale objectKey={objectKey} deployment={object as Deployment} />
+        )}
+        {['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && (
           <Image objectKey={objectKey} workload={object as Deployment | DaemonSet} />
         )}
         {offers.map(({ id, label, effect, line, isDanger, acts }) => (
@@ -64,18 +66,18 @@ function Row({ line, children }: { readonly line: string; readonly children: Rea
   return (
     <li className={styles.offer}>
       <div className={styles.act}>{children}</div>
-<div className={styles.command}>
-      <code className={styles.line}>
-        {line.split(' ').map((word, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never change places.
-          <Fragment key={i}>
-            {i > 0 && ' '}
-            <span>{word}</span>
-          </Fragment>
-        ))}
-      </code>
-<RunButton line={line} />
-</div>
+      <div className={styles.command}>
+        <code className={styles.line}>
+          {line.split(' ').map((word, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never change places.
+            <Fragment key={i}>
+              {i > 0 && ' '}
+              <span>{word}</span>
+            </Fragment>
+          ))}
+        </code>
+        <RunButton line={line} />
+      </div>
     </li>
   );
 }

@@ -6,38 +6,35 @@ import { splitKey } from '../../../store/keys.ts';
 import type { Mirror } from '../../../store/mirror.ts';
 import { apiTime } from '../api-time.ts';
 import { largestFit } from './largest-fit.ts';
+import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';
+import { workloadOffers } from './workloads.ts';
 
-/** Something that can be done with an object: in plain words, and as people type it. */
-export interface Offer {
-  readonly id: string;
-  /** On the button. */
-  readonly label: string;
-  /** What comes of it. */
-  readonly effect: string;
-  /** The command that does the same. */
-  readonly line: string;
-  readonly isDanger?: boolean;
-  /** Entered one after the other; the first that is refused ends it. */
-  readonly acts: readonly Input[];
-}
+export type { Offer };
 
 /** What can be done with an object as it is now. */
 export function offersFor(key: string, mirror: Mirror): readonly Offer[] {
   const object = mirror.object(key);
   if (object === undefined) return [];
   const ref = refOf(key, object);
+  const own = workloadOffers(object, ref, named(ref) + inNamespace(ref), mirror);
   switch (object.kind) {
     case 'Deployment':
       return [restart(ref, mirror.now), ...undo(ref, object as Deployment, mirror), remove(ref, T.deletesPods)];
+    case 'Job':
+    case 'CronJob':
+    case 'ReplicationController':
+      return [...own, remove(ref, T.deletesPods)];
+    case 'StatefulSet':
     case 'DaemonSet':
       return [restart(ref, mirror.now), remove(ref, T.deletesPods)];
     case 'Node':
       return nodeOffers(ref, object, mirror);
     case 'Pod':
+      if (own.length > 0) return own;
       return [...askForLess(object as Pod, mirror), remove(ref, isMade(object) ? T.nextPod : T.noNextPod)];
     default:
-      return [remove(ref, isMade(object) ? T.madeAgain : undefined)];
+      return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
   }
 }
 

@@ -1,0 +1,84 @@
+/** Why an autoscaler cannot calculate. */
+export type Blindness =
+  | 'no-server'
+  | 'server-down'
+  | 'no-request'
+  | 'no-figures'
+  | 'no-target'
+  | 'no-adapter'
+  | 'rival'
+  | 'zero';
+
+/** Captions of writes to StatefulSets, Jobs, CronJobs and autoscalers, and how these are. */
+export interface WorkloadFacts {
+  'members-counted': { kind: string; name: string; ready: number; wanted: number };
+  'job-counted': { job: string; succeeded: number; failed: number };
+  /** `reason`: that of its condition. */
+  'job-ended': { job: string; isComplete: boolean; reason: string };
+  'autoscaler-decided': { name: string; current: number; desired: number };
+}
+
+export interface WorkloadAppFacts {
+  'job-lost': { job: string };
+  'job-waits': { job: string };
+  'job-given-up': { reason: string };
+  'job-retries': { failed: number };
+  'member-held': { pod: string; node: string };
+  'autoscaler-stuck': { app: string };
+  'autoscaler-cannot': { because: Blindness };
+}
+
+export interface WorkloadBeatFacts {
+  'members-wanted': { app: string; copies: number; isOrdered: boolean };
+  /** `after`: the pod that had to be ready first. */
+  'members-made': { pods: readonly string[]; after?: string; isAgain: boolean; hasClaims: boolean };
+  'members-leave': { pods: readonly string[]; isUpdate: boolean; keepsClaims: boolean };
+  'members-stranded': { pods: readonly string[] };
+  'members-ready': { app: string; copies: number };
+
+  'job-wanted': { job: string; completions?: number; parallelism: number; isSuspended: boolean };
+  'job-pods-made': { job: string; pods: number; isRetry: boolean };
+  'job-advances': { job: string; succeeded: number; completions?: number; made: number };
+  'job-pod-failed': { job: string; failed: number; limit?: number };
+  'job-suspended': { job: string };
+  'job-over': { job: string; isComplete: boolean; reason: string; succeeded: number };
+  'job-expired': { job: string };
+
+  'schedule-wanted': { cron: string; schedule: string; isSuspended: boolean };
+  'schedule-due': { cron: string };
+  'schedule-held': { cron: string };
+
+  'autoscaler-wanted': { app: string; min: number; max: number };
+  /** Without `use` its bounds alone have decided. */
+  'autoscaler-scales': {
+    app: string;
+    before: number;
+    now: number;
+    use?: { name: string; current: string; target: string };
+  };
+  'autoscaler-measures': { app: string; name: string; current: string; target: string };
+  'autoscaler-holds': { app: string };
+  'autoscaler-capped': { app: string; max: number };
+  'autoscaler-blind': { app: string; because: Blindness };
+}
+
+const SIGNS: readonly (readonly [RegExp, Blindness])[] = [
+  [/^FailedGetScale/, 'no-target'],
+  [/^ScalingDisabled/, 'zero'],
+  [/^AmbiguousSelector/, 'rival'],
+  [/^FailedGet(Pods|Object|External)/, 'no-adapter'],
+  [/missing request/, 'no-request'],
+  [/could not find the requested resource/, 'no-server'],
+  [/unable to fetch/, 'server-down'],
+  [/^FailedGet/, 'no-figures'],
+];
+
+/** Why an autoscaler cannot calculate, as its conditions say; undefined when it can, or has not tried yet. */
+export function blindnessOf({
+  status,
+}: {
+  readonly status?: { readonly conditions?: readonly { status: string; reason?: string; message?: string }[] };
+}): Blindness | undefined {
+  const { reason, message } = status?.conditions?.find((one) => one.status === 'False') ?? {};
+  return SIGNS.find(([sign]) => sign.test(`${reason} ${message}`))?.[1];
+}
