@@ -40,7 +40,7 @@ export class TestHost {
     const from = this.realMs;
     const until = from + ms;
     while (this.due.length > 0 && this.realMs < until) {
-      const [next] = this.due.splice(0, 1) as [(typeof this.due)[0]];
+      const [next] = this.due.sort((a, b) => a.at - b.at).splice(0, 1) as [(typeof this.due)[0]];
       this.realMs = Math.max(this.realMs, next.at);
       next.call();
     }
