@@ -4,7 +4,6 @@ test('users are let in, answered, and lose what goes to a dead node; one request
   await page.goto('index.html');
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
   await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
-  await page.getByRole('button', { name: 'Let users in' }).click();
   const users = page.locator('.react-flow__node[data-id="users"]');
   await expect(users).toContainText('100 %', { timeout: 20_000 });
 

@@ -1,5 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { followLessonOfAddress } from './ui/acts/lesson-acts.ts';
 import { loadRunOfAddress } from './ui/acts/runs.ts';
 import { App } from './ui/app/App.tsx';
 import { startOptions } from './ui/app/start.ts';
@@ -33,6 +34,7 @@ if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
   if (before === undefined) void loadRunOfAddress();
   void keepForReload(before);
   keepForOffline();
+  followLessonOfAddress(before === undefined);
   // Also when another run's link is put into the address of this page.
   addEventListener('hashchange', () => void loadRunOfAddress());
 }

@@ -2,7 +2,7 @@
 import type { KubernetesObject } from '../engine/api/object.ts';
 import type { SecondTally } from '../engine/door.ts';
 import type { SchedulingDecision } from '../engine/scheduler/index.ts';
-import type { Conditions, Files, Names, Step, Stop } from './lesson.ts';
+import type { Conditions, Files, Names, Stop } from './lesson.ts';
 
 /** A stop with all that it refers to. */
 export interface Cue {
@@ -75,8 +75,8 @@ export interface LessonCalls {
   enter(cue: Cue): Entry;
   /** Does its acts, and looks ahead for the moment at which it is reached. */
   begin(cue: Cue): Leg;
-  /** Only does acts. */
-  act(what: { readonly cue: Cue; readonly steps: readonly Step[]; readonly isStill: boolean }): null;
+  /** Only does its acts. */
+  act(what: { readonly cue: Cue; readonly isStill: boolean }): null;
   /** Lets time pass up to then. */
   pass(to: number): null;
   /** Tries a value of its control. */

@@ -9,6 +9,7 @@ import { isInPast, returnToNewest, stepBack } from '../store/seek.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat, story } from '../store/story.ts';
 import { type DockTab, openBreak, type Selection, view } from '../store/view.ts';
 import { type Act, connected } from './act.ts';
+import { LESSON_ACTS, turnLesson } from './lesson-acts.ts';
 import { copyLink, openRun, saveRun } from './runs.ts';
 import { FAULT_ACTS, OBJECT_ACTS } from './thing-acts.ts';
 
@@ -35,6 +36,7 @@ const TIME: readonly Act[] = [
     group: 'time',
     enabled: connected,
     run: () => {
+      if (turnLesson('next')) return;
       const told = story.getState();
       // What still moves is done at once.
       if (hasNextBeat(told) || told.told?.isShown === false) nextBeat();
@@ -49,6 +51,7 @@ const TIME: readonly Act[] = [
     group: 'time',
     enabled: connected,
     run: () => {
+      if (turnLesson('previous')) return;
       if (hasPreviousBeat(story.getState())) return previousBeat();
       cluster().pause();
       stepBack();
@@ -271,7 +274,7 @@ const VIEW: readonly Act[] = [
 ];
 
 /** Every act there is; the order is that of menus. */
-export const ACTS: readonly Act[] = [...TIME, ...VIEW, ...OBJECT_ACTS, ...FAULT_ACTS];
+export const ACTS: readonly Act[] = [...TIME, ...VIEW, ...OBJECT_ACTS, ...LESSON_ACTS, ...FAULT_ACTS];
 
 const BY_ID = new Map(ACTS.map((act) => [act.id, act]));
 

@@ -37,14 +37,19 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
           </MenuButton>
         </h1>
         {!isPhone && (
+          <a className={styles.word} href="learn/index.html">
+            {TEXT.learn}
+          </a>
+        )}
+        {!isPhone && (
           <button
             type="button"
             className={styles.word}
             aria-pressed={showsGuide}
-            title={TEXT.learnHint}
+            title={TEXT.guideHint}
             onClick={() => runAct('toggle-guide')}
           >
-            {TEXT.learn}
+            {TEXT.guide}
           </button>
         )}
         <Suspense>{offerOf('bridge') && <Connected />}</Suspense>
@@ -134,6 +139,7 @@ function Faults() {
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
   [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
   [TEXT.menu.run, ['copy-link', 'copy-embed', 'save-run', 'open-run', 'history']],
+  [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'make-lesson', 'open-lesson']],
   [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],
 ];
 

@@ -129,7 +129,7 @@ function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
         <button type="button" onClick={() => chooseFile('.yaml,.yml', (file) => void textOf(file).then(onOpen))}>
           {TEXT.own.open}
         </button>
-        <a href="../index.html#lesson=new">{TEXT.own.write}</a>
+        <a href="../index.html?lesson=controller-manager#edit">{TEXT.own.write}</a>
       </p>
     </footer>
   );

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState, useSyncExternalStore } from 'react';
-import { namesLesson } from '../lesson/address.ts';
+import { namesLesson } from '../lesson/recognise.ts';
 import { Cover } from './Cover.tsx';
 import type { PageData } from './catalogue.ts';
 import { Home } from './Home.tsx';

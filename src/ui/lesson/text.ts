@@ -27,7 +27,6 @@ export const TEXT = {
   showMe: 'Show me',
   nextBeat: 'Next',
   skip: 'Skip',
-  back: 'Back',
   pause: 'Pause',
   play: 'Play',
   finish: 'Finish',
@@ -98,6 +97,7 @@ export const TEXT = {
   panel: {
     steps: 'Steps of the lesson',
     close: 'Close the lesson',
+    none: 'No lesson',
     tryIt: 'Try it',
     done: 'Close',
     save: 'Save as a file',
@@ -106,6 +106,7 @@ export const TEXT = {
     notCopied: (why: string) => `No link was copied: ${why}.`,
     edit: 'Edit',
   },
+  acts: { learn: 'Learn, part by part', make: 'Make a lesson of this run', open: 'Open a lesson…' },
   made: {
     title: 'My lesson',
     head: '# Ctrl-Space offers what may stand here: a question, notes, where to look.',

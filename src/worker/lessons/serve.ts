@@ -33,8 +33,8 @@ function callsOf(history: History, player: Player): LessonCalls {
       history.cluster.publish();
       return leg;
     },
-    act({ cue, steps, isStill }) {
-      new Performer(history, filled(cue.files, cue.names)).together(filled(steps, cue.names), 'do');
+    act({ cue, isStill }) {
+      new Performer(history, filled(cue.files, cue.names)).together(filled(cue.stop.do ?? [], cue.names), 'do');
       player.begin(history, isStill);
       history.cluster.publish();
       return null;

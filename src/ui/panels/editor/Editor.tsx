@@ -62,6 +62,7 @@ export function Editor() {
 function Toolbar() {
   const isApplying = useStore(editor, (state) => state.isApplying);
   const pane = useStore(editor, (state) => state.pane);
+  const isLesson = useStore(editor, (state) => state.isLesson);
   const replaced = useStore(editor, (state) => state.replaced);
   const problem = useStore(editor, (state) => state.problem);
   const title = useView((state) => state.editorText?.title);
@@ -69,7 +70,7 @@ function Toolbar() {
   return (
     <div className={styles.toolbar}>
       <Button small look="primary" icon="play" onClick={apply}>
-        {isApplying ? TEXT.applying : TEXT.apply}
+        {isLesson ? TEXT.playLesson : isApplying ? TEXT.applying : TEXT.apply}
       </Button>
       <span className={styles.keys}>
         <Kbd value={TEXT.applyKeys} />

@@ -17,7 +17,8 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import { colours, theme } from './colours.ts';
-import type { Remark } from './editor-store.ts';
+import { editor, type Remark } from './editor-store.ts';
+import { lessonHelp } from './lesson-help.ts';
 import { TEXT } from './text.ts';
 
 interface Hooks {
@@ -50,7 +51,8 @@ export function showRemarks(view: EditorView, remarks: readonly Remark[]): void 
   );
   view.dispatch({ effects: setRemarks.of(remarks) });
   const [first] = remarks;
-  if (first !== undefined) goToLine(view, first.line, first.column);
+  // A lesson is checked while it is written: the cursor stays the writer's.
+  if (first !== undefined && !(editor.getState().isLesson && view.hasFocus)) goToLine(view, first.line, first.column);
 }
 
 export function goToLine(view: EditorView, line: number, column = 1): void {
@@ -93,6 +95,7 @@ function extensions({ apply, changed }: Hooks): Extension {
     highlightActiveLine(),
     lintGutter(),
     yaml(),
+    lessonHelp(),
     colours,
     remarkLines,
     theme,

@@ -15,6 +15,8 @@ export interface Remark {
 
 interface EditorStore {
   readonly pane: 'examples' | 'result';
+  /** The text is a lesson: it is played, not applied. */
+  readonly isLesson?: boolean;
   readonly isApplying: boolean;
   /** What was asked for meanwhile: applied as soon as the present apply is answered. */
   readonly next?: { readonly text: string; readonly title?: string };
@@ -42,6 +44,7 @@ const shownPlace = (): string => `${mirror.run} ${mirror.branch}`;
  * its answer in another branch, or after the moment that is shown, holds up nothing here.
  */
 export async function applyText(text: string, title?: string): Promise<void> {
+  if (editor.getState().isLesson) return (await import('../../acts/lessons.ts')).playLesson(text, title);
   if (editor.getState().isApplying && askedIn === shownPlace() && !isInPast()) {
     editor.setState({ next: { text, title } });
     return;

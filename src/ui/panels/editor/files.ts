@@ -1,5 +1,6 @@
 import { showTab } from '../../acts/acts.ts';
 import { isRunText, loadRunText } from '../../acts/runs.ts';
+import { isLessonText } from '../../lesson/recognise.ts';
 import { openEditorWith } from '../../store/view.ts';
 import { decodeText } from './decode-text.ts';
 import { editor } from './editor-store.ts';
@@ -32,6 +33,8 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   for (const file of files) {
     const read = decodeText(new Uint8Array(await file.arrayBuffer()));
     if ('unreadable' in read) return refuse(TEXT.unreadableFile(file.name, read.unreadable));
+    if (files.length === 1 && isLessonText(read.text))
+      return (await import('../../acts/lessons.ts')).playLesson(read.text, names);
     texts.push(read.text);
   }
   openText(

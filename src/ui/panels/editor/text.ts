@@ -6,6 +6,7 @@ export const TEXT = {
   placeholder: 'Paste a manifest, drop a file, or take an example.',
   apply: 'Apply',
   applyKeys: 'Ctrl+Enter',
+  playLesson: 'Play the lesson',
   applying: 'Applying…',
   next: 'You have applied again meanwhile: that follows as soon as this one is answered.',
   paused: 'The clock is paused. Press Play or Step, and the API server answers.',

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import { runAct } from '../../acts/acts.ts';
 import { EXAMPLES } from '../../examples/index.ts';
 import { cluster } from '../../store/cluster.ts';
@@ -8,7 +7,6 @@ import { useMirror } from '../../store/selectors.ts';
 import { selectObject } from '../../store/view.ts';
 import { openText } from '../editor/files.ts';
 import styles from './Guide.module.css';
-import { guide } from './progress.ts';
 import { TEXT } from './text.ts';
 
 const SHOWN = ['rolling-update', 'liveness-exec', 'too-big', 'quota'];
@@ -21,12 +19,9 @@ interface Way {
 
 /** What can be done after the first visit. */
 export function Next() {
-  const node = useStore(guide, (state) => state.progress.cut?.node);
-  const isDark = useMirror('any-machine', () => node !== undefined && mirror.machine(node)?.powered === false);
+  const node = useMirror('any-machine', () => mirror.machineNames().find((name) => !mirror.machine(name)?.powered));
   const ways: readonly Way[] = [
-    ...(node !== undefined && isDark
-      ? [{ title: TEXT.powerBack(node), why: TEXT.powerBackWhy, go: () => switchOn(node) }]
-      : []),
+    ...(node !== undefined ? [{ title: TEXT.powerBack(node), why: TEXT.powerBackWhy, go: () => switchOn(node) }] : []),
     { title: TEXT.breakMore, why: TEXT.breakMoreWhy, go: () => runAct('break') },
     ...EXAMPLES.filter(({ id }) => SHOWN.includes(id)).map(({ title, description, steps }) => ({
       title,
@@ -39,6 +34,11 @@ export function Next() {
     <section aria-label={TEXT.next}>
       <h4 className={styles.nextTitle}>{TEXT.next}</h4>
       <ul className={styles.next}>
+        <li>
+          <a className={styles.learn} href="learn/index.html">
+            {TEXT.learn}
+          </a>
+        </li>
         {ways.map(({ title, why, go }) => (
           <li key={title}>
             <button type="button" className={styles.skip} title={why} onClick={go}>

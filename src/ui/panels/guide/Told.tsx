@@ -1,36 +1,33 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
+import { beatText } from '../../../words/index.ts';
 import { minuteText } from '../../shared/time.ts';
+import { goToTold, story, type ToldBeat } from '../../store/story.ts';
 import styles from './Guide.module.css';
 import { TEXT } from './text.ts';
-import type { Line } from './told.ts';
 
 /** More are shown when asked for. */
 const SHOWN = 9;
 
-interface ToldProps {
-  readonly lines: readonly Line[];
-  /** Key of the line that is told just now, here or in another step. */
-  readonly present: string | undefined;
-}
-
 /** What was told, each with its time; a click leads back to that moment. */
-export function Told({ lines, present }: ToldProps) {
+export function Told({ beats }: { readonly beats: readonly ToldBeat[] }) {
+  const told = useStore(story, (state) => state.told);
   const [showsAll, setShowsAll] = useState(false);
-  if (lines.length === 0) return null;
-  const shown = showsAll ? lines : lines.slice(-SHOWN);
+  if (beats.length === 0) return null;
+  const shown = showsAll ? beats : beats.slice(-SHOWN);
   return (
     <>
-      {shown.length < lines.length && (
+      {shown.length < beats.length && (
         <button type="button" className={styles.skip} onClick={() => setShowsAll(true)}>
-          {TEXT.earlier(lines.length - shown.length)}
+          {TEXT.earlier(beats.length - shown.length)}
         </button>
       )}
       <ol className={styles.told} aria-label={TEXT.told}>
-        {shown.map(({ key, at, title, go }) => (
-          <li key={key} aria-current={key === present}>
-            <button type="button" title={TEXT.backTo} onClick={go}>
-              <time>{minuteText(at)}</time>
-              <span>{title}</span>
+        {shown.map((line) => (
+          <li key={`${line.story} ${line.beat}`} aria-current={line.story === told?.story && line.beat === told.beat}>
+            <button type="button" title={TEXT.backTo} onClick={() => goToTold(line)}>
+              <time>{minuteText(line.at)}</time>
+              <span>{beatText(line.fact).title}</span>
             </button>
           </li>
         ))}

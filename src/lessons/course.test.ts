@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { lessonAt, lessonPaths } from '../../scripts/lesson-files.ts';
+import { COURSE } from './course.ts';
+import { MISCONCEPTIONS } from './misconceptions.ts';
+
+const paths = Object.entries(COURSE).flatMap(([shelf, ids]) => ids.map((id) => `src/lessons/${shelf}/${id}.yaml`));
+const lessons = paths.map(lessonAt);
+const stops = lessons.flatMap((lesson) => lesson.stops);
+
+it('has every lesson of its folders', () => {
+  expect(paths.toSorted()).toEqual(lessonPaths().filter((path) => (path.split('/')[2] ?? '') in COURSE));
+});
+
+it('meets at least forty of the fifty misconceptions', () => {
+  const named = stops.flatMap(({ question }) => question?.answers.map(({ misconception }) => misconception));
+  expect(Object.keys(MISCONCEPTIONS)).toHaveLength(50);
+  expect(Object.keys(MISCONCEPTIONS).filter((name) => named.includes(name)).length).toBeGreaterThanOrEqual(40);
+});
+
+it('has a control in every chapter, and enough questions for a review', () => {
+  for (const { title, stops } of lessons.slice(0, COURSE.chapters.length))
+    expect(
+      stops.some(({ control }) => control),
+      title,
+    ).toBe(true);
+  for (const { title, stops } of lessons.slice(0, -COURSE.challenges.length))
+    expect(stops.filter(({ question }) => question).length, title).toBeGreaterThan(1);
+});
+
+it('can be read without a run: no sentence has a name to be filled in', () => {
+  expect(
+    stops.flatMap(({ intro, say, question }) => [intro, say, question?.ask]).filter((text) => text?.includes('$')),
+  ).toEqual([]);
+});
