@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client';
 import type { PageData } from './ui/learn/catalogue.ts';
 import { Learn } from './ui/learn/Learn.tsx';
 import { keepProgress } from './ui/learn/progress.ts';
+import { keepForOffline } from './ui/shared/offline.ts';
 import { preferences, readPreferences, showTheme } from './ui/store/preferences.ts';
 import './ui/styles/fonts.css';
 import './ui/styles/tokens.css';
@@ -18,6 +19,7 @@ const data: PageData = JSON.parse(written);
 // Lessons are written for the gist, whatever was chosen for free play.
 preferences.setState({ ...readPreferences(() => localStorage), telling: 'gist' });
 showTheme(document.documentElement, preferences.getState().theme);
+keepForOffline();
 keepProgress();
 // The Back button may bring this page back as it was before a lesson.
 addEventListener('pageshow', keepProgress);

@@ -30,10 +30,10 @@ export const LESSON_ACTS: readonly Act[] = [
   },
 ];
 
-/** Plays the lesson that the address names, now and whenever it names another. */
-export function followLessonOfAddress(): void {
+/** Plays the lesson that the address names: whenever it names another, and at once unless a reload brings it back. */
+export function followLessonOfAddress(isAtOnce: boolean): void {
   const play = (): void => void (namesLesson() && lessons().then(({ playLessonOfAddress }) => playLessonOfAddress()));
-  play();
+  if (isAtOnce && !location.hash.startsWith('#run=')) play();
   addEventListener('hashchange', play);
 }
 

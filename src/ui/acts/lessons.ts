@@ -2,6 +2,7 @@
 import { dump } from 'js-yaml';
 import { beatText } from '../../words/index.ts';
 import { toPayload } from '../../worker/payload.ts';
+import { startOptions } from '../app/start.ts';
 import { lessonOfRun } from '../lesson/of-run.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonOfAddress } from '../lesson/source.ts';
@@ -36,11 +37,14 @@ export async function playLesson(text: string, title = FILE): Promise<void> {
 /** Plays the lesson that the address names; with `#edit` it is put into the editor too. */
 export async function playLessonOfAddress(): Promise<void> {
   const isEdited = location.hash === '#edit';
+  const seed = new URLSearchParams(location.search).has('seed')
+    ? startOptions(location.search).options.seed
+    : undefined;
   const found = await lessonOfAddress(location.href);
   showColumn();
   if ('problem' in found) lessonStore.setState({ problems: [found.problem] });
-  else if (typeof found.source === 'string') await playLesson(found.source);
-  else if ((await openLesson(found.source, { id: found.id })) && isEdited) editLesson();
+  else if (!(await openLesson(found.source, { id: found.id, seed }))) openText(String(found.source), FILE);
+  else if (isEdited) editLesson();
 }
 
 export const chooseLesson = (): void => chooseFile('.yaml,.yml', (file) => void openFiles([file]));
