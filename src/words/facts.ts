@@ -4,6 +4,7 @@
  */
 
 import type { CloudFaultName, CloudMessageFacts } from './cloud-facts.ts';
+import type { MilestoneFacts } from './milestone-facts.ts';
 import type { WorkloadAppFacts, WorkloadFacts } from './workload-facts.ts';
 
 /** One of the facts of a map, with its key: `{ say: 'pod-placed', pod, node }`. */
@@ -18,6 +19,7 @@ export type Speaker = string;
 /** All that is said in one sentence or two. */
 export interface Facts
   extends WriteFacts,
+    MilestoneFacts,
     WorkloadFacts,
     NewsFacts,
     EtcdFacts,
@@ -95,6 +97,9 @@ export interface AppFacts extends WorkloadAppFacts {
   'pods-refused': { message: string };
   'quota-reached': { quota: string; what: string; used: string; limit: string };
   /** `message`: what the kubelet says of a volume. */
+  'claim-missing': { claim: string; isEnding: boolean };
+  'claim-unbound': { claim: string; message: string };
+  'room-awaited': { pod: string; node: string };
   'volume-missing': { message: string };
   'pod-fits-nowhere': { pod: string; refusals: readonly NodeRefusal[] };
   'image-missing': { image: string };
@@ -127,7 +132,9 @@ export type Refused =
   | 'apart'
   | 'spread'
   | 'ports'
-  | 'cordoned';
+  | 'cordoned'
+  | 'volume'
+  | 'claim';
 
 // --- what is written -------------------------------------------------------------------------------------------------
 
@@ -549,3 +556,5 @@ export interface HealthFacts {
 
 /** What a lease makes a leader of. */
 export type Elected = 'scheduling' | 'controllers';
+
+export type { MilestoneFacts };

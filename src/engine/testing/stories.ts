@@ -1,6 +1,11 @@
+import customDefinition from '../../ui/examples/custom-definition.yaml?raw';
+import customObject from '../../ui/examples/custom-object.yaml?raw';
+import preemptionFull from '../../ui/examples/preemption-full.yaml?raw';
+import preemptionUrgent from '../../ui/examples/preemption-urgent.yaml?raw';
 import rolloutBad from '../../ui/examples/rollout-bad.yaml?raw';
 import rolloutGood from '../../ui/examples/rollout-good.yaml?raw';
 import tooBig from '../../ui/examples/too-big.yaml?raw';
+import volume from '../../ui/examples/volume.yaml?raw';
 import web from '../../ui/examples/web.yaml?raw';
 import { beatText } from '../../words/index.ts';
 import type { Act } from '../acts/act.ts';
@@ -86,6 +91,17 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
     title: 'A new version while users ask',
     before: [apply(web), USERS],
     act: afterAWhile(apply(web.replace('nginx:1.27', 'nginx:1.28'))),
+  },
+  volume: { title: 'A claim gets a folder', act: does(apply(volume)) },
+  'volume-in-cloud': { title: 'A claim gets a disk', options: { profile: 'cloud' }, act: does(apply(volume)) },
+  preemption: {
+    title: 'An urgent pod comes to full nodes',
+    before: [apply(preemptionFull)],
+    act: does(apply(preemptionUrgent)),
+  },
+  'custom-resource': {
+    title: 'A kind is defined and used',
+    act: does(apply(`${customDefinition}---\n${customObject}`)),
   },
   drain: { title: 'A node is drained', before: [apply(web)], act: drain },
   'apiserver-crash': {

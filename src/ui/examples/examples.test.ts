@@ -53,6 +53,12 @@ it('Deployment and Service: three ready pods, and their addresses in the Service
   );
 });
 
+it('volume: the next pod reads what the first one wrote there, and nothing in its emptyDir', () => {
+  const cluster = applied('volume');
+  const { text } = cluster.run('kubectl delete pod -l app=writer; sleep 5; kubectl logs deploy/writer');
+  expect(text.match(/^(volume|emptyDir)/gm)).toEqual(['volume', 'volume', 'emptyDir']);
+});
+
 it('Ingress: each path leads to its own app', () => {
   const cluster = applied('ingress');
   for (const app of ['tea', 'coffee', 'water'])

@@ -2,6 +2,8 @@ import antiAffinity from './anti-affinity.yaml?raw';
 import autoscaler from './autoscaler.yaml?raw';
 import crashLoop from './crash-loop.yaml?raw';
 import cronJob from './cronjob.yaml?raw';
+import customDefinition from './custom-definition.yaml?raw';
+import customObject from './custom-object.yaml?raw';
 import daemonSet from './daemonset.yaml?raw';
 import gateClosed from './gate-closed.yaml?raw';
 import gateOpen from './gate-open.yaml?raw';
@@ -13,6 +15,8 @@ import metricsServer from './metrics-server.yaml?raw';
 import networkPolicy from './network-policy.yaml?raw';
 import nginxDeployment from './nginx-deployment.yaml?raw';
 import nodeAffinity from './node-affinity.yaml?raw';
+import preemptionFull from './preemption-full.yaml?raw';
+import preemptionUrgent from './preemption-urgent.yaml?raw';
 import quota from './quota.yaml?raw';
 import readiness from './readiness.yaml?raw';
 import replicationController from './replicationcontroller.yaml?raw';
@@ -21,6 +25,7 @@ import rolloutGood from './rollout-good.yaml?raw';
 import statefulSet from './statefulset.yaml?raw';
 import tooBig from './too-big.yaml?raw';
 import topologySpread from './topology-spread.yaml?raw';
+import volume from './volume.yaml?raw';
 import web from './web.yaml?raw';
 
 export interface ExampleStep {
@@ -191,6 +196,34 @@ export const EXAMPLES: readonly Example[] = [
     description: 'Two pods, kept alive by the forerunner of the ReplicaSet.',
     steps: one(replicationController),
     page: 'concepts/workloads/controllers/replicationcontroller/',
+  },
+  {
+    id: 'preemption',
+    title: 'Priority and preemption',
+    description: 'The workers are full when an urgent pod comes: one of lower priority has to go.',
+    steps: [
+      { label: '1. fill the nodes', text: preemptionFull },
+      { label: '2. an urgent pod', text: preemptionUrgent },
+    ],
+    page: 'concepts/scheduling-eviction/pod-priority-preemption/',
+  },
+  {
+    id: 'volume',
+    title: 'Data that outlives its pod',
+    description: 'A claim gets a volume. Delete the pod: the next one finds the data there, but its emptyDir is empty.',
+    steps: one(volume),
+    page: 'concepts/storage/persistent-volumes/',
+  },
+  {
+    id: 'custom-resource',
+    title: 'A kind of your own',
+    description:
+      'A definition adds the kind Backup. Its objects are checked, completed and stored, and nothing else happens.',
+    steps: [
+      { label: '1. the definition', text: customDefinition },
+      { label: '2. an object', text: customObject },
+    ],
+    page: 'tasks/extend-kubernetes/custom-resources/custom-resource-definitions/',
   },
   {
     id: 'quota',

@@ -1,6 +1,7 @@
 import type { KindName } from '../../engine/kinds/index.ts';
 import { copies, daemons } from './copies.ts';
 import type { GlanceOfKind } from './glance.ts';
+import { claim, definition, volume } from './storage.ts';
 import { completions, load, ordinals, runs } from './workloads.ts';
 
 /** The kinds that have a line on the diagram, in its order. They are part of the first screen: keep them small. */
@@ -13,4 +14,7 @@ export const GLANCES: Readonly<Partial<Record<KindName, GlanceOfKind>>> = {
   DaemonSet: daemons,
   Job: completions,
   CronJob: runs,
+  PersistentVolumeClaim: claim,
+  PersistentVolume: volume,
+  CustomResourceDefinition: definition,
 };

@@ -7,4 +7,11 @@ export const TEXT = {
   suspended: 'suspended',
   load: (metric: string, current: string | undefined, target: string) =>
     `${metric} ${current ?? '?'}, target ${target}`,
+  claim: 'Claim',
+  volume: 'Volume',
+  claimWaits: 'no volume yet',
+  claimLost: 'volume lost',
+  claimEnds: 'goes when unused',
+  claimBound: (size: string, place: string) => `${size} at ${place}`,
+  stored: (objects: number) => `${objects} stored`,
 } as const;

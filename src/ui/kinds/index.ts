@@ -1,12 +1,12 @@
 import type { KindName } from '../../engine/kinds/index.ts';
-import { apiService } from './apiservice.ts';
+import { apiService } from './apiservice.tsx';
 import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { clusterRole } from './clusterrole.ts';
 import { clusterRoleBinding } from './clusterrolebinding.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
 import { csiDriver } from './csidriver.ts';
-import { customResourceDefinition } from './customresourcedefinition.ts';
+import { customResource, customResourceDefinition } from './customresourcedefinition.tsx';
 import { daemonSet } from './daemonset.tsx';
 import { deployment } from './deployment.tsx';
 import { endpoints } from './endpoints.ts';
@@ -20,8 +20,8 @@ import { limitRange } from './limitrange.ts';
 import { namespace } from './namespace.ts';
 import { networkPolicy } from './networkpolicy.ts';
 import { node } from './node.tsx';
-import { persistentVolume } from './persistentvolume.ts';
-import { persistentVolumeClaim } from './persistentvolumeclaim.ts';
+import { persistentVolume } from './persistentvolume.tsx';
+import { persistentVolumeClaim } from './persistentvolumeclaim.tsx';
 import { pod } from './pod.tsx';
 import { podDisruptionBudget } from './poddisruptionbudget.ts';
 import { podTemplate } from './podtemplate.ts';
@@ -34,8 +34,8 @@ import { runtimeClass } from './runtimeclass.ts';
 import { secret } from './secret.ts';
 import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
-import { storageClass } from './storageclass.ts';
-import { volumeAttachment } from './volumeattachment.ts';
+import { storageClass } from './storageclass.tsx';
+import { volumeAttachment } from './volumeattachment.tsx';
 import { cronJob } from './workloads/cronjob.tsx';
 import { horizontalPodAutoscaler } from './workloads/horizontalpodautoscaler.tsx';
 import { job } from './workloads/job.tsx';
@@ -86,11 +86,10 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   VolumeAttachment: volumeAttachment,
 };
 
-const OTHER: KindPage = { about: 'An object: a record in etcd that everyone reaches through the API server.' };
 const ORDER = Object.keys(KINDS);
 
 export function kindPage(kind: string): KindPage {
-  return (KINDS as Readonly<Record<string, KindPage | undefined>>)[kind] ?? OTHER;
+  return (KINDS as Readonly<Record<string, KindPage | undefined>>)[kind] ?? customResource;
 }
 
 /** For `sort`: kinds that the page does not know come last, by name. */

@@ -4,6 +4,7 @@ import { Decision, type DecisionFields } from '../panels/inspector/Decision.tsx'
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
 import styles from '../panels/inspector/object/object.module.css';
 import { Code, Facts, Folded, Note, ObjectLink, Section } from '../panels/inspector/parts.tsx';
+import { Preemptor, Victims } from '../panels/inspector/preemption/Preemption.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
 import { useAnswer } from '../panels/inspector/use-answer.ts';
 import { useSecond } from '../panels/inspector/use-slow.ts';
@@ -12,6 +13,7 @@ import { Badge, type Tone } from '../shared/Badge.tsx';
 import { Icon, type IconName } from '../shared/icons.tsx';
 import { useObject } from '../store/selectors.ts';
 import type { KindPage } from './kind.ts';
+import { PodVolumes } from './storage/parts.tsx';
 
 export const pod: KindPage = {
   about:
@@ -55,6 +57,8 @@ function Body({ of }: { readonly of: string }) {
   const node = spec?.nodeName;
   return (
     <>
+      <Preemptor of={of} />
+      <Victims pod={pod} />
       <WhyWaits pod={pod} />
       <Section title={TEXT.status}>
         <Facts
@@ -70,6 +74,7 @@ function Body({ of }: { readonly of: string }) {
         {status?.message !== undefined && <Note icon="info">{status.message}</Note>}
       </Section>
       <Containers pod={pod} />
+      <PodVolumes pod={pod} />
     </>
   );
 }

@@ -115,6 +115,11 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     does: 'Asks every kubelet how much CPU and memory its pods use, and serves the last figures through the API server.',
     doesNot: 'It keeps no history and scales nothing: autoscalers and kubectl top ask it.',
   },
+  'local-path-provisioner': {
+    name: 'local-path provisioner',
+    does: 'Makes a volume for each claim of its class: a helper pod creates a folder on the node that the scheduler has chosen.',
+    doesNot: 'It neither limits the folder’s size nor moves it: the data stays on that node.',
+  },
   machine: {
     name: 'Machine',
     hue: 'machine',

@@ -21,6 +21,9 @@ export const APPS: Words<AppFacts> = {
       : 'No controller works, so nobody makes its pods.',
   'quota-reached': ({ quota, what, used, limit }) =>
     `The quota ${quota} allows ${limit} for ${what}, and ${used} is used.`,
+  'claim-missing': ({ claim, isEnding }) => `The claim ${claim} ${isEnding ? 'is being deleted' : 'does not exist'}.`,
+  'claim-unbound': ({ claim, message }) => `The claim ${claim} has no volume: ${message.replace(/\.?$/, '.')}`,
+  'room-awaited': ({ pod, node }) => `${pod} waits until the pods that make room for it on ${node} have ended.`,
   'volume-missing': ({ message }) => `A volume cannot be mounted: ${message.replace(/\.?$/, '.')}`,
   'pods-refused': ({ message }) => `The API server refuses its pods: ${message.replace(/\.?$/, '.')}`,
   'pod-fits-nowhere': ({ pod, refusals }) =>
@@ -64,6 +67,8 @@ const ONE: Readonly<Record<Refused, string>> = {
   apart: 'has a pod that it must not be beside',
   spread: 'would have more than its share',
   ports: 'has its port taken',
+  volume: 'cannot reach its volume',
+  claim: 'cannot give it a claim that another pod holds',
   cordoned: 'is cordoned',
 };
 

@@ -4,6 +4,7 @@ import { CLUSTER_BEATS } from './beats-of-cluster.ts';
 import { POD_BEATS } from './beats-of-pods.ts';
 import { REQUEST_BEATS } from './beats-of-requests.ts';
 import { WISH_BEATS } from './beats-of-wishes.ts';
+import { MILESTONE_BEATS } from './milestones.ts';
 import { WORKLOAD_BEATS } from './workloads.ts';
 
 /**
@@ -12,6 +13,7 @@ import { WORKLOAD_BEATS } from './workloads.ts';
  */
 export const BEATS: Words<BeatFacts, BeatText> = {
   ...WISH_BEATS,
+  ...MILESTONE_BEATS,
   ...WORKLOAD_BEATS,
   ...POD_BEATS,
   ...REQUEST_BEATS,

@@ -5,6 +5,7 @@ import { ETCD } from './etcd.ts';
 import { FAULT_NEWS } from './faults.ts';
 import { HEALTH } from './health.ts';
 import { MESSAGES, OWN } from './messages.ts';
+import { MILESTONES } from './milestones.ts';
 import { NEWS } from './news.ts';
 import { RULES } from './rules.ts';
 import { USERS } from './users.ts';
@@ -13,6 +14,7 @@ import { WRITES } from './writes.ts';
 
 export const FACTS: Words<Facts> = {
   ...WRITES,
+  ...MILESTONES,
   ...WORKLOADS,
   ...NEWS,
   ...ETCD,

@@ -140,6 +140,15 @@ export const GLOSSARY: Glossary = {
     text: 'To empty a node before work on it: it is closed for new pods, and its pods are asked to leave.',
   },
   eviction: { text: 'A pod has to leave its node: because of a drain, a silent node, or too little memory.' },
+  claim: {
+    also: ['PersistentVolumeClaim'],
+    text: 'A request for storage that outlives pods. Pods name the claim; the cluster finds or makes a volume for it.',
+  },
+  PersistentVolume: {
+    text: 'The record of one piece of storage, such as a folder or a disk. It serves one claim at a time.',
+  },
+  provisioner: { text: 'A program that makes a volume when a claim needs one. A StorageClass says which.' },
+  operator: { text: 'A controller that somebody has written for a custom resource. It runs in a pod, like any app.' },
   preemption: { text: 'Pods of less importance are stopped to make room for one that matters more.' },
 
   // Being reached.

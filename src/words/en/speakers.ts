@@ -31,6 +31,12 @@ const NAMES: Readonly<Record<string, string>> = {
   'generic-garbage-collector': 'the garbage collector',
   'pod-garbage-collector': 'the pod garbage collector',
   resourcequota: 'the ResourceQuota controller',
+  'persistent-volume-binder': 'the PersistentVolume controller',
+  'pvc-protection': 'the claim protection controller',
+  'pv-protection': 'the volume protection controller',
+  attachdetach: 'the attach/detach controller',
+  'csi-disk': 'the disk driver',
+  'local-path-provisioner': 'the local-path provisioner',
   'node-ipam': 'the node IPAM controller',
 };
 

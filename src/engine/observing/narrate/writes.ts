@@ -11,6 +11,7 @@ import type {
 } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { distinctKindOf } from '../../kinds/index.ts';
+import { milestoneOf } from './milestones.ts';
 import { WORKLOAD_WRITES } from './workloads.ts';
 
 /** A committed write: who, what it was before, what it is now. */
@@ -24,7 +25,7 @@ export interface Write {
 /** What a write means, or undefined for bookkeeping that nobody needs to read. */
 export function narrateWrite(write: Write): Fact | undefined {
   const kind = distinctKindOf((write.after ?? write.before) as KubernetesObject);
-  const special = KINDS[kind]?.(write);
+  const special = milestoneOf(write.before, write.after) ?? KINDS[kind]?.(write);
   return special === QUIET ? undefined : (special ?? plainFact(write));
 }
 

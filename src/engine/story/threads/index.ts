@@ -1,5 +1,6 @@
 import { AUTOSCALERS } from './autoscalers.ts';
 import { JOBS } from './jobs.ts';
+import { MILESTONES } from './milestones.ts';
 import { ROLLOUTS } from './rollouts.ts';
 import { STATEFUL_SETS } from './statefulsets.ts';
 import type { Thread } from './thread.ts';
@@ -9,6 +10,7 @@ import { USERS } from './users.ts';
 export const THREADS: readonly Thread[] = [
   // One module a line.
   ...USERS,
+  ...MILESTONES,
   ...ROLLOUTS,
   ...AUTOSCALERS,
   ...STATEFUL_SETS,

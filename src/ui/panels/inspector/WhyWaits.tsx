@@ -16,9 +16,10 @@ import { useSecond } from './use-slow.ts';
 /** Why a pod does not run yet, or no more: for each node, or for the container that holds it up. */
 export function WhyWaits({ pod }: { readonly pod: Pod }) {
   const { metadata, spec, status } = pod;
-  if (spec?.nodeName === undefined) return <NoPlace pod={pod} />;
+  const around = surroundingsIn(mirror);
+  if (spec?.nodeName === undefined && !around.troubleOfClaims(pod)) return <NoPlace pod={pod} />;
   const isOver = status?.phase === 'Succeeded' || metadata.deletionTimestamp !== undefined;
-  const why = isOver || isReady(pod) ? undefined : whyPod(pod, surroundingsIn(mirror));
+  const why = isOver || isReady(pod) ? undefined : whyPod(pod, around);
   if (why === undefined) return null;
   return (
     <Section title={TEXT.whyWaits}>

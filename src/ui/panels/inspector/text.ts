@@ -30,6 +30,8 @@ export const TEXT = {
     return `${rounded} ${rounded <= 1 ? 'CPU' : 'CPUs'} short`;
   },
   refusals: {
+    volume: 'cannot reach its volume',
+    claim: 'another pod holds its claim',
     storage: 'too little storage free',
     pods: 'takes no more pods',
     taint: 'keeps it away with a taint',

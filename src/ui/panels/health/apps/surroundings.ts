@@ -2,6 +2,8 @@ import type { Event, Node, Pod } from '../../../../engine/api/generated/types.ts
 import type { Elected } from '../../../../words/facts.ts';
 import type { Mirror } from '../../../store/mirror.ts';
 import { conditionOf } from './conditions.ts';
+import type { AppFact } from './line.ts';
+import { whyClaims } from './why-claims.ts';
 
 /** What has to be known around a pod to say why it waits. */
 export interface Surroundings {
@@ -11,6 +13,8 @@ export interface Surroundings {
   isStopped(what: Elected): boolean;
   /** What the kubelet says of the volumes of a pod that it cannot start. */
   complaintAbout(pod: Pod): string | undefined;
+  /** What is wrong with the claims of a pod that has no node. */
+  troubleOfClaims(pod: Pod): AppFact | undefined;
 }
 
 export function surroundingsIn(mirror: Mirror): Surroundings {
@@ -19,6 +23,7 @@ export function surroundingsIn(mirror: Mirror): Surroundings {
     isHeard: (name) =>
       conditionOf(mirror.object<Node>(`Node//${name}`)?.status?.conditions, 'Ready')?.status === 'True',
     isStopped: (what) => mirror.health.some(({ id, state }) => id === what && state === 'stopped'),
+    troubleOfClaims: (pod) => whyClaims(pod, mirror),
     complaintAbout: ({ metadata, status }) => {
       if (status?.containerStatuses?.some(({ state }) => state?.waiting?.reason !== 'ContainerCreating'))
         return undefined;
@@ -33,7 +38,8 @@ function mountComplaints(mirror: Mirror): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const key of mirror.keysOfKind('Event')) {
     const event = mirror.object<Event>(key);
-    if (event?.reason !== 'FailedMount') continue;
+    if (event?.reason === 'SuccessfulAttachVolume') found.delete(event.involvedObject.uid ?? '');
+    if (event?.reason !== 'FailedMount' && event?.reason !== 'FailedAttachVolume') continue;
     // `MountVolume.SetUp failed for volume "v" : configmap "nope" not found`
     found.set(
       event.involvedObject.uid ?? '',

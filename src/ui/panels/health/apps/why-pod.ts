@@ -8,12 +8,23 @@ const NO_IMAGE = new Set(['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName'
 const UNMADE = new Set(['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError', 'StartError']);
 
 /** What holds up a pod that is not ready; undefined while it is just on its way. */
-export function whyPod(pod: Pod, { isHeard, isStopped, complaintAbout }: Surroundings): AppFact | undefined {
+export function whyPod(
+  pod: Pod,
+  { isHeard, isStopped, complaintAbout, troubleOfClaims }: Surroundings,
+): AppFact | undefined {
   const { spec, status, metadata } = pod;
   const node = spec?.nodeName;
   if (node === undefined) {
+    const trouble = troubleOfClaims(pod);
+    if (trouble) return trouble;
     const placed = conditionOf(status?.conditions, 'PodScheduled');
     if (placed?.status !== 'False') return isStopped('scheduling') ? { say: 'pods-left', by: 'scheduling' } : undefined;
+    // A pod is also nominated while its volume is made; its last refusal then ends with what preemption could not do.
+    const nominated = status?.nominatedNodeName;
+    if (nominated)
+      return /not found$|preemption: 0/.test(placed.message ?? '')
+        ? undefined
+        : { say: 'room-awaited', pod: metadata.name, node: nominated };
     return { say: 'pod-fits-nowhere', pod: metadata.name ?? '', refusals: refusalsIn(placed.message ?? '') };
   }
   if (!isHeard(node)) return { say: 'node-unheard', node };

@@ -74,6 +74,42 @@ const CONTROLLERS: Readonly<Record<string, AboutController>> = {
     name: 'Pod garbage collector',
     does: 'Removes pods that have ended if there are too many of them, and pods of nodes that no longer exist.',
   },
+  'persistentvolume-controller': {
+    name: 'PersistentVolume',
+    does: 'Binds each claim to a volume that fits, or asks a provisioner for one. It releases a volume whose claim is gone.',
+  },
+  'pvc-protection-controller': {
+    name: 'Claim protection',
+    does: 'Keeps a deleted claim until no pod on a node uses it.',
+  },
+  'pv-protection-controller': {
+    name: 'Volume protection',
+    does: 'Keeps a deleted volume while it is bound to a claim.',
+  },
+  'ephemeral-volume-controller': {
+    name: 'Ephemeral volume',
+    does: 'Makes the claims that a pod describes in its own spec. They go with the pod.',
+  },
+  'expand-controller': {
+    name: 'Volume expansion',
+    does: 'Notices claims that ask for more than they have. Growing the volume is up to its driver.',
+  },
+  'attachdetach-controller': {
+    name: 'Attach/detach',
+    does: 'Has each disk attached to the node of its pod, and detached when the kubelet lets go. For a silent node it waits six minutes.',
+  },
+  'csi-provisioner': {
+    name: 'Disk provisioner',
+    does: 'Orders a disk from the cloud for each claim, and deletes it afterwards. In a real cluster it is part of the CSI driver’s own pod.',
+  },
+  'csi-attacher': {
+    name: 'Disk attacher',
+    does: 'Asks the cloud to attach and detach disks, as VolumeAttachments say. In a real cluster it is part of the CSI driver’s own pod.',
+  },
+  'csi-resizer': {
+    name: 'Disk resizer',
+    does: 'Asks the cloud to enlarge the disk of a claim that wants more. In a real cluster it is part of the CSI driver’s own pod.',
+  },
   'namespace-controller': {
     name: 'Namespace',
     does: 'Empties a namespace that is deleted: everything in it goes first, then the namespace itself.',

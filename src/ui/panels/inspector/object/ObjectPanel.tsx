@@ -9,6 +9,7 @@ import { BreakIt } from '../BreakIt.tsx';
 import { Effects } from '../Effects.tsx';
 import { Offers } from '../offers/Offers.tsx';
 import { Chips, Facts, Folded, Head, Lead, Note, ObjectLink, ObjectList, Section } from '../parts.tsx';
+import { Preemptor } from '../preemption/Preemption.tsx';
 import { TEXT } from '../text.ts';
 import { useSecond } from '../use-slow.ts';
 import { Why } from '../Why.tsx';
@@ -62,6 +63,7 @@ function Gone({ objectKey }: { readonly objectKey: string }) {
         <Note icon="info">{TEXT.gone}</Note>
         {machine !== undefined && <Facts rows={[[TEXT.power, machine.powered ? TEXT.on : TEXT.off]]} />}
       </Section>
+      <Preemptor of={objectKey} />
       <BreakIt target={{ type: 'object', key: objectKey }} />
     </>
   );
