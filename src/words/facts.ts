@@ -309,6 +309,7 @@ export interface MessageFacts extends CloudMessageFacts {
   'service-switched': { service: string; host: string; runs: boolean };
   'container-told': { who: Speaker };
   'image-progress': { who: Speaker };
+  'disk-measured': { who: Speaker };
   'memory-short': { who: Speaker };
   'reach-failed': { who: Speaker; whom: Speaker };
   'connection-lost': { who: Speaker; whom: Speaker };

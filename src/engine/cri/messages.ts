@@ -168,6 +168,16 @@ export interface ContainerConfig {
   readonly hash: string;
   /** Somebody may type for its process; `once`: until the first one hangs up. */
   readonly stdin?: 'open' | 'once';
+  /** Somebody waits for its end: it is an init container, or a Job's. Not in CRI. */
+  readonly isTask?: true;
+  /** From so many bytes on, the kubelet wants to hear what the pod has on the disk. Not in CRI. */
+  readonly storageBytes?: number;
+  readonly security?: {
+    readonly uid?: number;
+    readonly gid?: number;
+    readonly groups?: readonly number[];
+    readonly isReadOnly?: true;
+  };
   readonly linux: {
     readonly cpuRequestMillis: number;
     /** 0: no limit. */
@@ -194,6 +204,10 @@ export interface Mount {
   readonly readonly: boolean;
   /** What the kubelet has written there (ConfigMap, Secret, downward API, projected), by path below `hostPath`. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Permissions of those files that have others than 0644. */
+  readonly modes?: Readonly<Record<string, number>>;
+  /** It lies in memory, and takes so much. */
+  readonly memoryBytes?: number;
 }
 
 export interface CreateContainer extends Body {
@@ -324,6 +338,15 @@ export interface MemoryNotification extends Body {
   readonly type: 'memoryNotification';
   readonly reply: true;
   readonly availableBytes: number;
+}
+
+/** Bytes that a pod has written, by container and by emptyDir: stands for the kubelet's own measuring. */
+export interface DiskUsage extends Body {
+  readonly type: 'diskUsage';
+  readonly reply: true;
+  readonly podUid: string;
+  readonly layers: Readonly<Record<string, number>>;
+  readonly volumes: Readonly<Record<string, number>>;
 }
 
 export interface ListPodStats extends Body {

@@ -1,9 +1,10 @@
 import { bytes, quantityOf } from '../api/quantity.ts';
-import type { ListPodStats, ListPodStatsResponse } from '../cri/messages.ts';
+import type { DiskUsage, ListPodStats, ListPodStatsResponse } from '../cri/messages.ts';
 import { after, callRuntime, type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';
 import { containerOf, isCritical, MEMORY_THRESHOLD, podRequests } from './resources.ts';
 import { EVICTED, type PodWorker, type Verdict } from './state.ts';
+import { storageExcess } from './storage-limits.ts';
 import { endByVerdict } from './worker.ts';
 
 /** Source: pkg/kubelet/eviction/eviction_manager.go, pkg/kubelet/apis/config/v1beta1/defaults.go */
@@ -30,6 +31,14 @@ function measure(k: Kubelet): void {
 /** Housekeeping, as long as there is pressure. */
 export function evictionDue(k: Kubelet): void {
   if (k.state.node.memoryPressure) measure(k);
+}
+
+/** A pod that has written more than it may is evicted. That is its own doing, and no disruption. */
+export function diskMeasured(k: Kubelet, usage: DiskUsage): void {
+  const worker = k.state.pods.get(usage.podUid);
+  if (worker?.stage !== 'sync' || isCritical(worker.pod)) return;
+  const message = storageExcess(worker.pod, usage);
+  if (message) endByVerdict(k, worker, { reason: EVICTED, message }, 1);
 }
 
 type Usage = ListPodStatsResponse['containers'][number];

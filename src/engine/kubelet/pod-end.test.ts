@@ -23,18 +23,21 @@ describe('a container that ends', () => {
     expect(node.events('web')).toContainEqual(
       expect.stringContaining(`BackOff: Back-off restarting failed container web in pod web_default(${uid})`),
     );
-    node.advance(145_000);
+    node.advance(560_000);
     expect(stateOf(node.pod('web'))).toEqual({
       waiting: {
         reason: 'CrashLoopBackOff',
-        message: `back-off 1m20s restarting failed container=web pod=web_default(${uid})`,
+        message: `back-off 5m0s restarting failed container=web pod=web_default(${uid})`,
       },
     });
-    node.advance(35_000);
     const starts = node.runtime.calls.filter(({ call }) => call === 'startContainer').map(({ at }) => at - began);
     const waits = starts.slice(1).map((at, i) => Math.round((at - (starts[i] as number)) / 1000));
     expect(waits[0]).toBeLessThanOrEqual(2);
-    expect(waits.slice(1)).toEqual([10, 20, 40, 80]);
+    // The last stretch of a wait, a minute at most, takes up to half as long again.
+    for (const [n, least] of [10, 20, 40, 80, 160].entries()) {
+      expect(waits[n + 1]).toBeGreaterThanOrEqual(least);
+      expect(waits[n + 1]).toBeLessThanOrEqual(least + Math.min(least, 60) / 2 + 1);
+    }
   });
 
   it('is done for good when its pod says so', () => {

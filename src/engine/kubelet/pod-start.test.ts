@@ -101,7 +101,7 @@ describe('the start of a pod', () => {
     expect(stateOf(node.pod('web'))).toMatchObject({
       waiting: { reason: 'ErrImagePull', message: 'rpc error: code = Unknown desc = bad:1: not found' },
     });
-    node.advance(11_000);
+    node.advance(16_000);
     expect(stateOf(node.pod('web'))).toMatchObject({
       waiting: {
         reason: 'ImagePullBackOff',

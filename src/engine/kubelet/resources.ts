@@ -1,5 +1,6 @@
 import type { Container, Pod, PodSpec } from '../api/generated/types.ts';
 import { bytes, compareQuantities, cpuMillis } from '../api/quantity.ts';
+import type { ContainerConfig } from '../cri/messages.ts';
 import { isStartedAgain } from '../kinds/pod/restarts.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
@@ -98,3 +99,22 @@ export function isCritical(pod: Pod): boolean {
 /** Whether a container that ended with this code is started again. */
 export const restartsAfter = ({ spec }: Pod, container: Container, exitCode: number): boolean =>
   isStartedAgain(spec, container, exitCode);
+
+/** Whether somebody waits for the container's end: the containers after it, or a Job. */
+export const isTask = (pod: Pod, container: Container): boolean =>
+  !isSidecar(container) &&
+  (initContainersOf(pod).includes(container) || pod.metadata.ownerReferences?.[0]?.kind === 'Job');
+
+/** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
+export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
+  const {
+    runAsUser: uid,
+    runAsGroup: gid,
+    fsGroup,
+    supplementalGroups = [],
+    readOnlyRootFilesystem,
+  } = { ...spec.securityContext, ...securityContext };
+  const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
+  if (!uid && !gid && groups.length === 0 && !readOnlyRootFilesystem) return undefined;
+  return { ...(uid && { uid }), ...(gid && { gid }), groups, ...(readOnlyRootFilesystem && { isReadOnly: true }) };
+}

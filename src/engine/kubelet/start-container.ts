@@ -15,8 +15,9 @@ import { hashOf } from './hash.ts';
 import { after, callRuntime, type Kubelet, podEvent, podRef, update } from './kubelet.ts';
 import { networkTarget } from './probes.ts';
 import { cgroupOf } from './resize.ts';
-import { initContainersOf, isSidecar, oomScoreAdj } from './resources.ts';
+import { initContainersOf, isSidecar, isTask, oomScoreAdj, securityOf } from './resources.ts';
 import type { PodWorker, Run, WaitingReason } from './state.ts';
+import { lowestStorageLimit } from './storage-limits.ts';
 import { killContainers } from './termination.ts';
 import { mountsOf } from './volumes.ts';
 import { endSync, NO_PLAN, proceed } from './work.ts';
@@ -83,6 +84,9 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   if (typeof environment === 'string') return environment;
   const { envs, value } = environment;
   const { command, args, ports, stdin, stdinOnce } = container;
+  const { pod } = worker;
+  const storageBytes = lowestStorageLimit(pod);
+  const security = securityOf(pod, container);
   const run = worker.runs[container.name];
   return {
     name: container.name,
@@ -99,8 +103,12 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
     hash: hashOf(container),
     ...(stdin && { stdin: stdinOnce ? 'once' : 'open' }),
+    ...(isTask(pod, container) && { isTask: true }),
+    ...(storageBytes !== undefined && { storageBytes }),
+    ...(security && { security }),
     linux: {
       ...cgroupOf(container),
+      memoryLimitBytes: bytes(container.resources?.limits?.memory ?? pod.spec.resources?.limits?.memory),
       oomScoreAdj: oomScoreAdj(worker.pod, container, bytes(k.state.config.memory)),
     },
   };

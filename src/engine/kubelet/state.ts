@@ -236,6 +236,8 @@ export interface NodeState {
   runtimeDownSince: number;
   networkReady: boolean;
   networkMessage: string;
+  /** What hostPath mounts have made on the node. */
+  hostPaths: readonly string[];
   memoryPressure: boolean;
   /** When memory was last below the threshold. */
   pressureAt: number;
@@ -399,6 +401,7 @@ export function initialState(config: KubeletConfig): KubeletState {
       runtimeDownSince: 0,
       networkReady: false,
       networkMessage: NOT_READY_YET,
+      hostPaths: [],
       memoryPressure: false,
       pressureAt: 0,
     },

@@ -20,6 +20,7 @@ import {
   isSidecar,
   qosClass,
   restartsAfter,
+  securityOf,
 } from './resources.ts';
 import type { PodWorker, Run } from './state.ts';
 
@@ -220,7 +221,7 @@ function containerStatus(
     if (resources?.requests) status.allocatedResources = resources.requests;
     const actual = worker.resize?.actual;
     status.resources = (actual ? containerOf(actual, name)?.resources : resources) ?? NO_RESOURCES;
-    if (run.state === 'RUNNING') status.user = ROOT;
+    if (run.state === 'RUNNING') status.user = userOf(pod, container);
   } else if (old?.containerID) status.containerID = old.containerID;
   const volumeMounts = old?.volumeMounts ?? mountStatuses(container);
   if (volumeMounts) status.volumeMounts = volumeMounts;
@@ -232,6 +233,11 @@ const NEVER = '1970-01-01T00:00:00Z';
 const NO_STATE: ContainerState = {};
 const NO_RESOURCES = {};
 const ROOT = { linux: { gid: 0, supplementalGroups: [0], uid: 0 } };
+
+function userOf(pod: Pod, container: Container): typeof ROOT {
+  const { uid = 0, gid = 0, groups } = securityOf(pod, container) ?? {};
+  return groups ? { linux: { gid, supplementalGroups: [...new Set([gid, ...groups])], uid } } : ROOT;
+}
 
 const same = <Value>(old: Value | undefined, value: Value): Value => (deepEqual(old, value) ? (old as Value) : value);
 

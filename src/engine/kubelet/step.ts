@@ -2,11 +2,18 @@ import type { Node, Pod } from '../api/generated/types.ts';
 import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../client/index.ts';
 import type { KubeletRequest, StreamData, StreamInput } from '../client/kubelet-api.ts';
 import type { DiskMounted } from '../cri/disks.ts';
-import type { ContainerEvent, CriResponse, MemoryNotification, PullProgress, RuntimeStatus } from '../cri/messages.ts';
+import type {
+  ContainerEvent,
+  CriResponse,
+  DiskUsage,
+  MemoryNotification,
+  PullProgress,
+  RuntimeStatus,
+} from '../cri/messages.ts';
 import type { Body, ConnectionRefusedBody, Message, Step, TimerBody } from '../kernel/types.ts';
 import { claimAnswered } from './claims.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
-import { evictionDue, memoryNotified } from './eviction.ts';
+import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
 import type { Kubelet, Tag } from './kubelet.ts';
 import { leaseAnswered, renewLease } from './lease.ts';
@@ -103,6 +110,9 @@ function fromRuntime(k: Kubelet, { body }: Message): void {
       break;
     case 'pullProgress':
       pullProgress(k, body as PullProgress);
+      break;
+    case 'diskUsage':
+      diskMeasured(k, body as DiskUsage);
       break;
     case 'memoryNotification':
       memoryNotified(k, (body as MemoryNotification).availableBytes);

@@ -1,9 +1,11 @@
 import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../api/generated/types.ts';
+import { bytes } from '../api/quantity.ts';
 import { extended } from '../api/share.ts';
 import type { Mount, WriteVolume } from '../cri/messages.ts';
 import { type Body, send } from '../kernel/types.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
+import { hostPathProblem } from './host-paths.ts';
 import { after, type Kubelet } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
 import { containerOf, containersOf } from './resources.ts';
@@ -39,7 +41,9 @@ export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined 
     const { name } = volume;
     const unclaimed = claimProblem(k, worker, volume);
     if (unclaimed) return unclaimed;
-    const content = filesOf(k, worker, volume);
+    const content = volume.hostPath
+      ? hostPathProblem(volume.hostPath, k.state.node.hostPaths)
+      : filesOf(k, worker, volume);
     if (typeof content === 'string') return `MountVolume.SetUp failed for volume "${name}" : ${content}`;
   }
   return undefined;
@@ -143,6 +147,7 @@ function hostPathOf({ uid }: PodWorker, volume: Volume): string {
   return `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~${plugin}/${volume.name}`;
 }
 
+const USUAL_MODE = 0o644;
 const NO_MOUNTS: readonly Mount[] = [];
 
 /** Mounts of a container, with the content of the volumes that the kubelet fills. */
@@ -166,6 +171,12 @@ export function mountsOf(
       hostPath: below ? `${path}/${below}` : path,
       readonly: readOnly || volume.persistentVolumeClaim?.readOnly === true,
     };
+    if (volume.hostPath && !k.state.node.hostPaths.includes(path))
+      k.state.node.hostPaths = [...k.state.node.hostPaths, path];
+    if (volume.emptyDir?.medium === 'Memory')
+      Object.assign(mount, { memoryBytes: bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory) });
+    const modes = typeof files === 'object' ? modesOf(volume, files) : undefined;
+    if (modes) Object.assign(mount, { modes: part(modes, below) });
     mounts.push(
       files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),
     );
@@ -174,12 +185,28 @@ export function mountsOf(
 }
 
 /** What a subPath shows of a volume: a file, or the files below a directory. */
-function part(files: Files, below: string | undefined): Files {
+function part<T>(files: Readonly<Record<string, T>>, below: string | undefined): Readonly<Record<string, T>> {
   if (!below) return files;
-  const found: Record<string, string> = {};
+  const found: Record<string, T> = {};
   for (const [path, text] of Object.entries(files)) {
     if (path === below) found[''] = text;
     else if (path.startsWith(`${below}/`)) found[path.slice(below.length + 1)] = text;
   }
   return found;
+}
+
+/** The permissions of a volume's files, unless all have the usual ones. */
+function modesOf(
+  { configMap, secret, downwardAPI, projected }: Volume,
+  files: Files,
+): Record<string, number> | undefined {
+  const { defaultMode = USUAL_MODE } = configMap ?? secret ?? downwardAPI ?? projected ?? {};
+  const sources = projected?.sources ?? [{ configMap, secret, downwardAPI }];
+  const items = sources.flatMap(
+    (one): { path: string; mode?: number }[] => (one.configMap ?? one.secret ?? one.downwardAPI)?.items ?? [],
+  );
+  if (defaultMode === USUAL_MODE && items.every(({ mode }) => mode === undefined)) return undefined;
+  return Object.fromEntries(
+    Object.keys(files).map((name) => [name, items.find(({ path }) => path === name)?.mode ?? defaultMode]),
+  );
 }

@@ -6,6 +6,14 @@ export const RETRY_MS = 10_000;
 /** A pod in back-off is looked at when it ends, and at least this often. */
 const MAX_WAIT_MS = 60_000;
 
+/**
+ * A real kubelet waits up to half as long again, by chance. Here the share is fixed, so that replicas which fail alike stay
+ * in step and are one sentence of a story: the mean for a back-off, and one that was recorded for a failed sync.
+ * Source: pkg/kubelet/pod_workers.go (completeWork)
+ */
+const BACK_OFF_JITTER = 1.25;
+const RETRY_JITTER = 1.15;
+
 export const NO_PLAN: Plan = {
   createSandbox: false,
   attempt: 0,
@@ -56,6 +64,7 @@ export function endSync(k: Kubelet, worker: PodWorker): void {
     syncAtRelist(k, uid);
     return;
   }
-  if (failed) after(k, `retry/${uid}`, RETRY_MS);
-  else if (backOffUntil !== 0) after(k, `retry/${uid}`, Math.min(backOffUntil - env.now, MAX_WAIT_MS));
+  if (backOffUntil !== 0)
+    after(k, `retry/${uid}`, Math.max(0, Math.min(backOffUntil - env.now, MAX_WAIT_MS)) * BACK_OFF_JITTER);
+  else if (failed) after(k, `retry/${uid}`, RETRY_MS * RETRY_JITTER);
 }

@@ -7,7 +7,7 @@ import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
 import { wishAtStart, wishOf } from './resize.ts';
 import { qosClass } from './resources.ts';
-import { type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
+import { EVICTED, type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
 import { observeStored, publish, setStatus } from './status-manager.ts';
 import { goOn, syncPod } from './sync-pod.ts';
 import { beginTermination, syncTerminated, syncTerminating } from './termination.ts';
@@ -153,7 +153,7 @@ const DEADLINE: Verdict = {
 
 /** The kubelet ends a pod by its own decision; the object stays, with phase Failed. */
 export function endByVerdict(k: Kubelet, worker: PodWorker, verdict: Verdict, graceSeconds: number | undefined): void {
-  const type = verdict.disruption ? 'Warning' : 'Normal';
+  const type = verdict.disruption || verdict.reason === EVICTED ? 'Warning' : 'Normal';
   podEvent(k, worker.pod, type, verdict.reason, verdict.message);
   beginTermination(k, update(k, worker, { verdict }), graceSeconds);
 }

@@ -1,5 +1,5 @@
-import { statusLine } from '../laptop/http.ts';
 import type { Errands, HttpReply } from '../laptop/errands.ts';
+import { statusLine } from '../laptop/http.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import type { Packet } from '../packets/packet.ts';
 import { answerOf, routeAt, serverAt } from '../packets/servers.ts';
@@ -16,16 +16,32 @@ export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | 
     .find(({ name, internalIP }) => internalIP && (name === wanted || internalIP === wanted));
 
 /** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
-export function requestFrom(site: Site, from: string | undefined, { address, port, request }: Errands['http']['asked']): HttpReply {
+export function requestFrom(
+  site: Site,
+  from: string | undefined,
+  { address, port, request }: Errands['http']['asked'],
+): HttpReply {
   const target = targetOf({ to: `http://${address === 'localhost' ? from : address}:${port}`, from }, site);
   if ('because' in target) return { failure: 'no-name' };
   // The laptop has no route to the addresses of pods and Services.
   if (from === undefined && machineNamed(site, address) === undefined) return { failure: 'silence' };
-  const packet: Packet = { protocol: 'tcp', source: target.source, sourcePort: SOURCE_PORT, destination: target.destination, port };
+  const packet: Packet = {
+    protocol: 'tcp',
+    source: target.source,
+    sourcePort: SOURCE_PORT,
+    destination: target.destination,
+    port,
+  };
   return connect(site, packet, target, { host: request.headers.host ?? address, path: request.path }, false);
 }
 
-function connect(site: Site, packet: Packet, start: { from: string; first: string }, page: { host: string; path: string }, isRelayed: boolean): HttpReply {
+function connect(
+  site: Site,
+  packet: Packet,
+  start: { from: string; first: string },
+  page: { host: string; path: string },
+  isRelayed: boolean,
+): HttpReply {
   const { kernel } = site;
   const way = openWay(site, packet, start.from, start.first);
   if (way.obstacle !== undefined) return { failure: way.obstacle.because === 'rejected' ? 'refused' : 'silence' };
@@ -33,7 +49,7 @@ function connect(site: Site, packet: Packet, start: { from: string; first: strin
   const { source, destination, port } = way.hops.at(-1)?.goes ?? packet;
   const server = serverAt(kernel, machine, destination, port);
   if (server === undefined) return { failure: 'refused' };
-  const asked = { ...page, client: source };
+  const asked = { ...page, client: source, agent: 'curl' };
   const route = isRelayed ? undefined : routeAt(kernel, machine, server, port, asked);
   if (route === undefined) {
     const answer = answerOf(kernel, machine, server, asked);

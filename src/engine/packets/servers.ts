@@ -5,7 +5,7 @@ import { healthOfProxy } from '../kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../kube-proxy/state.ts';
 import { answerHttp, type HttpAnswer } from '../runtime/http-answers.ts';
 import { containersAt } from '../runtime/network.ts';
-import { listens } from '../runtime/processes.ts';
+import { listenerOf } from '../runtime/processes.ts';
 import type { Container, ContainerdState } from '../runtime/state.ts';
 import { countAnswer } from '../runtime/usage.ts';
 import { networkOf } from './machine-network.ts';
@@ -16,6 +16,8 @@ export interface Asked {
   readonly path: string;
   /** Where it comes from, as the process sees it. */
   readonly client: string;
+  /** The program that asks; only such requests stand in an access log. */
+  readonly agent?: string;
 }
 
 /** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
@@ -23,8 +25,8 @@ export function serverAt(kernel: Kernel, machine: string, address: string, port:
   const network = networkOf(kernel, machine);
   const { runtime } = network;
   const own = network.isLocal(address) ? network.address : address;
-  const container = runtime && containersAt(runtime, own)?.find((one) => listens(one, port, kernel.now));
-  if (container !== undefined) return `${container.id} ${container.startedAt}`;
+  const container = runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1');
+  if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
   const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
   if (proxy === undefined || healthOfProxy(proxy.state as KubeProxyState, port, kernel.now) === undefined)
     return undefined;
@@ -66,5 +68,5 @@ export function answerOf(kernel: Kernel, machine: string, server: string, reques
     return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, Number(port), kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   countAnswer(runtime, id);
-  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now);
+  return answerHttp(runtime, runtime.containers.get(id) as Container, { ...request, port: Number(port) }, kernel.now);
 }

@@ -83,6 +83,7 @@ const ROWS: Record<string, Row> = {
     onTerm: 0,
     startMs: 400,
     entrypoint: ['etcd'],
+    tools: ['etcdctl', 'etcdutl'],
     ports: [2379, 2380, 2381, 8080],
     grpc: [2379],
     http: 'health',
@@ -100,7 +101,7 @@ const ROWS: Record<string, Row> = {
     ports: [53, 8080, 8181, 9153],
     http: 'health',
     component: 'coredns',
-    logs: ['.:53', 'CoreDNS-{version}', 'linux/amd64'],
+    logs: ['maxprocs: Leaving GOMAXPROCS=2: CPU quota undefined', '.:53', 'CoreDNS-{version}', 'linux/amd64'],
   },
   'kindest/kindnetd': {
     ...GO,

@@ -8,29 +8,31 @@ import type {
 } from '../cri/messages.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../kernel/types.ts';
 import { isInteractive, startInteractive } from '../shell/interactive.ts';
-import { endForeground, isLastCommand, signalShell, startShell } from '../shell/state.ts';
+import { signalNamed } from '../shell/jobs.ts';
+import { startShell } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
 import { componentProcess } from './component-config.ts';
-import { layerOf, readFile, removeTree } from './files.ts';
+import { Files } from './files.ts';
 import { newId } from './ids.ts';
+import { UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
-import { imageOf } from './images.ts';
-import { dropLog, lastLines } from './logs.ts';
-import { memoryEffects } from './memory.ts';
+import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
+import { account, outOfMemory } from './memory.ts';
 import { askNetwork } from './network.ts';
-import { memoryOf, runScript, type Slice } from './processes.ts';
-import { type Program, programOf } from './programs.ts';
+import { layerOf, removeTree } from './node-files.ts';
+import { memoryOf } from './processes.ts';
+import { environmentOf, programOf } from './programs.ts';
+import { runScript, waitTimer } from './scripts.ts';
+import { deliver } from './signals.ts';
+import { exits, type Program } from './software/program.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
+import type { Signal } from './world.ts';
 
 /** Work of the runtime itself, in ms. */
 const CREATE_MS = 15;
 const START_MS = 25;
 /** First instructions of a script after the start of its process. */
 const SCRIPT_START_MS = 10;
-/** From the signal until a program that handles it is gone. */
-const STOP_MS = 60;
-/** A process over its limit dies once it has touched that much memory. */
-const OOM_AFTER_MS = 400;
 const KILLED = 137;
 
 export function createContainer(
@@ -52,11 +54,6 @@ export function createContainer(
   const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
   const stored = state.images.get(image);
   if (!parsed.ok || !stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
-  const program = withoutForeignComponent(
-    state,
-    programOf(imageOf(parsed.reference), config.command, config.args),
-    sandbox,
-  );
   const id = newId(env);
   state.containers.set(id, {
     id,
@@ -70,10 +67,10 @@ export function createContainer(
     finishedAt: 0,
     exitCode: 0,
     reason: '',
-    message: typeof program === 'string' ? program : '',
+    message: '',
     image,
     imageRef: stored.repoDigests[0] ?? image,
-    program: typeof program === 'string' ? NO_PROGRAM : program,
+    program: NO_PROGRAM,
     waits: 0,
   });
   for (const { hostPath, files } of config.mounts) if (files) state.volumes.set(hostPath, files);
@@ -84,37 +81,18 @@ export function createContainer(
 const INSTALLED = new Set(['ingress-nginx', 'local-path-provisioner']);
 
 // Images of the cluster's components in somebody's own pod are just programs.
-function withoutForeignComponent(
-  state: ContainerdState,
-  program: Program | string,
-  sandbox: Sandbox,
-): Program | string {
-  if (typeof program === 'string' || program.component === undefined) return program;
-  const { namespace } = sandbox.config;
+function withoutForeignComponent(state: ContainerdState, program: Program, sandbox: Sandbox | undefined): Program {
+  if (program.component === undefined) return program;
+  const namespace = sandbox?.config.namespace;
   const machine = state.config;
   const isHere = namespace === 'kube-system' || INSTALLED.has(program.component);
   const isOurs = isHere && componentProcess(program.component, program.argv, machine, '');
   return isOurs ? program : { ...program, component: undefined };
 }
 
-const NO_PROGRAM: Program = {
-  kind: 'exit',
-  argv: [],
-  ports: [],
-  anyPort: false,
-  tls: [],
-  grpc: [],
-  http: undefined,
-  docRoot: '',
-  startMs: 0,
-  onTerm: undefined,
-  memoryBytes: 0,
-  cpuMillis: 0,
-  logs: [],
-  component: undefined,
-  exitCode: 128,
-  afterMs: 0,
-};
+const NO_PROGRAM = exits({ image: UNKNOWN_IMAGE, argv: [] }, 128);
+const CANNOT_START =
+  'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
 
 export function startContainer(state: ContainerdState, request: StartContainer, message: Message, env: Env): Effect[] {
   const { requestId, containerId } = request;
@@ -127,25 +105,31 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
     return [
       answer({ code: 'NotFound', error: `an error occurred when try to find container "${containerId}": not found` }),
     ];
-  if (row.message !== '') {
-    const failed: Container = { ...row, state: 'EXITED', exitCode: 128, reason: 'StartError', finishedAt: env.wallNow };
+  const found = programOf(state, row);
+  if (typeof found === 'string') {
+    const error = `${CANNOT_START}: ${found}`;
+    const failed: Container = {
+      ...row,
+      state: 'EXITED',
+      exitCode: 128,
+      reason: 'StartError',
+      message: error,
+      finishedAt: env.wallNow,
+    };
     state.containers.set(containerId, failed);
-    return [answer({ error: row.message })];
+    return [answer({ error })];
   }
-  const started: Container = { ...row, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
+  const program = withoutForeignComponent(state, found, state.sandboxes.get(row.podSandboxId));
+  const started: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
   const effects = [answer({ startedAt: env.wallNow }), ...startProcess(state, started)];
-  return [...effects, ...account(state, memoryOf(row))];
+  return [...effects, ...account(state, memoryOf(started))];
 }
 
 function startProcess(state: ContainerdState, row: Container): Effect[] {
   const { id, program, config } = row;
-  const limit = config.linux.memoryLimitBytes;
-  const effects: Effect[] = [];
-  if (limit > 0 && program.memoryBytes > limit) effects.push(timer(`oom/${id}`, OOM_AFTER_MS, { periodic: false }));
+  const effects = outOfMemory(row);
   if (program.kind === 'shell') {
-    const environment: Record<string, string> = {};
-    for (const { key, value } of config.envs) environment[key] = value;
-    environment.HOSTNAME ??= state.sandboxes.get(row.podSandboxId)?.config.hostname ?? '';
+    const environment = environmentOf(state, row);
     const isTypedIn = config.stdin !== undefined && isInteractive(program.argv);
     const shell = isTypedIn ? startInteractive(environment, program.argv[0]) : startShell(program.argv, environment);
     state.containers.set(id, { ...row, shell: config.workingDir ? { ...shell, cwd: config.workingDir } : shell });
@@ -187,11 +171,12 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
     case 'run':
       return advance(state, row, env);
     case 'end':
+      appendLog(state, id, env.wallNow, filledIn(state, row, row.program.lastWords ?? [], env.wallNow));
       return finish(state, row, row.program.exitCode, env);
     case 'oom':
       return finish(state, row, KILLED, env, 'OOMKilled');
     case 'stop':
-      return finish(state, row, (row.foreground?.program ?? row.program).onTerm ?? KILLED, env);
+      return finish(state, row, row.program.onTerm ?? KILLED, env);
     default:
       return finish(state, row, KILLED, env);
   }
@@ -199,34 +184,25 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
 
 /** Lets the container's script run on, with the answer that it waited for if it did. */
 export function advance(state: ContainerdState, row: Container, env: Env, answer?: Answer): Effect[] {
-  return settleSlice(state, row, runScript(state, row, env, answer), env);
-}
-
-function settleSlice(state: ContainerdState, before: Container, slice: Slice, env: Env): Effect[] {
-  if (slice.exitCode !== undefined) return finish(state, slice.row, slice.exitCode, env, undefined, memoryOf(before));
-  state.containers.set(slice.row.id, slice.row);
-  const effects = [...slice.effects];
-  const { wait, config, id } = slice.row;
-  if (wait?.for === 'lookup' || wait?.for === 'http')
-    effects.push(...askNetwork(state, slice.row, wait, { for: 'script', containerId: id }, env));
-  const grown = memoryOf(slice.row) - memoryOf(before);
-  if (grown !== 0) effects.push(...account(state, grown));
-  const limit = config.linux.memoryLimitBytes;
-  if (grown > 0 && limit > 0 && memoryOf(slice.row) > limit)
-    effects.push(timer(`oom/${id}`, OOM_AFTER_MS, { periodic: false }));
-  return effects;
+  const { id, shell, config } = row;
+  if (!shell) return [];
+  const signals: Signal[] = [];
+  const stay = { state, container: row, pid: 1, hasOpenInput: config.stdin !== undefined, signals };
+  const { state: next, wait, lines, effects } = runScript(stay, '', shell, env, answer);
+  if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
+  const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
+  if (wait.for === 'exit')
+    return [...effects, ...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled')];
+  state.containers.set(id, after);
+  if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
+  if (wait.for === 'lookup' || wait.for === 'http')
+    effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
+  return [...effects, ...signals.flatMap((signal) => deliver(state, id, signal))];
 }
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
-export function finish(
-  state: ContainerdState,
-  row: Container,
-  exitCode: number,
-  env: Env,
-  reason?: string,
-  memory = memoryOf(row),
-): Effect[] {
-  const { shell: _shell, wait: _wait, foreground: _foreground, stopping = [], ...rest } = row;
+export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
+  const { shell: _shell, wait: _wait, processes: _processes, stopping = [], ...rest } = row;
   const done: Container = {
     ...rest,
     state: 'EXITED',
@@ -244,7 +220,7 @@ export function finish(
   }
   effects.push(...endExecs(state, row.id));
   // The event first: who stopped it knows how it ended when the call returns.
-  effects.push(...containerEvent(state, done, 'CONTAINER_STOPPED_EVENT'), ...account(state, -memory));
+  effects.push(...containerEvent(state, done, 'CONTAINER_STOPPED_EVENT'), ...account(state, -memoryOf(row)));
   for (const { from, requestId } of stopping)
     effects.push(send(from, { type: 'stopContainerResponse', reply: true, requestId } as Body, { periodic: false }));
   return effects;
@@ -266,7 +242,7 @@ function endExecs(state: ContainerdState, containerId: string): Effect[] {
 
 function terminationMessage(state: ContainerdState, row: Container, exitCode: number): string {
   const written =
-    row.config.terminationMessagePath === '' ? '' : readFile(state, row, row.config.terminationMessagePath);
+    row.config.terminationMessagePath === '' ? '' : new Files(state, row).read(row.config.terminationMessagePath);
   if (written) return written.slice(0, MESSAGE_MAX);
   if (exitCode !== 0 && row.config.terminationMessagePolicy === 'FallbackToLogsOnError') return lastLines(state, row);
   return '';
@@ -301,27 +277,11 @@ export function stopContainer(state: ContainerdState, request: StopContainer, me
   // The cluster's own processes get the signal as a message; the scheduler gives its Lease back.
   const component = componentOf(state, row)?.component;
   const signal = component ? [send(`${component}@${env.host}`, { type: 'terminate' } as Body)] : [];
-  return [kill, ...signal, ...terminate(state, stopping, env)];
-}
-
-/** Sends the stop signal to the main process. */
-export function terminate(state: ContainerdState, row: Container, env: Env): Effect[] {
-  const { program, foreground, shell, id, wait } = row;
-  const target = foreground?.program ?? program;
-  const stops = timer(`stop/${id}`, STOP_MS, { periodic: false });
-  if (!shell) return target.onTerm === undefined ? [] : [stops];
-  if (foreground && isLastCommand(shell)) {
-    if (target.onTerm === undefined) return [];
-    const ended = endForeground(shell, target.onTerm);
-    return advance(state, { ...row, shell: ended }, env);
-  }
-  const signalled = signalShell(shell, row.config.stopSignal.replace(/^SIG/, '') || 'TERM');
-  // Without a trap process 1 ignores the signal.
-  if (signalled === shell) return [];
-  const next: Container = { ...row, shell: signalled };
-  state.containers.set(id, next);
-  const interruptible = wait?.for === 'time' && shell.pending?.argv[0] === 'wait';
-  return interruptible ? advance(state, next, env) : [];
+  return [
+    kill,
+    ...signal,
+    ...deliver(state, containerId, { pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }),
+  ];
 }
 
 export function removeContainer(state: ContainerdState, request: RemoveContainer, message: Message): Effect[] {
@@ -360,9 +320,4 @@ export function statusOf(row: Container): ContainerStatus {
     imageRef,
     hash,
   };
-}
-
-function account(state: ContainerdState, bytes: number): Effect[] {
-  state.memoryUsedBytes += bytes;
-  return memoryEffects(state);
 }

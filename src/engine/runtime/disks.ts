@@ -9,7 +9,7 @@ import {
   mountPointOf,
 } from '../cri/disks.ts';
 import { type Effect, type Env, send } from '../kernel/types.ts';
-import { removeTree } from './files.ts';
+import { putFile, removeTree } from './node-files.ts';
 import type { ContainerdState } from './state.ts';
 
 /** Mounts a disk of the cloud among the machine's files, or takes it out. */
@@ -27,7 +27,7 @@ export function takeDiskMessage(state: ContainerdState, body: DiskMount | DiskRe
   }
   if (!known || !body.wasHere) {
     removeTree(state, root);
-    for (const [path, row] of Object.entries(body.content)) state.files.set(root + path, row);
+    for (const [path, row] of Object.entries(body.content)) putFile(state, root + path, row);
     state.disks = { ...others, [disk]: body.content };
   }
   const mounted: DiskMounted = { type: 'diskMounted', reply: true, disk };

@@ -1,24 +1,28 @@
 import { type StreamInput, sendData } from '../client/kubelet-api.ts';
 import type { ExecSync } from '../cri/messages.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../kernel/types.ts';
-import { builtins } from '../shell/builtins.ts';
 import { INTERACT, interruptShell, isInteractive, startInteractive } from '../shell/interactive.ts';
-import { runShell, type ShellResult } from '../shell/run.ts';
-import { isShell } from '../shell/shells.ts';
+import type { ShellResult } from '../shell/run.ts';
 import { type ShellState, startShell } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
-import { terminate } from './containers.ts';
+import { finish } from './containers.ts';
+import { Files } from './files.ts';
 import { newId } from './ids.ts';
-import { imageNamed } from './images.ts';
 import { askNetwork } from './network.ts';
 import { isFaulty } from './probes.ts';
-import { waitTimer, worldOf } from './processes.ts';
-import { imageProgram, notFound } from './programs.ts';
+import { environmentOf, launchOf, startProblem } from './programs.ts';
+import { runScript, setProcesses, waitTimer } from './scripts.ts';
+import { deliver } from './signals.ts';
 import type { Container, ContainerdState, Exec, Session } from './state.ts';
 import { INTERRUPT, promptOf, readTyped } from './streams.ts';
+import type { Signal } from './world.ts';
 
 /** Starting a process beside the main one, in ms. */
 const EXEC_MS = 20;
+/** Between its process id and the highest one before it. */
+const PID_GAP = 20;
+/** Lines that are kept of a command that nobody watches. */
+const LINES_MAX = 10_000;
 
 /** Source: containerd internal/cri/server/container_execsync.go. */
 export function execSync(state: ContainerdState, request: ExecSync, message: Message, env: Env): Effect[] {
@@ -34,17 +38,18 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
   if (row?.state !== 'RUNNING')
     return answer({ code: 'NotFound', error: `failed to exec in container: container is not running` });
   if (isFaulty(state, row, probe)) return answer({ exitCode: 1, stdout: 'the application does not answer\n' });
-  const missing = missingProgram(row, command[0] ?? '', env);
+  const missing = missingProgram(state, row, command, env);
   if (missing) return answer({ error: missing, exitCode: 126 });
-  const environment: Record<string, string> = {};
-  for (const { key, value } of row.config.envs) environment[key] = value;
+  const environment = environmentOf(state, row);
+
   const shell = shellOf(request, environment);
   const key = String(state.nextId++);
+  const pid = Math.max(row.shell?.lastPid ?? 0, ...(row.processes ?? []).map((one) => one.pid)) + PID_GAP;
   const exec: Exec = {
     containerId,
     from: message.from,
     requestId,
-    shell: row.config.workingDir ? { ...shell, cwd: row.config.workingDir } : shell,
+    shell: { ...shell, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
     wait: { for: 'time', until: env.now },
     lines: [],
     ...(session && { session: { ...session, typed: [], unfinished: '' } }),
@@ -65,14 +70,19 @@ function shellOf({ command, session, input }: ExecSync, environment: Record<stri
   return input === undefined ? shell : { ...shell, inputs: [input] };
 }
 
-function missingProgram(row: Container, program: string, env: Env): string | undefined {
-  const image = imageNamed(row.config.image);
-  const name = program.replace(/.*\//, '');
-  if (!image.known) return undefined;
-  if (image.hasShell && (isShell(name) || Object.hasOwn(builtins, name) || !program.startsWith('/'))) return undefined;
-  if (imageProgram(image, [program])) return undefined;
-  const why = notFound(program);
-  return `failed to exec in container: failed to start exec "${newId(env)}": OCI runtime exec failed: exec failed: unable to start container process: ${why.slice(why.indexOf('exec: "'))}`;
+function missingProgram(state: ContainerdState, row: Container, argv: readonly string[], env: Env): string | undefined {
+  const why = startProblem(new Files(state, row), { ...launchOf(state, row), argv });
+  return (
+    why &&
+    `failed to exec in container: failed to start exec "${newId(env)}": OCI runtime exec failed: exec failed: unable to start container process: ${why}`
+  );
+}
+
+/** Ends a command before its time; its jobs go on. */
+function abort(state: ContainerdState, key: string): Effect[] {
+  const row = state.containers.get(state.execs.delete(key)?.containerId ?? '');
+  const left = row?.processes?.filter(({ owner, isJob }) => owner !== key || isJob);
+  return [cancel(`exec/${key}`), ...(row && left ? setProcesses(state, row, left) : [])];
 }
 
 /** A command goes on: its sleep is over, or what it asked for has come. */
@@ -83,9 +93,9 @@ export function resumeExec(state: ContainerdState, key: string, env: Env, answer
 }
 
 export function execTimeout(state: ContainerdState, key: string): Effect[] {
-  const exec = state.execs.delete(key);
+  const exec = state.execs.get(key);
   if (!exec) return [];
-  return [cancel(`exec/${key}`), reply(exec, { exitCode: 137, timedOut: true, stdout: text(exec.lines) })];
+  return [...abort(state, key), reply(exec, { exitCode: 137, timedOut: true, stdout: text(exec.lines) })];
 }
 
 function runExec(
@@ -96,16 +106,13 @@ function runExec(
   env: Env,
   answer: Answer | undefined,
 ): Effect[] {
-  let signalled = false;
-  const world = worldOf(state, row, env, () => {
-    signalled = true;
-  });
-  const result = runShell(exec.shell, world, answer);
-  const effects: Effect[] = [];
-  const { wait } = result;
+  const signals: Signal[] = [];
+  const stay = { state, container: row, pid: exec.shell.pid, hasOpenInput: exec.session?.tty === true, signals };
+  const result = runScript(stay, key, exec.shell, env, answer);
+  const { wait, effects } = result;
   const next = exec.session
     ? tell(exec, result, effects)
-    : { ...exec, shell: result.state, wait, lines: [...exec.lines, ...result.lines] };
+    : { ...exec, shell: result.state, wait, lines: exec.lines.concat(result.lines).slice(-LINES_MAX) };
   if (wait.for === 'exit') {
     state.execs.delete(key);
     effects.push(reply(next, { exitCode: wait.code, stdout: text(next.lines) }), cancel(`exec-timeout/${key}`));
@@ -120,8 +127,10 @@ function runExec(
     }
   }
   const main = state.containers.get(row.id);
-  if (signalled && main?.state === 'RUNNING') effects.push(...terminate(state, main, env));
-  return effects;
+  // The kernel kills all processes of a container together.
+  if (wait.for === 'exit' && wait.isOutOfMemory && main)
+    effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
+  return [...effects, ...signals.flatMap((signal) => deliver(state, row.id, signal))];
 }
 
 /** What a session says is told at once, and not kept. */
@@ -145,10 +154,7 @@ function listen(state: ContainerdState, key: string, env: Env): Effect[] {
 export function typeInto(state: ContainerdState, key: string, { text, isOver }: StreamInput, env: Env): Effect[] {
   const exec = state.execs.get(key);
   if (!exec?.session) return [];
-  if (isOver) {
-    state.execs.delete(key);
-    return [cancel(`exec/${key}`)];
-  }
+  if (isOver) return abort(state, key);
   if (text === INTERRUPT) return interrupt(state, key, exec, exec.session, env);
   const line = text === undefined ? {} : { text };
   state.execs.set(key, { ...exec, session: { ...exec.session, typed: [...exec.session.typed, line] } });
@@ -159,8 +165,7 @@ export function typeInto(state: ContainerdState, key: string, { text, isOver }: 
 function interrupt(state: ContainerdState, key: string, exec: Exec, session: Session, env: Env): Effect[] {
   const stopped = cancel(`exec/${key}`);
   if (exec.shell.frames[0]?.source !== INTERACT) {
-    state.execs.delete(key);
-    return [stopped, reply(exec, { exitCode: 130 })];
+    return [...abort(state, key), reply(exec, { exitCode: 130 })];
   }
   const shell = interruptShell(exec.shell);
   state.execs.set(key, { ...exec, shell, session: { ...session, typed: [], unfinished: '' } });

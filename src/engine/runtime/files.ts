@@ -1,144 +1,207 @@
-import type { Container, ContainerdState, Sandbox } from './state.ts';
+import type { Mount } from '../cri/messages.ts';
+import { bulk, firstBytes, sizeOf } from '../shell/bulk.ts';
+import { OutOfMemory } from '../shell/failure.ts';
+import { baseName } from '../shell/tools/io.ts';
+import { canHave, treeOf } from './image-content.ts';
+import { imageNamed } from './images.ts';
+import { bytesBelow, freeDiskBytes, layerOf, putFile, removeTree } from './node-files.ts';
+import { programsOf } from './processes.ts';
+import type { Container, ContainerdState } from './state.ts';
+import { systemFile } from './system-files.ts';
 
-/** Directories that every image has. */
-const STANDARD = new Set(
-  '/ /bin /dev /etc /home /mnt /opt /root /run /srv /sys /tmp /usr /usr/bin /usr/local /usr/share /var /var/lib /var/log /var/run /var/www /var/www/html /usr/share/nginx /usr/share/nginx/html /usr/local/apache2 /usr/local/apache2/htdocs'.split(
-    ' ',
-  ),
-);
-/** Bytes of one file that are kept. */
+/** Characters of one file that are kept; a log that only grows keeps its end, and its size. */
 const FILE_MAX = 65_536;
+const SHARED_MEMORY_BYTES = 64 * 1_048_576;
 
-/** Content of a file as a process in the container sees it; undefined if there is none. */
-export function readFile(state: ContainerdState, container: Container, path: string): string | undefined {
-  const { root, rest } = locate(container, path);
-  const written = state.files.get(root + rest);
-  if (written) return written.text;
-  const given = state.volumes.get(root)?.[rest.slice(1)];
-  return given ?? systemFile(state, container, path);
+const above = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+/** /var/run is a link to /run. */
+const resolved = (path: string): string => path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
+
+/** Where a path of a container lies on the node: in the mount with the longest fitting path, or in its own layer. */
+interface Place {
+  readonly key: string;
+  readonly mount: Mount | undefined;
+  /** Below the mount, without a slash in front. */
+  readonly rest: string;
 }
 
-/** Writes or appends; false if the directory does not exist or the volume is read-only. */
-export function writeFile(
-  state: ContainerdState,
-  container: Container,
-  path: string,
-  text: string,
-  append: boolean,
-): boolean {
-  const { root, rest, readonly } = locate(container, path);
-  const directory = path.slice(0, path.lastIndexOf('/')) || '/';
-  if (readonly || !isDirectory(state, container, directory)) return false;
-  const before = append ? (readFile(state, container, path) ?? '') : '';
-  const all = before + text;
-  // A log that only grows keeps its end.
-  state.files.set(root + rest, { text: all.length > FILE_MAX ? all.slice(all.length - FILE_MAX) : all });
-  return true;
-}
+/** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
+export class Files {
+  constructor(
+    private readonly state: ContainerdState,
+    private readonly container: Container,
+    private readonly wallNow = 0,
+  ) {}
 
-/** Removes a file or a directory with all in it; false if there was none. */
-export function removePath(state: ContainerdState, container: Container, path: string): boolean {
-  const { root, rest } = locate(container, path);
-  return removeTree(state, root + rest);
-}
+  /** Undefined if there is no such file. */
+  readonly read = (path: string): string | undefined => {
+    const { key, mount, rest } = this.place(path);
+    const written = this.state.files.get(key);
+    if (written) return written.text;
+    const given = mount
+      ? this.given(mount)[rest]
+      : (systemFile(this.state, this.container, path) ?? this.ofImage(path));
+    return typeof given === 'string' ? given : undefined;
+  };
 
-/** Names in a directory; undefined if it is none. */
-export function listDirectory(state: ContainerdState, container: Container, path: string): string[] | undefined {
-  const { root, rest } = locate(container, path);
-  const names = new Set<string>();
-  for (const key of state.files.keysBy('directory', root + rest)) names.add(key.slice(key.lastIndexOf('/') + 1));
-  const prefix = rest === '' ? '' : `${rest.slice(1)}/`;
-  for (const name of Object.keys(state.volumes.get(root) ?? {}))
-    if (name.startsWith(prefix) && name !== '') names.add(name.slice(prefix.length).split('/')[0] as string);
-  const under = path === '/' ? '/' : `${path}/`;
-  for (const { containerPath } of container.config.mounts)
-    if (containerPath.startsWith(under)) names.add(containerPath.slice(under.length).split('/')[0] as string);
-  return names.size > 0 || isDirectory(state, container, path) ? [...names] : undefined;
-}
+  /** Names in a directory; undefined if it is none. */
+  readonly list = (path: string): string[] | undefined => {
+    const { files } = this.state;
+    const { key, mount, rest } = this.place(path);
+    if (files.get(key)?.isRemoved || this.read(path) !== undefined) return undefined;
+    const { mounts, workingDir } = this.container.config;
+    const below = (prefix: string, paths: readonly string[]): string[] =>
+      paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
+    const inImage = mount ? undefined : this.ofImage(resolved(path));
+    const names = new Set([
+      ...(mount ? below(rest && `${rest}/`, Object.keys(this.given(mount))) : (inImage ?? [])),
+      ...below(resolved(path).replace(/\/?$/, '/'), [
+        ...mounts.map(({ containerPath }) => resolved(containerPath)),
+        `${workingDir}/`,
+      ]),
+      ...[...files.keysBy('directory', key)].map(baseName),
+    ]);
+    const isThere = names.size > 0 || inImage !== undefined || files.has(key) || rest === '';
+    return isThere ? [...names].filter((name) => name !== '' && !files.get(`${key}/${name}`)?.isRemoved) : undefined;
+  };
 
-export function makeDirectory(state: ContainerdState, container: Container, path: string): void {
-  const { root, rest, readonly } = locate(container, path);
-  if (!readonly && !state.files.has(root + rest)) state.files.set(root + rest, {});
-}
+  /** Writes or appends; false if there is no such directory, no permission or no space. */
+  readonly write = (path: string, text: string, append: boolean): boolean => {
+    const { key, mount } = this.place(path);
+    const before = this.read(path);
+    if (this.denial(path) || (before === undefined && !this.makeRoomFor(path))) return false;
+    const wanted = append ? (before ?? '') + text : text;
+    const [bytes, had] = [sizeOf(text), this.state.files.get(key)?.bytes ?? 0];
+    const room = this.room(mount) + (append ? 0 : had);
+    const all = bytes > room ? firstBytes(wanted, room + (append ? had : 0)) : wanted;
+    const kept = all.length > FILE_MAX ? bulk(sizeOf(all.slice(0, -FILE_MAX / 2))) + all.slice(-FILE_MAX / 2) : all;
+    const size = Math.min(bytes, room) + (append ? had : 0);
+    const limit = this.container.config.linux.memoryLimitBytes;
+    if (mount?.memoryBytes && limit > 0 && bytesBelow(this.state, mount.hostPath) - had + size >= limit)
+      throw new OutOfMemory();
+    const mode = this.state.files.get(key)?.mode;
+    putFile(this.state, key, { text: kept, bytes: size, at: this.wallNow, ...(mode !== undefined && { mode }) });
+    return bytes <= room;
+  };
 
-/** Root of a container's own layer, which goes with it. */
-export function layerOf(containerId: string): string {
-  return `/run/containerd/${containerId}`;
-}
+  /** Removes a file or a directory with all in it; false if there was none, or it has to stay. */
+  readonly remove = (path: string): boolean => {
+    const { key, rest } = this.place(path);
+    if (this.denial(path) || !(this.has(path) || this.mayHave(path))) return false;
+    for (const name of this.list(path) ?? []) this.remove(`${path.replace(/\/$/, '')}/${name}`);
+    if (rest === '') return false;
+    if (this.ofImage(path) === undefined) removeTree(this.state, key);
+    if (this.has(path) || this.mayHave(path)) putFile(this.state, key, { isRemoved: true });
+    return true;
+  };
 
-/** Removes all that was written below a path of the node. */
-export function removeTree(state: ContainerdState, path: string): boolean {
-  let found = state.files.delete(path) !== undefined;
-  for (const key of [...state.files.keysBy('directory', path)]) found = removeTree(state, key) || found;
-  return found;
-}
+  /** With those above it. */
+  readonly makeDirectory = (path: string): void => {
+    const { key, rest } = this.place(path);
+    if (rest === '' || this.read(path) !== undefined || (this.denial(path) && !this.list(path))) return;
+    this.makeDirectory(above(path));
+    if (this.state.files.get(key)?.isRemoved ?? !this.state.files.has(key))
+      putFile(this.state, key, { at: this.wallNow });
+  };
 
-function isDirectory(state: ContainerdState, container: Container, path: string): boolean {
-  if (STANDARD.has(path) || path === container.config.workingDir) return true;
-  const { root, rest, mounted } = locate(container, path);
-  if (mounted && rest === '') return true;
-  const row = state.files.get(root + rest);
-  if (row) return row.text === undefined;
-  return state.files.keysBy('directory', root + rest).size > 0;
-}
+  /** Why a path cannot be written, unless its directory is missing. */
+  readonly refusal = (path: string): string | undefined =>
+    this.denial(path) ?? (this.room(this.place(path).mount) === 0 ? 'No space left on device' : undefined);
 
-// Where a path of the container lies on the node: in the mount with the longest fitting path, or in its own layer.
-function locate(
-  container: Container,
-  path: string,
-): { root: string; rest: string; mounted: boolean; readonly: boolean } {
-  let best: Container['config']['mounts'][number] | undefined;
-  for (const mount of container.config.mounts) {
-    const at = mount.containerPath.length > 1 ? mount.containerPath.replace(/\/$/, '') : mount.containerPath;
-    if ((path === at || path.startsWith(`${at}/`)) && at.length > (best?.containerPath.length ?? 0)) best = mount;
+  readonly modeOf = (path: string): number | undefined => {
+    const { key, mount, rest } = this.place(path);
+    const own = this.state.files.get(key)?.mode;
+    return own ?? (this.read(path) === undefined ? undefined : (mount?.modes?.[rest] ?? 0o644));
+  };
+
+  readonly setMode = (path: string, mode: number): string | undefined => {
+    const { key } = this.place(path);
+    const row = this.state.files.get(key);
+    if (row && !this.denial(path)) putFile(this.state, key, { ...row, mode });
+    return this.denial(path);
+  };
+
+  /** What a program that nobody has described may have written is fresh. */
+  readonly writtenAt = (path: string): number =>
+    this.state.files.get(this.place(path).key)?.at ?? (this.has(path) ? this.container.createdAt : this.wallNow);
+
+  /** Whether a path that is not known may be there: in an image, or from a program, that nobody has described. */
+  readonly mayHave = (path: string): boolean => {
+    const { state, container } = this;
+    const { key, mount } = this.place(path);
+    if (mount?.files || state.files.has(key) || this.has(path) || /^\/(var\/)?run\/secrets\//.test(path)) return false;
+    const hasUnknown = (one: Container): boolean => programsOf(one).some(({ program }) => program.isUnknown);
+    if (mount) {
+      const sharers = state.containers
+        .by('sandbox', container.podSandboxId)
+        .filter(({ config }) => config.mounts.some(({ hostPath }) => hostPath === mount.hostPath));
+      return sharers.some(
+        (one) =>
+          hasUnknown(one) ||
+          (one.state === 'EXITED' && one.config.name !== container.config.name && !imageNamed(one.config.image).known),
+      );
+    }
+    const image = imageNamed(container.config.image);
+    if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
+      return true;
+    return image.known ? /^[/a-z]*bin\//.test(path) && canHave(image, path) : !path.startsWith('/tmp/');
+  };
+
+  private has(path: string): boolean {
+    return this.read(path) !== undefined || this.list(path) !== undefined;
   }
-  if (!best) return { root: layerOf(container.id), rest: path === '/' ? '' : path, mounted: false, readonly: false };
-  const rest = path.slice(best.containerPath.replace(/\/$/, '').length);
-  return { root: best.hostPath, rest, mounted: true, readonly: best.readonly };
-}
 
-function systemFile(state: ContainerdState, container: Container, path: string): string | undefined {
-  if (!path.startsWith('/etc/')) return undefined;
-  const sandbox = state.sandboxes.get(container.podSandboxId);
-  if (!sandbox) return undefined;
-  switch (path) {
-    case '/etc/hostname':
-      return `${sandbox.config.hostname}\n`;
-    case '/etc/hosts':
-      return hostsFile(state, sandbox);
-    case '/etc/resolv.conf':
-      return resolvConf(sandbox);
-    default:
-      return undefined;
+  private makeRoomFor(path: string): boolean {
+    const directory = above(path);
+    const isOpen = imageNamed(this.container.config.image).system === undefined;
+    if (this.list(path) || !(this.list(directory) || this.mayHave(directory) || (isOpen && !this.place(path).mount)))
+      return false;
+    this.makeDirectory(directory);
+    return true;
+  }
+
+  private denial(path: string): string | undefined {
+    const { mount } = this.place(path);
+    const { security, image, terminationMessagePath } = this.container.config;
+    if (!mount && (path.startsWith('/dev/') || path === terminationMessagePath)) return undefined;
+    if (mount ? mount.readonly || mount.files : security?.isReadOnly) return 'Read-only file system';
+    const isRoots =
+      !mount && imageNamed(image).system !== undefined && !/^(\/var)?\/tmp(\/|$)|^\/(home|data|var\/lib)\//.test(path);
+    return isRoots && security?.uid ? 'Permission denied' : undefined;
+  }
+
+  private room(mount: Mount | undefined): number {
+    return mount?.memoryBytes
+      ? Math.max(0, mount.memoryBytes - bytesBelow(this.state, mount.hostPath))
+      : freeDiskBytes(this.state);
+  }
+
+  private given({ hostPath }: Mount): Readonly<Record<string, string>> {
+    return this.state.volumes.get(hostPath) ?? {};
+  }
+
+  private ofImage(path: string): string | readonly string[] | undefined {
+    return treeOf(imageNamed(this.container.config.image)).get(path);
+  }
+
+  private place(given: string): Place {
+    const { id, config, podUid } = this.container;
+    const path = resolved(given);
+    let mount: Mount | undefined;
+    let length = 0;
+    for (const one of path.startsWith('/dev/shm') ? [...config.mounts, sharedMemory(podUid)] : config.mounts) {
+      const at = resolved(one.containerPath);
+      if (at.length > length && path.startsWith(at) && (path[at.length] ?? '/') === '/')
+        [mount, length] = [one, at.length];
+    }
+    const rest = path.slice(length + 1);
+    return { key: (mount?.hostPath.replace(/\/$/, '') ?? layerOf(id)) + (rest && `/${rest}`), mount, rest };
   }
 }
 
-const LOCAL_HOSTS = `127.0.0.1\tlocalhost
-::1\tlocalhost ip6-localhost ip6-loopback
-fe00::0\tip6-localnet
-fe00::0\tip6-mcastprefix
-fe00::1\tip6-allnodes
-fe00::2\tip6-allrouters
-`;
-
-/** Source: pkg/kubelet/kubelet_pods.go (ensureHostsFile) */
-export function hostsFile(state: ContainerdState, sandbox: Sandbox): string {
-  const { hostname, hostNetwork, domain, hosts = [] } = sandbox.config;
-  const title = `# Kubernetes-managed hosts file${hostNetwork ? ' (host network)' : ''}.`;
-  const names = domain ? `${hostname}.${domain}\t${hostname}` : hostname;
-  const more = hosts.length > 0 ? `\n# Entries added by HostAliases.\n${hosts.join('\n')}\n` : '';
-  return `${title}\n${LOCAL_HOSTS}${addressOf(state, sandbox)}\t${names}\n${more}`;
-}
-
-/** The pod's address: the node's own for pods on the host's network. */
-export function addressOf(state: ContainerdState, sandbox: Sandbox): string {
-  return sandbox.config.hostNetwork ? state.config.internalIP : sandbox.ip;
-}
-
-function resolvConf({ config: { dns } }: Sandbox): string {
-  if (!dns) return '';
-  const lines = dns.searches.length > 0 ? [`search ${dns.searches.join(' ')}`] : [];
-  lines.push(...dns.servers.map((server) => `nameserver ${server}`));
-  if (dns.options.length > 0) lines.push(`options ${dns.options.join(' ')}`);
-  return `${lines.join('\n')}\n`;
-}
+const sharedMemory = (podUid: string): Mount => ({
+  containerPath: '/dev/shm',
+  hostPath: `/var/lib/kubelet/pods/${podUid}/shm`,
+  readonly: false,
+  memoryBytes: SHARED_MEMORY_BYTES,
+});

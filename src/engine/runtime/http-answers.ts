@@ -1,15 +1,22 @@
-import { addressOf, readFile } from './files.ts';
+import { formatDate } from '../shell/date.ts';
+import { Files } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import type { Image } from './images.ts';
 import { imageNamed, versionOf } from './images.ts';
+import { appendLog } from './logs.ts';
 import { serving } from './processes.ts';
-import type { Program } from './programs.ts';
+import { option, type Program } from './software/program.ts';
+import { type HttpAnswer, serveFiles } from './software/web-servers.ts';
 import type { Container, ContainerdState } from './state.ts';
+import { addressOf } from './system-files.ts';
 
 export interface HttpRequest {
   readonly path: string;
   readonly method?: string;
   readonly host: string;
+  readonly port: number;
+  /** The program that asks; only such requests stand in an access log. */
+  readonly agent?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** Address and port that the request comes from, as the process sees it. */
   readonly client?: string;
@@ -25,28 +32,21 @@ export interface Serving {
   readonly namespace: string;
   /** How long it has been serving. */
   readonly upMs: number;
-  readonly readFile: (path: string) => string | undefined;
+  readonly files: Files;
 }
 
-export interface HttpAnswer {
-  readonly status: number;
-  readonly body: string;
-}
+export type { HttpAnswer };
 
 /** agnhost's `liveness` answers well for this long, then fails: the documented example. */
 const AGNHOST_HEALTHY_MS = 10_000;
 
-const NGINX_PAGE =
-  '<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to nginx!</h1>\n<p>If you see this page, the nginx web server is successfully installed and\nworking. Further configuration is required.</p>\n</body>\n</html>\n';
-const HTTPD_PAGE = '<html><body><h1>It works!</h1></body></html>\n';
-
 /** One HTTP request to a container that listens. */
 export function answerHttp(state: ContainerdState, row: Container, request: HttpRequest, now: number): HttpAnswer {
-  const found = serving(row);
+  const found = serving(row, request.port, now, true);
   const sandbox = state.sandboxes.get(row.podSandboxId);
   if (!found || !sandbox) return { status: 503, body: '' };
   const parsed = parseImageReference(row.config.image);
-  return httpAnswer(
+  const answer = httpAnswer(
     {
       image: imageNamed(row.config.image),
       tag: parsed.ok ? parsed.reference.tag : '',
@@ -55,10 +55,17 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
       ip: addressOf(state, sandbox),
       namespace: sandbox.config.namespace,
       upMs: now - found.since,
-      readFile: (path) => readFile(state, row, path),
+      files: new Files(state, row),
     },
     request,
   );
+  if (request.agent && found.program.docRoot !== '') {
+    const at = row.startedAt + now - row.upSince;
+    const { client = '', method = 'GET', path, agent } = request;
+    const asked = `${client.split(':')[0]} - - [${formatDate(at, '%d/%b/%Y:%T %z')}] "${method} ${path} HTTP/1.1"`;
+    appendLog(state, row.id, at, [`${asked} ${answer.status} ${answer.body.length} "-" "${agent}" "-"`]);
+  }
+  return answer;
 }
 
 /** What a program of the catalogue answers to one HTTP request. */
@@ -67,7 +74,8 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
   const path = request.path.split('?')[0] as string;
   switch (program.http) {
     case 'files':
-      return file(serving, path);
+    case 'listing':
+      return file(serving, request, path);
     case 'hello':
       return ok(`Hello, world!\nVersion: ${versionOf(image, serving.tag) || '1.0'}.0\nHostname: ${hostname}\n`);
     case 'node-hello':
@@ -75,7 +83,7 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'ok':
       return ok('OK!');
     case 'page':
-      return ok(argument(program.argv, '-text') ?? `<html><head><title>${image.name}</title></head></html>\n`);
+      return ok(`${option(program.argv, 'text') ?? `<html><head><title>${image.name}</title></head></html>`}\n`);
     case 'health':
       return ok('ok');
     case 'agnhost':
@@ -91,14 +99,22 @@ function ok(body: string): HttpAnswer {
   return { status: 200, body };
 }
 
-function file({ image, program, readFile }: Serving, path: string): HttpAnswer {
-  const root = program.docRoot || '/';
-  const name = path.endsWith('/') ? `${path}index.html` : path;
-  const found = readFile(root + name);
-  if (found !== undefined) return ok(found);
-  if (name === '/index.html' && program.docRoot !== '')
-    return ok(image.name.includes('nginx') ? NGINX_PAGE : HTTPD_PAGE);
-  return { status: 404, body: '<html>\n<head><title>404 Not Found</title></head>\n</html>\n' };
+function file(
+  { program, files: { read, list }, hostname, ip }: Serving,
+  request: HttpRequest,
+  path: string,
+): HttpAnswer {
+  const { host, port, client = '' } = request;
+  const values = {
+    uri: path,
+    request_uri: request.path,
+    host,
+    hostname,
+    server_addr: ip,
+    server_port: String(port),
+    remote_addr: client.split(':')[0] as string,
+  };
+  return serveFiles(program, { path, host, port, values, read, list });
 }
 
 function agnhost({ program, hostname, upMs }: Serving, path: string, client = ''): HttpAnswer {
@@ -124,9 +140,4 @@ function echo({ hostname, ip, namespace, program }: Serving, request: HttpReques
   return ok(
     `\n\nHostname: ${hostname}\n\nPod Information:\n\tpod name:\t${hostname}\n\tpod namespace:\t${namespace}\n\tpod IP:\t${ip}\n\nRequest Information:\n\tmethod=${request.method ?? 'GET'}\n\treal path=${request.path}\n\trequest_port=${program.ports[0] ?? 80}\n\nRequest Headers:\n${headers.join('\n')}\n\n`,
   );
-}
-
-function argument(argv: readonly string[], name: string): string | undefined {
-  const attached = argv.find((arg) => arg.startsWith(`${name}=`) || arg.startsWith(`-${name}=`));
-  return attached ? `${attached.slice(attached.indexOf('=') + 1)}\n` : undefined;
 }

@@ -6,7 +6,7 @@ export interface Image {
   readonly sizeBytes: number;
   /** From the start of the process until it serves. */
   readonly startMs: number;
-  /** Published versions: per major version the highest minor one, `1.29 0.8`. Empty: any tag exists. */
+  /** Known versions: per major version the highest minor one, `1.29 0.8`. Empty: any tag exists. */
   readonly versions: string;
   readonly entrypoint: readonly string[];
   readonly cmd: readonly string[];
@@ -14,6 +14,15 @@ export interface Image {
   readonly programs: readonly string[];
   /** Whether it has `/bin/sh` and the usual small tools. */
   readonly hasShell: boolean;
+  /** What it is built on, where it is known to have nothing else but its own programs and `tools`. */
+  readonly system: 'busybox' | 'alpine' | 'debian' | undefined;
+  /** Patterns for the names of its other programs. */
+  readonly tools: readonly string[];
+  /** Files that matter, by their paths; a path with a slash at its end is a directory. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly env: Readonly<Record<string, string>>;
+  /** The variable that moves its first port. */
+  readonly portVariable: string;
   readonly ports: readonly number[];
   /** Those of the ports that speak TLS. */
   readonly tls: readonly number[];
@@ -37,7 +46,7 @@ export interface Image {
   readonly known: boolean;
 }
 
-export type HttpKind = 'files' | 'echo' | 'hello' | 'node-hello' | 'agnhost' | 'ok' | 'page' | 'health';
+export type HttpKind = 'files' | 'listing' | 'echo' | 'hello' | 'node-hello' | 'agnhost' | 'ok' | 'page' | 'health';
 
 const MB = 1_000_000;
 const MIB = 1_048_576;
@@ -55,6 +64,11 @@ export function make(name: string, { mb, mib = 8, ...row }: Row, known: boolean)
     cmd: NO_STRINGS,
     programs: NO_STRINGS,
     hasShell: true,
+    system: undefined,
+    tools: NO_STRINGS,
+    files: {},
+    env: {},
+    portVariable: '',
     ports: [],
     tls: [],
     grpc: [],

@@ -3,38 +3,41 @@ import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
 import { type Image, UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
+import { canBeRepository, canBeTag } from './registry.ts';
 
 export type { HttpKind, Image } from './image.ts';
 
 const built = new Map<string, Image>();
-// Words that a repository may carry as tag beside versions.
-const TAG_WORDS = new Set(
-  'latest stable mainline edge main master alpine slim bookworm trixie bullseye buster jessie stretch jammy noble focal bionic glibc musl uclibc apache fpm cli'.split(
-    ' ',
-  ),
-);
-const VERSION = /^v?(\d+)(?:\.(\d+))?(?:[.-].*)?$/;
+const BUILT_MAX = 1000;
+/** Repositories and tags outside the catalogue that are known to have no shell. */
+const DISTROLESS =
+  /distroless(?!.*debug)|^(grafana\/mimir|otel\/opentelemetry-collector|quay\.io\/jetstack\/|kubernetesui\/|registry\.k8s\.io\/(kube-state-metrics|autoscaling|external-dns|ingress-nginx\/kube-webhook))/;
 
 /** The catalogue's entry for a reference; a plain long-running default (`known: false`) for any other image. */
 export function imageOf(reference: ImageReference): Image {
   const name = familiarName(reference);
-  let image = built.get(name);
-  if (image) return image;
-  image = clusterImage(name) ?? catalogueImage(name);
-  if (image) built.set(name, image);
-  return image ?? UNKNOWN_IMAGE;
+  const { tag } = reference;
+  return remembered(`${name} ${tag}`, () => {
+    const image = clusterImage(name) ?? catalogueImage(name);
+    if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
+    return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;
+  });
 }
 
-/**
- * Why a registry does not have an image, as containerd words it; undefined if it has. A repository whose name begins with
- * `does-not-exist` is in no registry. Of a known image a tag exists if it is a usual word (`latest`, `alpine`) or a
- * version not newer than the newest known one of the same major: `nginx:1.161` and `nginx:bad` do not. Of an unknown image
- * every tag exists, and so does every digest.
- */
+function remembered(key: string, find: () => Image): Image {
+  const known = built.get(key);
+  if (known) return known;
+  const image = find();
+  if (built.size >= BUILT_MAX) built.clear();
+  built.set(key, image);
+  return image;
+}
+
+/** Why a registry does not have an image, as containerd words it; undefined if it has. */
 export function pullError(reference: ImageReference): PullError | undefined {
-  const { domain, path, tag, digest } = reference;
+  const { domain, tag, digest } = reference;
   const full = canonicalName(reference);
-  if (path.slice(path.lastIndexOf('/') + 1).startsWith('does-not-exist')) {
+  if (!canBeRepository(familiarName(reference))) {
     if (domain !== 'docker.io') return unresolved('NotFound', full, `${full}: not found`);
     return unresolved(
       'Unknown',
@@ -42,7 +45,7 @@ export function pullError(reference: ImageReference): PullError | undefined {
       'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
     );
   }
-  if (digest !== '' || hasTag(imageOf(reference), tag)) return undefined;
+  if (digest !== '' || canBeTag(imageOf(reference), tag)) return undefined;
   return unresolved('NotFound', full, `${full}: not found`);
 }
 
@@ -85,6 +88,7 @@ export function imageDigest(reference: ImageReference): string {
 /** `nginx` for docker.io/library/nginx; old and mirrored registries count as the one that they copy. */
 function familiarName({ domain, path }: ImageReference): string {
   if (domain === 'docker.io') return path.startsWith('library/') ? path.slice(8) : path;
+  if (domain === 'mirror.gcr.io') return path.replace(/^library\//, '');
   if (domain === 'k8s.gcr.io') return `registry.k8s.io/${path}`;
   if (domain === 'gcr.io' && /^google[-_]containers\//.test(path)) return `registry.k8s.io/${path.slice(18)}`;
   if (domain === 'public.ecr.aws' && path.startsWith('docker/library/')) return path.slice(15);
@@ -93,26 +97,18 @@ function familiarName({ domain, path }: ImageReference): string {
 
 /** Shorthand for callers that hold the text of a valid reference. */
 export function imageNamed(text: string): Image {
-  const parsed = parseImageReference(text);
-  return parsed.ok ? imageOf(parsed.reference) : UNKNOWN_IMAGE;
+  return remembered(text, () => {
+    const parsed = parseImageReference(text);
+    return parsed.ok ? imageOf(parsed.reference) : UNKNOWN_IMAGE;
+  });
 }
 
 /** `1.27` of a tag `v1.27-alpine`, the newest known version for `latest`. */
 export function versionOf(image: Image, tag: string): string {
   const version = /^v?(\d[\d.]*)/.exec(tag);
-  if (version) return version[1] as string;
-  return image.versions.split(' ')[0] ?? '';
+  const known = image.versions.split(' ');
+  if (version) return known.find((one) => one.startsWith(`${version[1]}.`)) ?? (version[1] as string);
+  return known.reduce((a, b) => (Number.parseInt(b, 10) > Number.parseInt(a, 10) ? b : a));
 }
 
 const digests = new Map<string, string>();
-
-function hasTag(image: Image, tag: string): boolean {
-  if (image.versions === '') return true;
-  const version = VERSION.exec(tag);
-  if (!version) return TAG_WORDS.has(tag) || TAG_WORDS.has(tag.split('-')[0] as string);
-  const [, major, minor = '0'] = version;
-  return image.versions.split(' ').some((newest) => {
-    const [newestMajor, newestMinor = '0'] = newest.split('.');
-    return newestMajor === major && Number(minor) <= Number(newestMinor);
-  });
-}

@@ -1,8 +1,8 @@
 import { toRFC3339, toRFC3339Micro } from '../api/time.ts';
-import { addressOf } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageNamed, versionOf } from './images.ts';
 import type { Container, ContainerdState, LogChunk } from './state.ts';
+import { addressOf } from './system-files.ts';
 
 const CHUNK_LINES = 50;
 /** Older lines are dropped, as rotation does. */
@@ -32,8 +32,9 @@ export function readLog(
 ): string {
   let lines: (readonly [number, string])[] = [];
   // What a program of the catalogue says at its start is not stored: it follows from what it is.
-  if (container.startedAt !== 0 && container.program.kind === 'serve')
-    for (const text of startLines(state, container)) lines.push([container.startedAt, text]);
+  if (container.startedAt !== 0)
+    for (const text of filledIn(state, container, container.program.logs, container.startedAt))
+      lines.push([container.startedAt, text]);
   const chunks = Math.ceil((state.logLengths.get(container.id) ?? 0) / CHUNK_LINES);
   for (let n = Math.max(0, chunks - CHUNKS_KEPT); n < chunks; n++)
     lines.push(...(state.logs.get(`${container.id} ${n}`) ?? []));
@@ -72,12 +73,12 @@ export function dropLog(state: ContainerdState, id: string): void {
 const FALLBACK_LINES = 80;
 const FALLBACK_BYTES = 2048;
 
-function startLines(state: ContainerdState, container: Container): string[] {
-  const { program, startedAt } = container;
-  if (program.logs.length === 0) return [];
+/** Lines of a program of the catalogue, as it writes them at that time. */
+export function filledIn(state: ContainerdState, container: Container, lines: readonly string[], at: number): string[] {
+  if (lines.length === 0) return [];
   const sandbox = state.sandboxes.get(container.podSandboxId);
   const parsed = parseImageReference(container.config.image);
-  const iso = toRFC3339(startedAt);
+  const iso = toRFC3339(at);
   const values: Readonly<Record<string, string>> = {
     time: `${iso.slice(0, 10).replaceAll('-', '/')} ${iso.slice(11, 19)}`,
     iso,
@@ -85,7 +86,7 @@ function startLines(state: ContainerdState, container: Container): string[] {
     hostname: sandbox?.config.hostname ?? '',
     ip: sandbox ? addressOf(state, sandbox) : '',
   };
-  return program.logs.map((line) => line.replaceAll(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all));
+  return lines.map((line) => line.replaceAll(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all));
 }
 
 function stamp(at: number): string {

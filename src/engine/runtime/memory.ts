@@ -1,8 +1,8 @@
 import { bytes } from '../api/quantity.ts';
 import type { ListPodStats, ListPodStatsResponse, MemoryNotification } from '../cri/messages.ts';
-import { type Effect, type Message, send } from '../kernel/types.ts';
-import { memoryOf } from './processes.ts';
-import type { ContainerdState } from './state.ts';
+import { type Effect, type Message, send, timer } from '../kernel/types.ts';
+import { cpuOf, memoryOf } from './processes.ts';
+import type { Container, ContainerdState } from './state.ts';
 
 /** The kubelet's hard eviction threshold `memory.available<100Mi`. */
 const THRESHOLD_BYTES = 100 * 1_048_576;
@@ -11,8 +11,19 @@ function availableBytes(state: ContainerdState): number {
   return Math.max(0, bytes(state.config.memory) - state.memoryUsedBytes);
 }
 
-/** Tells the kubelet when the node's memory crosses the threshold, in either direction. */
-export function memoryEffects(state: ContainerdState): Effect[] {
+/** A process over its limit dies once it has touched that much memory. */
+const OOM_AFTER_MS = 400;
+
+/** The kernel will kill a container whose processes want more than its limit. */
+export function outOfMemory(row: Container): Effect[] {
+  const limit = row.config.linux.memoryLimitBytes;
+  const afterMs = row.program.kind === 'exit' ? Math.min(OOM_AFTER_MS, row.program.afterMs) : OOM_AFTER_MS;
+  return limit > 0 && memoryOf(row) > limit ? [timer(`oom/${row.id}`, afterMs, { periodic: false })] : [];
+}
+
+/** The node uses so many bytes more; tells the kubelet when that crosses the threshold, in either direction. */
+export function account(state: ContainerdState, more: number): Effect[] {
+  state.memoryUsedBytes += more;
   const available = availableBytes(state);
   const pressure = available < THRESHOLD_BYTES;
   if (pressure === state.memoryPressure) return [];
@@ -27,7 +38,7 @@ export function listPodStats(state: ContainerdState, { requestId }: ListPodStats
     podUid: row.podUid,
     name: row.config.name,
     workingSetBytes: memoryOf(row),
-    cpuMillis: (row.foreground?.program ?? row.program).cpuMillis,
+    cpuMillis: cpuOf(row),
   }));
   const body: ListPodStatsResponse = {
     type: 'listPodStatsResponse',

@@ -1,9 +1,12 @@
 import { cancel, type Effect, type Env, send, timer } from '../kernel/types.ts';
-import type { Connect, ConnectAnswer, RecordType } from '../network/messages.ts';
-import type { ShellWait } from '../shell/state.ts';
+import type { Connect, ConnectAnswer } from '../network/messages.ts';
+import type { Question } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
-import { addressOf, hostsFile } from './files.ts';
+import { answerHttp } from './http-answers.ts';
+import { listenerOf, neighboursOf, serving } from './processes.ts';
+import { isLoopback } from './software/program.ts';
 import type { Ask, Container, ContainerdState, Sandbox } from './state.ts';
+import { addressOf, hostsFile } from './system-files.ts';
 
 /** Time-outs of the resolver and of web clients. */
 const DNS_TIMEOUT_MS = 5_000;
@@ -12,18 +15,6 @@ const HTTP_TIMEOUT_MS = 10_000;
 const START_MS = 15;
 /** The network tells of a time-out itself; a little later a script gives up in any case. */
 const SLACK_MS = 100;
-
-type Question = ShellWait & {
-  readonly for: 'lookup' | 'http';
-  readonly timeoutMs?: number;
-  /** The Host header, when it is not that of the address. */
-  readonly host?: string;
-  readonly type?: RecordType;
-  /** Another name server than that of /etc/resolv.conf. */
-  readonly server?: string;
-  /** The name is tried without the search list. */
-  readonly isExact?: boolean;
-};
 
 /** Starts to answer a script's question: by /etc/hosts, or over the machine's network. */
 export function askNetwork(
@@ -38,12 +29,26 @@ export function askNetwork(
   const requestId = state.nextId++;
   const body = requestOf(state, sandbox, question, requestId);
   const key = asker.for === 'script' ? asker.containerId : asker.key;
-  state.asks.set(String(requestId), { for: asker.for, key, question, ...(body.address && { address: body.address }) });
-  if (body.http === undefined && body.lookUp === undefined) return [timer(`net/${requestId}`, START_MS)];
+  const said = askOwnPod(state, container, question, env);
+  state.asks.set(String(requestId), {
+    for: asker.for,
+    key,
+    question,
+    ...(said && { said }),
+    ...(body.address && { address: body.address }),
+  });
+  if (said || (body.http === undefined && body.lookUp === undefined)) return [timer(`net/${requestId}`, START_MS)];
   return [
     send(`machine@${env.host}`, body, { delayMs: START_MS }),
     timer(`net/${requestId}`, body.patienceMs + SLACK_MS),
   ];
+}
+
+/** What a server answers that listens on the pod's loopback alone: no packet from elsewhere gets there. */
+function askOwnPod(state: ContainerdState, container: Container, question: Question, { now }: Env): Ask['said'] {
+  const url = question.for === 'http' ? hostAndPort(question.url) : undefined;
+  const row = url && isLoopback(url.host) && listenerOf(neighboursOf(state, container), url.port, now, true);
+  return row && !serving(row, url.port, now) ? answerHttp(state, row, url, now) : undefined;
 }
 
 function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question, requestId: number): Connect {
@@ -51,7 +56,12 @@ function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question,
   const source = addressOf(state, sandbox);
   const url = question.for === 'http' ? hostAndPort(question.url) : undefined;
   const name = question.for === 'lookup' ? question.name : (url?.host ?? '');
-  const { type = 'A', server = config.dns?.servers[0] ?? LOOPBACK, isExact, timeoutMs, host = name } = question;
+  const {
+    type = 'A',
+    server = config.dns?.servers[0] ?? LOOPBACK,
+    isExact,
+  } = question.for === 'lookup' ? question : {};
+  const { timeoutMs, host = name } = { host: undefined, ...question };
   // A pod's loopback is its own, not the machine's.
   const own = (address: string): string => (address === LOOPBACK && !config.hostNetwork ? source : address);
   const known = type !== 'A' ? undefined : ADDRESS.test(name) ? name : localName(state, sandbox, name);
@@ -93,7 +103,7 @@ type Heard = Omit<ConnectAnswer, 'type' | 'reply' | 'requestId'>;
 export function networkAnswered(state: ContainerdState, requestId: number, heard?: Heard): NetworkStep {
   const ask = state.asks.delete(String(requestId));
   if (ask === undefined) return { effects: [] };
-  const answer = answerOf(ask, heard ?? { outcome: 'timeout', address: ask.address });
+  const answer = answerOf(ask, heard ?? { outcome: 'timeout', address: ask.address, ...ask.said });
   return { effects: [cancel(`net/${requestId}`)], answered: { asker: ask, answer } };
 }
 

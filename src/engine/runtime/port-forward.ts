@@ -1,7 +1,7 @@
 import type { PortForward, PortForwardResponse } from '../cri/messages.ts';
 import { type Address, type Effect, type Env, send } from '../kernel/types.ts';
 import { answerHttp } from './http-answers.ts';
-import { listens } from './processes.ts';
+import { listenerOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';
 
 /** Asks a pod from inside: no rule and no policy is in the way. Source: containerd internal/cri/server/sandbox_portforward_linux.go */
@@ -12,9 +12,9 @@ export function portForward(
   env: Env,
 ): Effect[] {
   const { port } = http;
-  const row = state.containers.by('sandbox', podSandboxId).find((one) => listens(one, port, env.now));
+  const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, true);
   const outcome = row
-    ? { page: answerHttp(state, row, { ...http, client: '127.0.0.1' }, env.now) }
+    ? { page: answerHttp(state, row, { ...http, client: '127.0.0.1', agent: 'curl' }, env.now) }
     : { error: `dial tcp4 127.0.0.1:${port}: connect: connection refused` };
   const answer: PortForwardResponse = { type: 'portForwardResponse', reply: true, requestId, ...outcome };
   return [send(from, answer)];

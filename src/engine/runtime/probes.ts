@@ -1,7 +1,8 @@
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../kernel/types.ts';
 import { answerHttp } from './http-answers.ts';
-import { listens, serving } from './processes.ts';
+import { listenerOf, serving } from './processes.ts';
+import { isLoopback } from './software/program.ts';
 import type { Asked, Container, ContainerdState } from './state.ts';
 
 /** A probe's or hook's connection from the node to the pod. */
@@ -63,11 +64,11 @@ function probeResult(state: ContainerdState, request: NetworkProbe, now: number)
     if (handler.kind === 'http') return { outcome: 'connected', statusCode: 500, body: 'internal error' };
     return handler.kind === 'grpc' ? { outcome: 'connected', grpcStatus: 'NOT_SERVING' } : { outcome: 'refused' };
   }
-  const row = state.containers.by('sandbox', probed.podSandboxId).find((container) => listens(container, port, now));
+  const row = listenerOf(state.containers.by('sandbox', probed.podSandboxId), port, now, isLoopback(host));
   if (!row) return { outcome: 'refused' };
   if (handler.kind === 'tcp') return { outcome: 'connected' };
-  const program = serving(row)?.program;
-  if (program && !program.anyPort) {
+  const program = serving(row, port, now, true)?.program;
+  if (program && !program.isUnknown) {
     // The client waits for a greeting that another kind of server never sends.
     if (handler.kind === 'grpc' && !program.grpc.includes(port)) return { outcome: 'timeout' };
     const isTls = program.tls.includes(port);
@@ -76,7 +77,7 @@ function probeResult(state: ContainerdState, request: NetworkProbe, now: number)
       return { outcome: 'connected', statusCode: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' };
   }
   if (handler.kind === 'grpc') return { outcome: 'connected', grpcStatus: 'SERVING' };
-  const { status, body } = answerHttp(state, row, { host, path: handler.path, headers: handler.headers }, now);
+  const { status, body } = answerHttp(state, row, { host, port, path: handler.path, headers: handler.headers }, now);
   return { outcome: 'connected', statusCode: status, body };
 }
 

@@ -1,122 +1,69 @@
-import { type Effect, type Env, timer } from '../kernel/types.ts';
-import { runShell } from '../shell/run.ts';
-import type { ShellWait } from '../shell/state.ts';
-import { pause } from '../shell/tools/basics.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Answer, ShellWorld } from '../shell/world.ts';
-import { listDirectory, makeDirectory, readFile, removePath, writeFile } from './files.ts';
-import { imageNamed } from './images.ts';
-import { appendLog } from './logs.ts';
-import { imageProgram, type Program } from './programs.ts';
-import type { Container, ContainerdState } from './state.ts';
+import { isRunning } from '../shell/jobs.ts';
+import { isLastCommand, type ShellState } from '../shell/state.ts';
+import type { Container, ContainerdState, Running, ScriptProcess } from './state.ts';
 
-/** Waits of a script that count as something happening; a loop that goes on longer counts as background. */
-const WAITS_THAT_MATTER = 20;
-const LONG_WAIT_MS = 600_000;
+const ONE_CORE = 1000;
 
-/** The process that the network and probes meet: what a script runs in the foreground, else the container's own. */
-export function serving(container: Container): { program: Program; since: number } | undefined {
+/** The container's own program, and those that its scripts have started. */
+export function programsOf({ program, upSince, processes = [] }: Container): Running[] {
+  const own = { program, since: upSince };
+  return processes.length === 0 ? [own] : [own, ...processes.flatMap(({ running }) => running ?? [])];
+}
+
+/** The program of the container that listens on the port by now; from outside the pod, unless `isLoopback`. */
+export function serving(container: Container, port: number, now: number, isLoopback = false): Running | undefined {
   if (container.state !== 'RUNNING') return undefined;
-  if (container.foreground) return { program: container.foreground.program, since: container.foreground.at };
-  if (container.program.kind !== 'serve') return undefined;
-  return { program: container.program, since: container.upSince };
+  return programsOf(container).find(({ program, since }) => {
+    if (program.kind !== 'serve' || now < since + program.startMs) return false;
+    return program.isUnknown || (program.ports.includes(port) && (isLoopback || !program.local?.includes(port)));
+  });
 }
 
-/** Whether the container's process listens on the port by now. */
-export function listens(container: Container, port: number, now: number): boolean {
-  const found = serving(container);
-  if (!found || now < found.since + found.program.startMs) return false;
-  return found.program.anyPort || found.program.ports.includes(port);
+/** Which of the containers that share an address has the port: a program that is known before one that may have any. */
+export function listenerOf(
+  containers: readonly Container[],
+  port: number,
+  now: number,
+  isLoopback = false,
+): Container | undefined {
+  const all = containers.filter((one) => serving(one, port, now, isLoopback));
+  return all.length > 1
+    ? (all.find((one) => !serving(one, port, now, isLoopback)?.program.isUnknown) ?? all[0])
+    : all[0];
 }
 
-export function memoryOf(container: Container): number {
-  return (container.foreground?.program ?? container.program).memoryBytes;
+/** The running containers that have the same ports as this one: those of its pod, or all on the host's network. */
+export function neighboursOf(state: ContainerdState, container: Container): Container[] {
+  const isOnHost = ({ podSandboxId }: Container): boolean =>
+    state.sandboxes.get(podSandboxId)?.config.hostNetwork === true;
+  const all = isOnHost(container)
+    ? state.containers.by('running', 'yes').filter(isOnHost)
+    : state.containers.by('sandbox', container.podSandboxId);
+  return all.map((one) => (one.id === container.id ? container : one)).filter((one) => one.state === 'RUNNING');
 }
 
-/** What a script's step led to: its new row, and either effects or its end. */
-export interface Slice {
-  readonly row: Container;
-  readonly effects: Effect[];
-  readonly exitCode?: number;
+/** Bytes that the container's processes use. */
+export const memoryOf = (container: Container): number =>
+  programsOf(container).reduce((sum, { program }) => sum + program.memoryBytes, 0);
+
+/** Thousandths of a core that its processes would use without a limit. */
+export function cpuOf(container: Container): number {
+  const busy = container.processes?.filter(({ isBusy }) => isBusy).length ?? 0;
+  return programsOf(container).reduce((sum, { program }) => sum + program.cpuMillis, busy * ONE_CORE);
 }
 
-/** Runs the container's script until it waits or ends. The caller stores the row and acts on the end. */
-export function runScript(state: ContainerdState, container: Container, env: Env, answer?: Answer): Slice {
-  if (!container.shell) return { row: container, effects: [] };
-  const result = runShell(container.shell, worldOf(state, container, env), answer);
-  if (result.lines.length > 0) appendLog(state, container.id, env.wallNow, result.lines);
-  const { wait } = result;
-  const { foreground: _old, ...rest } = container;
-  const row: Container = { ...rest, shell: result.state, wait, waits: container.waits + 1 };
-  if (wait.for === 'exit') return { row, effects: [], exitCode: wait.code };
-  if (wait.for === 'time') return { row, effects: [waitTimer(`run/${container.id}`, wait, row.waits, env)] };
-  const program = wait.for === 'signal' && wait.program ? ownProgram(container, wait.program) : undefined;
-  return { row: program ? { ...row, foreground: { program, at: env.now } } : row, effects: [] };
-}
-
-/** Timer for a script that sleeps: the first waits may lead to something, endless loops only to more of the same. */
-export function waitTimer(key: string, wait: ShellWait & { for: 'time' }, waits: number, env: Env): Effect {
-  const afterMs = Math.max(0, wait.until - env.now);
-  return timer(key, afterMs, { periodic: waits > WAITS_THAT_MATTER || afterMs > LONG_WAIT_MS });
-}
-
-/** The container as its scripts see it. `onSignal` is told when a command signals the main process. */
-export function worldOf(
-  state: ContainerdState,
-  container: Container,
-  env: Env,
-  onSignal: () => void = () => {},
-): ShellWorld {
-  return {
-    now: env.now,
-    wallNow: env.wallNow,
-    random: () => env.random(),
-    hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
-    readFile: (path) => readFile(state, container, path),
-    writeFile: (path, text, append) => writeFile(state, container, path, text, append),
-    remove: (path) => removePath(state, container, path),
-    list: (path) => listDirectory(state, container, path),
-    makeDirectory: (path) => makeDirectory(state, container, path),
-    isBusybox: true,
-    start: (argv, io) => {
-      const name = (argv[0] ?? '').replace(/.*\//, '');
-      if (SIGNALS.has(name) || (name === 'nginx' && argv[1] === '-s')) {
-        if (!argv.includes('-0')) onSignal();
-        return 0;
-      }
-      const client = CLIENTS[name];
-      if (client !== undefined) {
-        const found = serving(container);
-        const isUp = found !== undefined && env.now >= found.since + found.program.startMs;
-        return isUp ? print(io, client) : print(io, REFUSED) || 1;
-      }
-      const program = ownProgram(container, argv);
-      if (!program || program.kind === 'shell') return undefined;
-      if (program.kind === 'serve') return { for: 'signal', program: argv };
-      return pause(io, program.afterMs) || print(io, program.logs) || program.exitCode;
-    },
-  };
-}
-
-const SIGNALS = new Set(['kill', 'killall', 'pkill']);
-const REFUSED = ['Could not connect: Connection refused'];
-/** Client programs of databases, which documented probes run: they work when the server does. */
-const CLIENTS: Readonly<Record<string, readonly string[]>> = {
-  'redis-cli': ['PONG'],
-  mysqladmin: ['mysqld is alive'],
-  mysql: [],
-  mariadb: [],
-  pg_isready: ['/var/run/postgresql:5432 - accepting connections'],
-  psql: [],
-  mongosh: ['{ ok: 1 }'],
-  mongo: ['{ ok: 1 }'],
-  cqlsh: [],
-  nodetool: ['UN  127.0.0.1'],
-  'rabbitmq-diagnostics': ['Ping succeeded'],
-  'zookeeper-ready': [],
-  etcdctl: ['127.0.0.1:2379 is healthy'],
-};
-
-function ownProgram(container: Container, argv: readonly string[]): Program | undefined {
-  return imageProgram(imageNamed(container.config.image), argv);
+/** What a script and its jobs are running now. `owner` is the key of its exec, or '' for the container's own. */
+export function processesOf(shell: ShellState, owner: string): ScriptProcess[] {
+  const threads = [
+    ...(shell.exitCode === undefined ? [shell] : []),
+    ...shell.jobs.filter(isRunning).map(({ state }) => state),
+  ];
+  return threads.flatMap((thread) => {
+    const { wait, argv = ['sh'] } = thread.pending ?? {};
+    const running = wait && 'running' in wait ? (wait.running as Running) : undefined;
+    const isBusy = thread.busy > 0 || (wait?.for === 'signal' && wait.isBusy === true);
+    if (!isBusy && !running && (owner !== '' || !/^(?!wait$)[^%]/.test(argv[0] ?? ''))) return [];
+    const pid = thread === shell && !isLastCommand(shell) ? shell.lastPid + 1 : thread.pid;
+    return [{ owner, pid, argv, isJob: thread !== shell, isBusy, ...(running && { running }) }];
+  });
 }

@@ -1,258 +1,136 @@
-import { builtins } from '../shell/builtins.ts';
-import { isShell } from '../shell/shells.ts';
-import type { HttpKind, Image } from './images.ts';
+import { isTool } from '../shell/builtins.ts';
+import { DEFAULT_PATH } from '../shell/state.ts';
+import { absolute } from '../shell/streams.ts';
+import { baseName } from '../shell/tools/io.ts';
+import { interpreterOf, scriptFile } from '../shell/tools/sh.ts';
+import { Files } from './files.ts';
+import { canHave, isOwn, isUtility } from './image-content.ts';
+import { imageNamed, versionOf } from './images.ts';
+import { neighboursOf, programsOf } from './processes.ts';
+import { isClient } from './software/clients.ts';
+import { exits, type Launch, LEAST_BYTES, type Program, type Software, serves, unknown } from './software/program.ts';
+import { server, servers, smallServers } from './software/servers.ts';
+import { workers } from './software/workers.ts';
+import type { Container, ContainerdState } from './state.ts';
 
-/** What a process with these arguments does. */
-export interface Program {
-  /** `serve`: runs until it is stopped. `shell`: a script decides. `exit`: ends by itself after `afterMs`. */
-  readonly kind: 'serve' | 'shell' | 'exit';
-  /** Arguments with the image's defaults applied. */
-  readonly argv: readonly string[];
-  readonly ports: readonly number[];
-  /** It listens on whatever port is asked: images that are not in the catalogue. */
-  readonly anyPort: boolean;
-  readonly tls: readonly number[];
-  readonly grpc: readonly number[];
-  readonly http: HttpKind | undefined;
-  readonly docRoot: string;
-  readonly startMs: number;
-  readonly onTerm: number | undefined;
-  readonly memoryBytes: number;
-  readonly cpuMillis: number;
-  readonly logs: readonly string[];
-  readonly component: string | undefined;
-  readonly exitCode: number;
-  readonly afterMs: number;
+/** How long an init container or a Job works whose program nobody has described. */
+export const TASK_MS = 2_000;
+/** A package manager has been here: from now on any program may be. */
+export const INSTALLED_MARK = '/tmp/.installed';
+
+/** The variables that a process of the container begins with. */
+export function environmentOf(state: ContainerdState, { config, podSandboxId }: Container): Record<string, string> {
+  const image = imageNamed(config.image);
+  const all: Record<string, string> = {
+    PATH: DEFAULT_PATH,
+    HOSTNAME: state.sandboxes.get(podSandboxId)?.config.hostname ?? '',
+  };
+  for (const [key, value] of Object.entries(image.env))
+    all[key] = value.replace('{version}', versionOf(image, config.image.split(':')[1] ?? ''));
+  for (const { key, value } of config.envs) all[key] = value;
+  all.HOME ??= config.security?.uid ? '/' : '/root';
+  return all;
 }
 
-/**
- * The process that an image starts with this `command` and `args` (empty: the image's own). A string is the error of the
- * container runtime when there is no such program in the image.
- */
-export function programOf(image: Image, command: readonly string[], args: readonly string[]): Program | string {
-  const key = [image.name, ...command, '', ...args].join('\u0000');
-  let program = programs.get(key);
-  if (program === undefined) {
-    const own = command.length === 0;
-    const argv = own ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args];
-    program = resolve(image, argv) ?? notFound(argv[0] ?? '');
-    // Replicas run the same: one object for all of them.
-    if (programs.size >= PROGRAMS_MAX) programs.clear();
-    programs.set(key, program);
-  }
-  return program;
+/** The start of the container's own process, with the image's defaults for what the pod leaves out. */
+export function launchOf(state: ContainerdState, container: Container): Launch {
+  const { command, args, envs, workingDir, isTask, linux } = container.config;
+  const image = imageNamed(container.config.image);
+  const { read, list, refusal } = new Files(state, container);
+  return {
+    image,
+    argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
+    cwd: workingDir || '/',
+    taskMs: isTask ? TASK_MS : undefined,
+    memoryLimit: linux.memoryLimitBytes,
+    env: (name) => envs.findLast(({ key }) => key === name)?.value,
+    read,
+    list: (path) => list(path) ?? [],
+    refusal,
+  };
 }
 
-const programs = new Map<string, Program | string>();
+/** Whether the container has a program of this name: from its image, a package manager or a volume. */
+export function hasProgram(files: Files, { image, cwd }: Launch, name: string): boolean {
+  if (canHave(image, name) || files.read(INSTALLED_MARK) !== undefined) return true;
+  const path = absolute(cwd, name);
+  if (!/^\S*\/\S+$/.test(name)) return false;
+  return files.read(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
+}
+
+const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
+  const found = scriptFile(argv[0] ?? '', env('PATH') ?? '/usr/local/bin:/usr/bin:/bin', (path) =>
+    read(absolute(cwd, path)),
+  );
+  return found && absolute(cwd, found);
+};
+
+/** Why runc cannot start a process. Source: opencontainers/runc libcontainer/init_linux.go. */
+export function startProblem(files: Files, launch: Launch): string | undefined {
+  const [name = ''] = launch.argv;
+  const script = scriptOf(launch);
+  if (script) return (files.modeOf(script) ?? 0) & 0o111 ? undefined : `exec: "${name}": permission denied`;
+  if (hasProgram(files, launch, name)) return undefined;
+  return `exec: "${name}": ${name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH'}`;
+}
+
+/** What the container's own process does; a string says why it cannot be started. */
+export function programOf(state: ContainerdState, container: Container): Program | string {
+  const files = new Files(state, container);
+  const given = launchOf(state, container);
+  // Arguments are for an entry point that nobody knows, unless they are plainly a command.
+  const isForEntrypoint = !given.image.known && container.config.command.length === 0;
+  if (isForEntrypoint && !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo)$/.test(given.argv[0] ?? '')))
+    return shared(unknown(given));
+  const problem = startProblem(files, given);
+  if (problem) return problem;
+  const launch = scriptOf(given) ? given : afterEntrypoint(given);
+  const script = scriptOf(launch);
+  const [interpreter] = (script && interpreterOf(launch.read(script) ?? '')) || [];
+  if (script && launch === given && !(interpreter && hasProgram(files, launch, interpreter)))
+    return exits(launch, 255, [`exec ${script}: ${interpreter ? 'no such file or directory' : 'exec format error'}`]);
+  const program =
+    script || !hasProgram(files, launch, launch.argv[0] ?? '') ? undefined : softwareOf(state, container, launch);
+  if (program?.isDaemon) return exits(launch, 0, program.logs);
+  return shared(program ?? { ...serves(launch), kind: 'shell', startMs: 0, memoryBytes: LEAST_BYTES });
+}
+
+/** An entry point script runs what it is given, or the image's program with these options. */
+export function afterEntrypoint(launch: Launch): Launch {
+  const {
+    image,
+    argv: [first = '', ...rest],
+  } = launch;
+  if (!first.includes('entrypoint') || baseName(image.entrypoint[0] ?? '') !== baseName(first)) return launch;
+  const isOption = /^-|\.conf$|:\/\//.test(rest[0] ?? '-');
+  return { ...launch, argv: isOption ? [...image.cmd.slice(0, 1), ...rest] : rest, isPrepared: true };
+}
+
+/** What a program of the container does; undefined for a tool, which its shell runs. */
+export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Program | undefined {
+  const name = baseName(launch.argv[0] ?? '');
+  const from = (table: Software): Program | undefined =>
+    Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
+  const isMain = isOwn(launch.image, name) && !isTool(name) && !launch.image.tools.includes(name);
+  const program = from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
+  if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
+  if (program.component !== undefined || program.ports.length === 0) return program;
+  const others = neighboursOf(state, container).flatMap(programsOf);
+  const taken = program.ports.find((port) => others.some((other) => other.program.ports.includes(port)));
+  if (taken === undefined) return program;
+  // nginx tries five times, half a second apart.
+  const tries = Array<string>(5).fill(`nginx: [emerg] bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
+  if (name.startsWith('nginx')) return exits(launch, 1, [...tries, 'nginx: [emerg] still could not bind()'], 2500);
+  return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
+}
+
+const programs = new Map<string, Program>();
 const PROGRAMS_MAX = 500;
 
-/** Like `programOf` for arguments that a script runs; undefined when the image has no program of its own by that name. */
-export function imageProgram(image: Image, argv: readonly string[]): Program | undefined {
-  const name = baseName(argv[0] ?? '');
-  return isOwn(image, name) || SERVERS.has(name) || name === 'stress' ? resolve(image, argv) : undefined;
-}
-
-/** Text of runc when a program does not exist. Source: opencontainers/runc libcontainer/init_linux.go. */
-export function notFound(program: string): string {
-  const why = program.includes('/')
-    ? `stat ${program}: no such file or directory`
-    : 'executable file not found in $PATH';
-  return `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "${program}": ${why}`;
-}
-
-function resolve(image: Image, argv: readonly string[]): Program | undefined {
-  const name = baseName(argv[0] ?? '');
-  if (argv.length === 0) return image.known ? undefined : main(image, argv);
-  // An entry point script runs what it is given, or the image's program with these options.
-  if (/entrypoint/.test(name) && isOwn(image, name)) {
-    const rest = argv.slice(1);
-    const inner = rest.length > 0 && !(rest[0] as string).startsWith('-') ? resolve(image, rest) : undefined;
-    return inner ?? main(image, argv);
-  }
-  const special = SPECIAL[name]?.(image, argv);
-  if (special) return special;
-  if (isShell(name) && (image.hasShell || !image.known)) return shell(image, argv);
-  if (isOwn(image, name)) return main(image, argv);
-  if (image.hasShell && Object.hasOwn(builtins, name)) return shell(image, argv);
-  return image.known ? undefined : main(image, argv);
-}
-
-function isOwn(image: Image, name: string): boolean {
-  return (
-    image.programs.includes(name) ||
-    (image.entrypoint.length > 0 && baseName(image.entrypoint[0] as string) === name) ||
-    (image.cmd.length > 0 && baseName(image.cmd[0] as string) === name && !isShell(name))
-  );
-}
-
-function main(image: Image, argv: readonly string[]): Program {
-  return {
-    kind: 'serve',
-    argv,
-    ports: image.ports,
-    anyPort: !image.known,
-    tls: image.tls,
-    grpc: image.grpc,
-    http: image.known ? image.http : 'ok',
-    docRoot: image.docRoot,
-    startMs: image.startMs,
-    onTerm: image.onTerm,
-    memoryBytes: image.memoryBytes,
-    cpuMillis: image.cpuMillis,
-    logs: image.logs,
-    component: image.component,
-    exitCode: 0,
-    afterMs: 0,
-  };
-}
-
-function shell(image: Image, argv: readonly string[]): Program {
-  const base = main(image, argv);
-  const memoryBytes = 1_048_576;
-  return {
-    ...base,
-    kind: 'shell',
-    ports: [],
-    anyPort: false,
-    http: undefined,
-    startMs: 0,
-    memoryBytes,
-    logs: [],
-    component: undefined,
-  };
-}
-
-function exits(
-  image: Image,
-  argv: readonly string[],
-  exitCode: number,
-  afterMs: number,
-  logs: readonly string[] = [],
-): Program {
-  return {
-    ...main(image, argv),
-    kind: 'exit',
-    ports: [],
-    anyPort: false,
-    component: undefined,
-    exitCode,
-    afterMs,
-    logs,
-  };
-}
-
-function serves(image: Image, argv: readonly string[], ports: readonly number[], http: HttpKind | undefined): Program {
-  return { ...main(image, argv), ports, anyPort: false, http, component: undefined, logs: [] };
-}
-
-/** Programs whose arguments change what they do. */
-const SPECIAL: Readonly<Record<string, (image: Image, argv: readonly string[]) => Program | undefined>> = {
-  agnhost,
-  stress,
-  perl,
-  python: python,
-  python3: python,
-  'http-echo': (image, argv) => {
-    const port = Number(/:(\d+)$/.exec(option(argv, '-listen') ?? '')?.[1] ?? 5678);
-    return { ...main(image, argv), ports: [port] };
-  },
-  httpd: (image, argv) => {
-    // BusyBox's small web server; the Apache image has a program of the same name.
-    if (image.docRoot !== '') return undefined;
-    return serves(image, argv, [Number(option(argv, '-p') ?? 80)], 'files');
-  },
-  nc: (image, argv) => {
-    const at = argv.findIndex((arg) => /^-\w*l/.test(arg));
-    if (at < 0) return undefined;
-    return serves(image, argv, [Number(argv.findLast((arg) => /^\d+$/.test(arg)) ?? 0)], undefined);
-  },
-};
-const SERVERS = new Set(['httpd', 'nc']);
-
-function agnhost(image: Image, argv: readonly string[]): Program | undefined {
-  if (!isOwn(image, 'agnhost')) return undefined;
-  const port = (fallback: number, name = '--http-port'): number[] => [Number(option(argv, name) ?? fallback)];
-  switch (argv[1]) {
-    case 'liveness':
-      return serves(image, argv, [8080], 'agnhost');
-    case 'netexec':
-      return serves(image, argv, [...port(8080), ...port(8081, '--udp-port')], 'agnhost');
-    case 'serve-hostname':
-      return serves(image, argv, port(9376, '--port'), 'agnhost');
-    case 'test-webserver':
-    case 'guestbook':
-      return serves(
-        image,
-        argv,
-        port(argv[1] === 'guestbook' ? 3000 : 80, argv[1] === 'guestbook' ? '--http-port' : '--port'),
-        'page',
-      );
-    case 'grpc-health-checking': {
-      const grpc = port(5000, '--port');
-      return { ...serves(image, argv, [...grpc, ...port(8080)], 'agnhost'), grpc };
-    }
-    default:
-      return serves(image, argv, [], undefined);
-  }
-}
-
-const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
-
-function stress(image: Image, argv: readonly string[]): Program | undefined {
-  if (!isOwn(image, 'stress')) return undefined;
-  const size = /^(\d+)([kmg]?)/i.exec(option(argv, '--vm-bytes') ?? option(argv, '-mem-total') ?? '');
-  const workers = Number(option(argv, '--vm') ?? 1);
-  const cpus = Number(option(argv, '-cpus') ?? option(argv, '--cpu') ?? 0);
-  const bytes = size ? Number(size[1]) * (UNITS[(size[2] ?? '').toLowerCase()] ?? 1) * workers : 0;
-  const base = serves(image, argv, [], undefined);
-  return {
-    ...base,
-    memoryBytes: base.memoryBytes + bytes,
-    cpuMillis: Math.max(base.cpuMillis, cpus * 1000),
-    onTerm: undefined,
-    logs: size ? [`stress: info: [1] dispatching hogs: 0 cpu, 0 io, ${workers} vm, 0 hdd`] : image.logs,
-  };
-}
-
-const PI_MS = 6_000;
-
-function perl(image: Image, argv: readonly string[]): Program {
-  const digits = Number(/bpi\((\d+)\)/.exec(argv.join(' '))?.[1] ?? 0);
-  if (digits > 0) return exits(image, argv, 0, PI_MS, [pi(Math.min(digits, 5000))]);
-  return exits(image, argv, 0, 100);
-}
-
-function python(image: Image, argv: readonly string[]): Program {
-  const server = argv.indexOf('http.server');
-  if (server > 0) return serves(image, argv, [Number(argv[server + 1] ?? 8000) || 8000], 'files');
-  if (argv.length === 1) return exits(image, argv, 0, 50);
-  const printed = argv[1] === '-c' ? /^print\((['"])(.*)\1\)$/.exec(argv[2] ?? '')?.[2] : undefined;
-  if (printed !== undefined) return exits(image, argv, 0, 50, [printed]);
-  return serves(image, argv, [], undefined);
-}
-
-function option(argv: readonly string[], name: string): string | undefined {
-  const at = argv.indexOf(name);
-  if (at >= 0) return argv[at + 1];
-  return argv.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
-}
-
-/** The number pi with that many digits, by Machin's formula in whole numbers. */
-function pi(digits: number): string {
-  const unity = 10n ** BigInt(digits + 10);
-  const arccot = (x: bigint): bigint => {
-    let sum = unity / x;
-    let term = sum;
-    for (let n = 3n, sign = -1n; term !== 0n; n += 2n, sign = -sign) {
-      term /= x * x;
-      sum += (sign * term) / n;
-    }
-    return sum;
-  };
-  const text = String((4n * (4n * arccot(5n) - arccot(239n))) / 10n ** 10n);
-  return `${text[0]}.${text.slice(1, digits)}`;
-}
-
-function baseName(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1);
+/** Replicas run the same: one object for all of them. */
+function shared(program: Program): Program {
+  const key = JSON.stringify(program);
+  if (programs.size >= PROGRAMS_MAX) programs.clear();
+  if (!programs.has(key)) programs.set(key, program);
+  return programs.get(key) as Program;
 }

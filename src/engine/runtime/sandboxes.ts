@@ -13,6 +13,7 @@ import { type Body, type Effect, type Env, type Message, send } from '../kernel/
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { finish, forget } from './containers.ts';
 import { newId } from './ids.ts';
+import { removePodFiles } from './node-files.ts';
 import type { Asked, ContainerdState, Sandbox } from './state.ts';
 
 /** Network namespace and pause container, in ms. */
@@ -151,7 +152,8 @@ function stopped(to: string, requestId: number): Effect {
 export function removePodSandbox(state: ContainerdState, request: RemovePodSandbox, message: Message): Effect[] {
   const { requestId, podSandboxId } = request;
   for (const row of state.containers.by('sandbox', podSandboxId)) forget(state, row);
-  state.sandboxes.delete(podSandboxId);
+  const sandbox = state.sandboxes.delete(podSandboxId);
+  if (sandbox) removePodFiles(state, sandbox);
   return [send(message.from, { type: 'removePodSandboxResponse', reply: true, requestId } as Body)];
 }
 

@@ -19,7 +19,7 @@ import type { ConnectAnswer } from '../network/messages.ts';
 import type { ShellState, ShellWait } from '../shell/state.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { imageDigest, imageOf } from './images.ts';
-import type { Program } from './programs.ts';
+import type { Program } from './software/program.ts';
 
 /** A pod's shared namespaces, held by its pause container. Rows are never changed in place. */
 export interface Sandbox {
@@ -29,6 +29,8 @@ export interface Sandbox {
   readonly createdAt: number;
   /** '' on the host's network and before CNI has answered. */
   readonly ip: string;
+  /** Its files are about to be measured; false once they have been. */
+  readonly isMeasured?: boolean;
 }
 
 /** A container and, while it runs, its main process. */
@@ -54,10 +56,26 @@ export interface Container {
   readonly wait?: ShellWait;
   /** How often the script has waited. */
   readonly waits: number;
-  /** Long-lived program that a script runs in the foreground, and since when. */
-  readonly foreground?: { readonly program: Program; readonly at: number };
+  /** What its own script and those of execs are running. */
+  readonly processes?: readonly ScriptProcess[];
   /** Calls that are answered once it has stopped. */
   readonly stopping?: readonly { readonly from: Address; readonly requestId: number }[];
+}
+
+export interface Running {
+  readonly program: Program;
+  readonly since: number;
+}
+
+export interface ScriptProcess {
+  /** Key of the exec that has started it; '' for the container's own script. */
+  readonly owner: string;
+  readonly pid: number;
+  readonly argv: readonly string[];
+  /** It runs in the background, and outlives an exec. */
+  readonly isJob: boolean;
+  readonly isBusy: boolean;
+  readonly running?: Running;
 }
 
 /** A command that runs in a container beside its main process. */
@@ -111,6 +129,12 @@ export interface Pull {
 /** A file written by a process, by its path on the node; directories have no text. */
 export interface FileRow {
   readonly text?: string;
+  readonly bytes?: number;
+  readonly mode?: number;
+  /** When it was written. */
+  readonly at?: number;
+  /** It hides what the image has there. */
+  readonly isRemoved?: true;
 }
 
 /** Fifty lines of a container's log. */
@@ -154,6 +178,7 @@ export interface ContainerdState {
   /** Whom container events go to; '' before somebody asked. */
   subscriber: Address;
   memoryUsedBytes: number;
+  diskUsedBytes: number;
   memoryPressure: boolean;
   /** By container; absent until somebody asks what they use. */
   meters?: Table<Meter>;
@@ -182,6 +207,8 @@ export interface Ask {
   readonly question: ShellWait & { readonly for: 'lookup' | 'http' };
   /** Where it goes, when no name server is needed for that. */
   readonly address?: string;
+  /** What a server has said that only its own pod can reach. */
+  readonly said?: { readonly status: number; readonly body: string };
 }
 
 export type ContainerdBody =
@@ -268,6 +295,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     podSubnet: disk?.podSubnet ?? '',
     subscriber: '',
     memoryUsedBytes: disk && !rebooted ? disk.memoryUsedBytes : SYSTEM_MEMORY_BYTES,
+    diskUsedBytes: [...(disk?.files.values() ?? [])].reduce((sum, { bytes = 0 }) => sum + bytes, 0),
     memoryPressure: false,
     registryFaults: [],
     probeFaults: [],
@@ -300,7 +328,7 @@ export function saveContainerd(state: ContainerdState): ContainerdDisk {
 export function forgetProcesses(state: ContainerdState, now: number): void {
   for (const [key, row] of [...state.containers.entries()]) {
     if (row.state === 'EXITED') continue;
-    const { shell: _shell, wait: _wait, foreground: _foreground, stopping: _stopping, ...rest } = row;
+    const { shell: _shell, wait: _wait, processes: _processes, stopping: _stopping, ...rest } = row;
     state.containers.set(key, { ...rest, state: 'EXITED', exitCode: 255, reason: 'Unknown', finishedAt: now });
   }
   for (const [key, row] of [...state.sandboxes.entries()])

@@ -116,7 +116,7 @@ describe('containers', () => {
     node.call({ type: 'stopContainer', containerId: id, timeoutSeconds: 30 });
     expect(node.kernel.now - before).toBeLessThan(200);
     expect(node.stops).toEqual(['main 0 Completed']);
-    expect(node.call({ type: 'readLogs', containerId: id }).text).toContain('nginx/1.27\n');
+    expect(node.call({ type: 'readLogs', containerId: id }).text).toContain('nginx/1.27.5\n');
   });
 
   it('that ignore SIGTERM are killed when the grace is over', () => {
@@ -252,7 +252,7 @@ describe('commands in a container', () => {
   it('can stop the main process', () => {
     const node = new TestNode();
     const containerId = node.run(node.runPod('a'), 'nginx');
-    const command = ['/bin/sh', '-c', 'nginx -s quit; while killall -0 nginx; do sleep 1; done'];
+    const command = ['/bin/sh', '-c', 'nginx -s quit; while kill -0 1; do sleep 1; done'];
     node.tell({ type: 'execSync', requestId: 999, containerId, command, timeoutSeconds: 0 });
     node.advance(500);
     expect(node.stops).toEqual(['main 0 Completed']);

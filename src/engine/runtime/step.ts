@@ -8,6 +8,7 @@ import {
   type ProcessExitedBody,
   type Step,
   send,
+  timer,
 } from '../kernel/types.ts';
 import {
   advance,
@@ -25,9 +26,9 @@ import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { listPodStats } from './memory.ts';
 import { type NetworkStep, networkAnswered } from './network.ts';
+import { measure, measureTimer } from './node-files.ts';
 import { portForward } from './port-forward.ts';
 import { endProbes, networkProbe, probeAnswered } from './probes.ts';
-import { waitTimer } from './processes.ts';
 import { answerStatus, imageStatus, pullImage, pullTimer, statusEffects } from './pulls.ts';
 import { updateResources } from './resize.ts';
 import {
@@ -39,6 +40,7 @@ import {
   sandboxStatus,
   stopPodSandbox,
 } from './sandboxes.ts';
+import { waitTimer } from './scripts.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
 import { type ContainerdBody, type ContainerdState, forgetProcesses } from './state.ts';
 import { listUsage } from './usage.ts';
@@ -151,8 +153,11 @@ function start(state: ContainerdState, env: Env): Effect[] {
   // The shims kept the processes running while containerd was away; its timers are gone.
   for (const row of state.containers.by('running', 'yes')) {
     if (row.wait?.for === 'time') effects.push(waitTimer(`run/${row.id}`, row.wait, row.waits, env));
-    else if (row.program.kind !== 'serve') effects.push(...containerTimer(state, 'run', row.id, env));
+    else if (row.program.kind === 'shell') effects.push(...containerTimer(state, 'run', row.id, env));
+    else if (row.program.kind === 'exit')
+      effects.push(timer(`end/${row.id}`, Math.max(0, row.upSince + row.program.afterMs - env.now)));
   }
+  for (const sandbox of state.sandboxes.by('ready', 'yes')) if (sandbox.isMeasured) effects.push(measureTimer(sandbox));
   return effects;
 }
 
@@ -163,6 +168,8 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
   switch (kind) {
     case 'pull':
       return pullTimer(state, id);
+    case 'measure':
+      return measure(state, id);
     case 'exec':
       return resumeExec(state, id, env);
     case 'exec-timeout':

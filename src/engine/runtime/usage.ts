@@ -2,7 +2,7 @@ import { cpuMillis } from '../api/quantity.ts';
 import type { ContainerUsage, ListUsageResponse } from '../cri/usage.ts';
 import { defineTable } from '../kernel/table.ts';
 import { type Effect, type Env, type Message, send } from '../kernel/types.ts';
-import { memoryOf } from './processes.ts';
+import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState, Meter } from './state.ts';
 
 /** CPU time for one answer. The documentation's example for autoscalers is made to calculate. */
@@ -52,6 +52,6 @@ function read(state: ContainerdState, row: Container, now: number): Meter {
   const windowMs = now - (before?.at ?? now);
   if (before && windowMs < MIN_WINDOW_MS) return before;
   const costMs = row.image.includes('hpa-example') ? HEAVY_ANSWER_MS : ANSWER_MS;
-  const millis = row.program.cpuMillis + (before ? (before.answers * costMs * 1000) / windowMs : 0);
+  const millis = cpuOf(row) + (before ? (before.answers * costMs * 1000) / windowMs : 0);
   return { at: now, answers: 0, windowMs, millis: Math.min(millis, row.config.linux.cpuLimitMillis || millis) };
 }

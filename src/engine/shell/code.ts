@@ -57,13 +57,6 @@ export class Code {
     }
   }
 
-  /** For worlds that keep jobs themselves, a background command is marked on its last instruction. */
-  markBackground(start: number): void {
-    const last = this.ops[this.end - 1];
-    if (last?.op === 'run' && this.end > start)
-      this.ops[this.end - 1] = { op: 'run', command: { ...last.command, background: true } };
-  }
-
   /** The instructions from `start` on run in a subshell, or as a job. */
   enclose(start: number, op: 'sub' | 'fork'): void {
     this.insert(start, [{ op, to: this.end + 2 }]);

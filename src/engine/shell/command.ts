@@ -26,7 +26,7 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
   const plan: Plan = { depths: m.depths, tested: command.tested, exits: words[0] === 'exec' && !socket, lent };
   const openings = all.filter((opening) => opening !== socket);
   if (openings.length > 0 && !m.streams.redirect(openings, (why) => m.complain(why))) m.finish(1, plan);
-  else if (argv.length > 0) return proceed(m, argv, plan, ioOf(m), command.background);
+  else if (argv.length > 0) return proceed(m, argv, plan, ioOf(m));
   // `exec` with nothing but redirections leaves them open.
   else if (plan.exits) s.status = 0;
   // The status of `x=$(cmd)` is that of cmd.
@@ -41,18 +41,15 @@ export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait
   const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
   if (!isOver) return wait;
   m.s.pending = undefined;
-  return proceed(m, argv, plan, ioOf(m, true, answer), false);
+  return proceed(m, argv, plan, ioOf(m, true, answer));
 }
 
-function proceed(m: Machine, argv: readonly string[], plan: Plan, io: Io, isLeft: boolean): ShellWait | undefined {
+function proceed(m: Machine, argv: readonly string[], plan: Plan, io: Io): ShellWait | undefined {
   const outcome = attempt(baseName(argv[0] ?? ''), io, () => call(m, argv, plan, io));
   if (outcome === undefined) return undefined;
   if (typeof outcome === 'number') m.finish(outcome, plan);
   else if ('script' in outcome) startChild(m, outcome, plan);
-  else if (isLeft && m.world.leave) {
-    m.finish(0, plan);
-    m.world.leave(outcome, io);
-  } else {
+  else {
     m.giveBack(plan.lent);
     m.s.pending = { argv, wait: outcome, plan: { ...plan, lent: [] } };
   }

@@ -62,10 +62,7 @@ class Compiler {
     while (tokens.next && !tokens.closes) {
       const start = out.end;
       this.andOr();
-      if (tokens.isOperator('&')) {
-        out.markBackground(start);
-        out.enclose(start, 'fork');
-      }
+      if (tokens.isOperator('&')) out.enclose(start, 'fork');
       if (tokens.isOperator(';') || tokens.isOperator('&') || tokens.isOperator('\n')) tokens.skip();
       else if (tokens.next && !tokens.closes) tokens.unexpected();
       tokens.skipNewlines();
@@ -353,5 +350,5 @@ class Compiler {
 }
 
 function assignment(name: string, value: Word, captures: number): Command {
-  return { assigns: [[name, value]], words: [], redirects: [], captures, tested: true, background: false };
+  return { assigns: [[name, value]], words: [], redirects: [], captures, tested: true };
 }

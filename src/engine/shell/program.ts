@@ -34,7 +34,6 @@ export interface Command {
   readonly captures: number;
   /** Its failure is looked at, so `set -e` does not apply. */
   readonly tested: boolean;
-  readonly background: boolean;
 }
 
 /** One instruction; jumps hold the index of their target. */

@@ -45,7 +45,7 @@ export class SimpleCommands {
       } else words.push(name && DECLARES.test(firstText(words[0] ?? [])) ? asQuoted(word) : word);
     }
     if (words.length + assigns.length + redirects.length === 0) tokens.unexpected();
-    return { assigns, words, redirects, captures: captures.count, tested: false, background: false };
+    return { assigns, words, redirects, captures: captures.count, tested: false };
   }
 
   private items(captures: Captures): Word[] {

@@ -117,13 +117,13 @@ function jumps(m: Machine, op: Extract<Op, { to: number }>, frame: Frame): boole
       m.startSub(op.to);
       return false;
     case 'fork':
+      fork(m);
       // A world that runs programs of its own keeps the jobs itself.
-      if (!m.world.leave) fork(m);
       if (m.world.detach) {
         m.set('!', m.world.detach((s.jobs.at(-1) as ShellState['jobs'][0]).state));
         s.jobs = [];
       }
-      return !m.world.leave;
+      return true;
     case 'function':
       s.functions = { ...s.functions, [op.name]: { source: frame.source, pc: frame.pc + 1 } };
       return true;
@@ -153,7 +153,7 @@ function execute(m: Machine, op: Op): void {
       break;
     case 'endsub':
     case 'endjob':
-      if (op.op === 'endsub' || !m.world.leave) m.exit(s.status);
+      m.exit(s.status);
       break;
     case 'match':
       m.takeCaptured(op.captures);

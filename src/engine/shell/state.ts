@@ -23,9 +23,10 @@ export type Question =
 
 /** What a script waits for when its slice ends. */
 export type ShellWait =
-  | { readonly for: 'time'; readonly until: number }
-  /** Until a signal; with `program`, it runs this long-lived program of the image. `isBusy`: it computes meanwhile. */
-  | { readonly for: 'signal'; readonly program?: readonly string[]; readonly isBusy?: true }
+  /** `running` is what the world wants to remember of a program of its own that runs meanwhile. */
+  | { readonly for: 'time'; readonly until: number; readonly running?: object }
+  /** Until a signal. `isBusy`: it computes meanwhile. */
+  | { readonly for: 'signal'; readonly running?: object; readonly isBusy?: true }
   | Question
   /** Until a program that its world runs says something or ends. */
   | { readonly for: 'program'; readonly id: string }

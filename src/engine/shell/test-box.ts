@@ -51,7 +51,7 @@ export class Box {
         for (let at = path; at !== '/'; at = above(at)) this.directories.add(at);
       },
       isBusybox: true,
-      start: (argv) => (argv[0] === 'nginx' ? { for: 'signal', program: argv } : undefined),
+      start: (argv) => (argv[0] === 'nginx' ? { for: 'signal' } : undefined),
     };
   }
 

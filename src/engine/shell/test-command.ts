@@ -79,6 +79,7 @@ function primary(reader: Reader): boolean {
 function unary(operator: string, value: string, { world, path }: Io): boolean {
   if (operator === '-n' || operator === '-z') return (value === '') === (operator === '-z');
   if (value === '' || /[Lht]/.test(operator)) return false;
+  if (world.mayHave?.(path(value))) return true;
   const text = world.readFile(path(value));
   const isDirectory = world.list(path(value)) !== undefined;
   if (operator === '-d') return isDirectory;

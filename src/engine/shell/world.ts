@@ -22,8 +22,6 @@ export interface ShellWorld {
    * nothing to do after it.
    */
   readonly start?: (argv: readonly string[], io: Io, isLast: () => boolean) => Outcome | undefined;
-  /** What was started goes on by itself, after `&`. */
-  readonly leave?: (wait: ShellWait, io: Io) => void;
   /** Runs the copy of the shell that `&` has made, and gives its process id. */
   readonly detach?: (job: ShellState) => string;
   /** How much a pipe or a `$(...)` takes. */

@@ -47,7 +47,7 @@ export function play(cluster: SimulatedCluster, given: readonly string[], step: 
   if (step.exec !== undefined) {
     const [pod, command] = step.exec;
     const body = pods(cluster, 'POST', `${pod}/exec`, { command }) as Record<string, unknown>;
-    const said = 'exitCode' in body ? `exit ${body.exitCode} ${JSON.stringify(body.output)}` : String(body.message);
+    const said = 'exitCode' in body ? `exit ${body.exitCode} ${JSON.stringify(body.stdout)}` : String(body.message);
     return [`${pod}$ ${command.join(' ')}: ${said}`];
   }
   if (step.logs !== undefined) {

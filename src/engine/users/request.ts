@@ -46,7 +46,8 @@ export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).
 /** The request as the process that answers it sees it. */
 export function askedBy(request: Request): Asked {
   const { source, sourcePort } = arrivedAs(request);
-  return { host: request.target.host, path: request.target.path, client: `${source}:${sourcePort}` };
+  const asked = { host: request.target.host, path: request.target.path, client: `${source}:${sourcePort}` };
+  return request.script ? { ...asked, agent: 'Wget' } : asked;
 }
 
 /** The places of its way, the sender's first. */

@@ -130,10 +130,13 @@ it('readiness probe: runs, but is in the Service only after its probe succeeds',
 
 it('crash loop: the waits between restarts get longer', () => {
   const cluster = applied('crash-loop');
-  cluster.advance(95_000);
-  const status = pod(cluster, 'crashing').status?.containerStatuses?.[0];
-  expect(status?.restartCount).toBeGreaterThanOrEqual(3);
-  expect(status?.state?.waiting?.reason).toBe('CrashLoopBackOff');
+  const waits = new Set<string>();
+  cluster.runUntil(() => {
+    const { reason, message = '' } = pod(cluster, 'crashing').status?.containerStatuses?.[0]?.state?.waiting ?? {};
+    if (reason === 'CrashLoopBackOff') waits.add(message.split(' ')[1] as string);
+    return waits.size === 3;
+  }, 180_000);
+  expect([...waits]).toEqual(['10s', '20s', '40s']);
 });
 
 it('init containers: the app starts after both have succeeded', () => {

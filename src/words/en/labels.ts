@@ -61,6 +61,7 @@ export const LABELS: Words<MessageFacts> = {
   'service-switched': ({ service, runs }) => `${runs ? 'start' : 'stop'} ${service}`,
   'container-told': () => 'news of a container',
   'image-progress': () => 'some more of the image',
+  'disk-measured': () => 'disk usage',
   'memory-short': () => 'memory is short',
   'reach-failed': () => 'nobody answers',
   'connection-lost': () => 'connection lost',

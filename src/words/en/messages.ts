@@ -49,6 +49,7 @@ export const MESSAGES: Words<MessageFacts> = {
     `The service ${service} on ${host} is ${runs ? 'started' : 'stopped'}.`,
   'container-told': ({ who }) => `${The(who)} tells the kubelet that a container has started or ended.`,
   'image-progress': ({ who }) => `${The(who)} has pulled some more of the image.`,
+  'disk-measured': ({ who }) => `${The(who)} tells the kubelet how much a pod has written.`,
   'memory-short': ({ who }) => `${The(who)} tells the kubelet that memory is short.`,
   'reach-failed': ({ who, whom }) => `${The(who)} cannot reach ${the(whom)}.`,
   'connection-lost': ({ who, whom }) => `${The(who)} has lost its connection to ${the(whom)}.`,

@@ -37,5 +37,6 @@ export const RUNTIME: MessageTypes = {
   }),
   containerEvent: { means: (_, who) => ({ say: 'container-told', who }) },
   pullProgress: { means: (_, who) => ({ say: 'image-progress', who }) },
+  diskUsage: { means: (_, who) => ({ say: 'disk-measured', who }) },
   memoryNotification: { means: (_, who) => ({ say: 'memory-short', who }) },
 };

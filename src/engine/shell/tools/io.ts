@@ -34,6 +34,7 @@ export function read(io: Io, path = '-'): string {
   }
   const text = contentOf(io.world, io.path(path));
   if (text !== undefined) return text;
+  if (io.world.mayHave?.(io.path(path))) return '';
   if (io.world.list(io.path(path))) throw new Failure(`${io.world.isBusybox ? 'read error' : path}: Is a directory`);
   throw new Failure(`${io.world.isBusybox ? `can't open '${path}'` : path}: ${NO_SUCH_FILE}`);
 }

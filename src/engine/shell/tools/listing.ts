@@ -57,6 +57,8 @@ export function ls(argv: readonly string[], io: Io): number {
     if (has('t')) names.sort((a, b) => writtenAt(io, `${path}/${b}`) - writtenAt(io, `${path}/${a}`));
     if (has('r')) names.reverse();
     if (paths.length > 1) print(io, [`${path === paths[0] ? '' : '\n'}${path}:`]);
+    const width = io.isCaptured || has('l', 'n', '1') ? 0 : Number(io.get('COLUMNS'));
+    if (width > 0) return print(io, inColumns(names, width));
     if (has('l', 'n'))
       print(io, [
         `total ${
@@ -71,6 +73,26 @@ export function ls(argv: readonly string[], io: Io): number {
       names.map((name) => lineOf(`${path}/${name}`, name)),
     );
   });
+}
+
+/** In as few rows as fit, down each column first; gaps are filled with tabs, as by GNU's ls. */
+function inColumns(names: readonly string[], width: number): readonly string[] {
+  for (let rows = 1; rows < names.length; rows++) {
+    const columns = Array.from({ length: Math.ceil(names.length / rows) }, (_, n) =>
+      names.slice(n * rows, (n + 1) * rows),
+    );
+    const widths = columns.map((column) => Math.max(...column.map(({ length }) => length)) + 2);
+    if (widths.reduce((a, b) => a + b) - 2 >= width) continue;
+    const lineOf = (row: number): string =>
+      columns
+        .map((column, n) => (column[row] ?? '').padEnd(widths[n] ?? 0))
+        .join('')
+        .trimEnd();
+    return Array.from({ length: rows }, (_, row) =>
+      lineOf(row).replace(/.{8}/g, (stop) => stop.replace(/ {2,}$/, '\t')),
+    );
+  }
+  return names;
 }
 
 /** Prints what is known of files. */

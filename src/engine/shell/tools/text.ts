@@ -72,7 +72,11 @@ function printf(argv: readonly string[], io: Io): number {
 
 function cat(argv: readonly string[], io: Io): Outcome {
   const { operands, has } = readOptions(argv);
-  if (operands.length === 0 && !io.isPiped && io.world.hasOpenInput) return { for: 'signal' };
+  if (operands.length === 0 && !io.isPiped && io.world.hasOpenInput) {
+    const typed = io.answer?.for === 'line' ? io.answer.text : undefined;
+    if (typed !== undefined) print(io, [typed]);
+    return io.resumed && typed === undefined ? 0 : { for: 'line' };
+  }
   return each(io, 'cat', orInput(operands), (path) => {
     if (has('n'))
       print(

@@ -1,0 +1,119 @@
+import type { HttpKind, Image } from '../image.ts';
+import type { Site } from './nginx-config.ts';
+
+/** What a process with these arguments does. */
+export interface Program {
+  /** `serve`: runs until it is stopped. `shell`: a script decides. `exit`: ends by itself after `afterMs`. */
+  readonly kind: 'serve' | 'shell' | 'exit';
+  /** Arguments with the image's defaults applied. */
+  readonly argv: readonly string[];
+  readonly ports: readonly number[];
+  /** Nobody has described it: it listens on whatever port is asked, and may have made any file. */
+  readonly isUnknown: boolean;
+  /** Those of the ports that are bound to 127.0.0.1. */
+  readonly local?: readonly number[];
+  readonly tls: readonly number[];
+  readonly grpc: readonly number[];
+  readonly http: HttpKind | undefined;
+  readonly docRoot: string;
+  /** The servers of nginx's configuration. */
+  readonly sites?: readonly Site[];
+  /** It goes into the background, and the command ends at once. */
+  readonly isDaemon?: boolean;
+  readonly startMs: number;
+  readonly onTerm: number | undefined;
+  readonly memoryBytes: number;
+  readonly cpuMillis: number;
+  /** What it says when it starts, and when it ends by itself. */
+  readonly logs: readonly string[];
+  readonly lastWords?: readonly string[];
+  readonly component: string | undefined;
+  readonly exitCode: number;
+  readonly afterMs: number;
+}
+
+/** All that decides what a program does. */
+export interface Launch {
+  readonly image: Image;
+  readonly argv: readonly string[];
+  readonly cwd: string;
+  /** Somebody waits for its end: so long takes a program that nobody has described. Undefined: it goes on. */
+  readonly taskMs: number | undefined;
+  /** The image's entry point script has run before it. */
+  readonly isPrepared?: boolean;
+  /** 0: none. */
+  readonly memoryLimit: number;
+  env(name: string): string | undefined;
+  read(path: string): string | undefined;
+  list(path: string): readonly string[];
+  /** Why it cannot write there. */
+  refusal(path: string): string | undefined;
+}
+
+/** What programs of these names do; undefined: nothing special with these arguments. */
+export type Software = Readonly<Record<string, (launch: Launch) => Program | undefined>>;
+
+/** What the smallest process takes. */
+export const LEAST_BYTES = 1_048_576;
+
+/** The program that the image is for. */
+export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Program {
+  const { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component } = image;
+  const given = { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component };
+  return { kind: 'serve', argv, isUnknown: false, ...given, exitCode: 0, afterMs: 0 };
+}
+
+/** Another program of the image, which runs until it is stopped. */
+export const serves = (
+  launch: Pick<Launch, 'image' | 'argv'>,
+  ports: readonly number[] = [],
+  http?: HttpKind,
+): Program => ({
+  ...main(launch),
+  ports,
+  http,
+  component: undefined,
+  logs: [],
+});
+
+/** A program that says something and ends. */
+export const exits = (
+  launch: Pick<Launch, 'image' | 'argv'>,
+  exitCode: number,
+  lastWords: readonly string[] = [],
+  afterMs = 50,
+): Program => ({
+  ...serves(launch),
+  kind: 'exit',
+  memoryBytes: LEAST_BYTES,
+  exitCode,
+  afterMs,
+  lastWords,
+});
+
+const UNKNOWN_BYTES = 24 * LEAST_BYTES;
+
+/** A program that nobody has described does its work: it ends well or goes on, within the limit that it was given. */
+export function unknown(launch: Launch): Program {
+  const { taskMs, memoryLimit } = launch;
+  const memoryBytes = Math.max(LEAST_BYTES, Math.min(UNKNOWN_BYTES, Math.floor(memoryLimit / 2) || Infinity));
+  if (taskMs !== undefined) return { ...exits(launch, 0, [], taskMs), isUnknown: true };
+  return { ...serves(launch, [], 'ok'), isUnknown: true, onTerm: 0, memoryBytes };
+}
+
+/** The value of `-name value` or `--name=value`, for one of these names. */
+export function option(argv: readonly string[], ...names: string[]): string | undefined {
+  for (const [at, word] of argv.entries()) {
+    const [, name = '', value] = /^--?([^= ]+)(?:[= ](.*))?$/s.exec(word) ?? [];
+    if (names.includes(name)) return value ?? argv[at + 1];
+  }
+  return undefined;
+}
+
+/** The port of `8080`, `:8080` or `0.0.0.0:8080`. */
+export const portOf = (address = ''): number | undefined =>
+  Number(/^(?:[^/]*:)?(\d+)$/.exec(address)?.[1]) || undefined;
+
+/** Whether a server that binds these addresses can be reached only from its own pod. */
+export const isLoopback = (addresses = ''): boolean =>
+  addresses.split(/[ ,]+/).every((one) => /^-?(127\.|localhost|\[?::1)/.test(one));

@@ -1,0 +1,110 @@
+import type { Env } from '../kernel/types.ts';
+import { isTool } from '../shell/builtins.ts';
+import { Failure } from '../shell/failure.ts';
+import { quoted } from '../shell/state.ts';
+import { baseName, linesOf, print } from '../shell/tools/io.ts';
+import type { Io, Outcome, Process, ShellWorld } from '../shell/world.ts';
+import { Files } from './files.ts';
+import { appendLog, filledIn } from './logs.ts';
+import { listenerOf, neighboursOf } from './processes.ts';
+import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
+import { isClient, runClient } from './software/clients.ts';
+import { inspect } from './software/inspect.ts';
+import { type Launch, option } from './software/program.ts';
+import type { Container, ContainerdState, Running } from './state.ts';
+
+/** A signal that a script has sent to a process of its container. */
+export interface Signal {
+  readonly pid: number;
+  readonly signal: string;
+}
+
+/** A script at work in a container: its own, or one beside that. */
+export interface Stay {
+  readonly state: ContainerdState;
+  readonly container: Container;
+  /** 1 for the container's own. */
+  readonly pid: number;
+  readonly hasOpenInput: boolean;
+  /** Is filled with what it sends. */
+  readonly signals: Signal[];
+}
+
+/** The container as a script sees it. */
+export function worldOf(stay: Stay, env: Env): ShellWorld {
+  const { state, container, pid, hasOpenInput, signals } = stay;
+  const { security, linux, image } = container.config;
+  const files = new Files(state, container, env.wallNow);
+  const launch = launchOf(state, container);
+  const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
+  const { read: readFile, remove, list, makeDirectory, mayHave, refusal, modeOf, setMode, writtenAt } = files;
+  return {
+    ...{ readFile, remove, list, makeDirectory, mayHave, refusal, modeOf, setMode, writtenAt },
+    ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
+    ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
+    user: { uid: Number(launch.image.user) || 0, ...security },
+    random: () => env.random(),
+    hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
+    searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|k8s.*busybox/.test(image),
+    writeFile: (path, text, append) => {
+      if (!/^\/proc\/1\/fd\/[12]$/.test(path)) return files.write(path, text, append);
+      appendLog(state, container.id, env.wallNow, linesOf(text));
+      return true;
+    },
+    has: (name) => hasProgram(files, launch, name),
+    processes: () => processTable(container),
+    signal: (target, signal) =>
+      processTable(container).some((one) => one.pid === target) && signals.push({ pid: target, signal }) > 0,
+    start: (argv, io, isLast) => {
+      if (isTool(argv[0] ?? '') && !/n(c|cat|etcat)$/.test(argv[0] ?? '')) return undefined;
+      const taskMs = pid !== 1 ? 0 : container.config.isTask || !isLast() ? TASK_MS : undefined;
+      const given = { ...launch, argv, cwd: io.cwd, env: io.get, taskMs };
+      return hasProgram(files, given, argv[0] ?? '') ? run(stay, afterEntrypoint(given), io) : undefined;
+    },
+  };
+}
+
+function processTable({ program, processes = [], config }: Container): Process[] {
+  const own = { pid: 1, argv: program.isUnknown && config.command.length === 0 ? [] : program.argv };
+  const all = processes.some(({ pid }) => pid === 1) ? processes : [own, ...processes];
+  return all.map(({ pid, argv }) => ({ pid, argv, uid: config.security?.uid ?? 0 }));
+}
+
+const INSTALLS = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install)\b/;
+const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen: 'USR1' };
+/** Set for a server that has gone into the background already. */
+const DETACHED = '_DETACHED';
+
+/** Runs a program that is not one of the shell's own tools. */
+function run({ state, container }: Stay, launch: Launch, io: Io): Outcome | undefined {
+  const { argv } = launch;
+  const { world } = io;
+  const name = baseName(argv[0] ?? '');
+  if (isClient(name))
+    return runClient(
+      name,
+      argv,
+      io,
+      (port) => listenerOf(neighboursOf(state, container), port, world.now, true) !== undefined,
+    );
+  if (name === 'nginx' && argv.includes('-s'))
+    return { script: `kill -${NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM'} ${pidOfNginx(container)}` };
+  if (INSTALLS.test(argv.join(' ')) && !world.writeFile(INSTALLED_MARK, '', false))
+    throw new Failure('Read-only file system');
+  const program = softwareOf(state, container, launch);
+  if (program === undefined) {
+    if (launch.isPrepared) return { script: quoted(argv) };
+    return isTool(name) ? undefined : inspect(state, container, argv, io);
+  }
+  if (program.isDaemon && !io.get(DETACHED))
+    return { script: `${DETACHED}=1 ${quoted(argv)} & sleep ${program.startMs / 1000}` };
+  const say = (lines: readonly string[] = []): number => print(io, filledIn(state, container, lines, world.wallNow));
+  const running: Running = { program, since: world.now };
+  if (!io.resumed) say(program.logs);
+  if (program.kind === 'serve') return { for: 'signal', running };
+  if (!io.resumed && program.afterMs > 0) return { for: 'time', until: world.now + program.afterMs, running };
+  return say(program.lastWords) || program.exitCode;
+}
+
+const pidOfNginx = (container: Container): number =>
+  container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
