@@ -6,12 +6,19 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { EnvironmentOptions, Plugin } from 'vite';
+import { LANGUAGES } from '../src/words/languages.ts';
+
+const OTHER_LANGUAGES = Object.keys(LANGUAGES).filter((code) => code !== 'en');
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   player: classic('src/ui/embed/player/embed-player.ts'),
   embed: classic('embed.html'),
   element: classic('src/ui/embed/element.ts', 'kube-orrery.js'),
+  boot: classic('src/boot.ts', 'boot.js'),
+  ...Object.fromEntries(
+    OTHER_LANGUAGES.map((code) => [code, classic(`src/languages/${code}/index.ts`, `languages/${code}.js`)]),
+  ),
   offline: classic('src/worker/offline.worker.ts', 'offline.js'),
 };
 
@@ -49,12 +56,20 @@ export function withoutCors(): Plugin {
       order: 'post',
       handler(html, { path }) {
         const plain = html.replaceAll(' crossorigin', '');
-        if (path !== '/embed.html') return plain;
+        if (path !== '/embed.html') return withBoot(plain);
         const attrs = { name: 'orrery-player', content: player.join(' ') };
         return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
       },
     },
   };
+}
+
+/** A page's modules are fetched at once, and started by src/boot.ts. */
+function withBoot(html: string): string {
+  const script = /<script type="module" src="([^"]+)"><\/script>/g;
+  const main = [...html.matchAll(script)].map(([, file]) => file).join(' ');
+  const boot = `<script defer src="${main.split('assets/')[0]}boot.js" data-main="${main}"></script>`;
+  return html.replace('<script type="module"', `${boot}$&`).replace(script, '<link rel="modulepreload" href="$1">');
 }
 
 /** Pictures for previews of links, and what only an embed needs. */

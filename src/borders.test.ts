@@ -197,8 +197,12 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
   const [area = ''] = file.split('/');
   if (area === 'words') return target !== undefined && isIn(target, 'words') ? undefined : 'words know only words';
   if (area === 'engine') return whyWrongInEngine(file, specifier, target, isType);
+  if (area === 'languages')
+    return isType || /^(languages|words)\//.test(target ?? '')
+      ? undefined
+      : 'a translation knows only types of the page';
   if (area === 'lessons')
-    return target !== undefined && /^(lessons|engine)\//.test(target)
+    return target !== undefined && /^(lessons|engine|words)\//.test(target)
       ? undefined
       : 'lessons know no worker and no page';
   if (target !== undefined && isIn(target, 'lessons')) return undefined;

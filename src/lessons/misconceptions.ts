@@ -1,5 +1,7 @@
+import { spoken } from '../words/spoken.ts';
+
 /** Fifty things that people believe about Kubernetes and that are not so, by the names that wrong answers give them. */
-export const MISCONCEPTIONS: Readonly<Record<string, string>> = {
+export const MISCONCEPTIONS: Readonly<Record<string, string>> = spoken('lessons/misconceptions', {
   'scheduler-starts': 'The scheduler starts containers.',
   'all-read-etcd': 'Kubelets and controllers read etcd.',
   'controllers-call': 'The parts of Kubernetes call each other.',
@@ -50,4 +52,4 @@ export const MISCONCEPTIONS: Readonly<Record<string, string>> = {
   'kubelet-may-all': 'A kubelet may change any object.',
   'read-write-once-one-pod': 'ReadWriteOnce means one pod.',
   'delete-immediate': 'What is deleted is gone at once.',
-};
+});

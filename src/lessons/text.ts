@@ -1,3 +1,5 @@
+import { spoken } from '../words/spoken.ts';
+
 const TYPES: Readonly<Record<string, string>> = {
   object: 'fields (name: value)',
   array: 'a list',
@@ -9,7 +11,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** What is said of mistakes in a lesson. */
-export const TEXT = {
+export const TEXT = spoken('lessons', {
   at: (line: number, what: string) => `Line ${line}: ${what}`,
   whole: 'the lesson',
   entry: (list: string) => `an entry of ${list}`,
@@ -50,4 +52,4 @@ export const TEXT = {
   alone: (field: string, other: string) =>
     `A stop with "${field}" has no "${other}". Make two stops of it, or use "prepare".`,
   slider: '"to" has to be more than "from".',
-} as const;
+} as const);

@@ -3,9 +3,10 @@ import { ENGLISH } from './en/index.ts';
 import type { Fact, FaultName, FaultValues, HealthName, MessageFact } from './facts.ts';
 import type { BeatText, FaultWords, Glossary, Language } from './language.ts';
 import { sentenceIn, wordsOf } from './say.ts';
+import { spoken } from './spoken.ts';
 
 /** What the page speaks. */
-const language: Language = ENGLISH;
+const language: Language = spoken('words', ENGLISH);
 
 /** The sentence of a fact, or two. */
 export const say = (fact: Fact): string => sentenceIn(language, fact);

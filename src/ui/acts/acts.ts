@@ -1,3 +1,4 @@
+import { phrase } from '../../words/spoken.ts';
 import { TEXT } from '../app/text.ts';
 import { drawing, endDrawing } from '../faults/drawing.ts';
 import { cluster, isConnected } from '../store/cluster.ts';
@@ -23,7 +24,7 @@ const always = (): boolean => true;
 const TIME: readonly Act[] = [
   {
     id: 'play-pause',
-    label: 'Play or pause',
+    label: phrase('Play or pause'),
     keys: [' '],
     group: 'time',
     enabled: connected,
@@ -31,7 +32,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step',
-    label: 'Go on: the next beat of the story',
+    label: phrase('Go on: the next beat of the story'),
     keys: ['ArrowRight', '.', 'PageDown'],
     group: 'time',
     enabled: connected,
@@ -46,7 +47,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step-back',
-    label: 'Back a beat',
+    label: phrase('Back a beat'),
     keys: ['ArrowLeft', ',', 'PageUp'],
     group: 'time',
     enabled: connected,
@@ -59,7 +60,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'to-newest',
-    label: 'Return to the newest moment',
+    label: phrase('Return to the newest moment'),
     keys: ['0'],
     group: 'time',
     enabled: () => connected() && isInPast(),
@@ -67,7 +68,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step-selected',
-    label: 'Step to the next message of the selected component',
+    label: phrase('Step to the next message of the selected component'),
     keys: ['Shift+>', 'Shift+.'],
     group: 'time',
     enabled: (target) => connected() && target?.type === 'component',
@@ -77,17 +78,17 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'run-until-idle',
-    label: 'Run until nothing is on its way',
+    label: phrase('Run until nothing is on its way'),
     keys: ['End'],
     group: 'time',
     enabled: () => connected() && (!mirror.settled || hasNextBeat(story.getState())),
     run: () => cluster().runUntilIdle(),
   },
-  { id: 'slower', label: 'Slower', keys: ['['], group: 'time', enabled: connected, run: () => changeSpeed(-1) },
-  { id: 'faster', label: 'Faster', keys: [']'], group: 'time', enabled: connected, run: () => changeSpeed(1) },
+  { id: 'slower', label: phrase('Slower'), keys: ['['], group: 'time', enabled: connected, run: () => changeSpeed(-1) },
+  { id: 'faster', label: phrase('Faster'), keys: [']'], group: 'time', enabled: connected, run: () => changeSpeed(1) },
   {
     id: 'story',
-    label: 'Tell the story',
+    label: phrase('Tell the story'),
     keys: ['s'],
     group: 'time',
     enabled: connected,
@@ -98,7 +99,7 @@ const TIME: readonly Act[] = [
 const VIEW: readonly Act[] = [
   {
     id: 'clear-selection',
-    label: 'Select nothing',
+    label: phrase('Select nothing'),
     keys: ['Escape'],
     group: 'view',
     enabled: always,
@@ -112,7 +113,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-guide',
-    label: 'Show or hide the guide',
+    label: phrase('Show or hide the guide'),
     keys: ['g'],
     group: 'view',
     enabled: always,
@@ -120,7 +121,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-lanes',
-    label: 'Show or hide the lanes of the timeline',
+    label: phrase('Show or hide the lanes of the timeline'),
     keys: ['l'],
     group: 'view',
     enabled: always,
@@ -128,7 +129,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-dock',
-    label: 'Show or hide the panel below',
+    label: phrase('Show or hide the panel below'),
     keys: ['d'],
     group: 'view',
     enabled: always,
@@ -136,7 +137,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-yaml',
-    label: 'Edit and apply YAML',
+    label: phrase('Edit and apply YAML'),
     keys: ['y'],
     group: 'view',
     enabled: always,
@@ -147,16 +148,23 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-terminal',
-    label: 'Open a terminal',
+    label: phrase('Open a terminal'),
     keys: ['`'],
     group: 'view',
     enabled: always,
     run: () => showTab('terminal'),
   },
-  { id: 'tab-events', label: 'Show events', keys: ['e'], group: 'view', enabled: always, run: () => showTab('events') },
+  {
+    id: 'tab-events',
+    label: phrase('Show events'),
+    keys: ['e'],
+    group: 'view',
+    enabled: always,
+    run: () => showTab('events'),
+  },
   {
     id: 'tab-messages',
-    label: 'Show messages',
+    label: phrase('Show messages'),
     keys: ['m'],
     group: 'view',
     enabled: always,
@@ -164,7 +172,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-rules',
-    label: 'Show packet filter rules',
+    label: phrase('Show packet filter rules'),
     keys: ['r'],
     group: 'view',
     enabled: always,
@@ -172,7 +180,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-periodic',
-    label: 'Show or hide heartbeats',
+    label: phrase('Show or hide heartbeats'),
     keys: ['h'],
     group: 'view',
     enabled: always,
@@ -180,7 +188,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'next-theme',
-    label: 'Next theme',
+    label: phrase('Next theme'),
     keys: ['t'],
     group: 'view',
     enabled: always,
@@ -189,7 +197,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'present',
-    label: 'Present',
+    label: phrase('Present'),
     keys: ['p'],
     group: 'view',
     enabled: always,
@@ -197,7 +205,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'break',
-    label: 'Break…',
+    label: phrase('Break…'),
     keys: ['b'],
     group: 'fault',
     enabled: connected,
@@ -205,7 +213,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'new-cluster',
-    label: 'New cluster…',
+    label: phrase('New cluster…'),
     keys: ['n'],
     group: 'cluster',
     enabled: isConnected,
@@ -213,29 +221,29 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'save-run',
-    label: 'Save this run…',
+    label: phrase('Save this run…'),
     group: 'cluster',
     enabled: isConnected,
     run: () => void saveRun(),
   },
-  { id: 'open-run', label: 'Open a run…', group: 'cluster', enabled: isConnected, run: openRun },
+  { id: 'open-run', label: phrase('Open a run…'), group: 'cluster', enabled: isConnected, run: openRun },
   {
     id: 'copy-link',
-    label: 'Copy a link to this moment',
+    label: phrase('Copy a link to this moment'),
     group: 'cluster',
     enabled: isConnected,
     run: () => void copyLink(),
   },
   {
     id: 'copy-embed',
-    label: 'Copy embed…',
+    label: phrase('Copy embed…'),
     group: 'cluster',
     enabled: isConnected,
     run: () => view.setState({ dialog: 'embed' }),
   },
   {
     id: 'history',
-    label: 'Branches and comparing…',
+    label: phrase('Branches and comparing…'),
     keys: ['i'],
     group: 'cluster',
     enabled: isConnected,
@@ -243,7 +251,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'objects',
-    label: 'All objects',
+    label: phrase('All objects'),
     keys: ['o'],
     group: 'view',
     enabled: always,
@@ -251,21 +259,21 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'bridge',
-    label: 'Use your own kubectl…',
+    label: phrase('Use your own kubectl…'),
     group: 'cluster',
     enabled: connected,
     run: () => view.setState({ dialog: 'bridge' }),
   },
   {
     id: 'class',
-    label: 'Teach a class…',
+    label: phrase('Teach a class…'),
     group: 'view',
     enabled: connected,
     run: () => view.setState({ dialog: 'class' }),
   },
   {
     id: 'keys',
-    label: 'Keyboard shortcuts',
+    label: phrase('Keyboard shortcuts'),
     keys: ['?'],
     group: 'view',
     enabled: always,

@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../engine/api/generated/types.ts';
 import type { ActiveFault, Fault } from '../../engine/door.ts';
+import { phrase } from '../../words/spoken.ts';
 import { canCrash } from '../faults/crashable.ts';
 import { startDrawing } from '../faults/drawing.ts';
 import { wiresOf } from '../faults/sides.ts';
@@ -13,7 +14,7 @@ import { type Act, connected } from './act.ts';
 export const OBJECT_ACTS: readonly Act[] = [
   {
     id: 'delete',
-    label: 'Delete',
+    label: phrase('Delete'),
     keys: ['Delete'],
     group: 'object',
     needsTarget: true,
@@ -27,7 +28,7 @@ export const OBJECT_ACTS: readonly Act[] = [
   },
   {
     id: 'cordon',
-    label: 'Cordon',
+    label: phrase('Cordon'),
     group: 'object',
     needsTarget: true,
     enabled: (target) => connected() && nodeObject(target) !== undefined && !isCordoned(target),
@@ -35,7 +36,7 @@ export const OBJECT_ACTS: readonly Act[] = [
   },
   {
     id: 'uncordon',
-    label: 'Uncordon',
+    label: phrase('Uncordon'),
     group: 'object',
     needsTarget: true,
     enabled: (target) => connected() && isCordoned(target),
@@ -47,7 +48,7 @@ export const OBJECT_ACTS: readonly Act[] = [
 export const FAULT_ACTS: readonly Act[] = [
   {
     id: 'power-off',
-    label: 'Cut the power',
+    label: phrase('Cut the power'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isPowered(machineOf(target)) === true,
@@ -55,7 +56,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'power-on',
-    label: 'Switch it on again',
+    label: phrase('Switch it on again'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isPowered(machineOf(target)) === false,
@@ -63,7 +64,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'reboot',
-    label: 'Reboot',
+    label: phrase('Reboot'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isPowered(machineOf(target)) === true,
@@ -71,7 +72,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'kubelet-stop',
-    label: 'Stop the kubelet',
+    label: phrase('Stop the kubelet'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isRunning(agentOf(target, 'kubelet')),
@@ -79,7 +80,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'runtime-stop',
-    label: 'Stop containerd',
+    label: phrase('Stop containerd'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isRunning(agentOf(target, 'containerd')),
@@ -87,7 +88,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'proxy-stop',
-    label: 'Keep kube-proxy down',
+    label: phrase('Keep kube-proxy down'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && target?.type !== 'component' && isRunning(agentOf(target, 'kube-proxy')),
@@ -95,7 +96,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'cut-off',
-    label: 'Cut its network',
+    label: phrase('Cut its network'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && sideNamed(target) !== undefined && !isCutOff(target),
@@ -103,7 +104,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'reconnect',
-    label: 'Connect it again',
+    label: phrase('Connect it again'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && isCutOff(target),
@@ -113,7 +114,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'component-crash',
-    label: 'Crash',
+    label: phrase('Crash'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) =>
@@ -124,7 +125,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'component-stop',
-    label: 'Crash, and keep it down',
+    label: phrase('Crash, and keep it down'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) =>
@@ -135,7 +136,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'container-crash',
-    label: 'Crash a container',
+    label: phrase('Crash a container'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && podOf(target)?.status?.phase === 'Running',
@@ -143,7 +144,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'container-oom',
-    label: 'Run it out of memory',
+    label: phrase('Run it out of memory'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && podOf(target)?.status?.phase === 'Running',
@@ -151,7 +152,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'image-gone',
-    label: 'Take its image away',
+    label: phrase('Take its image away'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && imageOf(target) !== undefined && !isGone(imageOf(target)),
@@ -159,7 +160,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'probe-fail',
-    label: 'Fail its readiness probe',
+    label: phrase('Fail its readiness probe'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) =>
@@ -169,14 +170,14 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'registry-down',
-    label: 'Take the image registry away',
+    label: phrase('Take the image registry away'),
     group: 'fault',
     enabled: () => connected() && !isGone(undefined),
     run: () => inject({ kind: 'image-pull-error' }),
   },
   {
     id: 'draw-cut',
-    label: 'Draw a cut on the diagram…',
+    label: phrase('Draw a cut on the diagram…'),
     keys: ['x'],
     group: 'fault',
     needsTarget: true,
@@ -188,7 +189,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'break-more',
-    label: 'Break it another way…',
+    label: phrase('Break it another way…'),
     group: 'fault',
     needsTarget: true,
     enabled: (target) => connected() && canBreak(target),
@@ -196,7 +197,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'heal-all',
-    label: 'Heal everything',
+    label: phrase('Heal everything'),
     group: 'fault',
     enabled: () => connected() && mirror.faults.length + mirror.planned.length > 0,
     run: () => void attempt({ act: 'heal' }),

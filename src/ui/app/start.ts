@@ -1,6 +1,7 @@
 import type { ClusterOptions } from '../../engine/door.ts';
+import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type Grammar, readAddress, SEED, SPEED, wholeNumber, wordFor } from '../shared/address.ts';
+import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from '../shared/address.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
 export interface StartOptions {
@@ -13,6 +14,7 @@ export interface StartOptions {
 }
 
 interface Asked {
+  readonly lang?: LanguageCode;
   readonly seed: number;
   readonly workers: number | undefined;
   readonly profile: 'kind' | 'ha';
@@ -61,6 +63,7 @@ const GRAMMAR: Grammar<Asked> = {
     inForce: ({ playing }) => (playing ? '0' : '1'),
   },
   speed: SPEED,
+  lang: LANGUAGE,
   engine: {
     allowed: 'worker or page',
     read: (text) => given('inPage', wordFor({ worker: false, page: true }, text)),

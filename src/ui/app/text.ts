@@ -1,7 +1,8 @@
+import { spoken } from '../../words/spoken.ts';
 import type { Missed } from '../../worker/protocol.ts';
 
 /** What the shell says. */
-export const TEXT = {
+export const TEXT = spoken('app', {
   product: 'Orrery',
   title: 'A working model of Kubernetes',
   time: 'Time',
@@ -119,4 +120,4 @@ export const TEXT = {
     'The present run and its branches go. “Orrery” in the bar saves a run first. The same seed and the same acts give the same run.',
   cancel: 'Cancel',
   create: 'Create',
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../words/spoken.ts';
+
 /** What the page says about real programs that talk to its cluster. */
-export const TEXT = {
+export const TEXT = spoken('bridge', {
   title: 'Use your own kubectl',
   close: 'Close',
   intro:
@@ -25,4 +27,4 @@ export const TEXT = {
   connected: (names: readonly string[]) =>
     `${names.length > 2 ? `${names.length} programs` : names.join(' and ')} connected`,
   elsewhere: 'kubectl: other tab',
-} as const;
+} as const);

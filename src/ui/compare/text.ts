@@ -1,5 +1,7 @@
+import { spoken } from '../../words/spoken.ts';
+
 /** What the comparison says. */
-export const TEXT = {
+export const TEXT = spoken('compare', {
   beside: 'The cluster beside it',
   noComparison:
     'This page shows the second cluster of a comparison, inside of Orrery. By itself, and whatever its address says, there is nothing to show.',
@@ -24,4 +26,4 @@ export const TEXT = {
   more: (count: number) => `and ${count} more`,
   what: 'What',
   failed: (why: string) => `The other cluster cannot be had: ${why}`,
-} as const;
+} as const);

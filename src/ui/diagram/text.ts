@@ -1,10 +1,11 @@
 import type { Counted } from '../../words/beat-facts.ts';
+import { spoken } from '../../words/spoken.ts';
 import type { PodLook } from './pod-status.ts';
 
 const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`;
 
 /** What the diagram says. Lists are wordings of one thing, from long to short: the first that fits is shown. */
-export const TEXT = {
+export const TEXT = spoken('diagram', {
   diagram: 'Diagram of the cluster. Arrow keys move between its parts, Enter selects.',
   starting: 'Starting a cluster…',
   running: 'running',
@@ -183,4 +184,4 @@ export const TEXT = {
     'link-latency': 'Slow connection',
     'message-drop': 'Loses packets',
   },
-} as const;
+} as const);

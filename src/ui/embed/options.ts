@@ -1,7 +1,7 @@
 import type { Telling } from '../../engine/story/beat.ts';
-import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
+import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type AddressOption, type Grammar, readAddress, SEED, SPEED, wordFor } from '../shared/address.ts';
+import { type AddressOption, type Grammar, LANGUAGE, readAddress, SEED, SPEED, wordFor } from '../shared/address.ts';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.ts';
 
 /** What the address of an embed may say: `embed.html?scenario=node-death&seed=7&theme=auto&autoplay=1`. */
@@ -85,11 +85,7 @@ const GRAMMAR: Grammar<Asked> = {
     read: (text) => LEVELS.filter((level) => level === text).map((level) => ({ level }))[0],
     inForce: ({ level }) => level,
   },
-  lang: {
-    allowed: `one of ${Object.keys(LANGUAGES).join(', ')}`,
-    read: (lang) => (isLanguage(lang) ? { lang } : undefined),
-    inForce: ({ lang }) => lang,
-  },
+  lang: LANGUAGE,
   theme: {
     allowed: 'light, dark or auto',
     read: (text) => {

@@ -1,5 +1,7 @@
+import { spoken } from '../../words/spoken.ts';
+
 /** What the embed says. */
-export const TEXT = {
+export const TEXT = spoken('embed', {
   controls: 'Time',
   play: 'Play',
   pause: 'Pause',
@@ -33,4 +35,4 @@ export const TEXT = {
   copyByHand: 'Select it and copy',
   loadsFrom: (home: string) =>
     `The story is in the snippet. Orrery itself comes from ${home}, which your readers have to be able to reach.`,
-} as const;
+} as const);

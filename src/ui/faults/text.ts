@@ -1,7 +1,8 @@
 import type { FaultKind } from '../../engine/door.ts';
+import { spoken } from '../../words/spoken.ts';
 
 /** What the parts about faults say. */
-export const TEXT = {
+export const TEXT = spoken('faults', {
   title: 'Break something',
   titleOf: (name: string) => `Break ${name}`,
   close: 'Close',
@@ -83,4 +84,4 @@ export const TEXT = {
   wasTakenOff: (name: string) => `On neither side now: ${name}.`,
   noWires: 'This sends no messages of its own: press the machine that it is on.',
   cancel: 'Cancel',
-} as const;
+} as const);

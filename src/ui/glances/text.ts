@@ -1,5 +1,7 @@
+import { spoken } from '../../words/spoken.ts';
+
 /** What glances say. */
-export const TEXT = {
+export const TEXT = spoken('glances', {
   ready: (ready: number, wanted: number) => `${ready} of ${wanted} ready`,
   done: (done: number, wanted: number, failed: number) =>
     `${done} of ${wanted} done${failed > 0 ? `, ${failed} failed` : ''}`,
@@ -14,4 +16,4 @@ export const TEXT = {
   claimEnds: 'goes when unused',
   claimBound: (size: string, place: string) => `${size} at ${place}`,
   stored: (objects: number) => `${objects} stored`,
-} as const;
+} as const);

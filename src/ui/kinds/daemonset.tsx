@@ -1,4 +1,5 @@
 import type { DaemonSet } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
 import { useObject } from '../store/selectors.ts';
@@ -6,7 +7,9 @@ import type { KindPage } from './kind.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
 export const daemonSet: KindPage = {
-  about: 'One pod on every node that fits. It makes each pod for one certain node; the scheduler still binds it.',
+  about: phrase(
+    'One pod on every node that fits. It makes each pod for one certain node; the scheduler still binds it.',
+  ),
   Body,
 };
 

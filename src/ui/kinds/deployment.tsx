@@ -1,4 +1,5 @@
 import type { Deployment } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
 import { useObject } from '../store/selectors.ts';
@@ -6,8 +7,9 @@ import type { KindPage } from './kind.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
 export const deployment: KindPage = {
-  about:
+  about: phrase(
     'A wish: so many pods made from this template. It makes no pods itself, but ReplicaSets, one for each version of the template.',
+  ),
   Body,
 };
 

@@ -1,4 +1,5 @@
 import type { Endpoint, EndpointSlice } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import styles from '../panels/inspector/object/object.module.css';
 import { Note, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
@@ -9,8 +10,9 @@ import { useObject } from '../store/selectors.ts';
 import type { KindPage } from './kind.ts';
 
 export const endpointSlice: KindPage = {
-  about:
+  about: phrase(
     'The addresses behind a Service and whether each is ready. The EndpointSlice controller writes it; kube-proxies read it.',
+  ),
   Body,
 };
 

@@ -1,5 +1,6 @@
+import { phrase } from '../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
 
 export const ingressClass: KindPage = {
-  about: 'Says which program looks after the Ingresses that name it.',
+  about: phrase('Says which program looks after the Ingresses that name it.'),
 };

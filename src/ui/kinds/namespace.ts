@@ -1,5 +1,6 @@
+import { phrase } from '../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
 
 export const namespace: KindPage = {
-  about: 'A room for names. It keeps names apart and quotas together; it does not keep traffic apart.',
+  about: phrase('A room for names. It keeps names apart and quotas together; it does not keep traffic apart.'),
 };

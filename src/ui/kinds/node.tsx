@@ -1,5 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Node } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import { LeaseAge } from '../panels/inspector/component/kubelet.tsx';
 import { cpuText, spaced } from '../panels/inspector/numbers.ts';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
@@ -26,8 +27,9 @@ import type { KindPage } from './kind.ts';
 import { requestedOn } from './requests.ts';
 
 export const node: KindPage = {
-  about:
+  about: phrase(
     'The record of a machine, kept up to date by its kubelet. The machine can be dead while the record still says Ready.',
+  ),
   Body,
   More,
   Badge: StatusBadge,

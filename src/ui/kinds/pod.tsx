@@ -1,4 +1,5 @@
 import type { Container, ContainerState, ContainerStatus, Pod } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import { type PodLook, podState } from '../diagram/pod-status.ts';
 import { Decision, type DecisionFields } from '../panels/inspector/Decision.tsx';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
@@ -16,8 +17,9 @@ import type { KindPage } from './kind.ts';
 import { PodVolumes } from './storage/parts.tsx';
 
 export const pod: KindPage = {
-  about:
+  about: phrase(
     'Containers that share one address and run together on one node. A pod never moves: if it is lost, something may make another, with another name and address.',
+  ),
   Body,
   More,
   Badge: StatusBadge,

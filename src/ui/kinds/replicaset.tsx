@@ -1,4 +1,5 @@
 import type { ReplicaSet, ReplicationController } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import { Conditions } from '../panels/inspector/object/Conditions.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
 import { useObject } from '../store/selectors.ts';
@@ -7,8 +8,9 @@ import { Owned, Selector, Wanted } from './workload.tsx';
 import { WORDS } from './workloads/text.ts';
 
 export const replicaSet: KindPage = {
-  about:
+  about: phrase(
     'Keeps so many pods of one template: it counts those that match its selector, makes what is missing, deletes what is too much.',
+  ),
   Body,
 };
 

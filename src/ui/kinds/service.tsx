@@ -1,4 +1,5 @@
 import type { EndpointSlice, Service } from '../../engine/api/generated/types.ts';
+import { phrase } from '../../words/spoken.ts';
 import styles from '../panels/inspector/object/object.module.css';
 import { Chips, ComponentLink, Facts, Note, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
@@ -13,8 +14,9 @@ import { EndpointTable } from './endpointslice.tsx';
 import type { KindPage } from './kind.ts';
 
 export const service: KindPage = {
-  about:
+  about: phrase(
     'One name and one virtual address for a changing set of pods. No process listens there: rules on every node lead connections to a pod.',
+  ),
   Body,
 };
 

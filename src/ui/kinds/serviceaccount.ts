@@ -1,5 +1,6 @@
+import { phrase } from '../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
 
 export const serviceAccount: KindPage = {
-  about: 'Who a pod is when it talks to the API server.',
+  about: phrase('Who a pod is when it talks to the API server.'),
 };

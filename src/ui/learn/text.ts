@@ -1,5 +1,7 @@
+import { spoken } from '../../words/spoken.ts';
+
 /** What the pages of Learn say. */
-export const TEXT = {
+export const TEXT = spoken('learn', {
   product: 'Orrery',
   learn: 'Learn',
   freePlay: 'Free play',
@@ -64,4 +66,4 @@ export const TEXT = {
     open: 'Open one',
     write: 'Write your own',
   },
-} as const;
+} as const);

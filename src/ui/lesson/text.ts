@@ -1,9 +1,10 @@
 import type { Setback } from '../../lessons/results.ts';
+import { spoken } from '../../words/spoken.ts';
 
 const some = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 
 /** What is said around a lesson. */
-export const TEXT = {
+export const TEXT = spoken('lesson', {
   noCluster: 'there is no cluster',
   setback: (stop: string, line: number | undefined, { why, what, found }: Setback) => {
     const where = `The stop “${stop}”${line === undefined ? '' : ` (line ${line})`}`;
@@ -114,4 +115,4 @@ export const TEXT = {
     step: (place: number) => `Step ${place}`,
     say: 'Say here what was seen.',
   },
-} as const;
+} as const);

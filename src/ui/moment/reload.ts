@@ -12,7 +12,7 @@ export function momentBeforeReload(): string | undefined {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   if (navigation?.type !== 'reload' && navigation?.type !== 'back_forward') return undefined;
   const [address, moment] = storage()?.getItem(KEY)?.split('\n') ?? [];
-  return address === location.href ? moment : undefined;
+  return address === addressNow() ? moment : undefined;
 }
 
 /** Shows that moment again, if there is one; from then on a reload brings back what is shown. */
@@ -25,7 +25,7 @@ export async function keepForReload(before: string | undefined): Promise<void> {
     try {
       // The address alone makes such a cluster again.
       if (mirror.run === 1 && moment.inputs.length === 0) storage()?.removeItem(KEY);
-      else storage()?.setItem(KEY, `${location.href}\n${JSON.stringify(moment)}`);
+      else storage()?.setItem(KEY, `${addressNow()}\n${JSON.stringify(moment)}`);
     } catch {
       if (!isWarned) say(TEXT.tooLargeForReload);
       isWarned = true;
@@ -39,6 +39,13 @@ async function bringBack(moment: string): Promise<void> {
   if (error !== undefined || missed !== undefined) return;
   past.setState({ loaded: undefined });
   say(TEXT.backAfterReload);
+}
+
+/** Another language is the same cluster. */
+function addressNow(): string {
+  const address = new URL(location.href);
+  address.searchParams.delete('lang');
+  return address.href;
 }
 
 function storage(): Storage | undefined {

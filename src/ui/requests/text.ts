@@ -1,11 +1,12 @@
 import type { Failure } from '../../engine/door.ts';
 import { listed } from '../../words/en/numbers.ts';
+import { spoken } from '../../words/spoken.ts';
 import { durationText } from '../shared/time.ts';
 
 const nameOf = (service = ''): string => service.replace(/^Service\//, '').replace(/^[^/]*\//, '');
 
 /** What is said of users, and of one request on its way. */
-export const TEXT = {
+export const TEXT = spoken('requests', {
   title: 'Users',
   kicker: 'People and programs',
   lead: 'They send requests to your Services. Each goes by the rules of the nodes that it passes, and is counted here.',
@@ -58,7 +59,7 @@ export const TEXT = {
     `Not ${endpoint}: the draw, ${drawn.toFixed(2)}, is over ${below.toFixed(2)}.`,
   allRules: (count: number) => `All ${count} rules that it met, with their text`,
   lookUp: (name: string, server: string) => `First it asked the name server ${server} for ${name}.`,
-} as const;
+} as const);
 
 /** Why a request came to nothing. */
 export function failureText(failure: Failure): string {

@@ -1,3 +1,5 @@
+import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
+
 /** One option of a page's address. */
 export interface AddressOption<T> {
   /** What it may be, as the end of "it has to be …". */
@@ -73,4 +75,10 @@ export const SEED = {
     return seed === undefined ? undefined : { seed };
   },
   inForce: ({ seed }: { readonly seed: number }): string => `${seed}`,
+};
+
+export const LANGUAGE = {
+  allowed: `one of ${Object.keys(LANGUAGES).join(', ')}`,
+  read: (lang: string): { readonly lang: LanguageCode } | undefined => (isLanguage(lang) ? { lang } : undefined),
+  inForce: ({ lang = 'en' }: { readonly lang?: LanguageCode }): string => lang,
 };

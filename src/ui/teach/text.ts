@@ -1,7 +1,9 @@
+import { spoken } from '../../words/spoken.ts';
+
 const students = (count: number): string => `${count} ${count === 1 ? 'student' : 'students'}`;
 
 /** What a teacher reads about a class. */
-export const ROOM = {
+export const ROOM = spoken('teach/room', {
   title: 'Teach a class',
   close: 'Close',
   intro:
@@ -35,10 +37,10 @@ export const ROOM = {
   following: (count: number) => `${students(count)} in the class`,
   students,
   trouble: 'Class not connected',
-} as const;
+} as const);
 
 /** What a student reads. */
-export const STUDENT = {
+export const STUDENT = spoken('teach/student', {
   title: 'Class',
   states: {
     calling: 'Joining the class…',
@@ -60,9 +62,9 @@ export const STUDENT = {
   terminal: "Your teacher's terminal",
   details: 'Details',
   close: 'Close',
-} as const;
+} as const);
 
-export const POLL = {
+export const POLL = spoken('teach/poll', {
   question: 'Question',
   right: 'Right answer',
   yours: 'Your answer',
@@ -71,10 +73,10 @@ export const POLL = {
   choose: 'What do you think? Nobody sees who chose what.',
   chosen: 'You can change your mind until your teacher goes on.',
   share: (count: number, all: number) => `${Math.round((100 * count) / all)} % (${count})`,
-} as const;
+} as const);
 
 /** The teacher's second window. */
-export const NOTES = {
+export const NOTES = spoken('teach/notes', {
   title: 'Speaker notes',
   seen: 'What the class sees',
   notes: 'Notes',
@@ -87,4 +89,4 @@ export const NOTES = {
   restart: (elapsed: string) => `${elapsed} since the start. Click to set it back.`,
   gone: 'The stage is not presenting. Press P in its window.',
   blocked: 'The browser has blocked the window with your notes. Allow pop-ups for this page, and press N again.',
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What presenting mode says. */
-export const TEXT = {
+export const TEXT = spoken('app/presenter', {
   title: 'Orrery, presenting',
   tools: 'Presenting',
   blank: 'The screen is blank, and time stands still. Press any key to go on.',
@@ -29,4 +31,4 @@ export const TEXT = {
     fullScreen: 'Full screen',
     leave: 'Leave',
   },
-} as const;
+} as const);

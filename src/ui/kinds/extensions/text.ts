@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the panels of definitions, custom resources and APIServices say. */
-export const TEXT = {
+export const TEXT = spoken('kinds/extensions', {
   about: {
     definition:
       'Adds a kind to the API. Its objects are checked against a schema and stored, but nothing acts on them until an operator watches them.',
@@ -23,4 +25,4 @@ export const TEXT = {
   definedBy: 'Defined by',
   servedBy: 'Served by',
   itself: 'the API server itself',
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the panels of claims, volumes and classes say. */
-export const TEXT = {
+export const TEXT = spoken('kinds/storage', {
   about: {
     claim:
       'A request for storage that outlives pods. It is bound to one PersistentVolume, and pods mount it by its name.',
@@ -55,4 +57,4 @@ export const TEXT = {
   outlives: 'outlives the pod',
   goesWithPod: 'goes with the pod',
   staysOnNode: 'stays on the node',
-} as const;
+} as const);

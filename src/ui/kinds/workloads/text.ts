@@ -1,9 +1,10 @@
 import type { Proposal, Scaling } from '../../../engine/api/autoscalers.ts';
+import { spoken } from '../../../words/spoken.ts';
 
 const pods = (n: number): string => `${n} ${n === 1 ? 'pod' : 'pods'}`;
 
 /** What the panels of StatefulSets, Jobs, CronJobs and autoscalers say. */
-export const WORDS = {
+export const WORDS = spoken('kinds/workloads', {
   aboutStatefulSet:
     'Pods with fixed names, each with its own storage. A pod is replaced only when the one with its name is gone for certain.',
   aboutJob: 'Runs pods until enough of them have succeeded. One that fails is tried again, up to a limit.',
@@ -86,4 +87,4 @@ export const WORDS = {
   },
   result: ({ current, desired }: Scaling) =>
     current === desired ? `It keeps ${pods(current)}.` : `It scales from ${current} to ${pods(desired)}.`,
-} as const;
+} as const);

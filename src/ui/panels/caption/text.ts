@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What is said of what happens at a fixed speed. */
-export const TEXT = {
+export const TEXT = spoken('caption', {
   caption: 'What just happened',
   skipped: (text: string) => `${text} skipped`,
-} as const;
+} as const);

@@ -1,7 +1,8 @@
+import { spoken } from '../../../words/spoken.ts';
 import type { Unreadable } from './decode-text.ts';
 
 /** What the editor says. */
-export const TEXT = {
+export const TEXT = spoken('editor', {
   manifest: 'Manifest',
   placeholder: 'Paste a manifest, drop a file, or take an example.',
   apply: 'Apply',
@@ -31,4 +32,4 @@ export const TEXT = {
   },
   dropHere: 'Drop manifests to open them',
   documentation: 'Documentation',
-} as const;
+} as const);

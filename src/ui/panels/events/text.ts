@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the list of Events says. */
-export const TEXT = {
+export const TEXT = spoken('events', {
   events: 'Events',
   lastSeen: 'Last seen',
   type: 'Type',
@@ -13,4 +15,4 @@ export const TEXT = {
   none: 'No Events yet.',
   noMatch: 'No Event matches.',
   more: (count: number) => `${count} older Events are not shown.`,
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the guide says around its lesson. */
-export const TEXT = {
+export const TEXT = spoken('guide', {
   close: 'Hide the guide',
   steps: 'Steps of the guide',
   told: 'What was told',
@@ -18,4 +20,4 @@ export const TEXT = {
   breakMoreWhy: 'The scheduler, the API server, a kubelet: each is missed in its own way.',
   again: 'Start the guide again',
   againWhy: 'With a fresh cluster.',
-} as const;
+} as const);

@@ -1,7 +1,8 @@
 import type { HealthLine } from '../../../engine/door.ts';
+import { spoken } from '../../../words/spoken.ts';
 
 /** What the panel on the cluster's health says. */
-export const TEXT = {
+export const TEXT = spoken('health', {
   apps: 'Your apps',
   appsWork: 'Apps work',
   allApps: (count: number) =>
@@ -13,4 +14,4 @@ export const TEXT = {
   last: (ago: string) => `Last seen working ${ago} ago.`,
   states: { works: 'works', degraded: 'degraded', stopped: 'stopped' } satisfies Record<HealthLine['state'], string>,
   note: 'From what the parts themselves have seen: answers, renewals and health checks.',
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the inspector says of etcd. */
-export const ETCD = {
+export const ETCD = spoken('inspector/etcd', {
   thisMember: 'This member',
   leader: 'Follows',
   vote: 'Voted for in this term',
@@ -65,4 +67,4 @@ export const ETCD = {
     `${voters} voters survive no more failures than ${voters - 1}, and more of them have to agree on each write. Split in two halves, neither can write.`,
   indexNote:
     'Revisions count changes of keys. The log also has elections, members and failed compares: its index runs ahead.',
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the inspector says. */
-export const TEXT = {
+export const TEXT = spoken('inspector', {
   nothingTitle: 'Nothing selected',
   nothing:
     'Select a part of the diagram, a pod, a message, or one of the objects below to see what it is and what it does.',
@@ -306,4 +308,4 @@ export const TEXT = {
     user: 'what you did',
     signal: 'signal',
   },
-} as const;
+} as const);

@@ -1,7 +1,8 @@
 import type { Traffic } from '../../../engine/door.ts';
+import { spoken } from '../../../words/spoken.ts';
 
 /** What the list of messages says. */
-export const TEXT = {
+export const TEXT = spoken('messages', {
   help: 'Messages, newest last. Up and down arrow keys select.',
   component: 'Component',
   all: 'All components',
@@ -24,4 +25,4 @@ export const TEXT = {
     user: 'You',
     signal: 'Signals',
   } satisfies Record<Traffic, string>,
-} as const;
+} as const);

@@ -1,4 +1,6 @@
-export const TEXT = {
+import { spoken } from '../../../words/spoken.ts';
+
+export const TEXT = spoken('terminal', {
   terminal: (id: string) => `Terminal ${id}`,
   terminals: 'Terminals',
   output: 'What the terminal has shown',
@@ -9,7 +11,8 @@ export const TEXT = {
   stopHint: 'Stop what runs',
   help: 'Tab completes a word. On an empty line, or after Escape, it leaves the terminal.',
   more: (count: number) => `and ${count} more`,
-  tooLong: (megabytes: string) => `Nothing was pasted: the text has ${megabytes} MB, and the terminal takes 1 MB at a time.`,
+  tooLong: (megabytes: string) =>
+    `Nothing was pasted: the text has ${megabytes} MB, and the terminal takes 1 MB at a time.`,
   run: 'Run in the terminal',
   runLine: (line: string) => `Run in the terminal: ${line}`,
   editing: (path: string) => `Editing ${path}`,
@@ -18,4 +21,4 @@ export const TEXT = {
   discard: 'Close without saving',
   wantsDownload: (url: string) => `The command waits for ${url}`,
   download: 'Fetch it',
-} as const;
+} as const);

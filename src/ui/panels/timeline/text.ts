@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the timeline says. */
-export const TEXT = {
+export const TEXT = spoken('timeline', {
   timeline: 'Timeline',
   lanesOf: 'Messages by component',
   more: 'Show the messages of each component over time',
@@ -32,4 +34,4 @@ export const TEXT = {
   spokenMark: (text: string, at: string) => `${text.replace(/\.$/, '')}, ${at}`,
   markHint: 'Press to see what this caused',
   spoken: (label: string, from: string, to: string, at: string) => `${label}, from ${from} to ${to}, ${at}`,
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../words/spoken.ts';
+
 /** What the tab of traces says. */
-export const TEXT = {
+export const TEXT = spoken('trace', {
   none: 'Select a pod, any other object or a message: its trace shows who spent how long on it.',
   wait: 'Following the causes…',
   tooOld: 'Nothing is known of this any more: its messages are older than the kept history.',
@@ -19,4 +21,4 @@ export const TEXT = {
   took: (text: string) => `took ${text}`,
   help: 'Spans of the trace. Up and down arrow keys go from span to span, Enter shows the message, plus and minus zoom, left and right move in time, 0 shows all of it.',
   kinds: { act: 'act', request: 'request', serve: 'work on a request', message: 'message', wait: 'wait' },
-} as const;
+} as const);

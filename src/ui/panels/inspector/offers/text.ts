@@ -1,5 +1,7 @@
+import { spoken } from '../../../../words/spoken.ts';
+
 /** What can be done with an object, in plain words. */
-export const OFFERS = {
+export const OFFERS = spoken('inspector/offers', {
   title: 'What you can do',
   delete: 'Delete',
   deletesPods: 'its pods go too',
@@ -31,4 +33,4 @@ export const OFFERS = {
   copies: 'Copies',
   image: 'Set image',
   imageOf: (container: string) => `Image of ${container}`,
-} as const;
+} as const);

@@ -1,5 +1,7 @@
+import { spoken } from '../../../../words/spoken.ts';
+
 /** What the inspector says of preemption. */
-export const TEXT = {
+export const TEXT = spoken('inspector/preemption', {
   title: 'Preemption',
   madeRoom: (priority: number, node: string) =>
     `No node had room for this pod of priority ${priority}, so the scheduler made room on ${node}.`,
@@ -12,4 +14,4 @@ export const TEXT = {
   rule: 'It picks the node with the fewest broken budgets, then the lowest priorities, the fewest victims, and the youngest.',
   gaveWay: 'The scheduler deleted this pod to make room for one of higher priority.',
   for: 'Had to go for',
-} as const;
+} as const);

@@ -1,0 +1,33 @@
+import { isLanguage, type LanguageCode } from '../../words/languages.ts';
+import { loadFile } from './load-file.ts';
+
+const KEY = 'orrery.language';
+
+/** The one that the address names, which is remembered; else the one from last time. */
+export function wantedLanguage(): LanguageCode {
+  let code = new URLSearchParams(location.search).get('lang');
+  try {
+    if (isLanguage(code)) localStorage.setItem(KEY, code);
+    else code = localStorage.getItem(KEY);
+  } catch {
+    // Where nothing can be stored, the address alone decides.
+  }
+  return isLanguage(code) ? code : 'en';
+}
+
+/** Brings a language's words from Orrery's folder; when they do not come, the page stays English. */
+export async function loadLanguage(code: LanguageCode, home: string): Promise<void> {
+  if (code === 'en') return;
+  document.documentElement.lang = await loadFile(`${home}languages/${code}.js`).then(
+    () => code,
+    () => 'en',
+  );
+}
+
+/** Loads the page again in another language. */
+export function chooseLanguage(code: string): void {
+  const address = new URL(location.href);
+  address.searchParams.set('lang', code);
+  history.replaceState(null, '', address);
+  location.reload();
+}
