@@ -87,7 +87,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
       ready: all.length,
       wanted: app.wanted,
       services,
-      ...(updated < all.length && { updated }),
+      ...(sets.length > 0 && updated < all.length && { updated }),
     };
   },
   rules: ({ list }, scene) => {

@@ -160,7 +160,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
         >
           <ViewportPortal>
             <EdgeLayer layout={layout} recedes={told !== undefined} words={words} />
-            <StrandLayer layout={layout} />
+            <StrandLayer layout={layout} words={words} />
             <FaultLayer layout={layout} />
             <TrailLayer layout={layout} />
             {hasHands && !isDrawing && <Scissors layout={layout} />}

@@ -17,6 +17,7 @@ const CELLS: Readonly<Record<Measures['type'], Cells>> = {
   large: [
     ['named', 212, 44],
     ['short', 122, 30],
+    ['short', 84, 30],
     ['tag', 58, 22],
     ['dots', 16, 16],
     ['dots', 11, 11],
@@ -24,6 +25,7 @@ const CELLS: Readonly<Record<Measures['type'], Cells>> = {
   small: [
     ['named', 190, 38],
     ['short', 104, 26],
+    ['short', 70, 26],
     ['tag', 46, 19],
     ['dots', 14, 14],
     ['dots', 10, 10],

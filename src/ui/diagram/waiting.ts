@@ -12,7 +12,7 @@ const SIZES = {
 const COUNTS = 170;
 const NAME = 104;
 /** In a narrower view there is no room for the count. */
-const WITH_COUNTS = 600;
+export const WITH_COUNTS = 600;
 
 export interface Waiting {
   readonly places: readonly Part[];

@@ -83,7 +83,7 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
   const cards = {
     ...placed.cards,
     users,
-    ...(placed.more > 0 && { 'more-services': rowRect({ ...rows.get('last')!, height: 18 }, wide(view, measures)) }),
+    ...(placed.more > 0 && { 'more-services': rowRect({ ...rows.get('last')!, height: 16 }, wide(view, measures)) }),
     'system-services': own,
     ...notesIn(grid, rows, structure, upper.hasMachines),
   };

@@ -88,12 +88,12 @@ export const SMALL: Measures = {
   part: { least: 32, wanted: 32, most: 32 },
   bar: 32,
   gutters: {
-    open: { least: 114, wanted: 150, most: 190 },
+    open: { least: 120, wanted: 150, most: 190 },
     closed: { least: 16, wanted: 26, most: 40 },
     bottom: { least: 12, wanted: 16, most: 24 },
   },
   gridGutters: {
-    open: { least: 114, wanted: 118, most: 140 },
+    open: { least: 120, wanted: 120, most: 140 },
     closed: { least: 16, wanted: 22, most: 40 },
     bottom: { least: 12, wanted: 16, most: 24 },
   },

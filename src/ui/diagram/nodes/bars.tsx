@@ -14,6 +14,7 @@ import { Part } from '../Part.tsx';
 import { isSystemPodKey } from '../pod-status.ts';
 import { useTold } from '../telling.ts';
 import { TEXT } from '../text.ts';
+import { WITH_COUNTS } from '../waiting.ts';
 import styles from './bars.module.css';
 import card from './card.module.css';
 import { fitting } from './fitting.ts';
@@ -43,7 +44,7 @@ export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodePr
           {isAlone && !isDown && does === TEXT.apiserverIs ? <Passing room={width / 2 - 160} otherwise={says} /> : says}
         </span>
       )}
-      {isAlone && !isDown && <Counts />}
+      {isAlone && !isDown && <Counts isNarrow={width < WITH_COUNTS} />}
     </Part>
   );
 });
@@ -62,8 +63,9 @@ function Passing({ room, otherwise }: { readonly room: number; readonly otherwis
 }
 
 /** What it has written down of what the user asked for, in one line. */
-function Counts() {
+function Counts({ isNarrow }: { readonly isNarrow: boolean }) {
   const text = useMirror('now', countsText);
+  if (isNarrow && mirror.unboundPods().length > 0) return null;
   return <span className={styles.last}>{text}</span>;
 }
 

@@ -20,7 +20,13 @@ export const useEnds = (): readonly End[] =>
   JSON.parse(useMirror('users', () => JSON.stringify(endsOf(mainUsers(mirror.users))))) as End[];
 
 /** The ways of requests. A press on one follows its newest request; the keyboard has the keys of the Users for that. */
-export const StrandLayer = memo(function StrandLayer({ layout }: { readonly layout: Layout }) {
+export const StrandLayer = memo(function StrandLayer({
+  layout,
+  words,
+}: {
+  readonly layout: Layout;
+  readonly words: Rect | undefined;
+}) {
   const ends = useEnds();
   const entry = useMirror('users', () => entryOf(mainUsers(mirror.users)));
   const role = useRole('users');
@@ -31,7 +37,7 @@ export const StrandLayer = memo(function StrandLayer({ layout }: { readonly layo
   if (strands.length === 0) return null;
   const { width, height } = layout;
   const tab = tabOf(layout, entry);
-  const holes = [{ x: 0, y: 0, width, height }, ...inTheWay(layout, entry)];
+  const holes = [{ x: 0, y: 0, width, height }, ...inTheWay(layout, entry), ...(words ? [words] : [])];
   return (
     <div className={styles.layer} data-role={role} aria-hidden="true">
       <svg width={width} height={height} aria-hidden="true">
