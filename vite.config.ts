@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
+import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
@@ -61,8 +62,7 @@ export default defineConfig(({ command }) => ({
     withoutCors(),
     offlineFiles(),
   ],
-  // One script that also a sandboxed frame can start.
-  worker: { format: 'iife' },
+  worker: ENGINE_SCRIPTS,
   build: {
     // A font or a script inside a data: address is what the policy above refuses.
     assetsInlineLimit: 0,

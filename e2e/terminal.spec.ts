@@ -1,33 +1,98 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
 
-test('what is typed is answered as by kubectl, runs while time goes on, and stops with Ctrl-C', async ({ page }) => {
-  await page.goto('index.html?seed=1');
+async function openTerminal(page: Page, options = '') {
+  const complaints: string[] = [];
+  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+  page.on('pageerror', (error) => complaints.push(error.message));
+  await page.goto(`index.html?seed=1${options}`);
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  const line = page.getByLabel('Terminal 1: Command line');
+  const line = page.getByLabel('Command line');
   const log = page.getByRole('log', { name: 'What the terminal has shown' });
-  const run = async (command: string): Promise<void> => {
+  const run = async (command: string, answer: string): Promise<void> => {
     await line.fill(command);
     await line.press('Enter');
+    await expect(log).toContainText(answer, { timeout: 30_000 });
   };
-  await run('kubectl get nodes -o name');
-  await expect(log).toContainText('node/kind-worker3');
-  await run('kubectl create deployment shop --image=nginx --replicas=2');
-  await expect(log).toContainText('deployment.apps/shop created');
-  await run('kubectl rollout status deployment shop');
-  await expect(log).toContainText('deployment "shop" successfully rolled out', { timeout: 30_000 });
-  await run('kubectl get pods -w');
+  const paste = (text: string, times: number): Promise<void> =>
+    line.evaluate(
+      (input, pasted) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text', pasted.text.repeat(pasted.times));
+        input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+      },
+      { text, times },
+    );
+  return { line, log, run, paste, complaints, screen: page.locator('.xterm-rows') };
+}
+
+test('what is typed is answered, completed and edited, in two terminals', async ({ page }) => {
+  const { line, log, run, screen, complaints } = await openTerminal(page);
+  await run('kubectl create configmap shop', 'configmap/shop created');
+  await expect(screen).toContainText('configmap/shop created');
+  await page.locator('.xterm').dblclick({ position: { x: 30, y: 8 } });
+  await page.keyboard.type('kubectl get cm sh');
+  await line.press('Tab');
+  await expect(screen).toContainText('$ kubectl get cm shop');
+  await line.press('ArrowUp');
+  await expect(line).toHaveValue('kubectl create configmap shop');
+  await run('kubectl get cm -w', 'DATA');
+
+  await page.getByRole('button', { name: 'Another terminal' }).click();
+  await line.fill('kubectl edit cm shop');
+  await line.press('Enter');
+  await page.locator('.cm-content').press('Control+End');
+  await page.keyboard.insertText('data: {a: b}');
+  await page.keyboard.press('Control+Enter');
+  await expect(log).toContainText('configmap/shop edited');
+  await expect(line).toBeFocused();
+
+  await page.getByRole('button', { name: 'Terminal 1' }).click();
+  await expect(log).toContainText(/shop +1 /);
   await line.press('Control+c');
   await expect(log).toContainText('^C');
-
-  await line.pressSequentially('kubectl get deployment sh');
-  await line.press('Tab');
-  await expect(line).toHaveValue('kubectl get deployment shop ');
-  await line.fill('');
-  await line.press('ArrowUp');
-  await expect(line).toHaveValue('kubectl get pods -w');
-  await line.fill('');
+  expect(complaints).toEqual([]);
   expect(await findings(page, 'section[aria-label="Terminal"]')).toEqual([]);
   await line.press('Tab');
   await expect(line).not.toBeFocused();
+});
+
+test('an address is fetched once, and the past shows what it showed', async ({ page }) => {
+  const url = 'https://files.invalid/map.yaml';
+  let fetched = 0;
+  await page.context().route(url, (route) => {
+    fetched++;
+    const body = '{apiVersion: v1, kind: ConfigMap, metadata: {name: far}}';
+    return route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } });
+  });
+  const { log, run } = await openTerminal(page);
+  await run(`kubectl apply -f ${url}`, 'configmap/far created');
+  await expect(log).toContainText(`Your browser fetches ${url}`);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('slider').press('Home');
+  await expect(log).not.toContainText('created');
+  await page.getByRole('slider').press('End');
+  await expect(log).toContainText('configmap/far created');
+  expect(fetched).toBe(1);
+});
+
+test('huge pastes and endless loops leave the page alive, also without a worker', async ({ page }) => {
+  const { line, log, run, paste, screen } = await openTerminal(page, '&engine=page');
+  await paste('echo 1234\n', 1_000_000);
+  await expect(screen).toContainText('Nothing was pasted: the text has 10.0 MB');
+  await paste('echo $((6 * 7))\n', 50_000);
+  await expect(log).toContainText('42');
+  await line.press('Control+c');
+  await run('while true; do kubectl version --client; done', 'Client Version');
+  await line.press('Control+c');
+  await run('seq 300000 > big; cat big; echo "o"ver', 'over');
+});
+
+test('the line that a button shows runs with one click', async ({ page }) => {
+  await page.goto('index.html?seed=1');
+  await page.locator('.react-flow').getByText('kind-worker2', { exact: true }).click();
+  await page.getByRole('button', { name: 'Run in the terminal: kubectl cordon kind-worker2' }).click();
+  await expect(page.getByRole('log', { name: 'What the terminal has shown' })).toContainText(
+    'node/kind-worker2 cordoned',
+  );
 });

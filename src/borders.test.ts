@@ -219,7 +219,8 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
     if (target === 'words/en/faults' && file === 'worker/digest.ts') return undefined;
     if (isIn(target, 'words')) return 'the worker says facts, the page sentences';
     if (!isIn(target, 'engine')) return 'the worker does not know ui';
-    return isType || target === 'engine/cluster'
+    // The terminal is a script of its own, loaded when it is needed.
+    return isType || target === 'engine/cluster' || target === 'engine/terminal'
       ? undefined
       : 'the only door of the worker into the engine is engine/cluster';
   }

@@ -50,7 +50,7 @@ import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import type { Body, Message } from './kernel/types.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './kubectl/state.ts';
 import { hasLaptop, laptopPart } from './laptop/part.ts';
-import { viewTerminal } from './laptop/screen.ts';
+import { isAtWork, viewTerminal } from './laptop/screen.ts';
 import type { Connect } from './network/messages.ts';
 import { FrameBuilder } from './observing/frames.ts';
 import { lightBody } from './observing/light-body.ts';
@@ -225,6 +225,7 @@ export class SimulatedCluster implements Stage {
 
   /** What the last word of a line may become at a terminal. */
   completions(terminal: string, line: string): readonly string[] {
+    if (!hasLaptop()) return [];
     const part = laptopPart();
     return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site.list);
   }
@@ -326,10 +327,8 @@ export class SimulatedCluster implements Stage {
   get isTypedIn(): boolean {
     const last = this.kernel.log.acts.at(-1);
     if (last?.body.type === 'typed' && last.dueAt >= this.now) return true;
-    const { terminals } = this.kubectl().laptop ?? {};
-    return (
-      terminals !== undefined && [...terminals.values()].some((one) => one.waitsFor === 'nothing' && !one.isClosed)
-    );
+    const { laptop } = this.kubectl();
+    return laptop !== undefined && isAtWork(laptop);
   }
 
   /** What users have seen, and what of theirs is on its way; what is over since that time is in it too. */
@@ -539,7 +538,7 @@ export class SimulatedCluster implements Stage {
   private delivered(message: Message): void {
     followGroupChange(this.kernel, message);
     if (message.body.type === 'connect') this.asking().take(message as Message<Connect>);
-    if (message.body.type === 'errand') laptopPart().runErrand(this.site, message);
+    if (message.body.type === 'errand' && hasLaptop()) laptopPart().runErrand(this.site, message);
     if (this.isReliving) return;
     for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

@@ -1,5 +1,8 @@
 import { type EngineScope, openEngine } from './open.ts';
+import { allowParts } from './parts.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
+
+allowParts();
 
 // The same script serves a page in which no worker can start.
 if ('document' in self) {

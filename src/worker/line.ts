@@ -30,7 +30,7 @@ export interface LineListeners {
 const WAYS: readonly Way[] = [
   inWorker(() => engineUrl),
   // A frame that may only run scripts belongs to no origin, and starts no worker but its own words.
-  inWorker(() => URL.createObjectURL(new Blob([`importScripts(${JSON.stringify(engineUrl)})`]))),
+  inWorker(() => URL.createObjectURL(new Blob([`importScripts(self.engineUrl = ${JSON.stringify(engineUrl)})`]))),
   inPage,
 ];
 

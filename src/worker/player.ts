@@ -6,6 +6,8 @@ import { type StoryPart, Storyteller } from './storyteller.ts';
 
 /** How far a step looks for the next visible message. */
 const STEP_LIMIT_MS = 600_000;
+/** A command waits so long for the look ahead, and then goes on beside it: a loop has no end to look at. */
+const COMMAND_WAITS_MS = 300;
 
 /** How virtual time goes on: beat by beat, at a speed, or in steps. */
 export class Player {
@@ -14,6 +16,8 @@ export class Player {
   isVisited: () => boolean = () => false;
   readonly story: Storyteller;
   private speed: Speed = 'story';
+  /** For how long a command has stood still because its story is not known yet. */
+  private lookedMs = 0;
   /** While a step is made: where it began. */
   private steppedFrom: number | undefined;
 
@@ -71,8 +75,12 @@ export class Player {
 
   /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */
   advance(history: History, realMs: number, stop: () => boolean): void {
-    if (this.story.isBusy) this.story.advance(history, realMs, stop);
-    else {
+    const { story } = this;
+    const wasBusy = story.isBusy;
+    this.lookedMs =
+      wasBusy && !story.isMoving && this.playing && history.cluster.isTypedIn ? this.lookedMs + realMs : 0;
+    if (wasBusy) story.advance(history, realMs, stop);
+    if (!wasBusy || (this.lookedMs > COMMAND_WAITS_MS && !story.isMoving)) {
       history.advanceTo(history.cluster.now + realMs * (this.speed === 'story' ? 1 : this.speed), stop);
       if (this.speed === 'story') this.story.keepUp(history.cluster.now);
     }

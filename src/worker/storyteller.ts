@@ -202,6 +202,11 @@ export class Storyteller {
     return this.isLooking || (this.motion !== undefined && !this.isHeld) || this.canGoOn;
   }
 
+  /** Whether a beat is under way. */
+  get isMoving(): boolean {
+    return this.motion !== undefined;
+  }
+
   /** Whether nothing is left to tell. */
   get isTold(): boolean {
     return this.line === undefined || (this.line.isWhole && this.place >= this.line.beats.length - 1);

@@ -56,6 +56,13 @@ export function viewTerminal(laptop: Laptop | undefined, id: string, since: numb
   };
 }
 
+/** Whether a command runs, at a terminal or in the background, or a pasted one is next. */
+export const isAtWork = ({ shells, terminals }: Laptop): boolean =>
+  [...shells.keys()].some((id) => {
+    const terminal = terminals.get(id);
+    return terminal === undefined || terminal.waitsFor === 'nothing' || terminal.typed.includes('\n');
+  });
+
 /** `read` and its like; a shell that only takes a breath between pasted lines has them waiting. */
 const isReading = ({ shells, terminals }: Laptop, id: string): boolean =>
   shells.get(id)?.state.pending?.wait.for === 'line' && !terminals.get(id)?.typed.includes('\n');

@@ -35,6 +35,7 @@ interface Cluster extends Store, Asked {
   readonly kernel: Kernel;
   readonly now: number;
   readonly settled: boolean;
+  readonly isTypedIn: boolean;
   readonly faults: readonly ActiveFault[];
   readonly nextDeedAt: number | undefined;
   store(): { readonly revision: number } | undefined;
@@ -159,7 +160,8 @@ export class Look {
       return undefined;
     }
     this.askAgainAt = now + ASK_AGAIN_MS;
-    if (cluster.settled) return 'settled';
+    // A loop at a terminal may ask for ever.
+    if (cluster.settled || cluster.isTypedIn) return 'settled';
     if (!this.isOnlyTryingAgain()) return undefined;
     return this.teller.hasFailures ? 'retries' : 'settled';
   }

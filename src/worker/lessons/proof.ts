@@ -1,4 +1,5 @@
-import { createCluster, loadTerminal, type SimulatedCluster } from '../../engine/cluster.ts';
+import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
+import { loadTerminal } from '../../engine/terminal.ts';
 import { type Control, filled, type Goal, type Lesson, type Names, type Stop, startOf } from '../../lessons/lesson.ts';
 import { type Cue, type Leg, LessonError } from '../../lessons/results.ts';
 import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
