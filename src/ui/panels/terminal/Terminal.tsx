@@ -29,7 +29,11 @@ export function Terminal({ marked }: TerminalProps) {
     <div className={styles.panel}>
       <div className={styles.main}>
         <Suspense>
-          {editor ? <FileEditor terminal={current} {...editor} /> : <Session key={current} id={current} marked={marked} />}
+          {editor ? (
+            <FileEditor terminal={current} {...editor} />
+          ) : (
+            <Session key={current} id={current} marked={marked} />
+          )}
         </Suspense>
         <Download />
       </div>
@@ -98,7 +102,7 @@ function Transcript() {
   );
 }
 
-/** What the reader has typed is fetched at once; what a link or a saved run waits for, only when they say so. */
+/** What the reader has typed is fetched at once; what a link or a saved run waits for, only when they say so or type on. */
 function Download() {
   const waiting = useStore(terminals, ({ shown }) => (shown?.download === undefined ? undefined : shown));
   const isOwn = useStore(terminals, (state) => state.isOwn);
@@ -123,7 +127,14 @@ function Bar() {
     <nav className={styles.bar} aria-label={TEXT.terminals}>
       {ids.length > 1 &&
         ids.map((id) => (
-          <Button key={id} small look="plain" label={TEXT.terminal(id)} aria-pressed={id === current} onClick={() => showTerminal(id)}>
+          <Button
+            key={id}
+            small
+            look="plain"
+            label={TEXT.terminal(id)}
+            aria-pressed={id === current}
+            onClick={() => showTerminal(id)}
+          >
             {id}
           </Button>
         ))}

@@ -34,13 +34,14 @@ export async function act(input: Input): Promise<void> {
   const done = attempt(input);
   if (!playback.getState().playing) cluster().play();
   await done;
+  ownEpoch = mirror.epoch;
+  terminals.setState({ isOwn: true });
   read();
 }
 
 /** Types at the current terminal: lines end with a line feed, and Ctrl-C is `\x03`. */
 export function type(text: string): void {
   const { current: terminal, size } = terminals.getState();
-  ownEpoch = mirror.epoch;
   void act({ act: 'type', terminal, text, ...(size && { size }) });
 }
 
