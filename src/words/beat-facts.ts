@@ -1,9 +1,10 @@
+import type { CloudBeatFacts } from './cloud-facts.ts';
 import type { Fact, FaultValues, OneOf } from './facts.ts';
 import type { MilestoneFacts } from './milestone-facts.ts';
 import type { WorkloadBeatFacts } from './workload-facts.ts';
 
 /** What a beat of a story may say. Names are those of the cluster; who acts is a process with its machine, `kubelet@kind-worker`. */
-export interface BeatFacts extends WishFacts, MilestoneFacts, WorkloadBeatFacts, PodFacts, RequestFacts, ClusterFacts {}
+export interface BeatFacts extends WishFacts, MilestoneFacts, WorkloadBeatFacts, CloudBeatFacts, PodFacts, RequestFacts, ClusterFacts {}
 
 export type BeatFact = OneOf<BeatFacts>;
 

@@ -40,3 +40,28 @@ export interface CloudMessageFacts {
   'health-told': { node: string; isHealthy: boolean };
   'backend-changed': { service: string; node: string; isHealthy: boolean };
 }
+
+interface OfNodes {
+  nodes: readonly string[];
+}
+
+/** Beats of the cloud and its controllers. */
+export interface CloudBeatFacts {
+  'address-wanted': { service: string; hasCloud: boolean };
+  'balancer-ordered': { service: string; isChange: boolean };
+  'balancer-built': { address: string };
+  /** With what came of the health checks of nodes that had none before. */
+  'address-published': { address: string; healthy: number; unhealthy: number };
+  'backends-checked': { passing: readonly string[]; failing: readonly string[] };
+  'balancer-updated': { service: string };
+  'balancer-cancelled': { service: string };
+  'balancer-deleted': { service: string; isGone: boolean };
+  'cloud-says-no': { action: CloudDeed; error: string };
+  'machines-gone': OfNodes;
+  'pods-collected': { node: string };
+  'machines-off': OfNodes;
+  'nodes-uninitialized': OfNodes;
+  'nodes-initialized': OfNodes;
+  'routes-missing': OfNodes;
+  'routes-made': OfNodes;
+}

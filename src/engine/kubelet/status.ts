@@ -372,6 +372,8 @@ function patchAddresses(
   base: readonly { ip: string }[] | undefined,
   wanted: readonly { ip: string }[] | undefined,
 ): void {
+  // The API server would put the address back from a list that stays.
+  if (field === 'podIPs' && patch.podIP === null) patch.podIPs = null;
   if (wanted === undefined || deepEqual(base, wanted)) return;
   patch[`$setElementOrder/${field}`] = wanted;
   const gone = base?.filter(({ ip }) => !wanted.some((one) => one.ip === ip)) ?? [];

@@ -1,13 +1,16 @@
+import { errorPage } from '../ingress-nginx/routes.ts';
 import type { Errands, HttpReply } from '../laptop/errands.ts';
-import { statusLine } from '../laptop/http.ts';
 import type { MachineConfig } from '../machine/messages.ts';
+import { isPublic } from '../packets/cloud-network.ts';
 import type { Packet } from '../packets/packet.ts';
 import { answerOf, routeAt, serverAt } from '../packets/servers.ts';
 import type { Site } from '../packets/site.ts';
 import { machineOf, openWay } from '../packets/way.ts';
 import { targetOf } from '../users/target.ts';
 
-const SOURCE_PORT = 49_152;
+/** Each request comes from another port: a load balancer chooses its node by that. */
+const FIRST_PORT = 49_152;
+const PORTS = 16_384;
 
 /** The machine of the cluster that has this name or address. */
 export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | undefined =>
@@ -24,11 +27,12 @@ export function requestFrom(
   const target = targetOf({ to: `http://${address === 'localhost' ? from : address}:${port}`, from }, site);
   if ('because' in target) return { failure: 'no-name' };
   // The laptop has no route to the addresses of pods and Services.
-  if (from === undefined && machineNamed(site, address) === undefined) return { failure: 'silence' };
+  if (from === undefined && machineNamed(site, address) === undefined && !isPublic(site.kernel, address))
+    return { failure: 'silence' };
   const packet: Packet = {
     protocol: 'tcp',
     source: target.source,
-    sourcePort: SOURCE_PORT,
+    sourcePort: FIRST_PORT + (site.kernel.delivered % PORTS),
     destination: target.destination,
     port,
   };
@@ -49,22 +53,18 @@ function connect(
   const { source, destination, port } = way.hops.at(-1)?.goes ?? packet;
   const server = serverAt(kernel, machine, destination, port);
   if (server === undefined) return { failure: 'refused' };
-  const asked = { ...page, client: source, agent: 'curl' };
+  const asked = { ...page, client: source };
   const route = isRelayed ? undefined : routeAt(kernel, machine, server, port, asked);
   if (route === undefined) {
     const answer = answerOf(kernel, machine, server, asked);
     return answer === undefined ? { failure: 'empty' } : { status: answer.status, text: answer.body };
   }
-  if ('status' in route) return errorPage(route.status);
+  if ('status' in route) return ownAnswer(route.status);
   const chosen = route.addresses[Math.floor(kernel.randomOf(`ingress-nginx@${machine}`) * route.addresses.length)];
   const [pod = '', at] = (chosen as string).split(':');
   const onward = { ...packet, source: destination, destination: pod, port: Number(at) };
   const reply = connect(site, onward, { from: machine, first: machine }, page, true);
-  return 'status' in reply ? reply : errorPage(reply.failure === 'silence' ? 504 : 502);
+  return 'status' in reply ? reply : ownAnswer(reply.failure === 'silence' ? 504 : 502);
 }
 
-function errorPage(status: number): HttpReply {
-  const title = statusLine(status);
-  const text = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>nginx</center>\n</body>\n</html>\n`;
-  return { status, text };
-}
+const ownAnswer = (status: number): HttpReply => ({ status, text: errorPage(status) });

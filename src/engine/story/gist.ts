@@ -37,12 +37,16 @@ const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
   users: 'outside',
 };
 
+/** What the story of a public address leaves out of how its pods come to answer. */
+const ON_THE_WAY: ReadonlySet<What> = new Set(['image-asked', 'address-given', 'container-started', 'rules-written']);
+
 /** Parts whose end everybody feels. */
 const LEADING: ReadonlySet<string> = new Set(['apiserver', 'etcd', 'scheduler', 'controller-manager']);
 
 /** What of the gist something belongs to; undefined when it is not worth a word there. */
 export function gistTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
   const { what, key = '', actor, by } = happening;
+  if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   switch (what) {
     case 'wish-kept':
       return key.startsWith('Service/') ? 'service' : WORKLOADS.test(key) ? 'wish' : 'objects';

@@ -53,6 +53,8 @@ export type What =
   | 'process-started'
   | 'cut-off'
   | 'refused'
+  /** The cloud is asked for something, answers, or finds a node's health changed. */
+  | 'cloud'
   // From outside.
   | 'fault'
   | 'healed'

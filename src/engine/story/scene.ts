@@ -1,6 +1,7 @@
 import type { Quorum } from '../../words/beat-facts.ts';
-import type { Deployment, Event, Pod } from '../api/generated/types.ts';
+import type { Deployment, Event, Pod, Service } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { EtcdState } from '../etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Address } from '../kernel/types.ts';
@@ -148,6 +149,18 @@ export class Scene {
     const labels = (object ?? before)?.metadata.labels;
     const [kind, namespace] = key.split('/');
     return this.services.has(kind === 'Service' ? key : `Service/${namespace}/${labels?.[SERVICE_NAME]}`);
+  }
+
+  get hasCloud(): boolean {
+    return this.kernel.machines.has(CLOUD_HOST);
+  }
+
+  /** Whether this is the story of a public address: a Service that is new in it is to get one. */
+  get isOfAddress(): boolean {
+    return (
+      this.hasCloud &&
+      [...this.services].some((key) => (this.find(key) as Service | undefined)?.spec?.type === 'LoadBalancer')
+    );
   }
 
   /** Whether a fault has hit that process itself. */

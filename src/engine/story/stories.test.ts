@@ -33,6 +33,7 @@ function check(beats: readonly Beat[], since: number): void {
 
 const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
   apply: { gist: 9, parts: 30 },
+  'public-address': { gist: 9 },
   'node-death': { gist: 12 },
   'node-death-with-users': { gist: 12 },
 };

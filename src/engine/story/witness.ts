@@ -7,6 +7,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../kernel/types.ts';
 import type { IptablesRestore } from '../machine/messages.ts';
 import type { RuleChange } from '../network/packet-filter.ts';
+import { cloudObjects } from '../observing/message-types/cloud.ts';
 import { splitPath } from '../observing/path.ts';
 import type { ContainerdState } from '../runtime/state.ts';
 import type { Happening, What } from './happening.ts';
@@ -75,6 +76,11 @@ export class Witness {
       case 'connectionLost':
       case 'connectionRefused':
         yield { ...onNode, what: 'cut-off', by: to, detail: (body as unknown as { peer: string }).peer };
+        return;
+      case 'cloudRequest':
+      case 'cloudResponse':
+      case 'backendChanged':
+        yield { ...onNode, what: 'cloud', key: cloudObjects(body).at(-1) };
         return;
       case 'raft':
         if (isFirstOfTerm(body as RaftMessage)) yield { ...onNode, what: 'etcd-led', host: hostOf(from) };

@@ -12,17 +12,33 @@ type Watch = () => () => number;
 
 const SERVICES = 1_000;
 const ENDPOINTS = 10;
-const ENV: Env = { now: 1, wallNow: 1, self: 'kube-proxy@n', host: 'n', messageId: 1, periodic: false, random: () => 0 };
+const ENV: Env = {
+  now: 1,
+  wallNow: 1,
+  self: 'kube-proxy@n',
+  host: 'n',
+  messageId: 1,
+  periodic: false,
+  random: () => 0,
+};
 
 const addressOf = (i: number): string => `10.96.${i >> 8}.${i & 255}`;
 
 const serviceOf = (i: number): Service =>
-  ({ metadata: { namespace: 'shop', name: `s${i}` }, spec: { clusterIP: addressOf(i), ports: [{ port: 80 }] } }) as Service;
+  ({
+    metadata: { namespace: 'shop', name: `s${i}`, resourceVersion: '1' },
+    spec: { clusterIP: addressOf(i), ports: [{ port: 80 }] },
+  }) as Service;
 
 const sliceOf = (i: number, count = ENDPOINTS): EndpointSlice => ({
   apiVersion: 'discovery.k8s.io/v1',
   kind: 'EndpointSlice',
-  metadata: { namespace: 'shop', name: `s${i}`, resourceVersion: String(100 - count), labels: { 'kubernetes.io/service-name': `s${i}` } },
+  metadata: {
+    namespace: 'shop',
+    name: `s${i}`,
+    resourceVersion: String(100 - count),
+    labels: { 'kubernetes.io/service-name': `s${i}` },
+  },
   addressType: 'IPv4',
   ports: [{ name: '', port: 80 }],
   endpoints: Array.from({ length: count }, (_, n) => ({ addresses: [`10.244.${4 * n + (i >> 8)}.${i & 255}`] })),
@@ -31,7 +47,12 @@ const sliceOf = (i: number, count = ENDPOINTS): EndpointSlice => ({
 /** One kube-proxy and the kernel that it writes to, fed by hand. */
 class LoneProxy {
   filter: PacketFilter | null = null;
-  private readonly state = createKubeProxy({ server: 'apiserver@cp', nodeName: 'n', nodeIP: '172.18.0.3', clusterCIDR: '10.244.0.0/16' });
+  private readonly state = createKubeProxy({
+    server: 'apiserver@cp',
+    nodeName: 'n',
+    nodeIP: '172.18.0.3',
+    clusterCIDR: '10.244.0.0/16',
+  });
   private readonly lists = {
     services: Array.from({ length: SERVICES }, (_, i) => serviceOf(i)),
     endpointslices: Array.from({ length: SERVICES }, (_, i) => sliceOf(i)),
@@ -66,7 +87,13 @@ class LoneProxy {
 
   /** The first packet of a connection to a Service, through all hooks. */
   pass(i: number): void {
-    const packet = { protocol: 'tcp', source: '10.244.99.2', sourcePort: 40_000, destination: this.lists.services[i]?.spec?.clusterIP ?? '', port: 80 } as const;
+    const packet = {
+      protocol: 'tcp',
+      source: '10.244.99.2',
+      sourcePort: 40_000,
+      destination: this.lists.services[i]?.spec?.clusterIP ?? '',
+      port: 80,
+    } as const;
     const passage = new Passage(this.host, this.filter, packet);
     passage.through('nat', 'PREROUTING');
     passage.through('filter', 'FORWARD');

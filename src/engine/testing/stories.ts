@@ -2,6 +2,7 @@ import customDefinition from '../../ui/examples/custom-definition.yaml?raw';
 import customObject from '../../ui/examples/custom-object.yaml?raw';
 import preemptionFull from '../../ui/examples/preemption-full.yaml?raw';
 import preemptionUrgent from '../../ui/examples/preemption-urgent.yaml?raw';
+import balanced from '../../ui/examples/load-balancer.yaml?raw';
 import rolloutBad from '../../ui/examples/rollout-bad.yaml?raw';
 import rolloutGood from '../../ui/examples/rollout-good.yaml?raw';
 import tooBig from '../../ui/examples/too-big.yaml?raw';
@@ -102,6 +103,17 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
   'custom-resource': {
     title: 'A kind is defined and used',
     act: does(apply(`${customDefinition}---\n${customObject}`)),
+},
+  'public-address': {
+    title: 'I ask for a public address',
+    options: { profile: 'cloud' },
+    act: does(apply(balanced), USERS),
+  },
+  'machine-gone': {
+    title: 'A machine disappears from the cloud, and three minutes later there is a new one',
+    options: { profile: 'cloud' },
+    before: [apply(balanced)],
+    act: does({ act: 'inject', fault: { kind: 'cloud-vm-gone', target: 'kind-worker', forMs: 180_000 } }),
   },
   drain: { title: 'A node is drained', before: [apply(web)], act: drain },
   'apiserver-crash': {

@@ -163,9 +163,9 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
   const found = site.get('Service', ...service) as Service | undefined;
   const asked = wantedBy(spec).port;
   const line = found?.spec?.ports?.find((one: ServicePort) => asked === undefined || one.port === asked);
-  const isBalanced =
-    isOutside && spec.via === undefined && found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
-  const own = isBalanced ? found.status?.loadBalancer?.ingress?.[0]?.ip : found?.spec?.clusterIP;
+  const hasBalancer = found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
+  const isBalanced = isOutside && (spec.via === undefined ? hasBalancer : spec.via === CLOUD_HOST);
+  const own = isBalanced ? found?.status?.loadBalancer?.ingress?.[0]?.ip : found?.spec?.clusterIP;
   const isByNodePort = isOutside && !isBalanced;
   const destination = isByNodePort ? addressOfMachine(kernel, entry) : (own ?? '');
   const at = isByNodePort ? line?.nodePort : line?.port;

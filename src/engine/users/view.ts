@@ -15,7 +15,7 @@ export interface UsersSpec {
   readonly to: string;
   /** `outside` (default), `Pod/NAMESPACE/NAME`, or a machine's name. */
   readonly from?: string;
-  /** From outside to a Service: the machine by whose address they come in. */
+  /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. */
   readonly via?: string;
   /** Default 1; at most 1,000. */
   readonly perSecond?: number;

@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../../engine/api/generated/types.ts';
 import type { ActiveFault, Fault } from '../../engine/door.ts';
 import { phrase } from '../../words/spoken.ts';
+import { CLOUD_ACTS } from '../cloud/acts.ts';
 import { canCrash } from '../faults/crashable.ts';
 import { startDrawing } from '../faults/drawing.ts';
 import { wiresOf } from '../faults/sides.ts';
@@ -168,6 +169,7 @@ export const FAULT_ACTS: readonly Act[] = [
       podOf(target)?.spec?.containers.some((container) => container.readinessProbe !== undefined) === true,
     run: (target) => inject({ kind: 'probe-fail', target: podName(target) }),
   },
+  ...CLOUD_ACTS,
   {
     id: 'registry-down',
     label: phrase('Take the image registry away'),
@@ -208,7 +210,7 @@ function inject(fault: Fault): void {
   void attempt({ act: 'inject', fault });
 }
 
-const POWER_FAULTS = new Set(['node-power-off', 'node-reboot']);
+const POWER_FAULTS = new Set(['node-power-off', 'node-reboot', 'cloud-vm-gone']);
 
 function healNode(name: string | undefined): void {
   const off = mirror.faults.filter(({ fault }) => POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name));
@@ -285,4 +287,4 @@ const canBreak = (target: Selection | null): boolean =>
     ? canCrash(target.address) || AGENTS.has(componentOf(target.address))
     : machineOf(target) !== undefined || podOf(target) !== undefined;
 
-const AGENTS = new Set(['kubelet', 'containerd']);
+const AGENTS = new Set(['kubelet', 'containerd', 'cloud']);

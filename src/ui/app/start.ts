@@ -17,7 +17,8 @@ interface Asked {
   readonly lang?: LanguageCode;
   readonly seed: number;
   readonly workers: number | undefined;
-  readonly profile: 'kind' | 'ha';
+  readonly profile: 'kind' | 'ha' | 'cloud';
+  readonly proxy: 'iptables' | 'nftables';
   readonly etcd: number | undefined;
   readonly playing: boolean;
   readonly speed: Speed;
@@ -28,6 +29,7 @@ const DEFAULTS: Asked = {
   seed: 1,
   workers: undefined,
   profile: 'kind',
+  proxy: 'iptables',
   etcd: undefined,
   playing: true,
   speed: 'story',
@@ -38,7 +40,7 @@ const MOST_WORKERS = 50;
 const MOST_ETCD_MEMBERS = 7;
 /** As the engine makes them when nobody says otherwise. */
 const STANDARD_WORKERS = 3;
-const STANDARD_MEMBERS = { kind: 1, ha: 3 };
+const STANDARD_MEMBERS = { kind: 1, ha: 3, cloud: 1 };
 
 const GRAMMAR: Grammar<Asked> = {
   seed: SEED,
@@ -48,14 +50,19 @@ const GRAMMAR: Grammar<Asked> = {
     inForce: ({ workers }) => `${workers ?? STANDARD_WORKERS}`,
   },
   profile: {
-    allowed: 'kind or ha',
-    read: (text) => (text === 'kind' || text === 'ha' ? { profile: text } : undefined),
+    allowed: 'kind, ha or cloud',
+    read: (text) => (text === 'kind' || text === 'ha' || text === 'cloud' ? { profile: text } : undefined),
     inForce: ({ profile }) => profile,
   },
   etcd: {
     allowed: `a whole number from 1 to ${MOST_ETCD_MEMBERS}`,
     read: (text) => given('etcd', wholeNumber(text, 1, MOST_ETCD_MEMBERS)),
     inForce: ({ etcd, profile }) => `${etcd ?? STANDARD_MEMBERS[profile]}`,
+  },
+  proxy: {
+    allowed: 'iptables or nftables',
+    read: (text) => (text === 'iptables' || text === 'nftables' ? { proxy: text } : undefined),
+    inForce: ({ proxy }) => proxy,
   },
   paused: {
     allowed: '1 or 0',
@@ -78,12 +85,13 @@ function given<K extends keyof Asked>(name: K, value: Asked[K] | undefined): Par
 /** Reads the address of the page. */
 export function startOptions(search: string): StartOptions {
   const { options: asked, problems } = readAddress(search, GRAMMAR, DEFAULTS);
-  const { seed, workers, profile, etcd, playing, speed, inPage } = asked;
+  const { seed, workers, profile, proxy, etcd, playing, speed, inPage } = asked;
   return {
     options: {
       seed,
       workers,
-      ...(profile === 'ha' && { profile }),
+      ...(profile !== 'kind' && { profile }),
+      ...(proxy === 'nftables' && { proxyConfig: { mode: proxy } }),
       ...(etcd !== undefined && { etcdMembers: etcd }),
     },
     playing,

@@ -116,6 +116,10 @@ export const TEXT = spoken('app', {
   zones: 'Zones, if any',
   seed: 'Seed',
   addons: 'With CoreDNS, kube-proxy and the pod network',
+  cloud: 'In a cloud, with load balancers, routes and disks',
+  cloudController: 'With its cloud controller manager installed',
+  managedHint: '1 to 7, or 0: the cloud runs it for you',
+  nftables: 'kube-proxy writes nftables instead of iptables',
   newClusterNote:
     'The present run and its branches go. “Orrery” in the bar saves a run first. The same seed and the same acts give the same run.',
   cancel: 'Cancel',

@@ -1,4 +1,5 @@
 import type { Node as ReactFlowNode } from '@xyflow/react';
+import { CLOUD } from '../cloud/use-cloud.ts';
 import type { Rect } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 
@@ -13,6 +14,7 @@ export type FlowNodeType =
   | 'fleet'
   | 'service'
   | 'systemServices'
+  | 'cloud'
   | 'note'
   | 'users';
 
@@ -48,6 +50,7 @@ export function flowNodes({
       ? []
       : [flowNode('system-services', 'systemServices', cards['system-services'])]),
     ...services.map(({ id, rect }) => flowNode(id, 'service', rect)),
+    ...(cards[CLOUD] === undefined ? [] : [flowNode(CLOUD, 'cloud', cards[CLOUD])]),
     ...NOTES.flatMap((id) => (cards[id] === undefined ? [] : [flowNode(id, 'note', cards[id])])),
     ...(cards.users === undefined ? [] : [flowNode('users', 'users', cards.users)]),
   ];

@@ -1,3 +1,4 @@
+import { CLOUD } from '../cloud/use-cloud.ts';
 import { componentOf, hostOf } from '../store/keys.ts';
 import type { Selection } from '../store/view.ts';
 import type { Rect } from './geometry.ts';
@@ -13,6 +14,8 @@ export function partsFor(address: string): readonly string[] {
       return ['kubectl'];
     case 'cloud-controller-manager':
       return ['cloud'];
+    case 'cloud':
+      return [address];
     // Pods that speak for their node: kindnet writes the CNI plugin's configuration, CoreDNS only listens.
     case 'kindnet':
       return [`cni@${hostOf(address)}`, node];
@@ -42,7 +45,7 @@ export function placesOf(layout: Layout): Places {
 export const partIn = (places: Places, address: string): string | undefined =>
   partsFor(address).find((part) => places.has(part));
 
-const CARDS = ['kubectl', 'etcd', 'scheduler', 'controller-manager', 'cloud', 'users'];
+const CARDS = ['kubectl', 'etcd', 'scheduler', 'controller-manager', 'cloud', CLOUD, 'users'];
 
 /** Every part that the keyboard can reach, pods excepted. */
 export function partsOf(layout: Layout): readonly Part[] {

@@ -1,5 +1,6 @@
 import type { Service } from '../../engine/api/generated/types.ts';
 import { mainUsers } from '../requests/users.ts';
+import { CLOUD } from '../cloud/use-cloud.ts';
 import { componentOf, hostOf } from '../store/keys.ts';
 import type { Mirror } from '../store/mirror.ts';
 
@@ -57,7 +58,7 @@ export function structureOf(mirror: Mirror): Structure {
     etcd: hostsOf('etcd'),
     etcdMachines,
     loadBalancer: addresses.find((address) => componentOf(address) === 'load-balancer'),
-    hasCloud: addresses.some((address) => componentOf(address) === 'cloud-controller-manager'),
+    hasCloud: addresses.includes(CLOUD),
     services: services.slice(0, MAX_SERVICE_ROWS),
     systemServices: system.slice(0, MAX_SYSTEM_SERVICES),
     entry: services.length > 1 ? entry : undefined,

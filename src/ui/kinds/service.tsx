@@ -1,5 +1,6 @@
 import type { EndpointSlice, Service } from '../../engine/api/generated/types.ts';
 import { phrase } from '../../words/spoken.ts';
+import { PublicAddress } from '../cloud/PublicAddress.tsx';
 import styles from '../panels/inspector/object/object.module.css';
 import { Chips, ComponentLink, Facts, Note, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { TEXT } from '../panels/inspector/text.ts';
@@ -46,6 +47,7 @@ function Body({ of }: { readonly of: string }) {
           ]}
         />
       </Section>
+      <PublicAddress of={of} service={service} />
       <Section title={TEXT.selector}>
         <Chips of={spec?.selector} />
       </Section>

@@ -16,6 +16,20 @@ const STEPS: Readonly<Record<Step['what'], (step: Step, request: FollowedRequest
         ? ''
         : `It asks ${host} for ${path}, on port ${came.port}.`,
   ],
+  balanced: ({ machine, place, came, goes }) =>
+    machine === place
+      ? ['It comes to the cloud', 'It comes to the cloud.', '']
+      : came?.destination === goes?.destination
+        ? [
+            'The load balancer picks a node',
+            `The cloud’s load balancer picks ${machine}.`,
+            'It knows healthy nodes, not pods, and leaves the addresses as they are.',
+          ]
+        : [
+            'The cloud hands it on',
+            `The cloud hands it to ${machine}.`,
+            'The machine’s public address becomes its private one.',
+          ],
   enters: ({ place }, { isKept }) => [
     `It comes to ${place}`,
     `It comes to ${place}.`,

@@ -1,8 +1,19 @@
 import type { FollowedRequest, Match, Packet, Stop } from '../../engine/door.ts';
+import { CLOUD_HOST } from '../cloud/use-cloud.ts';
 
 /** One thing that happens to a request. */
 export interface Step {
-  readonly what: 'sent' | 'enters' | 'destination' | 'sender' | 'crosses' | 'relayed' | 'served' | 'back' | 'fails';
+  readonly what:
+    | 'sent'
+    | 'balanced'
+    | 'enters'
+    | 'destination'
+    | 'sender'
+    | 'crosses'
+    | 'relayed'
+    | 'served'
+    | 'back'
+    | 'fails';
   /** The machine whose rules decide this part of the way, and the place that the request has come to. */
   readonly machine: string;
   readonly place: string;
@@ -25,7 +36,7 @@ export function stepsOf(request: FollowedRequest): readonly Step[] {
   const [sender, ...there] = stops.filter(({ isBack }) => !isBack);
   const stoppedAt = failure && ('to' in failure ? failure.to : 'machine' in failure ? failure.machine : undefined);
   const packet = sender?.place ? sender.goes : undefined;
-  const machine = there[0]?.place ?? stoppedAt ?? '';
+  const machine = there.find(({ place }) => place !== CLOUD_HOST)?.place ?? stoppedAt ?? '';
   const steps: Step[] = [
     { what: 'sent', machine, place: sender?.place ?? '', came: packet, goes: packet, matches: [] },
   ];
@@ -49,8 +60,10 @@ function stepsAt(there: readonly Stop[], i: number, before: Step, stoppedAt: str
   const goal = goalAfter(there, i, stoppedAt);
   const plain = { machine: before.machine, place, came, goes: came, matches: [] };
   if (isPod(place)) return [{ ...plain, what: isLast ? 'served' : 'relayed', goal }];
+  if (place === CLOUD_HOST) return [{ ...plain, what: 'balanced', goes }];
   const steps: Step[] = [];
-  if (i === 0 || before.what === 'relayed') steps.push({ ...plain, what: 'enters', machine: place });
+  if (i === 0 || before.what === 'balanced' || before.what === 'relayed')
+    steps.push({ ...plain, what: 'enters', machine: place });
   else
     steps.push({
       ...plain,

@@ -1,5 +1,6 @@
 import type { BeatFacts } from '../beat-facts.ts';
 import type { BeatText, Words } from '../language.ts';
+import { CLOUD_BEATS } from './beats-of-cloud.ts';
 import { CLUSTER_BEATS } from './beats-of-cluster.ts';
 import { POD_BEATS } from './beats-of-pods.ts';
 import { REQUEST_BEATS } from './beats-of-requests.ts';
@@ -15,6 +16,7 @@ export const BEATS: Words<BeatFacts, BeatText> = {
   ...WISH_BEATS,
   ...MILESTONE_BEATS,
   ...WORKLOAD_BEATS,
+  ...CLOUD_BEATS,
   ...POD_BEATS,
   ...REQUEST_BEATS,
   ...CLUSTER_BEATS,

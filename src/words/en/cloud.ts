@@ -21,7 +21,7 @@ const WISHES: Readonly<Record<CloudDeed, Wish>> = {
 };
 
 /** What the cloud was asked to do. */
-export const wish = (call: CloudCall): string => WISHES[call.action][0](call);
+const wish = (call: CloudCall): string => WISHES[call.action][0](call);
 
 export const CLOUD_MESSAGES: Words<CloudMessageFacts> = {
   'cloud-asked': (call) => `${The(call.who)} asks the cloud to ${wish(call)}.`,

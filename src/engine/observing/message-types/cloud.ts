@@ -12,7 +12,7 @@ type About = Pick<CloudResponse, 'action' | 'name' | 'user' | 'service' | 'machi
 const nameIn = (service: string): string => service.slice(service.indexOf('/') + 1);
 
 /** What somebody has asked the cloud for. */
-export function cloudCallOf({ action, name, user, service, machine }: About, asker: Address): CloudCall {
+function cloudCallOf({ action, name, user, service, machine }: About, asker: Address): CloudCall {
   return { who: speakerOf(user, asker), action, of: service ? nameIn(service) : name, ...(machine && { machine }) };
 }
 

@@ -6,20 +6,19 @@ import { cluster } from '../../store/cluster.ts';
 import { playback } from '../../store/playback.ts';
 import { view } from '../../store/view.ts';
 import { TEXT } from '../text.ts';
-import { DEFAULT_FORM, type FormErrors, MOST_WORKERS, type NewClusterForm, readForm } from './new-cluster-form.ts';
+import { type FormErrors, lastForm, MOST_WORKERS, type NewClusterForm, readForm } from './new-cluster-form.ts';
 
 const close = (): void => view.setState({ dialog: null });
 
-/** As it was last written, for the next cluster. */
-let last = DEFAULT_FORM;
+type Switch = 'addons' | 'cloud' | 'cloudController' | 'nftables';
 
 /** Options of another cluster; making it throws the current one away. */
 export function NewClusterDialog() {
-  const [form, setForm] = useState(last);
+  const [form, setForm] = useState({ ...lastForm });
   const [errors, setErrors] = useState<FormErrors>({});
   const element = useRef<HTMLFormElement>(null);
   const change = (changed: Partial<NewClusterForm>): void => {
-    last = { ...form, ...changed };
+    const last = { ...Object.assign(lastForm, changed) };
     setForm(last);
     // While it is corrected a sentence may go, but none comes.
     const read = readForm(last);
@@ -38,22 +37,35 @@ export function NewClusterDialog() {
     cluster().create(read.options, { playing: true, speed: playback.getState().speed });
     close();
   };
-  const field = (name: Exclude<keyof NewClusterForm, 'addons' | 'profile'>) => ({
+  const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile'>) => ({
     name,
     value: form[name],
     error: errors[name],
     onValue: (value: string) => change({ [name]: value }),
   });
+  const check = (name: Switch) => (
+    <label className={parts.check}>
+      <input
+        type="checkbox"
+        name={name}
+        checked={form[name]}
+        onChange={(event) => change({ [name]: event.target.checked })}
+      />
+      {TEXT[name]}
+    </label>
+  );
   return (
     <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={close}>
       <form ref={element} noValidate onSubmit={onSubmit} className={parts.form}>
         <Profile value={form.profile} onValue={(profile) => change({ profile })} />
+        {check('cloud')}
+        {form.cloud && check('cloudController')}
         <Field
           {...field('controlPlanes')}
           label={TEXT.controlPlanes}
           inputMode="numeric"
           placeholder={form.profile === 'ha' ? '3' : '1'}
-          hint={TEXT.controlPlanesHint}
+          hint={form.cloud ? TEXT.managedHint : TEXT.controlPlanesHint}
         />
         <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={`1 to ${MOST_WORKERS}`} />
         <Field
@@ -67,15 +79,8 @@ export function NewClusterDialog() {
         <Field {...field('memory')} label={TEXT.memoryPerNode} />
         <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" />
         <Field {...field('seed')} label={TEXT.seed} inputMode="numeric" />
-        <label className={parts.check}>
-          <input
-            type="checkbox"
-            name="addons"
-            checked={form.addons}
-            onChange={(event) => change({ addons: event.target.checked })}
-          />
-          {TEXT.addons}
-        </label>
+        {check('addons')}
+        {check('nftables')}
         <p className={parts.note}>{TEXT.newClusterNote}</p>
         <div className={parts.buttons}>
           <Button onClick={close}>{TEXT.cancel}</Button>

@@ -13,6 +13,9 @@ export interface NewClusterForm {
   readonly zones: string;
   readonly seed: string;
   readonly addons: boolean;
+  readonly cloud: boolean;
+  readonly cloudController: boolean;
+  readonly nftables: boolean;
 }
 
 export type FormErrors = Partial<Record<keyof NewClusterForm, string>>;
@@ -27,7 +30,13 @@ export const DEFAULT_FORM: NewClusterForm = {
   zones: '',
   seed: '1',
   addons: true,
+  cloud: false,
+  cloudController: true,
+  nftables: false,
 };
+
+/** As it was last written, for the next cluster. */
+export const lastForm: NewClusterForm = { ...DEFAULT_FORM };
 
 export const MOST_WORKERS = 50;
 const MOST_CONTROL_PLANES = 7;
@@ -58,8 +67,12 @@ export function readForm(form: NewClusterForm): { readonly options: ClusterOptio
     .filter((zone) => zone !== '');
   const errors: FormErrors = withoutUndefined({
     workers: wrongWhole(form.workers, 1, MOST_WORKERS),
-    controlPlanes: wrongIfAny(form.controlPlanes, 1, MOST_CONTROL_PLANES),
-    etcdMembers: wrongIfAny(form.etcdMembers, 1, MOST_ETCD_MEMBERS),
+    controlPlanes: wrongIfAny(form.controlPlanes, form.cloud ? 0 : 1, MOST_CONTROL_PLANES),
+    etcdMembers: wrongIfAny(
+      form.etcdMembers,
+      1,
+      form.cloud && numberOf(form.controlPlanes) === 0 ? 1 : MOST_ETCD_MEMBERS,
+    ),
     cpu: wrongCpu(form.cpu.trim()),
     memory: wrongMemory(form.memory.trim()),
     zones: wrongZones(zones),
@@ -70,8 +83,10 @@ export function readForm(form: NewClusterForm): { readonly options: ClusterOptio
     options: {
       seed: Number(form.seed),
       workers: Number(form.workers),
-      profile: form.profile === 'kind' ? undefined : form.profile,
-      controlPlanes: numberOf(form.controlPlanes),
+      profile: form.cloud ? 'cloud' : form.profile === 'kind' ? undefined : form.profile,
+      controlPlanes: numberOf(form.controlPlanes) ?? (form.cloud && form.profile === 'ha' ? 3 : undefined),
+      ...(form.cloud && !form.cloudController && { cloudController: false }),
+      ...(form.nftables && { proxyConfig: { mode: 'nftables' } }),
       etcdMembers: numberOf(form.etcdMembers),
       zones: zones.length > 0 ? zones : undefined,
       nodeResources: { cpu: form.cpu.trim(), memory: form.memory.trim() },

@@ -53,7 +53,7 @@ function Line({ edge }: { readonly edge: Edge }) {
   return (
     <path
       d={path}
-      className={isCut || edge.component === 'cloud-controller-manager' ? `${styles.line} ${styles.cut}` : styles.line}
+      className={isCut ? `${styles.line} ${styles.cut}` : styles.line}
       style={{ d: `path("${path}")`, '--hue': hueOf(edge.component) }}
     />
   );
@@ -64,6 +64,7 @@ function isRunning(part: string): boolean {
   const component = componentOf(part);
   if (part.startsWith('node/')) return mirror.machine(part.slice(5))?.powered !== false;
   if (part.includes('@')) return mirror.machine(hostOf(part))?.running.includes(component) !== false;
-  if (part === 'kubectl' || part === 'cloud') return true;
-  return mirror.machineNames().some((name) => mirror.machine(name)?.running.includes(part) === true);
+  if (part === 'kubectl') return true;
+  const process = part === 'cloud' ? 'cloud-controller-manager' : part;
+  return mirror.machineNames().some((name) => mirror.machine(name)?.running.includes(process) === true);
 }

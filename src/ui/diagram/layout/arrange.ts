@@ -1,6 +1,8 @@
+import { CLOUD } from '../../cloud/use-cloud.ts';
 import { type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
 import { nodeCard } from './card.ts';
+import { cloudRows } from './cloud.ts';
 import { type Column, equal, share, span } from './columns.ts';
 import { type Grid, gridFor } from './grid.ts';
 import { LARGE, type Measures, SMALL } from './measures.ts';
@@ -39,12 +41,12 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
       count: nodes.length,
       hasFirst: nodes.length > structure.workers.length,
       width: view.width - 2 * measures.margin,
-      height: view.height - leastHeight([...above, ...lowerRows(measures, wanted, true)]),
+      height: view.height - leastHeight([...above, ...lowerRows(measures, wanted, true, structure.hasCloud)]),
     },
     measures,
   );
   const block = (size: number): number => grid.rows * (size + measures.nodeGap) - measures.nodeGap;
-  const [gutter, ...under] = lowerRows(measures, wanted, grid.rows > 1);
+  const [gutter, ...under] = lowerRows(measures, wanted, grid.rows > 1, structure.hasCloud);
   const rows = stack(view.height, [
     ...above,
     gutter!,
@@ -84,6 +86,7 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
     ...placed.cards,
     users,
     ...(placed.more > 0 && { 'more-services': rowRect({ ...rows.get('last')!, height: 16 }, wide(view, measures)) }),
+...(structure.hasCloud && { [CLOUD]: rowRect(rows.get(CLOUD)!, wide(view, measures)) }),
     'system-services': own,
     ...notesIn(grid, rows, structure, upper.hasMachines),
   };
@@ -92,14 +95,14 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
 }
 
 /** Below the control plane: only the gutter in which something is told is open. */
-function lowerRows(measures: Measures, { sentence }: Wanted, isGrid: boolean): readonly Row[] {
+function lowerRows(measures: Measures, { sentence }: Wanted, isGrid: boolean, hasCloud: boolean): readonly Row[] {
   const { service, users } = measures;
   const { open, closed, bottom } = isGrid ? measures.gridGutters : measures.gutters;
   return [
     elastic('gutter', sentence === 'above' ? open : closed),
     elastic('under', sentence === 'below' ? open : { ...closed, least: isGrid ? closed.least : measures.tab + 6 }),
     fixed('services', service),
-    elastic('last', closed),
+    ...(hasCloud ? cloudRows(measures) : [elastic('last', closed)]),
     fixed('users', users),
     elastic('bottom', bottom),
   ];

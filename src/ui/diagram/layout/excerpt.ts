@@ -1,7 +1,9 @@
+import { CLOUD } from '../../cloud/use-cloud.ts';
 import { bottom, type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
 import { arrange, type Size } from './arrange.ts';
 import { nodeCard } from './card.ts';
+import { cloudRows } from './cloud.ts';
 import { type Column, equal } from './columns.ts';
 import { LARGE, type Measures, SMALL } from './measures.ts';
 import { elastic, fixed, type Row, stack } from './stack.ts';
@@ -40,6 +42,7 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
   const cards: Record<string, Rect> = Object.fromEntries(planes.ids.map((id, i) => [id, place('planes', planes, i)]));
   if (parts.has('kubectl')) cards.kubectl = clientRect(rows, measures);
   if (parts.has('users')) cards.users = across('users');
+if (cast.hasCloud) cards[CLOUD] = across(CLOUD);
   if (more > 0) cards['more-nodes'] = across('under');
   const servers = structure.apiservers.map((host) => `apiserver@${host}`);
   const server = [...parts].find((part) => servers.includes(part)) ?? servers[0]!;
@@ -75,7 +78,7 @@ interface Group {
   readonly columns: readonly Column[];
 }
 
-type Cast = Readonly<Record<'planes' | 'nodes' | 'services', Group>> & { readonly more: number };
+type Cast = Readonly<Record<'planes' | 'nodes' | 'services', Group>> & { readonly more: number; readonly hasCloud: boolean };
 
 function castOf(structure: Structure, parts: ReadonlySet<string>, { x, width }: Column, { gap }: Measures): Cast {
   const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
@@ -96,11 +99,12 @@ function castOf(structure: Structure, parts: ReadonlySet<string>, { x, width }: 
     ),
     services: group(services, Math.max(1, services.length)),
     more: concerned.length - shown.length,
-  };
+hasCloud: structure.hasCloud && [CLOUD, 'cloud', 'users'].some((id) => parts.has(id)),
+};
 }
 
 function rowsOf(
-  { planes, nodes, services }: Cast,
+  { planes, nodes, services, hasCloud }: Cast,
   parts: ReadonlySet<string>,
   hasSentence: boolean,
   measures: Measures,
@@ -121,7 +125,8 @@ function rowsOf(
     ...each(nodes, (i) => [{ id: `nodes ${i}`, least: 64, wanted, most: 190 }, fixed(`under nodes ${i}`, nodeGap)]),
     elastic('under', gutters.closed),
     ...each(services, (i) => [fixed(`services ${i}`, service)]),
-    ...(parts.has('users') ? [elastic('last', gutters.closed), fixed('users', users)] : []),
+...(hasCloud ? cloudRows(measures) : parts.has('users') ? [elastic('last', gutters.closed)] : []),
+...(parts.has('users') ? [fixed('users', users)] : []),
     elastic('bottom', { least: top, wanted: 28, most: 72 }),
   ];
 }

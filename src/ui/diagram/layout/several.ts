@@ -62,7 +62,14 @@ export function severalPlanes(structure: Structure, width: number, measures: Mea
         return rowRect(placed, { x: column.x + gap, width: column.width - 2 * gap });
       };
       return {
-        cards: { kubectl: clientRect(rows, measures), quorum: rowRect(band, whole) },
+        cards: {
+          kubectl: clientRect(rows, measures),
+          quorum: rowRect(band, whole),
+          ...(structure.hasCloud &&
+            first > 0 && {
+              cloud: rowRect({ y: machines.y, height: measures.part.least }, { x: margin, width: firstColumn }),
+            }),
+        },
         members: etcd.map((host) => ({ id: `etcd@${host}`, rect: inMachine(host, band) })),
         apiservers: apiservers.map(
           (host): Part => ({ id: `apiserver@${host}`, rect: hasServers ? inMachine(host, above) : hub }),

@@ -1,5 +1,6 @@
 import { componentOf, hostOf } from '../../store/keys.ts';
 import { bottom, centre, type Point, type Rect, right } from '../geometry.ts';
+import { cloudWires } from './cloud.ts';
 import { AGENTS, type Edge, type EdgeKind, type Layout, type MachineBox, type Part } from './types.ts';
 
 type Placed = Omit<Layout, 'edges'>;
@@ -14,6 +15,7 @@ export function wiresOf(layout: Placed): Edge[] {
     new Set(layout.machines.filter(({ role }) => !isSeveral || role === 'worker').map(({ rect }) => rect.y)).size > 1;
   return [
     ...kubectlWire(layout, isSeveral),
+    ...cloudWires(layout),
     ...(isSeveral ? machineWires(layout) : partWires(layout)),
     ...layout.machines.flatMap((machine) => [...nodeWires(layout, machine, isGrid, isSeveral), ...agentWires(machine)]),
   ];

@@ -6,7 +6,7 @@ import { hueOf } from '../../shared/hues.ts';
 import { Icon, type IconName } from '../../shared/icons.tsx';
 import { quantity } from '../../shared/quantity.ts';
 import { componentOf } from '../../store/keys.ts';
-import { useComponent, useMachine, useObject, usePodsOnNode } from '../../store/selectors.ts';
+import { useComponent, useFaults, useMachine, useObject, usePodsOnNode } from '../../store/selectors.ts';
 import { useDrawn, useMachineBox } from '../context.ts';
 import { requestedOn } from '../figures.ts';
 import type { Rect } from '../geometry.ts';
@@ -75,12 +75,14 @@ interface State {
 }
 
 /** How a node is, in a word and a sign. */
-export function stateOf(node: Node | undefined, { powered }: MachineView): State {
+export function stateOf(node: Node | undefined, { powered }: MachineView, isGone = false): State {
   const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   // `kubectl get nodes` prints NotReady for Unknown too.
   const status = node === undefined ? TEXT.noNode : ready === 'True' ? TEXT.ready : TEXT.notReady;
-  if (!powered) return { status, word: TEXT.noPower, look: 'bad', icon: 'power' };
+  if (!powered) return { status, word: isGone ? TEXT.machineGone : TEXT.noPower, look: 'bad', icon: 'power' };
   if (status !== TEXT.ready) return { status, word: status, look: 'bad', icon: 'warning' };
+  const held = node?.spec?.taints?.map(({ key }) => TEXT.heldByCloud[key]).find(Boolean);
+  if (held !== undefined) return { status: `${status}, ${held}`, word: held, look: 'warn', icon: 'warning' };
   if (node?.spec?.unschedulable === true) return { status, word: TEXT.cordoned, look: 'warn', icon: 'pause' };
   return { status, word: status, look: 'good', icon: 'check' };
 }
@@ -106,10 +108,11 @@ function Head({ box, machine }: { readonly box: MachineBox; readonly machine: Ma
   const node = useObject<Node>(`Node//${box.name}`);
   const pods = usePodsOnNode(box.name);
   const { type } = useDrawn().layout.measures;
-  const { status, word, look, icon } = stateOf(node, machine);
+  const isGone = useFaults().some(({ fault }) => fault.kind === 'cloud-vm-gone' && fault.target === box.name);
+  const { status, word, look, icon } = stateOf(node, machine, isGone);
   const label = [
     `${box.role === 'etcd' ? TEXT.machine : TEXT.node} ${box.name}`,
-    box.role === 'etcd' ? TEXT.etcdOnly : machine.powered ? status : `${TEXT.noPower}, ${TEXT.apiSays(status)}`,
+    box.role === 'etcd' ? TEXT.etcdOnly : machine.powered ? status : `${word}, ${TEXT.apiSays(status)}`,
     machine.zone === undefined ? '' : TEXT.zone(machine.zone),
     node?.spec?.unschedulable === true ? TEXT.cordoned : '',
     box.role === 'etcd' ? '' : TEXT.pods(pods.length),

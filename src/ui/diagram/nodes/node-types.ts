@@ -1,4 +1,5 @@
 import type { NodeTypes } from '@xyflow/react';
+import { CloudNode } from '../../cloud/CloudNode.tsx';
 import type { FlowNodeType } from '../graph.ts';
 import { ApiServerNode, LoadBalancerNode } from './bars.tsx';
 import { ClientNode } from './clients.tsx';
@@ -22,6 +23,7 @@ export const nodeTypes = {
   fleet: FleetNode,
   service: ServiceNode,
   systemServices: SystemServicesNode,
+  cloud: CloudNode,
   note: NoteNode,
   users: UsersNode,
 } satisfies NodeTypes & Record<FlowNodeType, unknown>;

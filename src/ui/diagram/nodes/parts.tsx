@@ -120,6 +120,7 @@ function ManagerCard({ isDown }: { readonly isDown: boolean }) {
 
 function Cloud() {
   const process = useProcess('cloud-controller-manager');
+  const [why, hint] = useDrawn().structure.hasCloud ? TEXT.cloudNotInstalled : [TEXT.cloudWhy, TEXT.cloudHint];
   if (process !== undefined) {
     return (
       <PartCard
@@ -132,14 +133,8 @@ function Cloud() {
     );
   }
   return (
-    <PartCard
-      id="cloud"
-      name={TEXT.cloud}
-      isGhost
-      says={[TEXT.cloudWhy]}
-      label={`${TEXT.cloudManager}, ${TEXT.notInKind}. ${TEXT.cloudHint}`}
-    >
-      <span className={styles.wraps}>{TEXT.cloudHint}</span>
+    <PartCard id="cloud" name={TEXT.cloud} isGhost says={[why]} label={`${TEXT.cloudManager}, ${why}. ${hint}`}>
+      <span className={styles.wraps}>{hint}</span>
     </PartCard>
   );
 }

@@ -1,4 +1,5 @@
 import { memo, useEffect, useId, useRef } from 'react';
+import { CLOUD, CLOUD_HOST } from '../../cloud/use-cloud.ts';
 import { followOne } from '../../requests/following.ts';
 import { entryOf, mainUsers } from '../../requests/users.ts';
 import { hueOf } from '../../shared/hues.ts';
@@ -60,7 +61,9 @@ export const StrandLayer = memo(function StrandLayer({
 function inTheWay(layout: Layout, entry: string | undefined): readonly Rect[] {
   const { services, cards, hasBand, under, measures } = layout;
   const isFree = hasBand === true && trunkAt(layout, entry) > under.x + measures.text;
-  const others = ['no-service', 'system-services', 'cloud-balancer'].flatMap((id) => cards[id] ?? []);
+  const others = ['no-service', 'system-services', ...(entry === CLOUD_HOST ? [] : [CLOUD])].flatMap(
+    (id) => cards[id] ?? [],
+  );
   return isFree ? others : [...others, ...services.map(({ rect }) => rect)];
 }
 

@@ -1,4 +1,6 @@
+import { CLOUD, CLOUD_HOST } from '../../cloud/use-cloud.ts';
 import { bottom, type Point, type Rect, rect } from '../geometry.ts';
+import { balancerAt } from '../layout/cloud.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
 import { placeOf, seatsOf } from '../seats.ts';
 import type { End } from './ends.ts';
@@ -25,6 +27,7 @@ const columnOf = (layout: Layout, box: MachineBox): number =>
 
 /** Where requests come up from the users to the node of that name. */
 export function trunkAt(layout: Layout, entry: string | undefined): number {
+  if (entry === CLOUD_HOST) return balancerAt(layout);
   const box = layout.machines.find(({ name }) => name === entry);
   return box === undefined ? layout.under.x + layout.measures.wire : columnOf(layout, box);
 }
@@ -44,6 +47,19 @@ export function strandsOf(layout: Layout, entry: string | undefined, ends: reado
   if (from === undefined) return [];
   const isFew = ends.length <= MOST;
   const trunk = trunkAt(layout, entry);
+  const cloud = cards[CLOUD];
+  if (cloud !== undefined && ends.length === 1 && ends[0]?.node === CLOUD_HOST)
+    return [
+      {
+        id: CLOUD,
+        ends,
+        isBad: true,
+        points: [
+          { x: trunk, y: from },
+          { x: trunk, y: cloud.y + cloud.height / 2 },
+        ],
+      },
+    ];
   const bundles = machines
     .toSorted((a, b) => columnOf(layout, a) - columnOf(layout, b))
     .flatMap((box) => {

@@ -104,6 +104,7 @@ function concerns({ fault }: ActiveFault, target: Selection): boolean {
     case 'object': {
       const { kind, namespace, name } = splitKey(target.key);
       if (kind === 'Node') return targets.includes(name);
+      if (kind === 'Service') return fault.kind === 'cloud-lb-stop' && targets.includes(`${namespace}/${name}`);
       return (
         kind === 'Pod' && targets.some((to) => to === `${namespace}/${name}` || to.startsWith(`${namespace}/${name}/`))
       );
@@ -112,6 +113,7 @@ function concerns({ fault }: ActiveFault, target: Selection): boolean {
       return targets.includes(target.name);
     case 'component': {
       if (targets.includes(target.address)) return true;
+      if (componentOf(target.address) === 'cloud') return fault.kind.startsWith('cloud-');
       const own = { 'kubelet-stop': 'kubelet', 'runtime-stop': 'containerd', 'kube-proxy-stop': 'kube-proxy' }[
         fault.kind
       ];

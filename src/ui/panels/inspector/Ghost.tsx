@@ -1,3 +1,6 @@
+import { CloudOffer } from '../../cloud/CloudOffer.tsx';
+import { TEXT as CLOUD_TEXT } from '../../cloud/text.ts';
+import { useCloud } from '../../cloud/use-cloud.ts';
 import { COMPONENTS } from '../../shared/components.ts';
 import { componentName } from '../../shared/hues.ts';
 import styles from './panels.module.css';
@@ -8,6 +11,7 @@ import { GHOSTS } from './what-is.ts';
 /** A part that this cluster does not have: what it would do, and why it is not there. */
 export function Ghost({ component }: { readonly component: string }) {
   const ghost = GHOSTS[component];
+  const hasCloud = useCloud() !== undefined;
   const about = COMPONENTS[component];
   return (
     <>
@@ -21,7 +25,8 @@ export function Ghost({ component }: { readonly component: string }) {
       {ghost !== undefined && (
         <>
           <Section title={TEXT.whyNotHere}>
-            <p className={styles.text}>{ghost.why}</p>
+            <p className={styles.text}>{hasCloud ? CLOUD_TEXT.notInstalled : ghost.why}</p>
+            <CloudOffer />
           </Section>
           <Section title={TEXT.wouldDo}>
             <ul className={styles.points}>

@@ -295,6 +295,7 @@ export const TEXT = spoken('inspector', {
   messageGone: 'This message is no longer kept.',
   actor: 'Controller',
   kind: 'Kind',
+  outsideOfCluster: 'Outside of Kubernetes',
   whyNotHere: 'Why it is not here',
   wouldDo: 'What it would do',
   traffic: {

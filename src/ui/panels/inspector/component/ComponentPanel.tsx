@@ -1,4 +1,6 @@
 import type { ComponentView } from '../../../../engine/door.ts';
+import { CloudPanel } from '../../../cloud/CloudPanel.tsx';
+import { CLOUD } from '../../../cloud/use-cloud.ts';
 import { Badge } from '../../../shared/Badge.tsx';
 import { COMPONENTS } from '../../../shared/components.ts';
 import { componentName } from '../../../shared/hues.ts';
@@ -29,6 +31,8 @@ const INTERNALS: Readonly<Record<string, Internals>> = {
   etcd: Etcd,
   scheduler: Scheduler,
   'controller-manager': ControllerManager,
+  'cloud-controller-manager': ControllerManager,
+  cloud: CloudPanel,
   kubelet: Kubelet,
   containerd: Containerd,
   cni: Cni,
@@ -49,7 +53,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
   return (
     <>
       <Head
-        kicker={`${TEXT.component} ${TEXT.onHost(host)}`}
+        kicker={address === CLOUD ? TEXT.outsideOfCluster : `${TEXT.component} ${TEXT.onHost(host)}`}
         title={componentName(component)}
         component={component}
         badge={<State process={process} />}
@@ -71,7 +75,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
       ) : null}
       <LastAct address={address} />
       <BreakIt target={target} />
-      {process?.running === true && <Origin process={process} />}
+      {process?.running === true && address !== CLOUD && <Origin process={process} />}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { Button } from '../../../shared/Button.tsx';
-import { hostOf } from '../../../store/keys.ts';
+import { componentOf, hostOf } from '../../../store/keys.ts';
 import { mirror } from '../../../store/mirror.ts';
 import { selectComponent } from '../../../store/view.ts';
 import { whenText } from '../numbers.ts';
@@ -26,7 +26,11 @@ export function ControllerPanel({ address, controller }: ControllerPanelProps) {
   const fields = controllers.find((one) => one.name === controller);
   return (
     <>
-      <Head kicker={TEXT.inManager(hostOf(address))} title={TEXT.controllerNamed(name)} component="controller-manager">
+      <Head
+        kicker={TEXT.inManager(hostOf(address))}
+        title={TEXT.controllerNamed(name)}
+        component={componentOf(address)}
+      >
         <Lead>{does}</Lead>
       </Head>
       <Section title={TEXT.busyWith}>
