@@ -8,6 +8,7 @@ interface English {
   readonly 'app/presenter': typeof import('../ui/app/presenter/text.ts').TEXT;
   readonly bridge: typeof import('../ui/bridge/text.ts').TEXT;
   readonly caption: typeof import('../ui/panels/caption/text.ts').TEXT;
+  readonly cloud: typeof import('../ui/cloud/text.ts').TEXT;
   readonly compare: typeof import('../ui/compare/text.ts').TEXT;
   readonly diagram: typeof import('../ui/diagram/text.ts').TEXT;
   readonly editor: typeof import('../ui/panels/editor/text.ts').TEXT;

@@ -1,4 +1,5 @@
 import type { BalancerView, CloudView } from '../../engine/door.ts';
+import { spoken } from '../../words/spoken.ts';
 
 const count = (n: number, noun: string): string => `${n === 0 ? 'no' : n} ${noun}${n === 1 ? '' : 's'}`;
 
@@ -16,7 +17,7 @@ function balancerIs({ service, phase, healthy, machines }: BalancerView): readon
 }
 
 /** What is said of the cloud, on the stage and beside it. */
-export const TEXT = {
+export const TEXT = spoken('cloud', {
   name: 'The cloud',
   hint: 'Not a part of Kubernetes: where its machines, load balancers, routes and disks are rented',
   api: API,
@@ -76,4 +77,4 @@ export const TEXT = {
   notInstalled:
     'This cluster runs in a cloud, but nobody has installed its cloud controller manager. So every node keeps the taint “uninitialized”, and ordinary pods, CoreDNS among them, stay pending.',
   install: 'Install it',
-} as const;
+} as const);
