@@ -19,7 +19,7 @@ interface Figure {
   readonly target?: number;
   /** Whether more is better than the target; less is without it. */
   readonly moreIsBetter?: boolean;
-  readonly measure: () => number;
+  readonly measure: () => number | Promise<number>;
 }
 
 const HOUR_MS = 3_600_000;
@@ -37,6 +37,11 @@ const FIGURES: Readonly<Record<string, Figure>> = {
     target: 3_600,
     moreIsBetter: true,
     measure: () => idle(3, HOUR_MS / 2, { profile: 'ha' }),
+  },
+  'serve-rest': {
+    unit: '% of a core, with 100 watches',
+    target: 2,
+    measure: async () => (await import('./bench-bridge.ts')).serveAtRest(),
   },
   'election-p50': { unit: 'virtual ms', measure: () => percentile(elections(), 50) },
   'election-p99': { unit: 'virtual ms', measure: () => percentile(elections(), 99) },
@@ -93,7 +98,7 @@ const MEASURE = '--measure';
 const [first, ...rest] = process.argv.slice(2);
 if (first === MEASURE) {
   const { measure } = FIGURES[rest[0] ?? ''] as Figure;
-  process.stdout.write(JSON.stringify(measure()));
+  process.stdout.write(JSON.stringify(await measure()));
 } else {
   const known = [...Object.keys(FIGURES), ...Object.keys(SIZES), ...Object.keys(PAGE)];
   const wanted = first === undefined ? known : [first, ...rest];

@@ -8,6 +8,7 @@ import {
   perform,
   type SimulatedCluster,
 } from '../engine/cluster.ts';
+import { titleOf } from './act-title.ts';
 import { type Entered, isBefore, type Pending, Playhead, type Script } from './playhead.ts';
 import type { BranchView, HistoryView, Input, Missed, RunInput } from './protocol.ts';
 
@@ -368,41 +369,4 @@ function nameOf(title: string, known: readonly Branch[]): string {
   let n = 1;
   while (known.some((branch) => branch.name === (n === 1 ? name : `${name} (${n})`))) n++;
   return n === 1 ? name : `${name} (${n})`;
-}
-
-function titleOf(input: Input): string {
-  switch (input.act) {
-    case 'apply':
-      return `apply ${input.title ?? /^\s*name:\s*["']?([\w.-]+)/m.exec(input.text)?.[1] ?? 'YAML'}`;
-    case 'delete':
-      return `delete ${input.ref.kind.toLowerCase()}/${input.ref.name}`;
-    case 'scale':
-      return `scale ${input.ref.name} to ${input.replicas}`;
-    case 'evict':
-      return `evict ${input.ref.name}`;
-    case 'patch':
-      return input.line.replace(/^kubectl /, '');
-    case 'cordon':
-      return `${input.unschedulable ? 'cordon' : 'uncordon'} ${input.node}`;
-    case 'etcd':
-      return `${input.command.do} etcd member ${input.command.member ?? ''}`.trim();
-    case 'inject':
-      return `${input.fault.kind} ${[input.fault.target ?? []].flat().join(', ')}`.trim();
-    case 'request':
-      return `${input.request.method} ${input.request.path}`;
-    case 'stream':
-      return input.text ?? 'end a session';
-    case 'heal':
-      return 'heal';
-    case 'type':
-      return input.text.trim().split('\n')[0] ?? '';
-    case 'download':
-      return 'download';
-    case 'leaveEditor':
-      return input.text === undefined ? 'leave the editor' : 'save and leave the editor';
-    case 'ask':
-      return `ask ${input.users.to}`;
-    case 'stopAsking':
-      return 'stop asking';
-  }
 }

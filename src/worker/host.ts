@@ -6,10 +6,11 @@ import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
 import { Player } from './player.ts';
-import { isBefore, type Script, scriptOf } from './playhead.ts';
+import { type Script, scriptOf } from './playhead.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
 import { type Recorder, recordOf } from './recorder.ts';
+import { runOf, wholeRunOf } from './run-of.ts';
 import { SideBySide } from './side-by-side.ts';
 import { Visitors } from './visitors.ts';
 
@@ -162,9 +163,13 @@ export class Host {
   private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
     const { history } = this;
     if (history === undefined) return null;
-    if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, this.asRun());
+    if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, runOf(this.history, this.options));
     if (query.ask !== 'lesson')
-      return answerOf(query, history.cluster, (isQuick) => (isQuick ? this.asRun() : this.wholeRun())) ?? null;
+      return (
+        answerOf(query, history.cluster, (isQuick) =>
+          isQuick ? runOf(this.history, this.options) : wholeRunOf(history, this.options),
+        ) ?? null
+      );
     const reply = serveLesson(query, history, this.player);
     this.tellHistory();
     return reply;
@@ -399,38 +404,14 @@ export class Host {
     });
   }
 
-  /** With the digest of its end, so that who replays it can tell whether it is the same. */
-  private wholeRun(): Run {
-    const end = this.history?.playheadAt(Number.POSITIVE_INFINITY)?.cluster;
-    return this.asRun(end && digestOf(end));
-  }
-
-  private asRun(digest?: string): Run {
-    const { inputs, end, name } = this.history?.script ?? NO_SCRIPT;
-    const here = this.history?.cluster.position ?? end;
-    // Where the engine stopped, no moment has been reached yet.
-    const until = isBefore(end, here) ? here : end;
-    const entered = inputs.map(({ at, after, input, refusal }) => ({
-      at,
-      after,
-      input,
-      ...(refusal !== undefined && { refused: true }),
-    }));
-    const run = { format: 'orrery-run', version: 2, name, options: this.options, inputs: entered, until } as const;
-    const shown = isBefore(here, end) ? { shown: here.at } : {};
-    return { ...run, ...shown, ...(digest !== undefined && { digest }) };
-  }
-
   /** We are wrong: an honest simulator stops, says where, and offers the run. */
   private stop(error: unknown): void {
     this.player.pause();
-    this.post({ type: 'stopped', message: sentenceOf(error), run: this.asRun() });
+    this.post({ type: 'stopped', message: sentenceOf(error), run: runOf(this.history, this.options) });
     this.history?.close();
     this.history = undefined;
   }
 }
-
-const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 } };
 
 const sentenceOf = (error: unknown): string =>
   error instanceof Error ? `${error.name}: ${error.message}` : String(error);

@@ -2,6 +2,7 @@ import type { News } from '../../classroom/wire.ts';
 import { type Lead, SAMPLE_MS } from '../../worker/lead.ts';
 import { cluster } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
+import { past } from '../store/past.ts';
 import { playback } from '../store/playback.ts';
 import { story } from '../store/story.ts';
 import { type Scene, sceneNow } from './scene.ts';
@@ -22,6 +23,8 @@ export function feedStage(tell: (news: News<Scene>) => void): () => void {
   let state: 'looking' | 'asking' | 'ended' = 'looking';
 
   const sample = async (): Promise<void> => {
+    // What stands there while a run is loaded, as after a reload, is nothing to follow.
+    if (mirror.run <= 0 || past.getState().loading !== undefined) return;
     const { frameNow, frameWallMs } = playback.getState();
     const [told, scene] = [toldNow(), sceneNow()];
     const look = JSON.stringify([told, scene, mirror.epoch]);

@@ -3,6 +3,7 @@ import { type News, repeated } from '../../classroom/wire.ts';
 import type { LedRun, RunActs } from '../../worker/protocol.ts';
 import { readRun } from '../../worker/run-file.ts';
 import { lessonStore, NO_LESSON } from '../lesson/store.ts';
+import { camera } from '../store/camera.ts';
 import { cluster, isConnected } from '../store/cluster.ts';
 import { connectEngine } from '../store/connect.ts';
 import { direct, direction } from '../store/direction.ts';
@@ -46,6 +47,7 @@ function show({ acts, lead, scene }: News<Scene>): void {
   if (!isSame(scene.experiment, shown?.scene.experiment))
     lessonStore.setState({ ...NO_LESSON, ...scene.experiment }, true);
   if (!isSame(scene.direction, direction.getState())) direct(scene.direction);
+  if (!isSame(scene.camera, shown?.scene.camera)) camera.setState({ shown: scene.camera, wanted: scene.camera });
   // What the user has selected stays.
   const selected = selectionId(view.getState().selection);
   const isOwn = selected !== '' && selected !== selectionId(shown?.scene.selection ?? null);

@@ -1,5 +1,6 @@
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../lesson/store.ts';
 import { terminals } from '../panels/terminal/terminals.ts';
+import { type Camera, camera } from '../store/camera.ts';
 import { type Direction, direction } from '../store/direction.ts';
 import { mirror } from '../store/mirror.ts';
 import { preferences } from '../store/preferences.ts';
@@ -23,6 +24,7 @@ export interface Scene {
   readonly question?: Asked;
   /** A lesson of one stop, with nothing but its control: every screen tries it out with its own engine. */
   readonly experiment?: Pick<LessonState, 'lesson' | 'visits' | 'phase' | 'value'>;
+  readonly camera?: Camera;
   readonly spot?: string;
   readonly isBlank: boolean;
   /** Which one is open. */
@@ -41,7 +43,7 @@ export function countsOf({ id, answers }: Asked): number[] {
 /** The question of the present stop; while the cluster answers it, or the teacher types, the stage has all the room. */
 export function questionNow(): Asked | undefined {
   const state = lessonStore.getState();
-  const question = stopOf(state)?.question;
+  const question = state.visits[state.index] && stopOf(state)?.question;
   const isCrowded = view.getState().presenting && preferences.getState().dockOpen;
   if (question === undefined || state.phase === 'playing' || isCrowded) return undefined;
   const asked = {
@@ -83,6 +85,7 @@ export function sceneNow(): Scene {
     selection,
     question: questionNow(),
     experiment: experimentNow(),
+    camera: camera.getState().shown,
     spot,
     isBlank,
     terminal: preferences.getState().dockOpen && dockTab === 'terminal' ? terminals.getState().current : undefined,

@@ -58,6 +58,7 @@ export function move(to: Move): void {
   wall.setState({ spot: undefined, tool: undefined });
   const state = lessonStore.getState();
   const { lesson, phase, index } = state;
+  if (to === 'next') setAuto('beats');
   if (lesson === undefined) runAct(to === 'previous' ? 'step-back' : 'step');
   else if (to === 'previous') void (phase !== 'before' && stopOf(state)?.question ? goTo(index) : previous());
   else if (isAside() && hasNextBeat(story.getState())) cluster().beat('next');

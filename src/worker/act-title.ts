@@ -1,0 +1,39 @@
+import type { Input } from './protocol.ts';
+
+/** An act in a few words, for the name of a branch or a list of what was missed. */
+export function titleOf(input: Input): string {
+  switch (input.act) {
+    case 'apply':
+      return `apply ${input.title ?? /^\s*name:\s*["']?([\w.-]+)/m.exec(input.text)?.[1] ?? 'YAML'}`;
+    case 'delete':
+      return `delete ${input.ref.kind.toLowerCase()}/${input.ref.name}`;
+    case 'scale':
+      return `scale ${input.ref.name} to ${input.replicas}`;
+    case 'evict':
+      return `evict ${input.ref.name}`;
+    case 'patch':
+      return input.line.replace(/^kubectl /, '');
+    case 'cordon':
+      return `${input.unschedulable ? 'cordon' : 'uncordon'} ${input.node}`;
+    case 'etcd':
+      return `${input.command.do} etcd member ${input.command.member ?? ''}`.trim();
+    case 'inject':
+      return `${input.fault.kind} ${[input.fault.target ?? []].flat().join(', ')}`.trim();
+    case 'request':
+      return `${input.request.method} ${input.request.path}`;
+    case 'stream':
+      return input.text ?? 'end a session';
+    case 'heal':
+      return 'heal';
+    case 'type':
+      return input.text.trim().split('\n')[0] ?? '';
+    case 'download':
+      return 'download';
+    case 'leaveEditor':
+      return input.text === undefined ? 'leave the editor' : 'save and leave the editor';
+    case 'ask':
+      return `ask ${input.users.to}`;
+    case 'stopAsking':
+      return 'stop asking';
+  }
+}
