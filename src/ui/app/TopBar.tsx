@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react';
 import { brokenText } from '../../words/index.ts';
+import { LANGUAGES } from '../../words/languages.ts';
 import { act, runAct } from '../acts/acts.ts';
 import { TEXT as FAULTS } from '../faults/text.ts';
 import { timeLeft, wholeSeconds } from '../faults/time-left.ts';
@@ -7,6 +8,7 @@ import { AppsHealth } from '../panels/health/Apps.tsx';
 import { Health } from '../panels/health/Health.tsx';
 import { ActButton } from '../shared/ActButton.tsx';
 import { Icon } from '../shared/icons.tsx';
+import { chooseLanguage } from '../shared/language.ts';
 import { MenuButton, type MenuItem } from '../shared/Menu.tsx';
 import { offerOf } from '../shared/offer.ts';
 import { clockText } from '../shared/time.ts';
@@ -163,5 +165,13 @@ function orreryItems(): readonly MenuItem[] {
     checked: option === theme,
     run: () => preferences.setState({ theme: option }),
   }));
-  return [...acts, ...themes];
+  const languages = Object.entries(LANGUAGES).map(([code, label]) => ({
+    id: code,
+    group: TEXT.language,
+    label,
+    hint: code === 'en' ? undefined : TEXT.machineTranslated,
+    checked: code === document.documentElement.lang,
+    run: () => chooseLanguage(code),
+  }));
+  return [...acts, ...themes, ...languages];
 }

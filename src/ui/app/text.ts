@@ -21,6 +21,8 @@ export const TEXT = spoken('app', {
   clock: 'Time since the cluster was ready',
   newCluster: 'New cluster…',
   theme: 'Theme',
+  language: 'Language',
+  machineTranslated: 'machine-translated',
   themes: {
     system: 'As the system',
     light: 'Light',

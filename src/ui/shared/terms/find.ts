@@ -27,7 +27,7 @@ export function finderFor(glossary: Glossary): Finder {
     .toSorted((a, b) => b.length - a.length)
     .map(patternOf)
     .join('|');
-  const terms = new RegExp(`(?<![\\w/.-])(?:${pattern})(?![\\w/-]|\\.\\w)`, 'g');
+  const terms = new RegExp(`(?<![\\wÀ-ÿ/.-])(?:${pattern})(?![\\wÀ-ÿ/-]|\\.\\w)`, 'g');
   const entryOf = (text: string): string | undefined => {
     const name = text.toLowerCase();
     return bySpelling.get(name) ?? bySpelling.get(singular(name));
