@@ -34,7 +34,7 @@ export function MenuList({
   useLayoutEffect(() => {
     const before = document.activeElement;
     const menu = list.current;
-    const chosen = list.current?.querySelector<HTMLElement>('[aria-checked="true"]');
+    const chosen = list.current?.querySelector<HTMLElement>('[role="menuitem"]:enabled, [aria-checked="true"]');
     (chosen ?? list.current?.querySelector<HTMLElement>('button'))?.focus({ preventScroll: true });
     // Undone while the list is still on the page: the keyboard goes back to where it was.
     return () => {
