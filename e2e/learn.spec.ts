@@ -16,7 +16,7 @@ test('a chapter is finished by keys and the live region alone, and asked about a
     heard.push(text);
     if (!/^(Done|Watch)/.test(text)) await page.keyboard.press(text.includes('Press 2 for') ? '2' : 'Enter');
   }
-  expect(heard.join('\n')).toMatch(/Right\. The wish is written down.*The answer: After half a minute/s);
+  expect(heard.join('\n')).toMatch(/You were right: The wish is written down.*The answer: After half a minute/s);
   await page.clock.setFixedTime(Date.now() + 2 * 86_400_000);
   await page.getByRole('link', { name: 'Back to Learn' }).click();
   await expect(page.getByRole('link', { name: /Start part 2/ })).toBeVisible();

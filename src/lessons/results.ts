@@ -73,6 +73,8 @@ export interface Setback {
 export interface LessonCalls {
   /** Prepares a stop. */
   enter(cue: Cue): Entry;
+  /** Only finds its names. */
+  find(cue: Cue): Names;
   /** Does its acts, and looks ahead for the moment at which it is reached. */
   begin(cue: Cue): Leg;
   /** Only does its acts. */

@@ -18,7 +18,7 @@ stops:
       text: All requests answered for 10 s
       seconds: 10
       hints:
-        - text: Try `kubectl exec front -- wget -qO- shop`, then `kubectl get deployments -A`.
+        - text: Try `kubectl exec front -- nslookup shop`, then `kubectl get deployments -A`.
           mark: 'coredns'
         - text: Names of Services are answered by CoreDNS, an ordinary Deployment in the namespace kube-system.
         - text: Bring the name server back.

@@ -7,7 +7,7 @@ parts: [apiserver]
 stops:
   - name: Everything is an object
     show: [kubectl, apiserver]
-    intro: The API server is the cluster’s front desk. All that the cluster knows is a record there, called an object.
+    intro: The API server is the cluster’s front desk. All that the cluster knows is a record there, called an object. The simplest is a ConfigMap, which holds a few settings.
     button: Write one, and read it back
     do:
       - kubectl create configmap greeting --from-literal=text=hello

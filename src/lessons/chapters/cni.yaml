@@ -14,7 +14,7 @@ files:
       ingress: [{ from: [{ podSelector: {} }] }]
 stops:
   - name: An address for each pod
-    show: [apiserver, workers, containerd, cni]
+    show: [apiserver, workers, kubelet, containerd, cni]
     intro: Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
     button: Start a pod
     do:
@@ -24,7 +24,7 @@ stops:
     say: The plugin gave the pod a network connection and an address of its own. So any number of pods on a node can use port 80.
 
   - name: No two alike
-    intro: 'The plugins never ask each other, yet no address is given twice. Add pods, and look at the third number: each node has a range of its own.'
+    intro: The plugins never ask each other, yet no address is given twice. Add pods, and look at the third number.
     control:
       label: Run
       slider: { from: 1, to: 9, unit: pods }
@@ -32,12 +32,12 @@ stops:
       do:
         - kubectl scale deployment web --replicas=$value
       figures: [pods]
-    notes: The range also tells every other node where to send a packet. One route for each node is enough.
+    say: Each node gives out addresses from a range of its own. So an address also tells every other node where to send the packet.
 
   - name: Addresses do not last
     let:
       address: { pods: app=web, take: status.podIP }
-    show: [apiserver, workers, containerd, cni, kube-proxy]
+    show: [apiserver, workers, kubelet, cni, kube-proxy]
     intro: Back to one pod. Replace it, while kube-proxy, the other network part of each worker, is stopped.
     question:
       ask: A pod is replaced while kube-proxy is stopped. What address does the new one get?
@@ -71,7 +71,7 @@ stops:
     let:
       address: { pods: app=web, take: status.podIP }
     show: [apiserver, workers, cni, users]
-    intro: Another team runs a pod, stranger, in a namespace of its own. It calls your pod by its address.
+    intro: 'Another team runs a pod, stranger, in a namespace of its own: a folder for its objects. It calls your pod by its address.'
     question:
       ask: A pod calls the address of a pod in another namespace. Does it get through?
       answers:

@@ -34,17 +34,17 @@ stops:
     intro: When the process ends, the container is over, and the kubelet asks for another. Choose how long this program lasts before it fails.
     control:
       label: The program fails after
-      slider: { from: 2, to: 60, step: 2, unit: s }
-      start: 30
+      slider: { from: 4, to: 120, step: 4, unit: s }
+      start: 20
       do:
         - kubectl run brief --image=busybox:1.36 -- sh -c 'sleep $value; exit 1'
-      seconds: 180
+      seconds: 120
       figures: [timeline]
       readings:
         - { label: The pod exists, pods: brief }
         - { label: A process runs, containers: brief }
         - { label: Restarts, restarts: brief }
-    notes: The pauses double, from 10 seconds up to five minutes.
+    say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
   - name: Between two tries
     intro: Did you see the pauses grow? kubectl calls such a pause CrashLoopBackOff. A pod also has a phase, which scripts often check.

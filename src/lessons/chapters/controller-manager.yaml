@@ -42,7 +42,7 @@ stops:
     say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
 
   - name: Compare, and close the gap
-    intro: 'Three pods run. Change the number that you wish for: the controller counts, and adds or removes only the difference.'
+    intro: Three pods run. Drag the number that you wish for.
     control:
       label: You wish for
       slider: { from: 0, to: 9, unit: copies }
@@ -50,7 +50,7 @@ stops:
       do:
         - kubectl scale deployment web --replicas=$value
       figures: [pods, terminal]
-    notes: A thermostat is the usual picture. You set a temperature, not how long to heat.
+    say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
 
   - name: Take one away
     let:

@@ -9,7 +9,8 @@ stops:
     prepare:
       - apply: web.yaml
       - wait: { rules: web, count: 3 }
-      - kubectl run client --image=busybox:1.36 -- sleep 3600
+      - kubectl run client --image=nicolaka/netshoot -- sleep 3600
+      - wait: { pods: client, are: ready }
     let:
       address: { objects: Service/web, take: spec.clusterIP }
     show: [apiserver, workers, services, dns]
@@ -38,21 +39,21 @@ stops:
       choices:
         - label: web
           do:
-            - kubectl exec client -- wget -qO- web | grep title
-        - label: web.default.svc.cluster.local
+            - kubectl exec client -- curl -sS web | grep title
+        - label: web.default
           do:
-            - kubectl exec client -- wget -qO- web.default.svc.cluster.local | grep title
+            - kubectl exec client -- curl -sS web.default | grep title
         - label: cart
           do:
-            - kubectl exec client -- wget -qO- cart | grep title
+            - kubectl exec client -- curl -sS cart | grep title
         - label: cart.shop
           do:
-            - kubectl exec client -- wget -qO- cart.shop | grep title
+            - kubectl exec client -- curl -sS cart.shop | grep title
       asked: 3
       seconds: 0
       figures: [chain, terminal]
       readings:
-        - { label: Name is found, output: bad address, count: 0 }
+        - { label: Name is found, output: not resolve, count: 0 }
         - { label: A pod answers, output: Welcome }
     question:
       ask: A pod in the namespace default calls cart.shop, a Service in another namespace. Is it answered?
@@ -62,7 +63,7 @@ stops:
           happens: { output: Welcome }
         - text: No, names stop at the namespace
           misconception: namespaces-isolate
-          happens: { output: bad address }
+          happens: { output: not resolve }
     say: A short name is completed with the caller’s own namespace. Add the other namespace, and any Service can be found.
 
   - name: A name that comes later
@@ -100,6 +101,6 @@ stops:
           misconception: service-is-process
           happens: { output: Welcome, count: 0 }
     do:
-      - kubectl exec client -- wget -qO- $address | grep title
+      - kubectl exec client -- curl -sS $address | grep title
     until: { requests: ended, count: 5.. }
     say: Only the phone book is gone, not the lines. If the address works and the name does not, look at CoreDNS.

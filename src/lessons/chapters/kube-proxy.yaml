@@ -33,7 +33,7 @@ stops:
     do:
       - break: { kind: kube-proxy-stop, target: kind-worker2 }
     until: { requests: ended, count: 30.. }
-    say: kube-proxy puts up the signposts, and Linux follows them. The signposts stay when their painter goes home.
+    say: Despite its name, no request passes through kube-proxy. It only writes the rules. Linux follows them, with or without it.
 
   - name: What stays, and what does not
     intro: kube-proxy is still stopped on kind-worker2. Change the number of pods, and compare that node’s rules with the others.

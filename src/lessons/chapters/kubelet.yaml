@@ -76,11 +76,11 @@ stops:
     control:
       label: The kubelet is silent for
       slider: { from: 5, to: 90, step: 5, unit: s, free: 20 }
-      start: 5
+      start: 15
       asked: 40
       do:
-        - break: { kind: kubelet-stop, target: kind-worker, inMs: 12000, forMs: $valueMs }
-      seconds: 120
+        - break: { kind: kubelet-stop, target: kind-worker, forMs: $valueMs }
+      seconds: 90
       figures: [timeline]
       readings:
         - { label: Heartbeats, writes: Lease/kind-worker, namespace: kube-node-lease }

@@ -116,7 +116,7 @@ stops:
   - name: Closed for new pods
     prepare:
       - kubectl taint node kind-worker gpu-
-    intro: Before work on a node you cordon it. kind-worker runs two pods.
+    intro: Before you service a node you close it, which is called cordoning. kind-worker runs two pods.
     question:
       ask: You cordon a node. What happens to its pods?
       answers:

@@ -24,7 +24,7 @@ stops:
     prepare:
       - apply: app.yaml
       - wait: { pods: app=web, are: ready, count: 3 }
-    show: [apiserver, workers, services]
+    show: [apiserver, workers, kube-proxy, services]
     intro: Three pods, three addresses, and none of them will last. Put a Service in front of them.
     question:
       ask: You create a Service. What new thing runs in the cluster?
@@ -46,7 +46,7 @@ stops:
       - kubectl run stray --image=nginx:1.27 --labels=app=test
     let:
       pod: { pods: app=web, take: metadata.name }
-    intro: This Service has the selector `app=web`. Change a label, and see who is listed.
+    intro: 'Labels are name tags on pods. This Service looks for the label `app=web`: that is its selector. Change a label, and see who is listed.'
     control:
       label: Change
       choices:
@@ -80,7 +80,7 @@ stops:
     prepare:
       - kubectl delete pod stray
       - users: { to: Service/default/web, perSecond: 5 }
-    show: [apiserver, workers, services, users]
+    show: [apiserver, workers, kubelet, services, users]
     intro: Users arrive. One of the pods is about to fail its readiness probe.
     question:
       ask: One of three pods is running, but not ready. Does the Service send it requests?

@@ -58,6 +58,7 @@ stops:
         - kubectl rollout restart deployment web
       seconds: 20
       figures: [requests]
+    say: The pause has to outlast the slowest node’s rules. Until they have changed, the old pod simply keeps answering.
 
   - name: Not one lost
     prepare:

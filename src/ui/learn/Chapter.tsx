@@ -12,6 +12,8 @@ import { isAtEnd, lessonStore, stopOf } from '../lesson/store.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { Icon } from '../shared/icons.tsx';
+import { durationText } from '../shared/time.ts';
+import { useNow } from '../store/selectors.ts';
 import styles from './playing.module.css';
 import { beatSentence } from './Spoken.tsx';
 import { TEXT } from './text.ts';
@@ -33,6 +35,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
         <div key={index} className={styles.words} ref={toTop}>
           <h1>{stop?.name}</h1>
           <Said text={visit && stop?.intro} />
+          {phase !== 'before' && !stop?.control && <Said className={styles.asked} text={stop?.question?.ask} />}
           {phase !== 'before' && (
             <Printed
               lines={
@@ -40,6 +43,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
               }
             />
           )}
+          {phase !== 'before' && visit?.leg && <Passed since={visit.leg.since} />}
           <Problems />
         </div>
         <div className={styles.picture}>
@@ -67,6 +71,18 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
         )}
       </main>
     </div>
+  );
+}
+
+/** Long waits are shortened, and how long they are is often the lesson. */
+function Passed({ since }: { readonly since: number }) {
+  const seconds = Math.round((useNow(250) - since) / 1000);
+  if (seconds < 2) return null;
+  return (
+    <p className={styles.passed}>
+      <Icon name="clock" />{' '}
+      {LESSON.passed(seconds < 60 ? LESSON.timeline.seconds(seconds) : durationText(seconds * 1000))}
+    </p>
   );
 }
 

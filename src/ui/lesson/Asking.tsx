@@ -33,10 +33,7 @@ export function verdictOf({ answers }: Question, choice = DONT_KNOW): readonly [
   const given = answers[choice];
   if (given?.right) return [`${TEXT.right} ${given.text}.`, ''];
   const belief = given?.misconception && TEXT.belief(MISCONCEPTIONS[given.misconception] ?? given.misconception);
-  return [
-    TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''),
-    given ? `${TEXT.youSaid(given.text)} ${belief ?? ''}` : '',
-  ];
+  return [TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''), belief ?? ''];
 }
 
 export function Verdict({

@@ -1,8 +1,8 @@
 import { type ComponentType, useEffect, useId, useRef, useState } from 'react';
 import { type Control as Described, type Figure, type Slider, startOf } from '../../lessons/lesson.ts';
 import type { Trial } from '../../lessons/results.ts';
+import styles from './Control.module.css';
 import { Members, Pods, Rules } from './figures/cards.tsx';
-import styles from './figures/figures.module.css';
 import { Room } from './figures/Room.tsx';
 import { type FigureProps, percent, Row } from './figures/Row.tsx';
 import { Chain, Requests, Timeline } from './figures/readings.tsx';
@@ -88,7 +88,7 @@ const choose = (value: number): void => lessonStore.setState({ value });
 function Ruler({ control, slider, value, locked }: InputProps & { readonly slider: Slider }) {
   const { from, to, step = 1, unit = '', free = startOf(control) } = slider;
   const most = locked === undefined ? to : free;
-  const every = to <= 10 ? 1 : 10 ** Math.ceil(Math.log10(to / 10));
+  const every = [1, 2, 5, 10, 20, 50].find((round) => to / round <= 10) ?? 10 ** Math.ceil(Math.log10(to / 10));
   const ticks = Array.from({ length: Math.floor(to / every) + 1 }, (_, i) => i * every);
   return (
     <Row name={control.label} note={<span className={styles.value}>{`${value} ${unit}`}</span>}>

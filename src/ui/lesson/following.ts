@@ -109,7 +109,7 @@ export class Follower {
     const next = isBegun ? 'done' : isAsked ? acts : undefined;
     if (next !== acts) this.store.setState({ acts: next });
     if (stop.let && (next === undefined || Object.keys(names).length === 0)) {
-      const found = (await call('enter', { stop, files, names })).names;
+      const found = await call('find', { stop, files, names });
       if (JSON.stringify(found) !== JSON.stringify(names)) this.store.setState({ names: found });
     }
     const since = isBegun ? await call('since', { conditions: stop.until, after: this.lookedAt }) : null;

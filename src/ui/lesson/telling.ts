@@ -1,15 +1,17 @@
 import type { Beat } from '../../engine/story/beat.ts';
 import { cluster } from '../store/cluster.ts';
 import { componentOf } from '../store/keys.ts';
-import { mirror } from '../store/mirror.ts';
 import { playback } from '../store/playback.ts';
 import { goToBeat, isStill, story } from '../store/story.ts';
 import { call, lessonStore } from './store.ts';
 
-/** Time without beats passes in so many steps while users ask, so that their requests are seen. */
-const GLIDE = { steps: 50, stepMs: 50 };
+/** Time without beats passes in so many steps, so that requests and changes are seen. */
+const GLIDE = { steps: 40, stepMs: 50 };
 /** What the motion of a beat has come to stands at least so long. */
 const AFTER_MOTION_MS = 600;
+
+/** The engine may look far beyond a stop for another beat: so long it is waited for. */
+const LOOK_AHEAD_MS = 4_000;
 
 /** Parts that are drawn by the name of something else. */
 const DRAWN_AS: Readonly<Record<string, string>> = {
@@ -51,7 +53,7 @@ export class Telling {
 
   private async tellBeats(): Promise<void> {
     for (;;) {
-      await this.when(() => this.isOver || this.nextPlace() !== undefined);
+      await this.within(LOOK_AHEAD_MS, (isLate) => isLate || this.isOver || this.nextPlace() !== undefined);
       const place = this.nextPlace() ?? -1;
       if (this.isOver || place < 0) return;
       const id = story.getState().told?.story;
@@ -68,7 +70,11 @@ export class Telling {
           (told.beat >= place && (told.isShown || this.wish !== undefined))
         );
       });
-      await this.stand(Math.max(AFTER_MOTION_MS, beganAt + story.getState().standsMs - performance.now()));
+      const leftMs = Math.max(AFTER_MOTION_MS, beganAt + story.getState().standsMs - performance.now());
+      await this.within(
+        leftMs,
+        (isRead) => this.wish !== undefined || (isRead && lessonStore.getState().auto !== 'nothing'),
+      );
     }
   }
 
@@ -83,19 +89,20 @@ export class Telling {
     return beats.length - told.beat > 30 ? beats.length - 1 : undefined;
   }
 
-  private isWorthTelling({ fact, actors }: Beat): boolean {
+  private isWorthTelling({ fact, actors, isOfRequests }: Beat): boolean {
     const { shown } = this;
     if (fact.say === 'nothing-changed') return false;
+    if (isOfRequests) return shown?.includes('users') ?? true;
     return shown === undefined || actors.map(componentOf).some((part) => shown.includes(DRAWN_AS[part] ?? part));
   }
 
-  private async stand(ms: number): Promise<void> {
-    let isRead = false;
+  private async within(ms: number, holds: (isOver: boolean) => boolean): Promise<void> {
+    let isOver = false;
     const timer = setTimeout(() => {
-      isRead = true;
+      isOver = true;
       this.wake();
     }, ms);
-    await this.when(() => this.wish !== undefined || (isRead && lessonStore.getState().auto !== 'nothing'));
+    await this.when(() => holds(isOver));
     clearTimeout(timer);
   }
 
@@ -106,8 +113,9 @@ export class Telling {
   }
 
   private async glide(): Promise<void> {
+    if (this.wish === 'next') this.wish = undefined;
     const from = playback.getState().frameNow;
-    const isSeen = !isStill() && this.end - from > 1_000 && mirror.users.some(({ isAsking }) => isAsking);
+    const isSeen = !isStill() && this.end - from > 1_000;
     for (let step = 1; isSeen && step < GLIDE.steps && this.wish === undefined; step++) {
       await call('pass', from + ((this.end - from) * step) / GLIDE.steps);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));

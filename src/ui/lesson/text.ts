@@ -19,10 +19,10 @@ export const TEXT = spoken('lesson', {
   notServed: (host: string, status: number) => `The lesson could not be fetched: ${host} answers with error ${status}.`,
   notOpened: (why: string) => `The lesson could not be opened: ${why}.`,
   dontKnow: 'I don’t know',
-  right: 'Right.',
+  right: 'You were right:',
   answerIs: (text: string) => `The answer: ${text}.`,
   youSaid: (text: string) => `You said: ${text}.`,
-  belief: (belief: string) => `The belief behind that is common, but wrong: “${belief}”`,
+  belief: (belief: string) => `A common mistake is to think: “${belief}”`,
   otherwise: 'In this run it went otherwise than the lesson expects.',
   goOn: 'Continue',
   showMe: 'Show me',
@@ -33,6 +33,7 @@ export const TEXT = spoken('lesson', {
   finish: 'Finish',
   watch: 'Watch what happens.',
   later: (time: string) => `${time} later`,
+  passed: (time: string) => `${time} of the cluster’s time`,
   printed: 'Terminal',
   place: (place: number, count: number, name: string) => `Step ${place} of ${count}: ${name}`,
   spoken: {
@@ -57,7 +58,8 @@ export const TEXT = spoken('lesson', {
     roles: { leader: 'leads', follower: 'follows', down: 'no power' } as Readonly<Record<string, string>>,
     searching: 'finds no majority',
     revision: (revision: number) => `revision ${revision}`,
-    count: (up: number, all: number, needed: number) => `${up} of ${all} are up. A majority is ${needed}.`,
+    count: (up: number, all: number, needed: number) =>
+      `${up} of ${all} are up${up < needed ? `, and it takes ${needed}` : ''}`,
   },
   pods: {
     none: 'no pods',

@@ -3,7 +3,7 @@ import { type LessonCall, type LessonCalls, LessonError, type LessonReply } from
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { Performer } from './performer.ts';
-import { begin, enter, streakOf } from './stops.ts';
+import { begin, enter, namesOf, streakOf } from './stops.ts';
 import { attempt } from './trial.ts';
 import { Watch } from './watch.ts';
 
@@ -24,9 +24,13 @@ export function serveLesson(asked: LessonCall, history: History, player: Player)
 function callsOf(history: History, player: Player): LessonCalls {
   return {
     enter(cue) {
-      if (cue.stop.prepare !== undefined) player.story.end(history);
-      return enter(history, cue);
+      // What was told last is not what this stop is about.
+      if (cue.stop.prepare ?? cue.stop.do) player.story.end(history);
+      const entry = enter(history, cue);
+      history.cluster.publish();
+      return entry;
     },
+    find: (cue) => namesOf(history.cluster, cue),
     begin(cue) {
       const leg = begin(history, cue);
       if (cue.stop.do !== undefined || (leg.end > leg.since && player.story.isTold)) player.begin(history);

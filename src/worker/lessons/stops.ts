@@ -1,5 +1,5 @@
 import { Look, type SimulatedCluster } from '../../engine/cluster.ts';
-import { type Finding, filled, type Stop } from '../../lessons/lesson.ts';
+import { type Finding, filled, type Names, type Stop } from '../../lessons/lesson.ts';
 import { type Cue, type Entry, type Leg, LessonError } from '../../lessons/results.ts';
 import { fieldAt, objectsOf, podsOf } from './counting.ts';
 import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
@@ -21,10 +21,15 @@ export function enter(ground: Ground, { stop, files, names }: Cue): Entry {
     const last = stop.prepare.at(-1);
     if (!(typeof last === 'object' && 'wait' in last)) performer.untilQuiet();
   }
+  return { at: ground.cluster.now, names: namesOf(ground.cluster, { stop, names }) };
+}
+
+/** The names that were known, and those of a stop. */
+export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<Cue, 'stop' | 'names'>): Names {
   const found = { ...names };
   for (const [name, finding] of Object.entries(stop.let ?? {}))
-    found[name] = find(ground.cluster, name, filled(finding, found));
-  return { at: ground.cluster.now, names: found };
+    found[name] = find(cluster, name, filled(finding, found));
+  return found;
 }
 
 /** Of pods it takes one on the first node by which no users come in: who switches that one off still sees the others. */

@@ -87,7 +87,8 @@ function take(answer: TerminalView, known: TerminalView | undefined): void {
   if (isSame && answer.text === '' && answer.download === known.download) return;
   const text = ((known?.text ?? '') + answer.text).slice(-MOST);
   terminals.setState(({ ids, edition }) => ({
-    ids: [...new Set([...ids, ...answer.all])],
+    // A lesson's own would give away how a cluster was broken.
+    ids: [...new Set([...ids, ...answer.all.filter((one) => !one.startsWith('lesson'))])],
     shown: { ...answer, text, from: answer.from + answer.text.length - text.length },
     edition: known ? edition : edition + 1,
     isOwn: ownEpoch === mirror.epoch,
