@@ -7,6 +7,7 @@ import { timeOf, toRFC3339 } from '../api/time.ts';
 import { validateDeleteOptions } from '../api/validation/requests.ts';
 import { decode } from '../kinds/decode.ts';
 import { kindOf, kinds } from '../kinds/index.ts';
+import { callAllWebhooks } from './admission/webhooks.ts';
 import { terminating } from './extensions/definitions.ts';
 import { listOptionsProblem } from './list-options.ts';
 import { listBody } from './read.ts';
@@ -47,7 +48,10 @@ export function remove(handling: Handling): Result {
 
 /** Marks an object as going, or takes it away at once, as its kind, its finalizers and the options say. */
 export function removeObject(handling: Handling, key: string, live: KubernetesObject, options: DeleteOptions): Result {
-  const refused = checkPreconditions(live, options);
+  // An eviction has been before the webhooks as what it is.
+  const hooked =
+    handling.info.subresource === '' ? callAllWebhooks(handling, { operation: 'DELETE', old: live }) : undefined;
+  const refused = hooked ?? checkPreconditions(live, options);
   if (refused !== undefined) return refuse(refused);
   const now = handling.env.wallNow;
   const decision =

@@ -1,7 +1,8 @@
-import type { EndpointSlice, Pod, Service } from '../api/generated/types.ts';
+import type { Pod, Service } from '../api/generated/types.ts';
 import { badRequest, notFound, serviceUnavailable } from '../api/status.ts';
 import type { KubeletRequest, PortRequest } from '../client/kubelet-api.ts';
 import { kinds } from '../kinds/index.ts';
+import { readyEndpoints } from './ready-endpoints.ts';
 import { current, type Handling, type Result, refuse } from './server.ts';
 
 /** `pods/portforward`: the tunnel carries one HTTP request, which the query describes. */
@@ -23,18 +24,9 @@ export function proxy(handling: Handling): Result {
     return askPod(handling, name, { ...asked, port: Number(port) || (first?.containerPort ?? 80) });
   }
   const portName = (object.spec.ports?.find((one) => one.port === Number(port)) ?? { name: port }).name ?? '';
-  const ready = (
-    handling.state.objects.by('collection', `${kinds.endpointslices.storage}${info.namespace}/`) as EndpointSlice[]
-  )
-    .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-    .flatMap(({ endpoints, ports }) => {
-      const at = ports?.find((one) => (one.name ?? '') === portName)?.port;
-      return (endpoints ?? []).flatMap(({ conditions, targetRef }) =>
-        at && conditions?.ready && targetRef?.name ? [{ pod: targetRef.name, at }] : [],
-      );
-    });
+  const ready = readyEndpoints(handling.state, object, portName).filter(({ pod }) => pod);
   const chosen = ready[Math.floor(env.random() * ready.length)];
-  if (chosen === undefined) return refuse(serviceUnavailable(`no endpoints available for service "${info.name}"`));
+  if (chosen?.pod === undefined) return refuse(serviceUnavailable(`no endpoints available for service "${info.name}"`));
   return askPod(handling, chosen.pod, { ...asked, port: chosen.at });
 }
 

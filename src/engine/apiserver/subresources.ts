@@ -1,4 +1,5 @@
 import { methodNotAllowed, unknownResource } from '../api/status.ts';
+import { callAllWebhooks } from './admission/webhooks.ts';
 import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
 import { askKubelet } from './kubelet-proxy.ts';
@@ -11,12 +12,17 @@ import { type Handling, type Result, refuse } from './server.ts';
 import { createToken } from './token.ts';
 import { update } from './update.ts';
 
+const CONNECTS = /^(exec|attach|portforward|proxy)$/;
+
 /** A request to a part of an object. */
 export function handleSubresource(handling: Handling): Result {
   const { info } = handling;
   const known = info.resource.subresources.find(({ name }) => name === info.subresource);
   if (known === undefined) return refuse(unknownResource());
   if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
+  const operation = CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE';
+  const refused = operation && callAllWebhooks(handling, { operation });
+  if (refused) return refuse(refused);
   switch (info.subresource) {
     case 'resize':
     case 'status':

@@ -42,6 +42,7 @@ import { persistentVolume } from './storage/persistentvolume.ts';
 import { persistentVolumeClaim } from './storage/persistentvolumeclaim.ts';
 import { volumeAttachment } from './storage/volumeattachment.ts';
 import { storageClass } from './storageclass.ts';
+import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhook/index.ts';
 
 /** Every kind that the API server serves, by the name of its collections, in the order of discovery. */
 export const kinds = {
@@ -81,6 +82,8 @@ export const kinds = {
   csidrivers: csiDriver,
   storageclasses: storageClass,
   volumeattachments: volumeAttachment,
+  mutatingwebhookconfigurations: mutatingWebhookConfiguration,
+  validatingwebhookconfigurations: validatingWebhookConfiguration,
   customresourcedefinitions: customResourceDefinition,
   priorityclasses: priorityClass,
   leases: lease,

@@ -11,6 +11,7 @@ import { isInteractive, startInteractive } from '../shell/interactive.ts';
 import { signalNamed } from '../shell/jobs.ts';
 import { startShell } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
+import { beginChore, hasChore } from './chores.ts';
 import { componentProcess } from './component-config.ts';
 import { Files } from './files.ts';
 import { newId } from './ids.ts';
@@ -137,7 +138,8 @@ function startProcess(state: ContainerdState, row: Container): Effect[] {
     return effects;
   }
   state.containers.set(id, row);
-  if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
+  if (hasChore(row)) effects.push(timer(`chore/${id}`, SCRIPT_START_MS, { periodic: false }));
+  else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
   const component = componentOf(state, row);
   // CoreDNS is the one that may have two replicas on a node: they share one process here.
   // Of metrics-server the newest counts, which may have other flags.
@@ -173,6 +175,8 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
     case 'end':
       appendLog(state, id, env.wallNow, filledIn(state, row, row.program.lastWords ?? [], env.wallNow));
       return finish(state, row, row.program.exitCode, env);
+    case 'chore':
+      return beginChore(state, row, env);
     case 'oom':
       return finish(state, row, KILLED, env, 'OOMKilled');
     case 'stop':

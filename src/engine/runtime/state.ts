@@ -58,6 +58,8 @@ export interface Container {
   readonly waits: number;
   /** What its own script and those of execs are running. */
   readonly processes?: readonly ScriptProcess[];
+  /** What its program is asking of the API server, and has been told so far. */
+  readonly chore?: { readonly requestId: number; readonly answers: readonly unknown[] };
   /** Calls that are answered once it has stopped. */
   readonly stopping?: readonly { readonly from: Address; readonly requestId: number }[];
 }
@@ -195,6 +197,7 @@ export interface ProbeFault {
 }
 
 export type Asked =
+  | { readonly for: 'chore'; readonly id: string; readonly from: Address; readonly requestId: number }
   | { readonly for: 'sandbox'; readonly id: string; readonly from: Address; readonly requestId: number }
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };

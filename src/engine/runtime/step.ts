@@ -10,6 +10,7 @@ import {
   send,
   timer,
 } from '../kernel/types.ts';
+import { beginChore, choreAnswered } from './chores.ts';
 import {
   advance,
   containerTimer,
@@ -121,6 +122,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return network(state, networkAnswered(state, body.requestId, body), env);
     case 'apiResponse': {
       const asked = state.asked.delete(String(body.requestId));
+      if (asked?.for === 'chore') return choreAnswered(state, asked.id, body, env);
       return asked?.for === 'probe' ? probeAnswered(asked, body.status, body.body) : [];
     }
     case 'connectionRefused':
@@ -153,6 +155,7 @@ function start(state: ContainerdState, env: Env): Effect[] {
   // The shims kept the processes running while containerd was away; its timers are gone.
   for (const row of state.containers.by('running', 'yes')) {
     if (row.wait?.for === 'time') effects.push(waitTimer(`run/${row.id}`, row.wait, row.waits, env));
+    else if (row.chore) effects.push(...beginChore(state, row, env));
     else if (row.program.kind === 'shell') effects.push(...containerTimer(state, 'run', row.id, env));
     else if (row.program.kind === 'exit')
       effects.push(timer(`end/${row.id}`, Math.max(0, row.upSince + row.program.afterMs - env.now)));
@@ -193,7 +196,8 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
 function refused(state: ContainerdState, requestId: number): Effect[] {
   const asked = state.asked.delete(String(requestId));
   if (asked?.for === 'probe') return probeAnswered(asked, undefined, '');
-  if (asked) return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
+  if (asked && asked.for !== 'chore')
+    return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
   return [];
 }
 

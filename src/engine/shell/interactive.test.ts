@@ -14,7 +14,6 @@ const WORLD: ShellWorld = {
   remove: () => false,
   list: () => [],
   makeDirectory: () => {},
-  program: () => undefined,
   start: ([name], io) => {
     if (name !== 'ask') return undefined;
     if (io.answer?.for !== 'program') return { for: 'program', id: io.env().join() };

@@ -19,7 +19,7 @@ const STEPS_PER_SLICE = 2_000;
  */
 const BUSY_PAUSE_MS = 10;
 const MAX_BUSY_PAUSE_MS = 60_000;
-const SLICES_PER_PAUSE = 8;
+const SLICES_PER_PAUSE = 2;
 /** Exit code of GNU's `timeout`. */
 const TIMED_OUT = 124;
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { Pod } from '../api/generated/types.ts';
 import { createCluster } from '../index.ts';
 
 /** Install files and demo apps of public projects. They are too large to keep, so they lie beside the project. */
@@ -8,15 +9,58 @@ const folder = path.resolve('../shared/field/manifests');
 const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [];
 if (files.length === 0) console.info(`skipped: there are no manifests in ${folder}`);
 
+const NAMESPACES: Readonly<Record<string, string>> = { 'argo-cd': 'argocd', petclinic: 'spring-petclinic' };
+/** What their guides have people make first. */
+const SECRETS: Readonly<Record<string, readonly [name: string, keys: readonly string[]][]>> = {
+  'wordpress-mysql': [['mysql-pass', ['password']]],
+  petclinic: ['customers-db-mysql', 'vets-db-mysql', 'visits-db-mysql', 'wavefront'].map((name) => [
+    name,
+    ['mysql-root-password', 'wavefront-url', 'wavefront-api-token'],
+  ]),
+  'bank-of-anthos': [['jwt-key', ['jwtRS256.key', 'jwtRS256.key.pub']]],
+};
+/** What their programs make. */
+const MADE: Readonly<Record<string, readonly string[]>> = {
+  'argo-cd': ['argocd-redis', 'argocd-initial-admin-secret'],
+  'cert-manager': ['cert-manager-webhook-ca'],
+  'ingress-nginx': ['ingress-nginx-admission'],
+  'metallb-native': ['memberlist'],
+};
+
+const isWell = ({ status }: Pod): boolean =>
+  status?.phase === 'Succeeded' ||
+  status?.containerStatuses?.every(({ ready, restartCount }) => ready && restartCount === 0) === true;
+
 describe('files that people apply', () => {
-  test.each(files)('%s: every document of a kind that is served is taken', (file) => {
+  test.each(files.map((file) => path.basename(file, '.yaml')))('%s is taken, and comes up', (name) => {
     const cluster = createCluster();
-    const namespace = path.basename(file, '.yaml');
+    const text = readFileSync(path.join(folder, `${name}.yaml`), 'utf8').replace(
+      /\$\{REPOSITORY_PREFIX\}/g,
+      'springcommunity',
+    );
+    const namespace = NAMESPACES[name] ?? 'default';
     cluster.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } });
-    const results = cluster.apply(readFileSync(path.join(folder, file), 'utf8'), { namespace });
-    const refused = results.flatMap(({ status }) => (status === undefined ? [] : [status.message ?? '']));
-    expect(refused.filter((message) => !message.includes('no matches for kind'))).toEqual([]);
-    expect(results.length).toBeGreaterThan(refused.length);
+    const refused = cluster.apply(text, { namespace }).flatMap(({ status }) => status?.message ?? []);
+    // One definition of Argo CD is too large for the annotation of `apply`, in a real cluster too.
+    expect(refused).toEqual(name === 'argo-cd' ? [expect.stringContaining('metadata.annotations: Too long')] : []);
+    if (name === 'broken-pods') return;
+    for (const [secret, keys] of SECRETS[name] ?? []) {
+      const stringData = Object.fromEntries(keys.map((key) => [key, 'secret']));
+      cluster.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret, namespace }, stringData });
+    }
+    const unwell = (): string[] =>
+      (cluster.list('Pod') as Pod[]).filter((pod) => !isWell(pod)).map(({ metadata }) => metadata.name);
+    do cluster.advance(30_000);
+    while (unwell().length > 0 && cluster.now < 240_000);
+    expect(unwell()).toEqual([]);
+    for (const one of ['Deployment', 'StatefulSet'].flatMap((kind) => cluster.list(kind)))
+      expect(one).toHaveProperty('status.readyReplicas');
+    for (const one of cluster.list('DaemonSet')) expect(one).not.toHaveProperty('status.numberUnavailable');
+    expect(cluster.list('Secret').map(({ metadata }) => metadata.name)).toEqual(
+      expect.arrayContaining([...(MADE[name] ?? [])]),
+    );
+    for (const one of cluster.list('ValidatingWebhookConfiguration'))
+      expect(one).toHaveProperty('webhooks.0.clientConfig.caBundle');
   });
 });
 

@@ -36,6 +36,7 @@ import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
 import { storageClass } from './storageclass.tsx';
 import { volumeAttachment } from './volumeattachment.tsx';
+import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
 import { cronJob } from './workloads/cronjob.tsx';
 import { horizontalPodAutoscaler } from './workloads/horizontalpodautoscaler.tsx';
 import { job } from './workloads/job.tsx';
@@ -80,6 +81,8 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   Role: role,
   RoleBinding: roleBinding,
   RuntimeClass: runtimeClass,
+  MutatingWebhookConfiguration: mutatingWebhookConfiguration,
+  ValidatingWebhookConfiguration: validatingWebhookConfiguration,
   Secret: secret,
   ServiceAccount: serviceAccount,
   StorageClass: storageClass,

@@ -1368,6 +1368,11 @@ export interface ManagedFieldsEntry {
   time?: Time;
 }
 
+export interface MatchCondition {
+  expression: string;
+  name: string;
+}
+
 export interface MetricIdentifier {
   name: string;
   selector?: LabelSelector;
@@ -1407,6 +1412,28 @@ export interface MetricValueStatus {
 export interface ModifyVolumeStatus {
   status: 'InProgress' | 'Infeasible' | 'Pending';
   targetVolumeAttributesClassName?: string;
+}
+
+export interface MutatingWebhook {
+  admissionReviewVersions: string[];
+  clientConfig: WebhookClientConfig;
+  failurePolicy?: 'Fail' | 'Ignore';
+  matchConditions?: MatchCondition[];
+  matchPolicy?: 'Equivalent' | 'Exact';
+  name: string;
+  namespaceSelector?: LabelSelector;
+  objectSelector?: LabelSelector;
+  reinvocationPolicy?: 'IfNeeded' | 'Never';
+  rules?: RuleWithOperations[];
+  sideEffects: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
+  timeoutSeconds?: number;
+}
+
+export interface MutatingWebhookConfiguration {
+  apiVersion: 'admissionregistration.k8s.io/v1';
+  kind: 'MutatingWebhookConfiguration';
+  metadata: ObjectMeta;
+  webhooks?: MutatingWebhook[];
 }
 
 export interface NFSVolumeSource {
@@ -2242,6 +2269,14 @@ export interface RollingUpdateStatefulSetStrategy {
   partition?: number;
 }
 
+export interface RuleWithOperations {
+  apiGroups?: string[];
+  apiVersions?: string[];
+  operations?: ('*' | 'CONNECT' | 'CREATE' | 'DELETE' | 'UPDATE')[];
+  resources?: string[];
+  scope?: '*' | 'Cluster' | 'Namespaced';
+}
+
 export interface RuntimeClass {
   apiVersion: 'node.k8s.io/v1';
   handler: string;
@@ -2414,6 +2449,13 @@ export interface ServicePort {
   port: number;
   protocol?: 'SCTP' | 'TCP' | 'UDP';
   targetPort?: IntOrString;
+}
+
+export interface ServiceReference {
+  name: string;
+  namespace: string;
+  path?: string;
+  port?: number;
 }
 
 export interface ServiceSpec {
@@ -2643,6 +2685,27 @@ export interface UncountedTerminatedPods {
   succeeded?: string[];
 }
 
+export interface ValidatingWebhook {
+  admissionReviewVersions: string[];
+  clientConfig: WebhookClientConfig;
+  failurePolicy?: 'Fail' | 'Ignore';
+  matchConditions?: MatchCondition[];
+  matchPolicy?: 'Equivalent' | 'Exact';
+  name: string;
+  namespaceSelector?: LabelSelector;
+  objectSelector?: LabelSelector;
+  rules?: RuleWithOperations[];
+  sideEffects: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
+  timeoutSeconds?: number;
+}
+
+export interface ValidatingWebhookConfiguration {
+  apiVersion: 'admissionregistration.k8s.io/v1';
+  kind: 'ValidatingWebhookConfiguration';
+  metadata: ObjectMeta;
+  webhooks?: ValidatingWebhook[];
+}
+
 export interface ValidationRule {
   fieldPath?: string;
   message?: string;
@@ -2763,6 +2826,12 @@ export interface VsphereVirtualDiskVolumeSource {
   storagePolicyID?: string;
   storagePolicyName?: string;
   volumePath: string;
+}
+
+export interface WebhookClientConfig {
+  caBundle?: string;
+  service?: ServiceReference;
+  url?: string;
 }
 
 export interface WebhookConversion {

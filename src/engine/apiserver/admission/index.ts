@@ -15,6 +15,7 @@ import { runtimeClass } from './runtime-class.ts';
 import { serviceAccount } from './service-account.ts';
 import { defaultStorageClass, persistentVolumeClaimResize, storageObjectInUseProtection } from './storage.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
+import { callWebhooks } from './webhooks.ts';
 
 /**
  * Plugins that may change an object, in the order in which they run.
@@ -52,7 +53,8 @@ export function admit(
     if (!('object' in result)) return result;
     admitted = result.object;
   }
-  return { object: admitted };
+  const status = callWebhooks(handling, 'mutating', { operation: verb.toUpperCase(), object: admitted, old });
+  return status ? { status } : { object: admitted };
 }
 
 /** What a validating plugin has against the finished object. */
@@ -66,5 +68,5 @@ export function review(
     const result = plugin(handling, verb, object, old);
     if ('status' in result) return result.status;
   }
-  return undefined;
+  return callWebhooks(handling, 'validating', { operation: verb.toUpperCase(), object, old });
 }

@@ -10,8 +10,9 @@ type Check = (spec: PodSpec, containers: readonly Container[]) => string | undef
  * Source: staging/src/k8s.io/pod-security-admission/policy/check_*.go, latest versions
  */
 export function violations(level: Level, spec: PodSpec): string[] {
-  const containers = [...(spec.initContainers ?? []), ...spec.containers];
-  const checks = level === 'baseline' ? [...SHARED_BASELINE, ...ONLY_BASELINE] : [...SHARED_BASELINE, ...RESTRICTED];
+  const containers = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
+  const checks =
+    level === 'baseline' ? BASELINE : [...BASELINE.filter((check) => !OVERRIDDEN.includes(check)), ...RESTRICTED];
   return checks.flatMap((check) => check(spec, containers) ?? []);
 }
 
@@ -29,26 +30,37 @@ const SAFE_VOLUMES: ReadonlySet<string> = new Set(
   'name configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret'.split(' '),
 );
 
-const SHARED_BASELINE: readonly Check[] = [
+const capabilities: Check = (_spec, containers) =>
+  addedCapabilities('non-default capabilities', containers, DEFAULT_CAPABILITIES);
+const seccomp: Check = (spec, containers) => unconfined(spec, containers, false);
+const procMount: Check = (_spec, containers) =>
+  forbiddenIn(containers, 'procMount', (context) => context?.procMount === 'Unmasked', 'procMount to "Unmasked"');
+const hostsProcMount: Check = (spec, containers) =>
+  spec.hostUsers === false ? undefined : procMount(spec, containers);
+
+const BASELINE: readonly Check[] = [
+  (spec, containers) => {
+    const who = setters(spec, containers, (context) => context?.appArmorProfile?.type === 'Unconfined');
+    return who && `forbidden AppArmor profile (${who} must not set AppArmor profile type to "Unconfined")`;
+  },
+  capabilities,
   hostNamespaces,
+  hostPathVolumes,
   hostPorts,
+  probeHosts,
   (_spec, containers) =>
     forbiddenIn(containers, 'privileged', (context) => context?.privileged === true, 'privileged=true'),
-  (_spec, containers) =>
-    forbiddenIn(
-      containers,
-      'procMount',
-      (context) => context?.procMount !== undefined && context.procMount !== 'Default',
-      'procMount to "Unmasked"',
-    ),
+  hostsProcMount,
+  seLinux,
+  seccomp,
   sysctls,
+  (spec, containers) => {
+    const who = setters(spec, containers, (context) => context?.windowsOptions?.hostProcess === true);
+    return who && `hostProcess (${who} must not set securityContext.windowsOptions.hostProcess=true)`;
+  },
 ];
-
-const ONLY_BASELINE: readonly Check[] = [
-  (_spec, containers) => addedCapabilities('non-default capabilities', containers, DEFAULT_CAPABILITIES),
-  hostPathVolumes,
-  (spec, containers) => unconfined(spec, containers, false),
-];
+/** The restricted level has stricter ones in their place. */
+const OVERRIDDEN = [capabilities, hostPathVolumes, hostsProcMount, seccomp];
 
 const RESTRICTED: readonly Check[] = [
   (_spec, containers) => {
@@ -57,6 +69,7 @@ const RESTRICTED: readonly Check[] = [
     return `allowPrivilegeEscalation != false (${named(bad)} must set securityContext.allowPrivilegeEscalation=false)`;
   },
   restrictedCapabilities,
+  procMount,
   restrictedVolumes,
   runAsNonRoot,
   runAsUser,
@@ -75,6 +88,41 @@ function hostPorts(_spec: PodSpec, containers: readonly Container[]): string | u
     (a, b) => a - b,
   );
   return `hostPort (${named(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${ports.length === 1 ? 'hostPort' : 'hostPorts'} ${ports.join(', ')})`;
+}
+
+function probeHosts(_spec: PodSpec, containers: readonly Container[]): string | undefined {
+  const hostsOf = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): string[] =>
+    [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].flatMap(
+      (one) => one?.httpGet?.host || one?.tcpSocket?.host || [],
+    );
+  const bad = containers.filter((container) => hostsOf(container).length > 0);
+  const hosts = [...new Set(bad.flatMap(hostsOf))].sort();
+  if (bad.length === 0) return undefined;
+  return `probe or lifecycle host (${named(bad)} ${bad.length === 1 ? 'uses' : 'use'} probe or lifecycle host${hosts.length > 1 ? 's' : ''} ${quoted(hosts)})`;
+}
+
+function seLinux(spec: PodSpec, containers: readonly Container[]): string | undefined {
+  const faultsOf = ({ seLinuxOptions: { type = '', user, role } = {} }: SecurityContext = {}): string[] => [
+    ...(/^(container_(init_|kvm_|engine_)?t)?$/.test(type) ? [] : [`type "${type}"`]),
+    ...(user ? ['user may not be set'] : []),
+    ...(role ? ['role may not be set'] : []),
+  ];
+  const who = setters(spec, containers, (context) => faultsOf(context).length > 0);
+  const faults = new Set([spec, ...containers].flatMap(({ securityContext }) => faultsOf(securityContext)));
+  return who && `seLinuxOptions (${who} set forbidden securityContext.seLinuxOptions: ${[...faults].join('; ')})`;
+}
+
+/** `pod and container "a"`; undefined if none of them has such a security context. */
+function setters(
+  spec: PodSpec,
+  containers: readonly Container[],
+  isBad: (context: SecurityContext | undefined) => boolean,
+): string | undefined {
+  const bad = containers.filter(({ securityContext }) => isBad(securityContext));
+  return (
+    [...(isBad(spec.securityContext) ? ['pod'] : []), ...(bad.length > 0 ? [named(bad)] : [])].join(' and ') ||
+    undefined
+  );
 }
 
 function sysctls(spec: PodSpec): string | undefined {

@@ -58,7 +58,10 @@ function check(
 }
 
 /** An expression with a function that only Kubernetes' own CEL libraries have comes to nothing, and so refuses nothing. */
-function evaluate(expression: string, variables: Record<string, unknown>): { result?: unknown; missing?: string } {
+export function evaluate(
+  expression: string,
+  variables: Record<string, unknown>,
+): { result?: unknown; missing?: string } {
   environment ??= new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true });
   try {
     return { result: environment.evaluate(expression, variables) };
@@ -68,7 +71,7 @@ function evaluate(expression: string, variables: Record<string, unknown>): { res
 }
 
 /** CEL tells integers from other numbers, and knows fields by names that are identifiers. */
-function celValue(value: unknown, schema: Schema = {}): unknown {
+export function celValue(value: unknown, schema: Schema = {}): unknown {
   if (Number.isInteger(value) && schema.type !== 'number') return BigInt(value as number);
   if (Array.isArray(value)) return value.map((item) => celValue(item, itemsOf(schema)));
   if (!isRecord(value)) return value;
