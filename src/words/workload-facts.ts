@@ -59,26 +59,13 @@ export interface WorkloadBeatFacts {
   'autoscaler-measures': { app: string; name: string; current: string; target: string };
   'autoscaler-holds': { app: string };
   'autoscaler-capped': { app: string; max: number };
-  'autoscaler-blind': { app: string; because: Blindness };
+  /** `conditions`: those of its status that are false. */
+  'autoscaler-blind': { app: string; conditions: readonly Reported[] };
 }
 
-const SIGNS: readonly (readonly [RegExp, Blindness])[] = [
-  [/^FailedGetScale/, 'no-target'],
-  [/^ScalingDisabled/, 'zero'],
-  [/^AmbiguousSelector/, 'rival'],
-  [/^FailedGet(Pods|Object|External)/, 'no-adapter'],
-  [/missing request/, 'no-request'],
-  [/could not find the requested resource/, 'no-server'],
-  [/unable to fetch/, 'server-down'],
-  [/^FailedGet/, 'no-figures'],
-];
-
-/** Why an autoscaler cannot calculate, as its conditions say; undefined when it can, or has not tried yet. */
-export function blindnessOf({
-  status,
-}: {
-  readonly status?: { readonly conditions?: readonly { status: string; reason?: string; message?: string }[] };
-}): Blindness | undefined {
-  const { reason, message } = status?.conditions?.find((one) => one.status === 'False') ?? {};
-  return SIGNS.find(([sign]) => sign.test(`${reason} ${message}`))?.[1];
+/** A condition, in Kubernetes' own words. */
+export interface Reported {
+  readonly status: string;
+  readonly reason?: string;
+  readonly message?: string;
 }

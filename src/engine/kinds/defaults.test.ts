@@ -79,7 +79,7 @@ describe('objects of the record as the server would store them', () => {
     if ('status' in decoded) throw new Error(decoded.status.message);
     const defaulted = applyDefaults(inNamespace(decoded.object));
     // A Job's selector is made of its uid, which the record has only there.
-    const uid = stored.metadata.labels?.['controller-uid'];
+    const uid = (stored as KubernetesObject).metadata.labels?.['controller-uid'];
     const object: KubernetesObject = prepareForCreate(
       uid ? { ...defaulted, metadata: { ...defaulted.metadata, uid } } : defaulted,
     );

@@ -1,3 +1,4 @@
+import { blindnessOf } from '../blindness.ts';
 import type { BeatText, Words } from '../language.ts';
 import type { Blindness, WorkloadAppFacts, WorkloadBeatFacts, WorkloadFacts } from '../workload-facts.ts';
 import { by, listed, number, several, upper } from './numbers.ts';
@@ -170,9 +171,9 @@ export const WORKLOAD_BEATS: Words<WorkloadBeatFacts, BeatText> = {
     lead: `${app} needs more pods,`,
     rest: `but its autoscaler may not go beyond ${number(max)}.`,
   }),
-  'autoscaler-blind': ({ app, because }) => ({
+  'autoscaler-blind': ({ app, conditions }) => ({
     title: 'No autoscaling',
     lead: `The autoscaler of ${app} cannot calculate.`,
-    rest: BLIND[because],
+    rest: BLIND[blindnessOf(conditions) ?? 'no-figures'],
   }),
 };

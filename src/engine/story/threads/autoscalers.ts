@@ -1,5 +1,4 @@
 import type { BeatFact } from '../../../words/beat-facts.ts';
-import { blindnessOf } from '../../../words/workload-facts.ts';
 import { isHoldingBack, metricFigures, saysReason } from '../../api/autoscalers.ts';
 import type { Deployment, HorizontalPodAutoscaler } from '../../api/generated/types.ts';
 import { quantityNanos } from '../../api/quantity.ts';
@@ -55,9 +54,12 @@ function leadingUse({
 function standing({ before, object }: Happening): BeatFact | undefined {
   const [old, now] = [before, object] as [HorizontalPodAutoscaler, HorizontalPodAutoscaler];
   const app = now.spec.scaleTargetRef.name;
-  const because = blindnessOf(now);
+  const conditions =
+    now.status?.conditions?.filter(
+      ({ type, status, reason }) => status === 'False' && (type === 'ScalingActive' || reason === 'FailedGetScale'),
+    ) ?? [];
   if (saysReason(now, 'SucceededRescale')) return undefined;
-  if (because) return { say: 'autoscaler-blind', app, because };
+  if (conditions.length > 0) return { say: 'autoscaler-blind', app, conditions };
   if (isHoldingBack(now)) return { say: 'autoscaler-holds', app };
   if (saysReason(now, 'TooManyReplicas')) return { say: 'autoscaler-capped', app, max: now.spec.maxReplicas };
   const use = leadingUse(now);

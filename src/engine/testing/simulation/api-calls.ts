@@ -62,6 +62,8 @@ export class ApiCalls {
     const least = this.acknowledged.before(message.sentAt);
     const parts = splitPath(request.path);
     if (least <= this.history.base || parts === undefined || parts.subresource !== '') return;
+    // Metrics are not stored, and have no revision.
+    if (request.path.startsWith('/apis/metrics.k8s.io/')) return;
     if (parts.name === '') {
       const revision = Number(object?.metadata?.resourceVersion ?? 0);
       if (status !== 404 && revision < least)

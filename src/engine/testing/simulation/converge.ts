@@ -1,10 +1,11 @@
-import { wrongInCloud } from './cloud.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Act } from './acts.ts';
+import { wrongInCloud } from './cloud.ts';
 import { wrongMembers } from './members.ts';
 import { deleteForgotten } from './orphans.ts';
 import { unmet, wrongAtRest } from './rest.ts';
 import { freeStopped, uncordonAll } from './workload.ts';
+import { unmetWorkloads } from './workload-rules.ts';
 
 /** Virtual time in which a healed cluster comes to what its specs ask: the longest back-off is five minutes. */
 const CONVERGES_WITHIN_MS = 20 * 60_000;
@@ -39,6 +40,7 @@ export function converge(
 function* wrongNow(cluster: SimulatedCluster): Generator<string> {
   yield* wrongMembers(cluster);
   yield* unmet(cluster);
- yield* wrongInCloud(cluster);
+  yield* unmetWorkloads(cluster);
+  yield* wrongInCloud(cluster);
   yield* wrongAtRest(cluster);
 }

@@ -6,6 +6,7 @@ import { nodeAllocatable, podRequests } from '../../scheduler/requests.ts';
 import { Evictions } from './evictions.ts';
 import { Rollouts } from './rollouts.ts';
 import { fail } from './violation.ts';
+import { WorkloadRules } from './workload-rules.ts';
 
 interface Amounts {
   cpu: number;
@@ -24,7 +25,10 @@ export class Objects {
   private readonly rollouts = new Rollouts();
   private readonly evictions = new Evictions();
 
+  private readonly workloads: WorkloadRules;
+
   constructor(cluster: SimulatedCluster) {
+    this.workloads = new WorkloadRules(cluster);
     const stored = [...(cluster.store()?.keys.values() ?? [])].filter(({ value }) => value.metadata?.uid !== undefined);
     // What others refer to comes first.
     const isFirst = ({ value }: KeyValue): boolean => value.kind === 'Node' || value.kind === 'Deployment';
@@ -35,6 +39,7 @@ export class Objects {
   committed({ type, kv, prev }: EtcdEvent, now: number): void {
     const object = kv.value;
     if (object?.metadata?.uid === undefined) return;
+    if (type === 'put') this.workloads.written(object, prev?.value);
     if (type === 'put') this.put(object, prev?.value, kv.key, now);
     else this.removed(object, now);
   }

@@ -16,7 +16,7 @@ interface Orphan {
   readonly owner: OwnerReference;
 }
 
-const OWNED_KINDS = ['Pod', 'ReplicaSet', 'EndpointSlice', 'ControllerRevision'];
+const OWNED_KINDS = ['Pod', 'ReplicaSet', 'EndpointSlice', 'ControllerRevision', 'Job'];
 
 /** All that names an owner that does not exist (any more). */
 export function* orphans(cluster: SimulatedCluster): Generator<Orphan> {

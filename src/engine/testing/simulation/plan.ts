@@ -7,6 +7,7 @@ import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
 import { randomBalancing, randomUsers } from './requests.ts';
 import { randomChange, randomUse } from './workload.ts';
+import { withWorkloads } from './workload-acts.ts';
 
 export type Profile = 'kind' | 'ha' | 'cloud';
 
@@ -28,10 +29,10 @@ const SHAPES: Readonly<Record<Profile, readonly ClusterOptions[]>> = {
     { workers: 2, controlPlanes: 0 },
   ],
   cloud: [
-{ profile: 'cloud', workers: 2 },
-{ profile: 'cloud', workers: 3, controlPlanes: 0, proxyConfig: { mode: 'nftables' } },
-{ profile: 'cloud', workers: 2, controlPlanes: 3 },
-],
+    { profile: 'cloud', workers: 2 },
+    { profile: 'cloud', workers: 3, controlPlanes: 0, proxyConfig: { mode: 'nftables' } },
+    { profile: 'cloud', workers: 2, controlPlanes: 3 },
+  ],
   ha: [
     { profile: 'ha', workers: 3 },
     { profile: 'ha', workers: 2 },
@@ -75,11 +76,15 @@ export function planOf(seed: number, profile: Profile, minutes: number): Plan {
     if (isChanging && dice.chance(0.2)) acts.push(randomChange(dice, parts.members.map(hostOf)));
     else if (isCloud && dice.chance(0.2)) acts.push(randomBalancing(dice));
     else if (dice.chance(0.5)) acts.push(...randomUse(dice, parts.workers));
-    else if (dice.chance(0.88)) acts.push({ do: 'fault', fault: randomFault(dice, dice.pick(isCloud && dice.chance(0.5) ? OF_CLOUDS : OF_ALL), parts) });
+    else if (dice.chance(0.88))
+      acts.push({
+        do: 'fault',
+        fault: randomFault(dice, dice.pick(isCloud && dice.chance(0.5) ? OF_CLOUDS : OF_ALL), parts),
+      });
     else if (parts.members.length < 2 || dice.chance(0.5)) acts.push({ do: 'heal' });
     else acts.push({ do: 'moveLeader', member: dice.pick(parts.members), to: hostOf(dice.pick(parts.members)) });
   }
-  return { seed, options, acts };
+  return { seed, options, acts: withWorkloads(acts, new Dice(seed, 'workloads'), isCloud) };
 }
 
 /** What there is to break in a cluster of these options, and on machines that may be there later. */
@@ -96,7 +101,7 @@ function partsOf(options: ClusterOptions, later: readonly string[] = []): Parts 
       named('outside').filter((name) => name.endsWith('load-balancer')),
     ),
     'coredns',
- ...on('cloud-controller-manager', options.profile === 'cloud' ? controlPlaneHosts : []),
+    ...on('cloud-controller-manager', options.profile === 'cloud' ? controlPlaneHosts : []),
   ];
   return {
     asking: ['outside', ...workers, ...named('control-plane')],

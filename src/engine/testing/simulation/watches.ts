@@ -53,7 +53,12 @@ export class Watches {
       const row = this.rowOf(message.from, message.to, watchId);
       const first = revisionOf(events[0]);
       if (row === undefined || row.table !== undefined || Number.isNaN(first)) return;
-      watch = this.note(message.to, watchId, row, Math.max(first - 1, this.history.base));
+      const { type, object } = events[0] as WatchEvent;
+      watch = this.note(message.to, watchId, row, Math.max(type === 'BOOKMARK' ? first : first - 1, this.history.base));
+      // A dormant watch opens with the first object of a transaction, and goes on with the others.
+      const isIt = ({ revision, event }: Change): boolean =>
+        revision === first && event.kv.value?.metadata?.uid === object.metadata.uid;
+      watch.passed = Math.max(watch.passed, this.history.below(row.prefix).findIndex(isIt));
     }
     for (const event of events) {
       if (event.type === 'ERROR') this.open.delete(key);

@@ -94,14 +94,14 @@ function scaled(plural: string, { metadata }: KubernetesObject, replicas: number
 /** Images that never become ready: what uses them is not waited for. */
 export const neverReady = (image: string | undefined): boolean => BAD_IMAGES.includes(image ?? '');
 
-const submit = (...objects: KubernetesObject[]): Act => ({ do: 'submit', objects });
+export const submit = (...objects: KubernetesObject[]): Act => ({ do: 'submit', objects });
 
 function home(namespace: string): Act[] {
   if (namespace === NAMESPACES[0]) return [];
   return [submit({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } } as KubernetesObject)];
 }
 
-function merge(method: 'PATCH', path: string, body: object): Act {
+export function merge(method: 'PATCH', path: string, body: object): Act {
   return { do: 'request', call: { method, path, contentType: 'application/merge-patch+json', body } };
 }
 
@@ -150,7 +150,7 @@ function randomStrategy(dice: Dice): object {
   return { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } };
 }
 
-function quickTolerations(tolerationSeconds: number): object[] {
+export function quickTolerations(tolerationSeconds: number): object[] {
   return ['not-ready', 'unreachable'].map((state) => ({
     key: `node.kubernetes.io/${state}`,
     operator: 'Exists',

@@ -1,7 +1,7 @@
 import type { Proposal, Scaling } from '../../../engine/api/autoscalers.ts';
 import type { HorizontalPodAutoscaler } from '../../../engine/api/generated/types.ts';
+import { blindnessOf } from '../../../words/blindness.ts';
 import { say } from '../../../words/index.ts';
-import { blindnessOf } from '../../../words/workload-facts.ts';
 import { usesOf } from '../../glances/status.ts';
 import { Conditions } from '../../panels/inspector/object/Conditions.tsx';
 import { type Fact, Facts, Note, ObjectLink, Section, Warn } from '../../panels/inspector/parts.tsx';
@@ -19,7 +19,7 @@ function Body({ of }: { readonly of: string }) {
   if (scaler === undefined) return null;
   const { metadata, spec, status } = scaler;
   const { kind, name } = spec.scaleTargetRef;
-  const because = blindnessOf(scaler);
+  const because = blindnessOf(scaler.status?.conditions);
   const metrics = usesOf(scaler).map((use): Fact => [use.name, WORDS.against(use.current, use.target)]);
   return (
     <>

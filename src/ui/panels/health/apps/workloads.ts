@@ -1,5 +1,5 @@
 import type { HorizontalPodAutoscaler, Job, Pod } from '../../../../engine/api/generated/types.ts';
-import { blindnessOf } from '../../../../words/workload-facts.ts';
+import { blindnessOf } from '../../../../words/blindness.ts';
 import { endOf } from '../../../glances/status.ts';
 import type { Mirror } from '../../../store/mirror.ts';
 import type { AppFact, AppLine } from './line.ts';
@@ -42,7 +42,7 @@ export function jobLine(of: string, name: string, mirror: Mirror, around: Surrou
 /** An autoscaler that cannot calculate; its first figures take a while, and zero replicas are somebody's wish. */
 export function autoscalerLine(of: string, mirror: Mirror): AppLine | undefined {
   const scaler = mirror.object(of) as HorizontalPodAutoscaler;
-  const because = blindnessOf(scaler);
+  const because = blindnessOf(scaler.status?.conditions);
   if (because === undefined || because === 'no-figures' || because === 'zero') return undefined;
   return {
     of,
