@@ -1,7 +1,7 @@
 import type { Frame, MessageView } from '../engine/door.ts';
 
 /** Real time of one hop: at 1× the hop itself is over within a single frame. */
-const HOP_MS = 350;
+const HOP_MS = 450;
 const MOST_ECHOES = 48;
 
 /** The ways that requests of real programs took, shown once more slowly enough to be followed. */

@@ -30,7 +30,7 @@ const SHOWN_MS = 8_000;
 const REFUSED = 'orrery.bridge-refused';
 
 let socket: WebSocket | undefined;
-let fading: ReturnType<typeof setTimeout> | undefined;
+const fading = new Map<string | undefined, ReturnType<typeof setTimeout>>();
 /** Whose each open request is. */
 const owners = new Map<number, string>();
 
@@ -72,7 +72,7 @@ function pass(visit: Visit, from: WebSocket): void {
 }
 
 function begin({ id, request: { method, path, headers } }: Visit & { do: 'open' }): void {
-  const name = headers?.['user-agent']?.split(/[/ ]/)[0]?.slice(0, 24) || TEXT.unnamed;
+  const name = headers?.['user-agent']?.match(/^kubectl|^[^/ ]{1,24}/)?.[0] || TEXT.unnamed;
   owners.set(id, name);
   const { clients, present } = bridge.getState();
   const { requests = 0, open = 0 } = clients.find((one) => one.name === name) ?? {};
@@ -89,6 +89,11 @@ function end(id: number): void {
   bridge.setState(({ clients }) => ({
     clients: clients.map((one) => (one.name === name ? { ...one, open: one.open - 1 } : one)),
   }));
-  clearTimeout(fading);
-  fading = setTimeout(() => bridge.setState({ present: [...new Set(owners.values())] }), SHOWN_MS);
+  const fade = (): void => {
+    fading.delete(name);
+    if (![...owners.values()].some((one) => one === name))
+      bridge.setState(({ present }) => ({ present: present.filter((one) => one !== name) }));
+  };
+  clearTimeout(fading.get(name));
+  fading.set(name, setTimeout(fade, SHOWN_MS));
 }

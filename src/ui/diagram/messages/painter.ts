@@ -12,6 +12,7 @@ import { isRequestSeen, paintRequests } from '../requests/requests.ts';
 import { type Routes, routesOf } from '../routes.ts';
 import { type Told, telling } from '../telling.ts';
 import { Afterglow } from './afterglow.ts';
+import { isEcho, paintEchoes } from './echoes.ts';
 import { Flights } from './flights.ts';
 import { labelOf } from './label.ts';
 import { drawDotted, drawWay } from './lines.ts';
@@ -71,9 +72,15 @@ export class Painter {
     this.#keepOffWords(context, scene);
     const moves =
       told === undefined
-        ? this.#paintTraffic(context, scene, messages, now)
+        ? this.#paintTraffic(
+            context,
+            scene,
+            messages.filter((one) => !isEcho(one)),
+            now,
+          )
         : this.#paintTold(context, scene, told, now);
     const asks = paintRequests(context, scene, this.#layout, now);
+    paintEchoes(context, scene, this.#routes, now);
     const fades = this.#afterglow.paint(context, scene);
     const flies = this.#flights.paint(context, scene);
     context.restore();
