@@ -59,10 +59,13 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   expect(await findings(page)).toEqual([]);
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await expect(request).toContainText(/Why did this request fail\?.*kind-worker loses its power/);
+  await expect(request).toContainText(/Why did this request fail\?.*kind-worker has no power/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('PageDown');
   await expect(stage(page)).toContainText(/s later \d+ of \d+ requests failed/);
+  await button(page, /^Users:/).click({ position: { x: 20, y: 20 } });
+  await button(page, 'Send them away').click();
+  await expect(stage(page)).toContainText('have called Service web');
 });
 
 test('things are grabbed: the edge of the pods, a wire, a cut', async ({ page }) => {

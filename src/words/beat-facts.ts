@@ -4,7 +4,14 @@ import type { MilestoneFacts } from './milestone-facts.ts';
 import type { WorkloadBeatFacts } from './workload-facts.ts';
 
 /** What a beat of a story may say. Names are those of the cluster; who acts is a process with its machine, `kubelet@kind-worker`. */
-export interface BeatFacts extends WishFacts, MilestoneFacts, WorkloadBeatFacts, CloudBeatFacts, PodFacts, RequestFacts, ClusterFacts {}
+export interface BeatFacts
+  extends WishFacts,
+    MilestoneFacts,
+    WorkloadBeatFacts,
+    CloudBeatFacts,
+    PodFacts,
+    RequestFacts,
+    ClusterFacts {}
 
 export type BeatFact = OneOf<BeatFacts>;
 
@@ -18,7 +25,8 @@ export interface WishFacts {
   'version-changed': { app: string; image: string };
   'services-wanted': { services: readonly string[]; ip?: string; ready: number };
   'objects-kept': { verb: 'create' | 'change' | 'delete'; kinds: readonly string[]; names: readonly string[] };
-  'pods-deleted': { pods: number; app: string; isEviction: boolean };
+  /** `owner`: the kind of the app; `Pod` when nobody has made it, `Node` for the mirror of a static pod. */
+  'pods-deleted': { pods: number; app: string; owner: string; isEviction: boolean };
   'node-closed': { node: string; pods: number };
   'node-opened': { node: string };
   'nothing-changed': Nothing;
@@ -79,7 +87,7 @@ export interface PodFacts {
   'endpoints-listed': { services: readonly string[]; ready: number; before: number };
 
   /** The same as before, several times. */
-  again: { pods: number; crashes: number };
+  again: { pods: number; crashes: number; isReplacing: boolean };
   'only-retries': Nothing;
 }
 

@@ -255,6 +255,7 @@ function wished(list: readonly Happening[], scene: Scene): BeatFact {
           say: 'pods-deleted',
           pods: list.length,
           app: appOf(list, scene).name,
+          owner: appOf(list, scene).key.split('/')[0] ?? '',
           isEviction: first.detail === 'eviction',
         }
       : kept(list);
@@ -294,7 +295,7 @@ function kept(list: readonly Happening[]): Extract<BeatFact, { say: 'objects-kep
   const kinds = distinct(list, ({ key }) => key?.split('/')[0]);
   return {
     say: 'objects-kept',
-    verb: verbs.length === 1 ? (verbs[0] ?? 'change') : 'change',
+    verb: verbs.length === 1 || !verbs.includes('delete') ? (verbs[0] ?? 'change') : 'change',
     kinds,
     names: list.map(nameIn),
   };

@@ -89,16 +89,16 @@ const hasEnded = ({ object }: Happening): boolean =>
 const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//;
 
 /** What leaves a Service with fewer pods. */
-const FEWER: readonly Topic[] = ['leaving', 'given-up', 'unready', 'crashed'];
+const FEWER: readonly Topic[] = ['leaving', 'unready', 'crashed'];
 
 /** Lists and rules follow from what becomes of pods, and are told with that; but a new address is a thing of its own. */
 function listTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
   const { what, ready = 0, wasReady = 0 } = happening;
   const isNew = scene.isNewService(happening);
+  if (isNew && what === 'endpoints-listed' && happening.before === undefined && gathering.isOpen('service'))
+    return 'service';
   // That a rule turns everybody away until then follows from a list with nobody on it.
-  if (isNew && ready === 0 && wasReady === 0) {
-    return what === 'endpoints-listed' && gathering.isOpen('service') ? 'service' : undefined;
-  }
+  if (isNew && ready === 0 && wasReady === 0) return undefined;
   if (isNew && what === 'rules-written' && ready > 0) return 'rules';
   const isMore = ready > wasReady;
   if (what === 'rules-written' && happening.wasReady === undefined) return gathering.latestOf(['ready', ...FEWER]);

@@ -25,6 +25,10 @@ const ROUND_MS = 10_000;
 const TAIL_MS = 5_000;
 /** So long it is waited for what the users make of it. */
 const REQUESTS_MS = 20_000;
+/** A message that takes so long is one that is sent again and again to a machine that says nothing. */
+const DIAL_AGAIN_MS = 1_000;
+/** Whatever is still on its way, a story ends after so long without news. */
+const LONGEST_QUIET_MS = 7_200_000;
 const ASK_AGAIN_MS = 1_000;
 
 /** Why a story has no more beats: nothing is left to happen, or only what has been tried in vain is tried again. */
@@ -162,14 +166,16 @@ export class Look {
     this.askAgainAt = now + ASK_AGAIN_MS;
     // A loop at a terminal may ask for ever.
     if (cluster.settled || cluster.isTypedIn) return 'settled';
-    if (!this.isOnlyTryingAgain()) return undefined;
+    if (quietMs < LONGEST_QUIET_MS && !this.isOnlyTryingAgain()) return undefined;
     return this.teller.hasFailures ? 'retries' : 'settled';
   }
 
   /** Whether all that will still happen has happened before, and came to nothing new. */
   private isOnlyTryingAgain(): boolean {
     for (const message of this.cluster.kernel.agenda.pendingNews()) {
-      if (message.from !== message.to || !this.rung.has(timerOf(message))) return false;
+      const isAgain =
+        message.from === message.to ? this.rung.has(timerOf(message)) : message.dueAt - message.sentAt >= DIAL_AGAIN_MS;
+      if (!isAgain) return false;
     }
     return true;
   }

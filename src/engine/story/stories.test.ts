@@ -77,6 +77,17 @@ it('is the same however it is looked at: at once, or a little at a time', () => 
   expect(look.beats).toEqual(whole);
 });
 
+it('tells each of two faults, and ends although kubelets dial a dead machine for ever', () => {
+  const targets = ['kind-control-plane', 'kind-worker'];
+  const cluster = begin({
+    title: '',
+    act: (it) => void targets.map((target) => it.startFault({ kind: 'node-power-off', target })),
+  });
+  const look = new Look(cluster, 'gist');
+  expect(look.goOn(() => cluster.now > 400_000)).toBe(true);
+  expect(look.beats.slice(0, 2)).toMatchObject(targets.map((target) => ({ fact: { fault: { target } } })));
+});
+
 it('tells every message when it is asked to', () => {
   const cluster = begin(STORIES.apply as StoryToTell);
   const { beats } = lookAhead(cluster, 'messages');

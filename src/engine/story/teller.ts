@@ -63,7 +63,8 @@ export class Teller {
   tell(group: Group<Topic>): boolean {
     const fact = factOf(group, this.scene);
     if (fact === undefined) return false;
-    if (group.topic === 'outside') this.said.clear();
+    // One fault that hits several parts at once is said once.
+    if (group.topic === 'outside' && group.first > this.until) this.said.clear();
     if (group.list[0]?.what === 'requests') return this.tellRequests(fact, group.last);
     const isOfSubject = this.goesOn(group.topic) || FAILS.has(group.topic);
     const saying = isOfSubject ? `${fact.say} ${this.subjectOf(group)}` : JSON.stringify(fact);
@@ -107,8 +108,9 @@ export class Teller {
   end(last: BeatFact | undefined, now: number | undefined): void {
     this.tellAgain();
     if (last !== undefined) this.add(last, [], now);
-    const sum = this.beats.length > 1 ? this.requests.sum(now ?? this.until) : undefined;
-    if (sum !== undefined) this.addOfRequests(sum, now ?? this.until);
+    const at = Math.min(now ?? this.until, this.until + LATER_MS);
+    const sum = this.beats.length > 1 ? this.requests.sum(at) : undefined;
+    if (sum !== undefined) this.addOfRequests(sum, at);
   }
 
   /** Whose pods, which Service, which machine: the same again is no news. */
@@ -129,7 +131,7 @@ export class Teller {
     const count = (topic: Topic): number =>
       groups.filter((group) => group.topic === topic).reduce((sum, { list }) => sum + list.length, 0);
     const [pods, crashes] = [count('made'), count('crashing')];
-    if (pods + crashes > 0) this.add({ say: 'again', pods, crashes }, groups);
+    if (pods + crashes > 0) this.add({ say: 'again', pods, crashes, isReplacing: count('leaving') > 0 }, groups);
   }
 
   private add(fact: BeatFact, groups: readonly Group[], end = this.until): void {

@@ -61,6 +61,8 @@ const CONTAINERS_GAP_MS = 800;
 /** How long after the last of a group this still belongs to it. */
 export function gapMsOf({ what }: Happening, topic: Topic): number {
   if (typeof topic !== 'string') return topic.gapMs ?? GAP_MS;
+  // Each fault has a sentence of its own.
+  if (what === 'fault') return -1;
   if (SLOW.has(what)) return FOLLOWS_MS;
   return topic === 'containers' ? CONTAINERS_GAP_MS : GAP_MS;
 }

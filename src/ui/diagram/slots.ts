@@ -16,6 +16,7 @@ type Cells = readonly (readonly [mode: PodMode, width: number, height: number])[
 const CELLS: Readonly<Record<Measures['type'], Cells>> = {
   large: [
     ['named', 212, 44],
+    ['named', 160, 44],
     ['short', 122, 30],
     ['short', 84, 30],
     ['tag', 58, 22],
@@ -24,6 +25,7 @@ const CELLS: Readonly<Record<Measures['type'], Cells>> = {
   ],
   small: [
     ['named', 190, 38],
+    ['named', 140, 38],
     ['short', 104, 26],
     ['short', 70, 26],
     ['tag', 46, 19],

@@ -20,7 +20,7 @@ export function Wanted({ object, wanted, actual, ready, more }: WantedProps) {
   const isBehind = generation !== undefined && observedGeneration !== generation;
   return (
     <Section title={TEXT.desiredActual}>
-      <Meter label={TEXT.ready} share={wanted === 0 ? 1 : ready / wanted} />
+      <Meter isFullGood label={TEXT.ready} share={wanted === 0 ? 1 : ready / wanted} />
       <Facts
         rows={[
           [TEXT.wanted, <b key="wanted">{wanted}</b>],

@@ -14,6 +14,7 @@ import { mirror } from '../store/mirror.ts';
 import styles from './Followed.module.css';
 import { stopFollowing } from './following.ts';
 import { MetRules } from './MetRules.tsx';
+import { reasonOf } from './reasons.ts';
 import { stepText } from './step-text.ts';
 import { destinationOf, type Step, senderOf, stepsOf } from './steps.ts';
 import { TEXT } from './text.ts';
@@ -92,6 +93,11 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
           {note !== '' && (
             <p className={styles.note}>
               <Explained text={note} />
+            </p>
+          )}
+          {step.what === 'fails' && (
+            <p className={styles.note}>
+              <Explained text={reasonOf(request) ?? ''} />
             </p>
           )}
           {step.matches.length > 0 && <MetRules matches={step.matches} />}

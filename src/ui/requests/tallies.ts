@@ -3,7 +3,7 @@ import type { SecondTally, Tally } from '../../engine/door.ts';
 /** Requests that were lost, refused, or answered with an error. */
 export const unansweredOf = ({ failed, refused, lost }: Tally): number => failed + refused + lost;
 
-/** After so many answers in a row, what failed before is over. */
+/** After so many answers in a row, or failures, what was before is over. */
 const IN_A_ROW = 20;
 
 /**
@@ -13,6 +13,7 @@ const IN_A_ROW = 20;
 export function percentNow(seconds: readonly SecondTally[]): number | undefined {
   let [answered, unanswered, inARow] = [0, 0, 0];
   for (const second of seconds.toReversed()) {
+    if (answered === 0 && unanswered >= IN_A_ROW) return 0;
     inARow += second.answered;
     if (unansweredOf(second) > 0)
       [answered, unanswered, inARow] = [answered + inARow, unanswered + unansweredOf(second), 0];

@@ -40,6 +40,9 @@ export const TEXT = spoken('requests', {
   whichPod: 'Which pod?',
   candidates: (ready: readonly string[]) =>
     `The sender does not know. The Service lists ${ready.length === 0 ? 'no pod' : listed(ready)} as ready.`,
+  notNoticed:
+    'Its pod still counts as ready: the node controller waits 50 seconds for a heartbeat before it says otherwise.',
+  rulesLag: 'The Service no longer lists that address as ready, but the rules of this machine still had it.',
   sameNode: 'On the same machine',
   noPower: 'No power',
   serviceIs: 'no process: only a list of pods, and rules on every node',

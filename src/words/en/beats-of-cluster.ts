@@ -62,7 +62,7 @@ export const CLUSTER_BEATS: Words<ClusterFacts, BeatText> = {
   }),
   'parts-started': ({ who }) => ({
     title: `${upper(listed(who.map(short)))} ${who.length === 1 ? 'is' : 'are'} back`,
-    lead: `The kubelet has started ${listed(who.map(short))} again.`,
+    lead: `${upper(listed([...new Set(who.map(short))]))} ${by(new Set(who.map(short)).size, 'has', 'have')} been started again.`,
     rest: who.every((one) => one.startsWith('apiserver@')) ? 'Nothing is lost: all that it knew is in etcd.' : '',
   }),
   'cut-off': ({ whom, clients }) => ({

@@ -50,7 +50,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
     if (!isAddressed && !wasFetched)
       return {
         title,
-        lead: `${by(nodes.length, 'The', 'Each')} kubelet has containerd start ${pods > nodes.length ? 'the containers' : 'the container'},`,
+        lead: `${by(nodes.length, 'The', 'Each')} kubelet tells containerd to start ${pods > nodes.length ? 'the containers' : 'the container'},`,
         rest: 'now that the image is there.',
       };
     const start = by(pods, 'the container starts', 'the containers start');
@@ -67,27 +67,23 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
         : `${listed(services.map((name) => `Service ${name}`))} ${by(services.length, 'lists', 'list')} ${by(pods, 'its address', 'their addresses')} now.`;
     if (updated !== undefined) return { ...newOnesReady(pods, updated, wanted), rest: lists };
     const isWhole = wanted !== undefined && ready >= wanted;
-    const title = isWhole && ready > 1 ? `All ${number(ready)} are ready` : `${upper(several(ready, 'pod'))} ready`;
+    const title = isWhole && ready > 1 ? `${upper(all(ready))} are ready` : `${upper(several(ready, 'pod'))} ready`;
     if (pods >= ready && (wanted === undefined || isWhole))
       return {
         title,
-        lead: by(
-          pods,
-          'The kubelet reports: the pod is ready.',
-          `The kubelets report: all ${several(pods, 'pod')} are ready.`,
-        ),
+        lead: by(pods, 'The kubelet reports: the pod is ready.', `The kubelets report: ${all(pods)} pods are ready.`),
         rest: lists,
       };
     return {
       title,
-      lead: `${by(pods, 'One more pod is', `${upper(several(pods, 'more pod'))} are`)} ready: ${app} has ${isWhole ? `all ${number(ready)}` : `${number(ready)}${wanted === undefined ? '' : ` of ${number(wanted)}`}`} now.`,
+      lead: `${by(pods, 'One more pod is', `${upper(several(pods, 'more pod'))} are`)} ready: ${app} has ${isWhole ? all(ready) : `${number(ready)}${wanted === undefined ? '' : ` of ${number(wanted)}`}`} now.`,
       rest: lists,
     };
   },
   'rules-written': ({ isEverywhere, service, ip, ready }) => ({
     title: ready === 0 ? `No way to ${service}` : 'The address works',
     lead: `${isEverywhere ? 'On every node' : 'On the nodes'} kube-proxy turns the list into rules:`,
-    rest: `who asks for ${ip ?? service} ${ready === 0 ? 'is turned away' : `reaches ${by(ready, 'that pod', `one of the ${number(ready)}`)}`}.`,
+    rest: `whoever calls ${ip ?? service} ${ready === 0 ? 'is turned away' : `reaches ${by(ready, 'that pod', `one of the ${number(ready)}`)}`}.`,
   }),
 
   // --- pods that end ---
@@ -99,7 +95,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
         ? isGone
           ? by(pods, 'Its container has stopped.', 'Their containers have stopped.')
           : ''
-        : `${by(pods, 'Its address leaves', 'Their addresses leave')} the list first, then ${by(pods, 'its container stops', 'their containers stop')}.`,
+        : `${by(pods, 'Its address leaves', 'Their addresses leave')} the list while ${by(pods, 'its container stops', 'their containers stop')}.`,
   }),
   'pods-unready': ({ pods, node, services }) => ({
     title: by(pods, 'A pod is not ready', `${upper(several(pods, 'pod'))} are not ready`),
@@ -213,7 +209,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
   }),
 
   // --- when nothing new is to come ---
-  again: ({ pods }) =>
+  again: ({ pods, isReplacing }) =>
     pods > 0
       ? {
           title: 'One after the other',
@@ -222,7 +218,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
             'The last one follows in the same way:',
             `The other ${number(pods)} follow in the same way, one after the other:`,
           ),
-          rest: 'first a new pod, then an old one ends.',
+          rest: isReplacing ? 'for each new pod an old one ends.' : 'a pod is made, placed and started.',
         }
       : { title: 'And so on', lead: 'So it goes on:', rest: 'a start, an end, and each time a longer wait.' },
   'only-retries': () => ({
@@ -236,10 +232,12 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
 function newOnesReady(pods: number, updated: number, wanted: number | undefined): { title: string; lead: string } {
   const isLast = updated === wanted && updated > pods;
   const title = `${upper(several(updated, 'new pod'))} ready`;
-  if (isLast) return { title, lead: `All ${several(updated, 'pod')} of the new version are ready.` };
+  if (isLast) return { title, lead: `${upper(all(updated))} pods of the new version are ready.` };
   const more = updated > pods ? 'more pod' : 'pod';
   return { title, lead: `${upper(several(pods, more))} of the new version ${by(pods, 'is', 'are')} ready.` };
 }
+
+const all = (count: number): string => (count === 2 ? 'both' : by(count, 'one', `all ${number(count)}`));
 
 const RESOURCES: Readonly<Record<string, string>> = { cpu: 'CPU' };
 

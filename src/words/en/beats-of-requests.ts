@@ -12,7 +12,7 @@ export const REQUEST_BEATS: Words<RequestFacts, BeatText> = {
   'requests-healed': ({ unanswered }) => ({
     title: 'All are answered again',
     lead: 'Every request is answered again.',
-    rest: unanswered === 0 ? '' : `Until now, ${number(unanswered)} had failed.`,
+    rest: unanswered === 0 ? '' : `${upper(number(unanswered))} failed in the meantime.`,
   }),
   'requests-counted': ({ requests, unanswered }) =>
     unanswered === 0
@@ -30,7 +30,7 @@ export const REQUEST_BEATS: Words<RequestFacts, BeatText> = {
 
 function howMany({ requests, unanswered, oneIn }: RequestFacts['requests-fail']): string {
   // One or two may have been on their way when it began.
-  if (unanswered >= requests * 0.9) return by(requests, 'The request fails', 'Requests fail, one after the other');
+  if (unanswered >= requests * 0.9) return by(requests, 'The request fails', 'Requests fail');
   if (oneIn !== undefined) return `One request in ${number(oneIn)} gets no answer`;
   return `${unanswered} of the last ${requests} requests failed`;
 }

@@ -65,10 +65,13 @@ export const WISH_BEATS: Words<WishFacts, BeatText> = {
       rest: `The API server checks ${by(names.length, 'it', 'them')}, and etcd keeps ${by(names.length, 'it', 'them')}.`,
     };
   },
-  'pods-deleted': ({ pods, app, isEviction }) => ({
+  'pods-deleted': ({ pods, app, owner, isEviction }) => ({
     title: by(pods, 'A pod is to go', 'Pods are to go'),
-    lead: `You ${isEviction ? 'evict' : 'delete'} ${several(pods, 'pod')} of ${app}.`,
-    rest: `${by(pods, 'Its kubelet ends', 'Their kubelets end')} the containers.`,
+    lead: `You ${isEviction ? 'evict' : 'delete'} ${owner === 'Pod' ? by(pods, `pod ${app}`, several(pods, 'pod')) : `${several(pods, 'pod')} of ${app}`}.`,
+    rest:
+      owner === 'Node'
+        ? 'That is only the mirror of a static pod: the containers run on.'
+        : `${by(pods, 'Its kubelet ends', 'Their kubelets end')} the containers.`,
   }),
   'node-closed': ({ node, pods }) => ({
     title: `${node} takes no new pods`,

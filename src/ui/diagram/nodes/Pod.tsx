@@ -10,6 +10,7 @@ import { useIsRelated } from '../related.ts';
 import type { PodMode } from '../slots.ts';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
+import { fitting } from './fitting.ts';
 import { PodGlyph } from './PodGlyph.tsx';
 import styles from './Pods.module.css';
 
@@ -61,7 +62,7 @@ export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodP
       {mode !== 'glyph' && (
         <span className={styles.words}>
           <span className={styles.name}>{mode === 'tag' || letters < 8 ? tagOf(pod) : nameIn(pod, letters, mode)}</span>
-          {mode === 'named' && <Note look={shown} text={text} address={pod.status?.podIP} />}
+          {mode === 'named' && <Note room={width - glyph - 16} look={shown} text={text} address={pod.status?.podIP} />}
         </span>
       )}
     </Part>
@@ -77,9 +78,23 @@ function nameIn(pod: PodObject, letters: number, mode: PodProps['mode']): string
 
 const FAILING: ReadonlySet<PodLook> = new Set(['crash-loop', 'failed']);
 
-function Note({ look, text, address }: { readonly look: PodLook; readonly text: string; readonly address?: string }) {
+function Note({
+  look,
+  text,
+  address,
+  room,
+}: {
+  readonly room: number;
+  readonly look: PodLook;
+  readonly text: string;
+  readonly address?: string;
+}) {
   if (look === 'running' && address !== undefined)
     return <span className={`${styles.note} ${styles.address}`}>{address}</span>;
   const isBad = FAILING.has(look);
-  return <span className={isBad ? `${styles.note} ${card.bad}` : styles.note}>{isBad ? text : TEXT.podIs[look]}</span>;
+  return (
+    <span className={isBad ? `${styles.note} ${card.bad}` : styles.note}>
+      {isBad ? text : (fitting([TEXT.podIs[look]], room) ?? (look === 'unknown' ? '' : text))}
+    </span>
+  );
 }

@@ -105,7 +105,7 @@ function into(layout: Layout, box: MachineBox, pod: string | undefined, goesUp: 
       : [];
   const { slots, grid } = seatsOf(box, layout.measures);
   const slot = pod === undefined ? -1 : slots.indexOf(pod);
-  if (slot < 0 || slot % grid.columns !== 0 || grid.mode !== 'named' || box.figures !== undefined)
+  if (slot < 0 || slot % grid.columns !== 0 || !['named', 'short'].includes(grid.mode) || box.figures !== undefined)
     return [{ x, y: edge }];
   const seat = placeOf(box, pod!, layout.measures);
   if (slot + grid.columns >= slots.length) return [{ x, y: bottom(seat) - 3 }];

@@ -227,11 +227,22 @@ export function Code({ label, text }: { readonly label: string; readonly text: s
 }
 
 /** How much of something is taken. */
-export function Meter({ label, share }: { readonly label: string; readonly share: number }) {
+export function Meter({
+  label,
+  share,
+  isFullGood,
+}: {
+  readonly label: string;
+  readonly share: number;
+  readonly isFullGood?: boolean;
+}) {
   const percent = Math.round(share * 100);
   return (
     <span className={styles.meter} role="img" aria-label={`${label}: ${percent} %`}>
-      <i style={{ width: `${Math.min(100, percent)}%` }} className={percent > 90 ? styles.high : undefined} />
+      <i
+        style={{ width: `${Math.min(100, percent)}%` }}
+        className={percent > 90 && !isFullGood ? styles.high : undefined}
+      />
     </span>
   );
 }

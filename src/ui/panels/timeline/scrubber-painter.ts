@@ -109,7 +109,7 @@ export class ScrubberPainter extends Strip {
     for (const { x } of ticks) taken.push([x - 3, x + 3]);
     const isFree = (from: number, to: number): boolean =>
       from >= 0 && to <= this.width && taken.every(([start, end]) => to < start || from > end);
-    for (const { mark, x } of ticks.toReversed()) {
+    for (const { mark, x } of ticks.toSorted((a, b) => b.mark.at - a.mark.at)) {
       const text = fitted(context, markText(mark), LONGEST_TEXT);
       const width = context.measureText(text).width;
       const left = [x - GAP - width, x + GAP].find((from) => isFree(from - GAP / 2, from + width + GAP / 2));
