@@ -168,6 +168,10 @@ export interface ContainerConfig {
   readonly hash: string;
   /** Somebody may type for its process; `once`: until the first one hangs up. */
   readonly stdin?: 'open' | 'once';
+  /** The container whose process namespace it is in, `*` for the pod's. */
+  readonly seesProcessesOf?: string;
+  /** Variables that stand in files of the node. Not in CRI. */
+  readonly envFiles?: readonly { name: string; path: string; key: string; optional?: boolean }[];
   /** Somebody waits for its end: it is an init container, or a Job's. Not in CRI. */
   readonly isTask?: true;
   /** From so many bytes on, the kubelet wants to hear what the pod has on the disk. Not in CRI. */

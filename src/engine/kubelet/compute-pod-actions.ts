@@ -153,7 +153,10 @@ function initContainers(
       if (sidecar) {
         const reason = whyKill(observed, container, run);
         if (reason) {
-          kill.push({ ...reason, message: `${reason.message}, will be restarted` });
+          kill.push({
+            ...reason,
+            message: reason.message.replace(/^Container(?!.*resize requires)/, 'Init container'),
+          });
           start.unshift(container.name);
         } else {
           done = !container.startupProbe || observed.probe(container.name, 'startup') === 'success';

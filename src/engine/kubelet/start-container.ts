@@ -1,4 +1,4 @@
-import type { Container } from '../api/generated/types.ts';
+import type { Container, EphemeralContainer } from '../api/generated/types.ts';
 import { bytes } from '../api/quantity.ts';
 import type {
   ContainerConfig,
@@ -19,7 +19,7 @@ import { initContainersOf, isSidecar, isTask, oomScoreAdj, securityOf } from './
 import type { PodWorker, Run, WaitingReason } from './state.ts';
 import { lowestStorageLimit } from './storage-limits.ts';
 import { killContainers } from './termination.ts';
-import { mountsOf } from './volumes.ts';
+import { envFilesOf, mountsOf } from './volumes.ts';
 import { endSync, NO_PLAN, proceed } from './work.ts';
 
 /** A container could not be started; the others get their turn, unless they wait for this one. */
@@ -86,6 +86,8 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   const { command, args, ports, stdin, stdinOnce } = container;
   const { pod } = worker;
   const storageBytes = lowestStorageLimit(pod);
+  const seesProcessesOf = pod.spec.shareProcessNamespace ? '*' : (container as EphemeralContainer).targetContainerName;
+  const envFiles = envFilesOf(worker, container);
   const security = securityOf(pod, container);
   const run = worker.runs[container.name];
   return {
@@ -105,6 +107,8 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     ...(stdin && { stdin: stdinOnce ? 'once' : 'open' }),
     ...(isTask(pod, container) && { isTask: true }),
     ...(storageBytes !== undefined && { storageBytes }),
+    ...(seesProcessesOf && { seesProcessesOf }),
+    ...(envFiles?.length && { envFiles }),
     ...(security && { security }),
     linux: {
       ...cgroupOf(container),
@@ -118,12 +122,18 @@ export function containerCreated(
   k: Kubelet,
   worker: PodWorker,
   container: Container,
-  { error, containerId }: CreateContainerResponse,
+  { error, code, containerId }: CreateContainerResponse,
 ): void {
   const { name } = container;
   if (error !== undefined) {
     podEvent(k, worker.pod, 'Warning', 'Failed', `Error: ${error}`, name);
-    containerFailed(k, worker, container, 'CreateContainerError', error);
+    containerFailed(
+      k,
+      worker,
+      container,
+      code === 'InvalidArgument' ? 'CreateContainerConfigError' : 'CreateContainerError',
+      error,
+    );
     return;
   }
   podEvent(k, worker.pod, 'Normal', 'Created', 'Container created', name);

@@ -141,6 +141,9 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
   const { metadata, spec } = pod;
   const { hostNetwork = false, hostAliases, subdomain, dnsPolicy, dnsConfig } = spec;
   const namespace = metadata.namespace ?? 'default';
+  const short = (spec.hostname ?? metadata.name).slice(0, 63);
+  const domain = subdomain && `${subdomain}.${namespace}.svc.cluster.local`;
+  const isFull = domain && spec.setHostnameAsFQDN;
   const portMappings: PodSandboxConfig['portMappings'][number][] = [];
   for (const { ports } of containersOf(pod)) {
     for (const { protocol = 'TCP', containerPort, hostPort, hostIP = '' } of ports ?? []) {
@@ -152,12 +155,12 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
     namespace,
     uid,
     attempt: plan?.attempt ?? 0,
-    hostname: hostNetwork ? node : (spec.hostname ?? metadata.name).slice(0, 63),
+    hostname: hostNetwork ? node : (spec.hostnameOverride ?? (isFull ? `${short}.${domain}` : short)),
     hostNetwork,
     labels: metadata.labels ?? {},
     annotations: metadata.annotations ?? {},
     portMappings,
-    ...(subdomain && { domain: `${subdomain}.${namespace}.svc.cluster.local` }),
+    ...(domain && !isFull && !spec.hostnameOverride && { domain }),
     ...(hostAliases && { hosts: hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames].join('\t')) }),
     ...((dnsPolicy === 'None' || dnsPolicy === 'Default') && { dnsPolicy }),
     ...(dnsPolicy === 'ClusterFirstWithHostNet' && { dnsPolicy: 'ClusterFirst' }),

@@ -1,7 +1,7 @@
 import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../api/generated/types.ts';
 import { bytes } from '../api/quantity.ts';
 import { extended } from '../api/share.ts';
-import type { Mount, WriteVolume } from '../cri/messages.ts';
+import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
 import { type Body, send } from '../kernel/types.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
@@ -145,6 +145,15 @@ function hostPathOf({ uid }: PodWorker, volume: Volume): string {
   if (volume.hostPath) return volume.hostPath.path;
   const plugin = PLUGINS.find(([field]) => volume[field] !== undefined)?.[1] ?? 'csi';
   return `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~${plugin}/${volume.name}`;
+}
+
+/** Where on the node the variables of a container's `fileKeyRef`s stand. */
+export function envFilesOf(worker: PodWorker, { env }: Container): ContainerConfig['envFiles'] {
+  return env?.flatMap(({ name, valueFrom }) => {
+    if (!valueFrom?.fileKeyRef) return [];
+    const { volumeName, path, ...rest } = valueFrom.fileKeyRef;
+    return { name, path: `${hostPathOf(worker, { name: volumeName, emptyDir: {} })}/${path}`, ...rest };
+  });
 }
 
 const USUAL_MODE = 0o644;

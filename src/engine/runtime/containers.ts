@@ -8,11 +8,12 @@ import type {
 } from '../cri/messages.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../kernel/types.ts';
 import { isInteractive, startInteractive } from '../shell/interactive.ts';
-import { signalNamed } from '../shell/jobs.ts';
+import { killedBy, signalNamed } from '../shell/jobs.ts';
 import { startShell } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
 import { beginChore, hasChore } from './chores.ts';
 import { componentProcess } from './component-config.ts';
+import { withEnvFiles } from './env-files.ts';
 import { Files } from './files.ts';
 import { newId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
@@ -42,7 +43,7 @@ export function createContainer(
   message: Message,
   env: Env,
 ): Effect[] {
-  const { requestId, podSandboxId, config } = request;
+  const { requestId, podSandboxId } = request;
   const answer = (more: object): Effect[] => [
     send(message.from, { type: 'createContainerResponse', reply: true, requestId, containerId: '', ...more } as Body, {
       delayMs: CREATE_MS,
@@ -51,6 +52,8 @@ export function createContainer(
   const sandbox = state.sandboxes.get(podSandboxId);
   if (sandbox?.state !== 'READY')
     return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
+  const config = withEnvFiles(state, request.config);
+  if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
   const parsed = parseImageReference(config.image);
   const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
   const stored = state.images.get(image);
@@ -180,7 +183,7 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
     case 'oom':
       return finish(state, row, KILLED, env, 'OOMKilled');
     case 'stop':
-      return finish(state, row, row.program.onTerm ?? KILLED, env);
+      return finish(state, row, (row.shell ? undefined : row.program.onTerm) ?? killedBy('TERM'), env);
     default:
       return finish(state, row, KILLED, env);
   }
@@ -195,13 +198,12 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   const { state: next, wait, lines, effects } = runScript(stay, '', shell, env, answer);
   if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
   const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
-  if (wait.for === 'exit')
-    return [...effects, ...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled')];
-  state.containers.set(id, after);
+  if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
+  else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
   if (wait.for === 'lookup' || wait.for === 'http')
     effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
-  return [...effects, ...signals.flatMap((signal) => deliver(state, id, signal))];
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
 }
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
@@ -284,7 +286,7 @@ export function stopContainer(state: ContainerdState, request: StopContainer, me
   return [
     kill,
     ...signal,
-    ...deliver(state, containerId, { pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }),
+    ...deliver(state, { containerId, pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }),
   ];
 }
 

@@ -130,7 +130,7 @@ function runExec(
   // The kernel kills all processes of a container together.
   if (wait.for === 'exit' && wait.isOutOfMemory && main)
     effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
-  return [...effects, ...signals.flatMap((signal) => deliver(state, row.id, signal))];
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
 }
 
 /** What a session says is told at once, and not kept. */

@@ -11,24 +11,25 @@ import type { Signal } from './world.ts';
 const STOP_MS = 60;
 const ENDING = /^(TERM|INT|QUIT)$/;
 
-/** A process of a running container gets a signal. Process 1 ignores those that it has no handler for, even SIGKILL. */
-export function deliver(state: ContainerdState, id: string, { pid, signal }: Signal): Effect[] {
+/** A process of a running container gets a signal. The first of a namespace ignores all that it has no handler for. */
+export function deliver(state: ContainerdState, sent: Signal): Effect[] {
+  const { containerId: id, pid, signal } = sent;
   const row = state.containers.get(id);
-  if (row?.state !== 'RUNNING' || signal === 'EXIT' || (pid === 1 && signal === 'KILL')) return [];
+  if (row?.state !== 'RUNNING' || signal === 'EXIT') return [];
+  const isFirst = row.config.seesProcessesOf === undefined;
+  if (pid === 1 && signal === 'KILL') return isFirst ? [] : [timer(`kill/${id}`, 0, { periodic: false })];
+  const stops = ENDING.test(signal) ? [timer(`stop/${id}`, STOP_MS, { periodic: false })] : [];
   const { shell, program, processes = [] } = row;
   const target = processes.find((one) => one.pid === pid);
   const running = target?.running?.program;
   if (running && !ENDING.test(signal) && signal !== 'KILL') return [];
-  if (target?.owner) return endBeside(state, row, target.owner, { pid, signal });
+  if (target?.owner) return endBeside(state, row, target.owner, sent);
   if (!shell) {
     if (signal === 'HUP') reload(state, row);
-    return ENDING.test(signal) && program.onTerm !== undefined
-      ? [timer(`stop/${id}`, STOP_MS, { periodic: false })]
-      : [];
+    return isFirst && program.onTerm === undefined ? [] : stops;
   }
-  const next =
-    pid === 1 ? atFirstProcess(shell, signal, running?.onTerm) : atChild(shell, { pid, signal }, running?.onTerm);
-  if (next === shell) return [];
+  const next = pid === 1 ? atFirstProcess(shell, signal, running?.onTerm) : atChild(shell, sent, running?.onTerm);
+  if (next === shell) return isFirst ? [] : stops;
   state.containers.set(id, { ...row, shell: next });
   // A script that waits for the network goes on when it is answered.
   return row.wait?.for === 'http' || row.wait?.for === 'lookup' ? [] : [timer(`run/${id}`, 0, { periodic: false })];

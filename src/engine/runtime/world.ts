@@ -3,9 +3,10 @@ import { isTool } from '../shell/builtins.ts';
 import { Failure } from '../shell/failure.ts';
 import { quoted } from '../shell/state.ts';
 import { baseName, linesOf, print } from '../shell/tools/io.ts';
-import type { Io, Outcome, Process, ShellWorld } from '../shell/world.ts';
+import type { Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { Files } from './files.ts';
 import { appendLog, filledIn } from './logs.ts';
+import { processTable } from './process-table.ts';
 import { listenerOf, neighboursOf } from './processes.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
 import { isClient, runClient } from './software/clients.ts';
@@ -13,8 +14,9 @@ import { inspect } from './software/inspect.ts';
 import { type Launch, option } from './software/program.ts';
 import type { Container, ContainerdState, Running } from './state.ts';
 
-/** A signal that a script has sent to a process of its container. */
+/** A signal that a script has sent to a process. */
 export interface Signal {
+  readonly containerId: string;
   readonly pid: number;
   readonly signal: string;
 }
@@ -52,9 +54,12 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
       return true;
     },
     has: (name) => hasProgram(files, launch, name),
-    processes: () => processTable(container),
-    signal: (target, signal) =>
-      processTable(container).some((one) => one.pid === target) && signals.push({ pid: target, signal }) > 0,
+    processes: () => processTable(state, container),
+    signal: (target, signal) => {
+      const found = processTable(state, container).find((one) => one.pid === target);
+      if (found) signals.push({ containerId: found.containerId, pid: found.ownPid, signal });
+      return found !== undefined;
+    },
     start: (argv, io, isLast) => {
       if (isTool(argv[0] ?? '') && !/n(c|cat|etcat)$/.test(argv[0] ?? '')) return undefined;
       const taskMs = pid !== 1 ? 0 : container.config.isTask || !isLast() ? TASK_MS : undefined;
@@ -64,19 +69,13 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
   };
 }
 
-function processTable({ program, processes = [], config }: Container): Process[] {
-  const own = { pid: 1, argv: program.isUnknown && config.command.length === 0 ? [] : program.argv };
-  const all = processes.some(({ pid }) => pid === 1) ? processes : [own, ...processes];
-  return all.map(({ pid, argv }) => ({ pid, argv, uid: config.security?.uid ?? 0 }));
-}
-
 const INSTALLS = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install)\b/;
 const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen: 'USR1' };
 /** Set for a server that has gone into the background already. */
 const DETACHED = '_DETACHED';
 
 /** Runs a program that is not one of the shell's own tools. */
-function run({ state, container }: Stay, launch: Launch, io: Io): Outcome | undefined {
+function run({ state, container, signals }: Stay, launch: Launch, io: Io): Outcome | undefined {
   const { argv } = launch;
   const { world } = io;
   const name = baseName(argv[0] ?? '');
@@ -87,8 +86,11 @@ function run({ state, container }: Stay, launch: Launch, io: Io): Outcome | unde
       io,
       (port) => listenerOf(neighboursOf(state, container), port, world.now, true) !== undefined,
     );
-  if (name === 'nginx' && argv.includes('-s'))
-    return { script: `kill -${NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM'} ${pidOfNginx(container)}` };
+  if (name === 'nginx' && argv.includes('-s')) {
+    const pid = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
+    signals.push({ containerId: container.id, pid, signal: NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM' });
+    return 0;
+  }
   if (INSTALLS.test(argv.join(' ')) && !world.writeFile(INSTALLED_MARK, '', false))
     throw new Failure('Read-only file system');
   const program = softwareOf(state, container, launch);
@@ -105,6 +107,3 @@ function run({ state, container }: Stay, launch: Launch, io: Io): Outcome | unde
   if (!io.resumed && program.afterMs > 0) return { for: 'time', until: world.now + program.afterMs, running };
   return say(program.lastWords) || program.exitCode;
 }
-
-const pidOfNginx = (container: Container): number =>
-  container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;

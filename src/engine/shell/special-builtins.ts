@@ -20,7 +20,7 @@ const declare: Special = (m, args) => define(m, args, (name) => args.includes('-
 /** The commands that change or ask the shell itself. */
 export const specials: Readonly<Record<string, Special>> = {
   exit: (m, [code = m.s.status]) => void m.exit(Number(code) & 255),
-  [END_WITH]: (_m, [code]) => Number(code),
+  [END_WITH]: (_m, [code]) => Number(code) & 255,
   return: (m, [code = m.s.status]) => {
     m.s.status = Number(code) & 255;
     return void m.leaveFrame(m.s.frames.findLastIndex(({ kind }) => kind !== 'eval' && kind !== 'trap'));

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { encodeBase64 } from '../api/base64.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { collectionPath } from '../api/resources.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
@@ -8,10 +9,50 @@ import record from '../testdata/golden/defaults-v1.35.json';
 
 /** What clients write who leave out what they may, or send null, nothing or something else in its place. */
 
+const TEMPLATE = { metadata: { labels: { app: 'plain' } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
+const SERVICE = { namespace: 'default', name: 'plain' };
+const RULE = { operations: ['CONNECT'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods/exec'] };
+const WEBHOOK = {
+  name: 'plain.example.org',
+  sideEffects: 'None',
+  admissionReviewVersions: ['v1'],
+  clientConfig: { service: SERVICE },
+  rules: [RULE],
+};
+const REQUEST = `-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64('CN=dev')}\n-----END CERTIFICATE REQUEST-----\n`;
+const VERSION = {
+  name: 'v1',
+  served: true,
+  storage: true,
+  subresources: { status: {} },
+  schema: { openAPIV3Schema: { type: 'object', properties: { size: { type: 'integer' } } } },
+};
+
 /** What a kind cannot do without; the others are in the record, or need only a name. */
 const REQUIRED: Readonly<Record<string, object>> = {
   IngressClass: { spec: { controller: 'example.org/ingress' } },
-  PodTemplate: { template: { metadata: {}, spec: { containers: [{ name: 'c', image: 'nginx' }] } } },
+  APIService: {
+    metadata: { name: 'v1.example.net' },
+    spec: { group: 'example.net', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1, service: SERVICE },
+  },
+  CertificateSigningRequest: {
+    spec: {
+      request: encodeBase64(REQUEST),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['client auth'],
+    },
+  },
+  CustomResourceDefinition: {
+    metadata: { name: 'cups.example.org' },
+    spec: { group: 'example.org', scope: 'Namespaced', names: { plural: 'cups', kind: 'Cup' }, versions: [VERSION] },
+  },
+  MutatingWebhookConfiguration: { webhooks: [WEBHOOK] },
+  ValidatingWebhookConfiguration: { webhooks: [WEBHOOK] },
+  VolumeAttachment: {
+    spec: { attacher: 'example.org', nodeName: 'kind-worker', source: { persistentVolumeName: 'plain' } },
+  },
+  PodTemplate: { template: TEMPLATE },
+  ReplicationController: { spec: { template: TEMPLATE } },
   RoleBinding: { roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'plain' } },
   RuntimeClass: { handler: 'runc' },
 };
@@ -92,7 +133,9 @@ export function perform(cluster: SimulatedCluster, { object, part, changes }: Wr
     return cluster.request({ method: 'POST', path: pathTo(object), body }).status;
   }
   const path = `${pathTo(object)}/${name}${part === 'status' ? '/status' : ''}`;
-  return cluster.request({ method: 'PUT', path, body: { ...thinned, metadata: { ...metadata, uid } } }).status;
+  const { resourceVersion } = cluster.get(object.kind, object.metadata.namespace ?? null, name)?.metadata ?? {};
+  return cluster.request({ method: 'PUT', path, body: { ...thinned, metadata: { ...metadata, uid, resourceVersion } } })
+    .status;
 }
 
 function changed(value: unknown, [name, ...rest]: readonly string[], to: Change[1]): unknown {

@@ -1,6 +1,8 @@
 import { fromPayload } from '../../worker/payload.ts';
 import { TEXT } from '../app/text.ts';
 import type { Moment } from '../moment/read.ts';
+import { decodeText } from '../panels/editor/decode-text.ts';
+import { TEXT as EDITOR_TEXT } from '../panels/editor/text.ts';
 import { chooseFile, copyText, saveFile } from '../shared/hand-over.ts';
 import { past } from '../store/past.ts';
 import { say } from '../store/said.ts';
@@ -44,11 +46,17 @@ export async function copyLink(): Promise<void> {
 
 /** Lets the reader choose a saved run, and replays it. */
 export function openRun(): void {
-  chooseFile('application/json,.json', (file) => void file.text().then((text) => loadRunText(text, file.name)));
+  chooseFile('application/json,.json', (file) => void load(file.name, () => textOf(file)));
+}
+
+async function textOf(file: File): Promise<string> {
+  const read = decodeText(new Uint8Array(await file.arrayBuffer()));
+  if ('unreadable' in read) throw new Error(EDITOR_TEXT.unreadableFile(file.name, read.unreadable));
+  return read.text;
 }
 
 /** Whether a file's text is a saved run rather than a manifest. */
-export const isRunText = (text: string): boolean => /^\s*\{\s*"format"\s*:\s*"orrery-run"/.test(text);
+export const isRunText = (text: string): boolean => /^\s*\{/.test(text) && /"format"\s*:\s*"orrery-run"/.test(text);
 
 /** Replays a saved run; what is wrong with it is said by the notice. */
 export async function loadRunText(text: string, name: string): Promise<void> {

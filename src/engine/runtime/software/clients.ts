@@ -68,7 +68,7 @@ export function runClient(
     code = 1,
   } = CLIENTS[name] as Client;
   const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
-  const inUrl = /(?:postgres\w*|mongodb|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
+  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
   const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
   const host = given?.split(':')[0] || '127.0.0.1';
   const port =

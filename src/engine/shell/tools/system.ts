@@ -46,7 +46,8 @@ const processesOf = (io: Io): readonly Process[] =>
 function ps(argv: readonly string[], io: Io): number {
   const others = processesOf(io);
   const own = { pid: Math.max(0, ...others.map(({ pid }) => pid)) + 6, uid: io.world.user?.uid ?? 0, argv };
-  const rows = [...others, own].map((one) =>
+  const isListed = others.some((one) => one.argv.join() === argv.join());
+  const rows = (isListed ? others : [...others, own]).map((one) =>
     format('%5d %-8s  0:00 %s', [one.pid, one.uid || 'root', one.argv.join(' ').replaceAll('\n', ' ')]),
   );
   return print(io, ['PID   USER     TIME  COMMAND', ...rows]);

@@ -9,6 +9,9 @@ import { TEXT } from './text.ts';
 /** As the engine allows for one apply. */
 const MOST_BYTES = 8 * 1024 * 1024;
 
+/** A saved run holds several of those. */
+const MOST_RUN_BYTES = 8 * MOST_BYTES;
+
 /** Text into the editor, which is shown. */
 export function openText(text: string, title?: string): void {
   editor.setState({ problem: undefined });
@@ -25,14 +28,13 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   };
   const size = files.reduce((sum, file) => sum + file.size, 0);
   const names = files.map(({ name }) => name).join(', ');
-  // A saved run may be longer than a manifest.
-  const isRun = files.length === 1 && isRunText((await files[0]?.slice(0, 200).text()) ?? '');
-  if (isRun) return loadRunText((await files[0]?.text()) ?? '', names);
-  if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
+  if (size > MOST_RUN_BYTES) return refuse(TEXT.tooBig(names));
   const texts: string[] = [];
   for (const file of files) {
     const read = decodeText(new Uint8Array(await file.arrayBuffer()));
     if ('unreadable' in read) return refuse(TEXT.unreadableFile(file.name, read.unreadable));
+    if (files.length === 1 && isRunText(read.text)) return loadRunText(read.text, names);
+    if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
     if (files.length === 1 && isLessonText(read.text))
       return (await import('../../acts/lessons.ts')).playLesson(read.text, names);
     texts.push(read.text);
