@@ -26,7 +26,7 @@ const CONTENT_SECURITY_POLICY = [
 
 /** Pages with the terminal may fetch what somebody types there (`kubectl apply -f https://...`), and call a class's broker. */
 const policyOf = (path: string): string =>
-  ['/index.html', '/class.html'].includes(path)
+  ['/index.html', '/class.html', '/learn/index.html'].includes(path)
     ? CONTENT_SECURITY_POLICY.replace("connect-src 'self'", '$& https: ws: wss:')
     : CONTENT_SECURITY_POLICY;
 

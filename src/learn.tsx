@@ -1,6 +1,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { PageData } from './ui/learn/catalogue.ts';
+import { translated } from './lessons/overlay.ts';
+import { type PageData, titleOf } from './ui/learn/catalogue.ts';
 import { Learn } from './ui/learn/Learn.tsx';
 import { keepProgress } from './ui/learn/progress.ts';
 import { keepForOffline } from './ui/shared/offline.ts';
@@ -14,7 +15,9 @@ import './ui/learn/parts.css';
 const root = document.getElementById('root');
 const written = document.getElementById('page-data')?.textContent;
 if (root === null || !written) throw new Error('The page has no elements #root and #page-data.');
-const data: PageData = JSON.parse(written);
+const { id, catalogue, lesson }: PageData = JSON.parse(written);
+const data = { id, catalogue: translated(catalogue), lesson: translated(lesson) };
+document.title = titleOf(data);
 
 // Lessons are written for the gist, whatever was chosen for free play.
 preferences.setState({ ...readPreferences(() => localStorage), telling: 'gist' });

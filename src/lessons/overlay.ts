@@ -1,33 +1,50 @@
+import { phrase } from '../words/spoken.ts';
 import type { Lesson } from './lesson.ts';
-import { fieldOf, formOf, LESSON_SCHEMA, type Schema, typeOf } from './schema.ts';
 
-/** A lesson's sentences in another language, by the sentences of its file: one that was changed since has none. */
-export type Overlay = Readonly<Record<string, string>>;
+/** Fields with words for the reader, and those that lead to such fields; all others are the engine's. */
+const WORDS = new Set([
+  'title',
+  'tagline',
+  'description',
+  'name',
+  'intro',
+  'button',
+  'say',
+  'notes',
+  'ask',
+  'text',
+  'label',
+  'unit',
+]);
+const AROUND_WORDS = new Set([
+  'stops',
+  'question',
+  'answers',
+  'control',
+  'slider',
+  'choices',
+  'readings',
+  'goal',
+  'hints',
+]);
 
-/** The lesson with every sentence replaced that the overlay has. */
-export const translated = (lesson: Lesson, overlay: Overlay): Lesson =>
-  reworded(lesson, LESSON_SCHEMA, (text) => (Object.hasOwn(overlay, text) && overlay[text]) || text) as Lesson;
+/** A lesson, or any part or list of such, with its sentences in the page's language. */
+export function translated<T>(value: T, reword: (sentence: string) => string = phrase): T {
+  if (Array.isArray(value)) return value.map((item) => translated(item, reword)) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).map(([key, item]) => {
+    if (WORDS.has(key) || (key === 'misconception' && item.includes(' '))) return [key, reword(item)];
+    return [key, AROUND_WORDS.has(key) ? translated(item, reword) : item];
+  });
+  return Object.fromEntries(fields);
+}
 
-/** All that an overlay can replace, each sentence once. */
+/** All that a language can replace, each sentence once. */
 export function sentencesOf(lesson: Lesson): readonly string[] {
   const sentences = new Set<string>();
-  reworded(lesson, LESSON_SCHEMA, (text) => {
+  translated(lesson, (text) => {
     sentences.add(text);
     return text;
   });
   return [...sentences];
-}
-
-function reworded(value: unknown, schema: Schema | undefined, reword: (text: string) => string): unknown {
-  const form = schema && formOf(schema, typeOf(value));
-  if (form?.format === 'sentence') return reword(value as string);
-  if (Array.isArray(value)) return value.map((item) => reworded(item, form?.items, reword));
-  if (form?.type !== 'object') return value;
-  const isName = (key: string, item: unknown): boolean => key === 'misconception' && !String(item).includes(' ');
-  return Object.fromEntries(
-    Object.entries(value as object).map(([key, item]) => [
-      key,
-      isName(key, item) ? item : reworded(item, fieldOf(form, key), reword),
-    ]),
-  );
 }

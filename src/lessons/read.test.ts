@@ -29,9 +29,9 @@ it('what is no lesson, or too large for one, is called so', () => {
   expect(() => lessonOf(EXAMPLE + '#'.repeat(1e7))).toThrow('1 MB at most');
 });
 
-it('an overlay replaces sentences, and nothing that the engine reads', () => {
+it('a language replaces sentences, and nothing that the engine reads', () => {
   const lesson = lessonOf(EXAMPLE);
   expect(sentencesOf(lesson)).toContain('A pod comes back under its name.');
-  const { stops } = translated(lesson, { 'Take one away': 'Einer weniger', [COMMAND]: 'nein' });
+  const { stops } = translated(lesson, (text) => (['Take one away', COMMAND].includes(text) ? 'Einer weniger' : text));
   expect(stops).toEqual([lesson.stops[0], { ...lesson.stops[1], name: 'Einer weniger' }]);
 });

@@ -22,7 +22,7 @@ export interface Schema {
   readonly minimum?: number;
   readonly maximum?: number;
   readonly maxLength?: number;
-  /** `sentence`: words for the reader, which are translated. */
+  /** `sentence`: words for the reader, without markup. */
   readonly format?: 'sentence';
 }
 

@@ -2,8 +2,8 @@ import type { ToWorker } from './protocol.ts';
 
 type Receive = (message: ToWorker) => void;
 
-/** Wherever it stands: in an input, a saved run, or what a teacher's page sends. Any lesson may type. */
-const NEEDS_TERMINAL = /"act":"type"|"ask":"(terminal|completions|lesson)"|etcdctl/;
+/** Wherever it stands: in an input, a saved run, or what a teacher's page sends. A lesson that leads may type. */
+const NEEDS_TERMINAL = /"act":"type"|"ask":"(terminal|completions)"|"call":"(enter|begin|attempt)"|etcdctl/;
 
 /** Loads the terminal before the first message that needs it; that one and all after it wait, in their order. */
 export function withTerminal(receive: Receive, load: () => Promise<void>): Receive {

@@ -39,28 +39,28 @@ stops:
       choices:
         - label: web
           do:
-            - kubectl exec client -- curl -sS web | grep title
+            - kubectl exec client -- curl -sSI web | head -1
         - label: web.default
           do:
-            - kubectl exec client -- curl -sS web.default | grep title
+            - kubectl exec client -- curl -sSI web.default | head -1
         - label: cart
           do:
-            - kubectl exec client -- curl -sS cart | grep title
+            - kubectl exec client -- curl -sSI cart | head -1
         - label: cart.shop
           do:
-            - kubectl exec client -- curl -sS cart.shop | grep title
+            - kubectl exec client -- curl -sSI cart.shop | head -1
       asked: 3
       seconds: 0
       figures: [chain, terminal]
       readings:
         - { label: Name is found, output: not resolve, count: 0 }
-        - { label: A pod answers, output: Welcome }
+        - { label: A pod answers, output: 200 OK }
     question:
       ask: A pod in the namespace default calls cart.shop, a Service in another namespace. Is it answered?
       answers:
         - text: 'Yes'
           right: true
-          happens: { output: Welcome }
+          happens: { output: 200 OK }
         - text: No, names stop at the namespace
           misconception: namespaces-isolate
           happens: { output: not resolve }
@@ -96,11 +96,11 @@ stops:
       answers:
         - text: 'Yes'
           right: true
-          happens: { output: Welcome }
+          happens: { output: 200 OK }
         - text: No, Services are down with it
           misconception: service-is-process
-          happens: { output: Welcome, count: 0 }
+          happens: { output: 200 OK, count: 0 }
     do:
-      - kubectl exec client -- curl -sS $address | grep title
+      - kubectl exec client -- curl -sSI $address | head -1
     until: { requests: ended, count: 5.. }
     say: Only the phone book is gone, not the lines. If the address works and the name does not, look at CoreDNS.

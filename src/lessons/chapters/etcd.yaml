@@ -69,6 +69,7 @@ stops:
     prepare:
       - heal: all
       - users: { to: Service/default/web, perSecond: 5 }
+      - wait: { requests: answered, count: 40.. }
     show: [kubectl, apiserver, etcd, workers, services, users]
     intro: Users are visiting the web app. Two of the three members are about to lose their power.
     question:

@@ -19,6 +19,7 @@ stops:
   - name: Stop it
     prepare:
       - users: { to: Service/default/web, perSecond: 5 }
+      - wait: { requests: answered, count: 40.. }
     show: [apiserver, workers, kube-proxy, services, users]
     intro: Users come in by kind-worker2, and its rules spread them over the pods.
     question:

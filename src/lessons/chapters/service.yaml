@@ -80,6 +80,7 @@ stops:
     prepare:
       - kubectl delete pod stray
       - users: { to: Service/default/web, perSecond: 5 }
+      - wait: { requests: answered, count: 40.. }
     show: [apiserver, workers, kubelet, services, users]
     intro: Users arrive. One of the pods is about to fail its readiness probe.
     question:

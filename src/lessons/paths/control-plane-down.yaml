@@ -9,6 +9,7 @@ stops:
       - apply: web.yaml
       - wait: { rules: web, count: 3 }
       - users: { to: Service/default/web, perSecond: 5 }
+      - wait: { requests: answered, count: 40.. }
     let:
       pod: { pods: app=web, take: metadata.name }
     intro: API server, etcd, scheduler and controllers all run on one computer here.

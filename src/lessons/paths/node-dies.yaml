@@ -10,6 +10,7 @@ stops:
       - wait: { rules: web, count: 3 }
       - kubectl run lonely --image=nginx:1.27 --overrides='{"spec":{"nodeName":"kind-worker"}}'
       - users: { to: Service/default/web, perSecond: 5 }
+      - wait: { requests: answered, count: 40.. }
     show: [apiserver, controller-manager, scheduler, workers, kubelet, services, users]
     intro: kind-worker runs one of three copies of a web app, and a pod that was made by hand. Its network cable is about to be pulled.
     question:

@@ -28,6 +28,7 @@ stops:
       - wait: { rules: web, count: 3 }
       - break: { kind: link-latency, target: kube-proxy@kind-worker2, to: apiserver, ms: 2000 }
       - users: { to: Service/default/web, perSecond: 10 }
+      - wait: { requests: answered, count: 40.. }
     show: [apiserver, controller-manager, workers, services, users]
     intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, news takes two seconds to reach kube-proxy here.
     question:
@@ -65,6 +66,7 @@ stops:
       - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
       - sleep 30
       - users: { to: Service/default/web, perSecond: 10 }
+      - wait: { requests: answered, count: 40.. }
     intro: The pods now pause for five seconds.
     button: Roll out the next version
     do:

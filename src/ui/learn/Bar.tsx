@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
+import { LANGUAGES } from '../../words/languages.ts';
 import { Logo } from '../app/Logo.tsx';
+import { chooseLanguage } from '../shared/language.ts';
 import { TEXT } from './text.ts';
 
 /** The bar of Learn; without children it offers free play. */
@@ -12,7 +14,29 @@ export function Bar({ isHome, children }: { readonly isHome?: boolean; readonly 
       <a href="index.html" aria-current={isHome ? 'page' : undefined}>
         {TEXT.learn}
       </a>
-      {children ?? <a href="../index.html">{TEXT.freePlay}</a>}
+      {children ?? (
+        <>
+          <a href="../index.html">{TEXT.freePlay}</a>
+          <Language />
+        </>
+      )}
     </header>
+  );
+}
+
+function Language() {
+  // The build writes this bar too, without a document.
+  const spoken = globalThis.document?.documentElement.lang ?? 'en';
+  return (
+    <div className="language">
+      <select aria-label={TEXT.language} value={spoken} onChange={({ target }) => chooseLanguage(target.value)}>
+        {Object.entries(LANGUAGES).map(([code, name]) => (
+          <option key={code} value={code} lang={code}>
+            {name}
+          </option>
+        ))}
+      </select>
+      {spoken !== 'en' && <small>{TEXT.machineTranslated}</small>}
+    </div>
   );
 }

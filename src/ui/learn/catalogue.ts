@@ -17,6 +17,9 @@ export interface PageData {
   readonly lesson?: Lesson;
 }
 
+export const titleOf = ({ lesson }: PageData): string =>
+  TEXT.pageTitle(lesson ? [lesson.title, lesson.tagline].filter(Boolean).join(': ') : TEXT.title);
+
 export const onShelf = (catalogue: Catalogue, shelf: Shelf): Catalogue =>
   catalogue.filter((one) => one.shelf === shelf);
 

@@ -1,13 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Cover } from './Cover.tsx';
-import type { PageData } from './catalogue.ts';
+import { type PageData, titleOf } from './catalogue.ts';
 import { Home } from './Home.tsx';
 import { TEXT } from './text.ts';
 
 /** A page of Learn as the build writes it (scripts/learn-pages.ts). */
 export function staticPage(data: PageData): { readonly head: string; readonly body: string } {
   const { lesson, catalogue } = data;
-  const title = TEXT.pageTitle(lesson ? [lesson.title, lesson.tagline].filter(Boolean).join(': ') : TEXT.title);
+  const title = titleOf(data);
   const description = lesson?.description ?? TEXT.description;
   const head = (
     <>

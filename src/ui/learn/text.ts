@@ -4,6 +4,8 @@ import { spoken } from '../../words/spoken.ts';
 export const TEXT = spoken('learn', {
   product: 'Orrery',
   learn: 'Learn',
+  language: 'Language',
+  machineTranslated: 'machine-translated',
   freePlay: 'Free play',
   title: 'Kubernetes in twelve parts',
   description:

@@ -1,5 +1,6 @@
 /** Where lessons come from: Orrery itself, a server, a link. */
 import { type Lesson, MAX_LESSON_BYTES } from '../../lessons/lesson.ts';
+import { translated } from '../../lessons/overlay.ts';
 import { TEXT as MISTAKES } from '../../lessons/text.ts';
 import { fromPayload } from '../../worker/payload.ts';
 import { TEXT } from './text.ts';
@@ -9,7 +10,7 @@ const PATIENCE_MS = 10_000;
 
 /** A lesson that comes with Orrery, by the name of its file. */
 export const lessonNamed = async (id: string): Promise<Lesson | undefined> =>
-  Object.entries(OWN).find(([path]) => path.endsWith(`/${id}.yaml`))?.[1]();
+  translated(await Object.entries(OWN).find(([path]) => path.endsWith(`/${id}.yaml`))?.[1]());
 
 /** What `openLesson` takes, or why there is none. */
 export type Found = { readonly source: Lesson | string; readonly id?: string } | { readonly problem: string };

@@ -1,7 +1,8 @@
 import { lazy, Suspense, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
-import lesson from '../../../lessons/first-visit.yaml?lesson';
+import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { filled, type Question, type Stop } from '../../../lessons/lesson.ts';
+import { translated } from '../../../lessons/overlay.ts';
 import { runAct } from '../../acts/acts.ts';
 import { Follower } from '../../lesson/following.ts';
 import { Said } from '../../lesson/Said.tsx';
@@ -19,6 +20,7 @@ import { TEXT } from './text.ts';
 const Next = lazy(() => import('./Next.tsx').then(({ Next }) => ({ default: Next })));
 const Verdict = lazy(() => import('../../lesson/Asking.tsx').then(({ Verdict }) => ({ default: Verdict })));
 
+const lesson = translated(firstVisit);
 const follower = new Follower(lesson);
 
 /** From an empty cluster to one that healed itself, stop by stop, with all that was told on the way. */
@@ -61,9 +63,9 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   return (
     <>
       {isKnown && <Said text={intro} />}
-      {isKnown && !isOver && stop.do && acts !== 'done' && <Offer stop={stop} index={index} />}
+      {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
       <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />
-      {!isOver && (acts === 'done' || !stop.do) && (
+      {!isOver && (acts || !stop.do) && (
         <button type="button" className={styles.skip} onClick={() => runAct('run-until-idle')}>
           {TEXT.hurry}
         </button>
@@ -79,7 +81,7 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
 
 /** The stop's question, which may be left open, and the button for its acts. */
 function Offer({ stop, index }: { readonly stop: Stop; readonly index: number }) {
-  const { acts, problem } = useStore(follower.store);
+  const { problem } = useStore(follower.store);
   const isReady = useIsReady();
   const breaks = stop.do?.some((step) => typeof step === 'object' && 'break' in step);
   return (
@@ -88,7 +90,7 @@ function Offer({ stop, index }: { readonly stop: Stop; readonly index: number })
       <Button
         look={breaks ? 'danger' : 'primary'}
         className={styles.primary}
-        disabled={!isReady || acts === 'asked'}
+        disabled={!isReady}
         onClick={() => void follower.act()}
       >
         {stop.button}
