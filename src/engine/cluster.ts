@@ -343,7 +343,7 @@ export class SimulatedCluster implements Stage {
 
   /** A request with its whole way, the rules that it met included: the newest that is over, or one of the newest thousand. */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
-    return this.more.users && followRequest(this.more.users, this.kernel, id);
+    return this.more.users && followRequest(this.more.users, this.site, this.faults, id);
   }
 
   // --- time ------------------------------------------------------------------------------------------------------

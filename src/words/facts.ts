@@ -516,6 +516,7 @@ export type HealthName =
   | 'way'
   | 'scheduling'
   | 'controllers'
+  | 'cloud'
   | 'nodes'
   | 'pods'
   | 'services';
@@ -556,6 +557,6 @@ export interface HealthFacts {
 }
 
 /** What a lease makes a leader of. */
-export type Elected = 'scheduling' | 'controllers';
+export type Elected = 'scheduling' | 'controllers' | 'cloud';
 
 export type { MilestoneFacts };

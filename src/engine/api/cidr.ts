@@ -7,7 +7,8 @@ export function cidrContains(cidr: string, ip: string): boolean {
   return (addressBits(base) ^ addressBits(ip)) >>> (32 - bits) === 0;
 }
 
-function addressBits(ip: string): number {
+/** An IPv4 address as a number of 32 bits, with a sign. */
+export function addressBits(ip: string): number {
   let bits = 0;
   let part = 0;
   for (let i = 0; i < ip.length; i++) {
@@ -17,5 +18,5 @@ function addressBits(ip: string): number {
       part = 0;
     } else part = part * 10 + code - 48;
   }
-  return ((bits << 8) | part) >>> 0;
+  return (bits << 8) | part;
 }

@@ -8,7 +8,7 @@ import { etcdctl } from './etcdctl.ts';
 import { filesOf } from './files.ts';
 import { machineNamed, requestFrom } from './http.ts';
 import { ip } from './ip.ts';
-import { iptables, iptablesSaved } from './iptables.ts';
+import { iptables, iptablesSaved, nft } from './iptables.ts';
 import { journalctl, systemctl } from './systemd.ts';
 import { failure, type Tool, type Visit } from './tool.ts';
 
@@ -20,6 +20,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   iptables,
   'iptables-save': iptablesSaved,
   journalctl,
+  nft,
   ps,
   service: (visit, [, unit = '', verb = '']) => systemctl(visit, ['systemctl', verb, unit]),
   systemctl,

@@ -1,4 +1,5 @@
 import { iptablesSave } from '../kube-proxy/iptables-save.ts';
+import { nftList } from '../kube-proxy/nftables-table.ts';
 import { cniChains } from '../packets/cni-rules.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import { readOptions } from '../shell/tools/options.ts';
@@ -67,3 +68,16 @@ function listed(rule: string, isNumeric: boolean): string {
   const rest = WORDINGS.reduce((text, [pattern, wording]) => text.replace(pattern, wording), rule);
   return `${(given('j') ?? '').padEnd(9)}  ${((isNumeric && PROTOCOLS[protocol]) || protocol).padEnd(4)} --  ${address('s')} ${address('d')}${rest}`;
 }
+
+/** `nft list`: kube-proxy's table, whole or one chain, map or set of it. */
+export const nft: Tool = ({ kernel, config }, argv) => {
+  const [verb, what = '', ...names] = readOptions(argv, '').operands;
+  if (verb !== 'list') return only('nft', 'list: kube-proxy alone writes rules');
+  const text = nftList(networkOf(kernel, config.name).state?.packetFilter ?? null);
+  if (what === 'ruleset') return { out: text };
+  if (what === 'tables') return lines(text === '' ? [] : ['table ip kube-proxy']);
+  const [table, name] = names.filter((word) => word !== 'ip');
+  const block = text.match(/^\t\w.*\{\n[\s\S]*?^\t\}\n/gm)?.find((one) => one.startsWith(`\t${what} ${name} {`));
+  const out = what === 'table' ? text : block && `table ip kube-proxy {\n${block}}\n`;
+  return out && table === 'kube-proxy' ? { out } : failure('Error: No such file or directory');
+};

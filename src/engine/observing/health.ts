@@ -1,5 +1,6 @@
 import type { Elected, Fact } from '../../words/facts.ts';
 import type { ApiServerProcess, ApiServerState } from '../apiserver/state.ts';
+import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { ElectionState } from '../client/leader-election.ts';
 import type { ClientState } from '../client/state.ts';
 import type { ControllerManagerState } from '../controllers/state.ts';
@@ -38,6 +39,7 @@ class Findings {
   readonly servers: { readonly host: string; readonly state: ApiServerState }[] = [];
   readonly schedulers: Standing[] = [];
   readonly managers: Standing[] = [];
+  readonly cloudManagers: Standing[] = [];
   readonly members: { readonly role?: string; readonly quorum?: Quorum }[] = [];
   /** When a member of etcd last knew of a leader. */
   led = Number.NEGATIVE_INFINITY;
@@ -68,6 +70,9 @@ class Findings {
           break;
         case 'controller-manager':
           this.candidate(this.managers, address, (state as ControllerManagerState).manager.election);
+          break;
+        case 'cloud-controller-manager':
+          this.candidate(this.cloudManagers, address, (state as ControllerManagerState).manager.election);
           break;
         case 'etcd':
           this.members.push((kernel.definition('etcd').view?.(state, kernel.now) ?? {}) as Findings['members'][number]);
@@ -149,6 +154,9 @@ export function health(kernel: Kernel): HealthLine[] {
     ...(found.isBalanced ? [{ id: 'way', ...way(found) } as const] : []),
     { id: 'scheduling', ...leader('scheduling', found.schedulers, now) },
     { id: 'controllers', ...leader('controllers', found.managers, now) },
+    ...(kernel.machines.has(CLOUD_HOST)
+      ? [{ id: 'cloud', ...leader('cloud', found.cloudManagers, now) } as const]
+      : []),
     { id: 'nodes', ...reports(found, nodes) },
     { id: 'pods', ...running(found, nodes) },
     { id: 'services', ...services(found) },

@@ -1,3 +1,4 @@
+import { addressBits } from '../api/cidr.ts';
 import { nodeTables, ruleText } from '../kube-proxy/iptables-save.ts';
 import { fixedNftChains } from '../kube-proxy/nftables-table.ts';
 import { rulesFor, sharedChains } from '../kube-proxy/port-rules.ts';
@@ -10,15 +11,40 @@ import type { Match, Packet, ToldRule } from './packet.ts';
 
 export type TableName = ToldRule['table'];
 
-/** A rule at its place, with all fields present: packets meet millions of them. */
-export interface Line {
-  readonly rule: Rule;
+/** A rule at its place, with all fields present and nothing left to look up: packets meet millions of them. */
+export interface Line
+  extends Pick<Rule, 'protocol' | 'numgen' | 'matches' | 'jump' | 'mark' | 'bit' | 'isFullyRandom'> {
+  readonly range: Range | undefined;
   /** That it has matched. */
   readonly met: Match;
+  readonly text: string;
+  /** Number of the chain that it jumps to. */
+  readonly next: number | undefined;
+  /** Of its `statistic` match, which is not among `matches`. */
+  readonly oneIn: number | undefined;
+  /** Where its DNAT leads. */
+  readonly toAddress: string;
+  readonly toPort: number;
 }
 
-/** Chains by name, as far as they can concern one packet. */
-export type Chains = Readonly<Record<TableName, ReadonlyMap<string, readonly Line[]>>>;
+/** That an address of the packet is in a range, or is not; `and` has to hold too. */
+interface Range {
+  readonly isSource: boolean;
+  readonly isIn: boolean;
+  readonly base: number;
+  readonly mask: number;
+  readonly and: Range | undefined;
+}
+
+type Numbers = Readonly<Record<TableName, ReadonlyMap<string, number>>>;
+
+/** Chains by number, as far as they can concern one packet. */
+export interface Chains {
+  readonly lines: readonly (readonly Line[])[];
+  readonly numbers: Numbers;
+  /** Those of the chains that are there without any Service: the same for all packets. */
+  readonly fixed?: Numbers;
+}
 
 /** What the CNI plugins have to do with a packet. */
 export interface CniPart {
@@ -48,7 +74,9 @@ export function chainsFor(filter: PacketFilter | null, cni: CniPart, { destinati
   return hostPorts.length === 0 ? chains : withChains(chains, hostPorts.map(inTable('nat')));
 }
 
-const inTable = (table: TableName) => (chain: Chain): Placed => ({ ...chain, table });
+const inTable =
+  (table: TableName) =>
+  (chain: Chain): Placed => ({ ...chain, table });
 
 const extended = new WeakMap<Chains, WeakMap<ServiceRules, { large: boolean; chains: Chains }>>();
 
@@ -57,7 +85,9 @@ function withService(others: Chains, { node, config, large }: PacketFilter, writ
   if (known?.large === large) return known.chains;
   const own = serviceFragments(written.service, written.slices, node).flatMap((fragment) => {
     const rules = rulesFor(fragment, config, large);
-    const chains = rules.natChains.map((chain) => inTable(chain.name.startsWith('firewall-') ? 'filter' : 'nat')(chain));
+    const chains = rules.natChains.map((chain) =>
+      inTable(chain.name.startsWith('firewall-') ? 'filter' : 'nat')(chain),
+    );
     return [...sharedChains(rules, config), ...chains];
   });
   const chains = withChains(others, own);
@@ -67,19 +97,57 @@ function withService(others: Chains, { node, config, large }: PacketFilter, writ
 
 /** With these rules in front of those that their chains have already. */
 function withChains(others: Chains, added: readonly Placed[]): Chains {
-  const chains = { nat: new Map(others.nat), filter: new Map(others.filter) };
-  for (const { table, name, rules, under = name } of added.toReversed())
-    chains[table].set(under, [...rules.map((rule) => lineOf(table, name, rule)), ...(chains[table].get(under) ?? [])]);
-  return chains;
+  const numbers = { nat: new Map(others.numbers.nat), filter: new Map(others.numbers.filter) };
+  const lines = [...others.lines];
+  for (const { table, name, rules, under = name } of added.toReversed()) {
+    const numberOf = (chain: string): number => {
+      if (!numbers[table].has(chain)) numbers[table].set(chain, lines.push([]) - 1);
+      return numbers[table].get(chain) as number;
+    };
+    const at = numberOf(under);
+    lines[at] = rules.map((rule) => lineOf(table, name, rule, numberOf)).concat(lines[at] ?? []);
+  }
+  return { lines, numbers, fixed: others.fixed ?? numbers };
 }
 
-function lineOf(table: TableName, chain: string, rule: Rule): Line {
+const TARGETS = new Set(['ACCEPT', 'DROP', 'REJECT', 'RETURN', 'MARK', 'MASQUERADE', 'DNAT']);
+
+function lineOf(table: TableName, chain: string, rule: Rule, numberOf: (chain: string) => number): Line {
   const fact = Object.freeze(rule.nft?.fact ?? meaningOf(chain, rule));
-  const met = Object.freeze({ rule: Object.freeze({ table, chain, text: ruleText(chain, rule), fact }) });
-  const { source, notSource, notSources, destination, notDestination, protocol, numgen } = rule;
-  const { jump, to, mark, bit, isFullyRandom } = rule;
-  const matches = rule.matches?.filter(({ match }) => match !== 'comment') ?? [];
-  return { met, rule: { source, notSource, notSources, destination, notDestination, protocol, numgen, matches, jump, to, mark, bit, isFullyRandom } };
+  const text = ruleText(chain, rule);
+  const { protocol, numgen, jump, mark, bit, isFullyRandom } = rule;
+  const matches = rule.matches?.filter(({ match }) => match !== 'comment' && match !== 'statistic');
+  const [toAddress = '', toPort = 0] = rule.to?.split(':') ?? [];
+  return {
+    range: rangeOf(rule),
+    protocol,
+    numgen,
+    matches: matches?.length ? matches : undefined,
+    oneIn: rule.matches?.find((one) => one.match === 'statistic')?.oneIn,
+    met: Object.freeze({ rule: Object.freeze({ table, chain, text, fact }) }),
+    text,
+    jump,
+    next: jump === undefined || TARGETS.has(jump) ? undefined : numberOf(jump),
+    toAddress,
+    toPort: Number(toPort),
+    mark,
+    bit,
+    isFullyRandom,
+  };
+}
+
+function rangeOf({ source, notSource, notSources = [], destination, notDestination }: Rule): Range | undefined {
+  let range: Range | undefined;
+  const add = (cidr: string | undefined, isSource: boolean, isIn: boolean): void => {
+    if (cidr === undefined) return;
+    const [address = '', length = 32] = cidr.split('/');
+    range = { isSource, isIn, base: addressBits(address), mask: -(2 ** (32 - Number(length))) | 0, and: range };
+  };
+  add(source, true, true);
+  for (const cidr of [notSource, ...notSources]) add(cidr, true, false);
+  add(destination, false, true);
+  add(notDestination, false, false);
+  return range;
 }
 
 const fixedOf = new WeakMap<ProxyNode, Map<string, Chains>>();
@@ -95,9 +163,12 @@ function fixedChains(filter: PacketFilter | null, podSubnet: string): Chains {
   const isNft = filter !== null && config.mode === 'nftables';
   const tables = nodeTables([], { config, node, proxy: filter !== null && !isNft, kubelet: true, cni });
   const ofNft = (isNft ? fixedNftChains(filter) : []).flatMap((chain): Placed[] =>
-    chain.hook ? [{ ...chain, table: chain.hook[0], under: chain.hook[1] }] : [inTable('nat')(chain), inTable('filter')(chain)]);
+    chain.hook
+      ? [{ ...chain, table: chain.hook[0], under: chain.hook[1] }]
+      : [inTable('nat')(chain), inTable('filter')(chain)],
+  );
   const ofIptables = tables.flatMap(({ name, builtin, chains }) => [...builtin, ...chains].map(inTable(name)));
-  const fixed = withChains({ nat: new Map(), filter: new Map() }, [...ofNft, ...ofIptables]);
+  const fixed = withChains({ lines: [], numbers: { nat: new Map(), filter: new Map() } }, [...ofNft, ...ofIptables]);
   fixedOf.set(node, (fixedOf.get(node) ?? new Map()).set(podSubnet, fixed));
   return fixed;
 }

@@ -1,7 +1,7 @@
-import { cidrContains } from '../api/cidr.ts';
+import { addressBits } from '../api/cidr.ts';
 import type { Match as Condition, Rule } from '../kube-proxy/rules.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
-import { type Chains, chainsFor, type CniPart, type Line, type TableName } from './chains.ts';
+import { type Chains, type CniPart, chainsFor, type Line, type TableName } from './chains.ts';
 import type { Match, Packet } from './packet.ts';
 
 /** What the filter of a machine asks of the machine. */
@@ -19,10 +19,6 @@ export type Verdict = 'ACCEPT' | 'DROP' | 'REJECT';
 
 type Hook = 'PREROUTING' | 'INPUT' | 'FORWARD' | 'OUTPUT' | 'POSTROUTING' | `${'PREROUTING' | 'OUTPUT'}-PRE-DNAT`;
 
-/** What was drawn on the way to a match. */
-type Drawn = Omit<Match, 'rule'>;
-const NOTHING_DRAWN: Drawn = {};
-
 /** The first packet of a connection on its way through the filter of one machine: the later ones go as it went. */
 export class Passage {
   packet: Packet;
@@ -33,8 +29,11 @@ export class Passage {
   readonly matches: Match[] = [];
   /** Texts of all rules that it has matched, also of those that made no difference. */
   readonly counted: string[] = [];
+  /** The addresses of the packet, as numbers. */
+  private readonly source: number;
+  private destination: number;
   private mark = 0;
-  /** What `numgen` has drawn last. */
+  /** What was drawn last. */
   private chance = 0;
   private readonly host: FilterHost;
   private readonly chains: Chains;
@@ -42,33 +41,40 @@ export class Passage {
   constructor(host: FilterHost, filter: PacketFilter | null, packet: Packet) {
     this.host = host;
     this.packet = packet;
+    this.source = addressBits(packet.source);
+    this.destination = addressBits(packet.destination);
     this.chains = chainsFor(filter, host, packet);
   }
 
   /** Goes through a built-in chain and those that it leads to; whoever comes to its end is let through. */
   through(table: TableName, hook: Hook): Verdict {
-    return this.follow(table, hook) ?? 'ACCEPT';
+    const chain = this.chains.fixed?.[table].get(hook);
+    return (chain !== undefined && this.follow(chain)) || 'ACCEPT';
   }
 
-  private follow(table: TableName, chain: string): Verdict | undefined {
-    for (const { rule, met } of this.chains[table].get(chain) ?? NO_LINES) {
-      const drawn = this.meets(rule);
-      if (drawn === undefined) continue;
-      if (!drawn.missed) this.counted.push(met.rule.text);
-      if (rule.jump === undefined) continue;
-      if (rule.jump === 'RETURN') return undefined;
-      this.matches.push(drawn === NOTHING_DRAWN ? met : { rule: met.rule, ...drawn });
-      if (drawn.missed) continue;
-      const before = this.matches.length;
-      const verdict = this.take(table, rule, rule.jump);
+  private follow(chain: number): Verdict | undefined {
+    for (const line of this.chains.lines[chain] as readonly Line[]) {
+      if (!this.meets(line)) continue;
+      const { met, next, jump } = line;
+      const match = line.oneIn === undefined && line.numgen === undefined ? met : this.draw(line);
+      if (match === undefined) continue;
+      if (match !== met && match.missed) {
+        this.matches.push(match);
+        continue;
+      }
+      this.counted.push(line.text);
+      if (jump === undefined) continue;
+      if (next === undefined && jump === 'RETURN') return undefined;
+      const before = this.matches.push(match);
+      const verdict = next === undefined ? this.take(line, jump) : this.follow(next);
       if (verdict !== undefined) return verdict;
       // A chain that had nothing to say to the packet is not worth telling of.
-      if (this.matches.length === before && rule.jump !== 'MARK') this.matches.pop();
+      if (next !== undefined && this.matches.length === before) this.matches.pop();
     }
     return undefined;
   }
 
-  private take(table: TableName, rule: Rule, jump: string): Verdict | undefined {
+  private take(rule: Line, jump: string): Verdict | undefined {
     switch (jump) {
       case 'ACCEPT':
       case 'DROP':
@@ -82,45 +88,38 @@ export class Passage {
         this.isMasqueraded = true;
         this.isFullyRandom = rule.isFullyRandom === true;
         return 'ACCEPT';
-      case 'DNAT': {
-        const [destination = '', port] = (rule.to as string).split(':');
-        this.packet = { ...this.packet, destination, port: Number(port) };
+      default:
+        this.packet = { ...this.packet, destination: rule.toAddress, port: rule.toPort };
+        this.destination = addressBits(rule.toAddress);
         this.isTranslated = true;
         return 'ACCEPT';
-      }
-      default:
-        return this.follow(table, jump);
     }
   }
 
-  /** What was drawn when all conditions hold; undefined when one does not. */
-  private meets(rule: Rule): Drawn | undefined {
-    const { source, destination, protocol } = this.packet;
-    if (rule.protocol !== undefined && rule.protocol !== protocol) return undefined;
-    if (rule.destination !== undefined && !isIn(rule.destination, destination)) return undefined;
-    if (rule.source !== undefined && !isIn(rule.source, source)) return undefined;
-    if (rule.notSource !== undefined && isIn(rule.notSource, source)) return undefined;
-    if (rule.notDestination !== undefined && isIn(rule.notDestination, destination)) return undefined;
-    if (rule.notSources?.some((range) => isIn(range, source))) return undefined;
-    if (rule.numgen !== undefined) {
-      const { mod, is } = rule.numgen;
-      if (is === 0) this.chance = this.host.draw();
-      return this.chance < (is + 1) / mod ? { drawn: this.chance, below: (is + 1) / mod } : undefined;
-    }
-    let drawn = NOTHING_DRAWN;
-    for (const condition of rule.matches ?? []) {
-      if (condition.match === 'statistic') {
-        const [chance, below] = [this.host.draw(), 1 / condition.oneIn];
-        drawn = chance < below ? { drawn: chance, below } : { drawn: chance, below, missed: true };
-      } else if (!this.holds(condition)) return undefined;
-    }
-    return drawn;
+  /** iptables draws for each rule, nftables once for a whole map, of which only the chosen element is told. */
+  private draw({ met: { rule }, numgen, oneIn = 1 }: Line): Match | undefined {
+    if (!numgen?.is) this.chance = this.host.draw();
+    const drawn = this.chance;
+    const below = numgen ? (numgen.is + 1) / numgen.mod : 1 / oneIn;
+    if (drawn < below) return { rule, drawn, below };
+    return numgen ? undefined : { rule, drawn, below, missed: true };
   }
 
-  private holds(condition: Exclude<Condition, { match: 'statistic' }>): boolean {
+  private meets(rule: Line): boolean {
+    if (rule.protocol !== undefined && rule.protocol !== this.packet.protocol) return false;
+    for (let range = rule.range; range !== undefined; range = range.and) {
+      const address = range.isSource ? this.source : this.destination;
+      if ((((address ^ range.base) & range.mask) === 0) !== range.isIn) return false;
+    }
+    if (rule.matches) for (const condition of rule.matches) if (!this.holds(condition)) return false;
+    return true;
+  }
+
+  private holds(condition: Condition): boolean {
     const { source, destination, protocol, port } = this.packet;
     switch (condition.match) {
       case 'comment':
+      case 'statistic':
         return true;
       case 'port':
         return condition.protocol === protocol && (condition.dport === undefined || condition.dport === port);
@@ -143,10 +142,5 @@ export class Passage {
   }
 }
 
-const NO_LINES: readonly Line[] = [];
-
 /** The bit of a packet's mark that is meant: kube-proxy's, unless another is named. */
 const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : Number(bit));
-
-const isIn = (range: string, address: string): boolean =>
-  range.includes('/') ? cidrContains(range, address) : range === address;

@@ -1,13 +1,15 @@
-import type { Fault } from '../door.ts';
+import type { ActiveFault, Fault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { Site } from '../packets/site.ts';
 import type { Request, UsersBook } from './book.ts';
 import { stopsOf } from './times.ts';
-import type { About, Failure, FollowedRequest, RequestLike } from './view.ts';
+import type { About, Failure, FollowedRequest, RequestLike, Stop } from './view.ts';
 
 /** A request with its whole way; without an id the newest that is over. Undefined when it is not kept any more. */
 export function followRequest(
   book: UsersBook,
-  kernel: Kernel,
+  site: Site,
+  faults: readonly ActiveFault[],
   id: number | RequestLike = {},
 ): FollowedRequest | undefined {
   const { over, underWay, users } = book;
@@ -16,7 +18,8 @@ export function followRequest(
   if (found === undefined) return undefined;
   const { sentAt, target, tries, endpoint, endsAt, end, status, failure, isLost, isKept } = found;
   const known = end ?? (isLost ? 'lost' : undefined);
-  const about = failure && aboutOf(kernel, failure, endpoint?.pod ?? '');
+  const stops = stopsOf(found);
+  const about = failure && (staleBy(site.kernel, faults, found, stops) ?? aboutOf(site, failure, endpoint?.pod ?? ''));
   return {
     id: found.id,
     users: users.find((one) => one.id === found.users)?.name ?? '',
@@ -25,7 +28,7 @@ export function followRequest(
     path: target.path,
     tries,
     isKept,
-    stops: stopsOf(found),
+    stops,
     ...(found.lookUp && { lookUp: found.lookUp }),
     ...(endpoint && { endpoint: endpoint.address }),
     ...(endsAt !== undefined && { endsAt }),
@@ -48,8 +51,33 @@ function newestLike({ over, underWay, users }: UsersBook, like: RequestLike): Re
   return [...over.values(), ...lost].findLast(isLike);
 }
 
+/** The stop of a kube-proxy whose old rules have sent a request to nobody, or turned it away. */
+function staleBy(
+  kernel: Kernel,
+  faults: readonly ActiveFault[],
+  { failure, sentAt }: Request,
+  stops: readonly Stop[],
+): number | undefined {
+  if (!['nobody-there', 'rejected', 'dropped'].includes(failure?.because ?? '')) return undefined;
+  const chooser = stops.find(({ matches }) => matches.length > 0)?.place;
+  const stop = faults.find(
+    ({ fault, since }) => fault.kind === 'kube-proxy-stop' && fault.target === chooser && since <= sentAt,
+  );
+  return stop && newestFault(kernel, stop.fault.kind, chooser);
+}
+
+/** A Service that has nobody: its slice knows when and why the last one left. */
+function listOf(site: Site, service: string): About {
+  const [namespace, name] = service.split('/');
+  const slice = site
+    .list('EndpointSlice', namespace)
+    .find(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
+  return refOf(slice ? `EndpointSlice/${namespace}/${slice.metadata.name}` : `Service/${service}`);
+}
+
 /** The act that broke something, or the object that is not as it should be. */
-function aboutOf(kernel: Kernel, failure: Failure, pod: string): About | undefined {
+function aboutOf(site: Site, failure: Failure, pod: string): About | undefined {
+  const { kernel } = site;
   switch (failure.because) {
     case 'no-power':
       return faultOn(kernel, [failure.machine]);
@@ -65,6 +93,7 @@ function aboutOf(kernel: Kernel, failure: Failure, pod: string): About | undefin
     case 'no-sender':
       return refOf(failure.name);
     case 'rejected':
+      return failure.service === undefined ? undefined : listOf(site, failure.service);
     case 'dropped':
       return failure.service === undefined ? undefined : refOf(`Service/${failure.service}`);
     case 'nobody-listens':
@@ -86,8 +115,12 @@ function faultOn({ log }: Kernel, machines: readonly string[]): number | undefin
   })?.id;
 }
 
-const newestFault = ({ log }: Kernel, kind: string): number | undefined =>
-  log.acts.findLast(({ body }) => body.type === 'fault' && (body as { fault?: Fault }).fault?.kind === kind)?.id;
+function newestFault({ log }: Kernel, kind: string, target?: string): number | undefined {
+  return log.acts.findLast(({ body }) => {
+    const { fault } = body as { fault?: Fault };
+    return body.type === 'fault' && fault?.kind === kind && (target === undefined || fault.target === target);
+  })?.id;
+}
 
 function refOf(key: string): About {
   const [kind = '', namespace = '', name = ''] = key.split('/');

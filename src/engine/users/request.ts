@@ -31,6 +31,11 @@ export function newRequest(
     endpoint: null,
     server: '',
     isLost: false,
+    // Present from the start: a copy that gains a field takes many times as long.
+    servedAt: undefined,
+    status: undefined,
+    end: undefined,
+    endsAt: undefined,
   };
 }
 

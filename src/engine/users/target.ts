@@ -172,7 +172,9 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
   if (!at || destination === '' || destination === 'None')
     return { because: 'no-address', name: `Service/${service.join('/')}` };
   return {
-    ...sender,
+    sender: sender.sender,
+    from: sender.from,
+    source: sender.source,
     first: isBalanced ? CLOUD_HOST : entry,
     destination,
     port: at,

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { Pod } from '../api/generated/types.ts';
 import { continueFrom, createCluster, perform, restore, type SimulatedCluster, type UsersSpec } from '../index.ts';
 
 const WEB = `
@@ -100,6 +101,61 @@ describe('users', () => {
     const { about } = cluster.follow(lost?.id) ?? {};
     expect(cluster.why(about as number).at(-1)).toMatchObject({ end: 'fault' });
     expect(fault).toBe('fault-1');
+  });
+
+  const blamed = () => cluster.why(cluster.follow({ isBad: true })?.about as number).at(-1);
+
+  it('learn that the rules were old because kube-proxy was stopped', () => {
+    cluster.inject({ kind: 'kube-proxy-stop', target: 'kind-worker' });
+    cluster.apply(WEB.replace('1.27', '1.28'));
+    cluster.advance(60_000);
+    ask({ via: 'kind-worker', times: 10 });
+    cluster.advance(10_000);
+    expect(seen().total.answered).toBe(0);
+    expect(blamed()).toMatchObject({ end: 'fault' });
+  });
+
+  it('learn which timer has taken the last pod from a Service', () => {
+    cluster.apply(WEB.replace('replicas: 3', 'replicas: 1'));
+    cluster.settle();
+    const [pod] = cluster.list('Pod', 'default') as Pod[];
+    cluster.inject({ kind: 'node-power-off', target: pod?.spec?.nodeName });
+    cluster.advance(70_000);
+    ask({ times: 1 });
+    cluster.advance(1_000);
+    expect(seen().total.refused).toBe(1);
+    expect(blamed()).toMatchObject({ end: 'timer' });
+  });
+
+  it('lose nothing in a rolling update only with both a readiness probe and a preStop', () => {
+    const ready = ', readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}';
+    const preStop = ', lifecycle: {preStop: {sleep: {seconds: 5}}}';
+    const missed = (more: string): number => {
+      const app = WEB.replace(
+        '"nginx:1.27"',
+        `"nginx:1.27", command: [sh, -c, "sleep 3; exec nginx -g 'daemon off;'"]${more}`,
+      );
+      cluster.apply(app);
+      cluster.advance(60_000);
+      const before = cluster.usersTotal().answered;
+      ask({ name: `users-${more.length}`, perSecond: 50, times: 1_500 });
+      cluster.apply(app.replace('1.27', '1.28'));
+      cluster.advance(40_000);
+      return before + 1_500 - cluster.usersTotal().answered;
+    };
+    const [plain, probed, both] = [missed(''), missed(ready), missed(ready + preStop)];
+    expect(plain).toBeGreaterThan(probed);
+    expect(probed).toBeGreaterThan(0);
+    expect(both).toBe(0);
+  });
+
+  it('cannot follow a request that is long gone, though it is still counted', () => {
+    ask({ perSecond: 1_000, times: 1_500 });
+    cluster.advance(100);
+    const id = cluster.follow()?.id as number;
+    cluster.advance(2_000);
+    expect(cluster.follow(id)).toBeUndefined();
+    expect(seen().total.answered).toBe(1_500);
   });
 
   it('go on in a copy and in a restored snapshot as they would have', () => {

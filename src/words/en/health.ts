@@ -10,6 +10,7 @@ export const HEALTH_TITLES: Readonly<Record<HealthName, string>> = {
   way: 'Load balancer',
   scheduling: 'Scheduling',
   controllers: 'Controllers',
+  cloud: 'Cloud controller',
   nodes: 'Nodes',
   pods: 'Running pods',
   services: 'Services',
@@ -24,6 +25,7 @@ export const HEALTH_TROUBLES: Readonly<Record<HealthName, Readonly<Record<'degra
   way: { degraded: 'An API server is missing', stopped: 'No way to the API servers' },
   scheduling: { degraded: 'The scheduler is failing', stopped: 'New pods get no node' },
   controllers: { degraded: 'The controllers are failing', stopped: 'No controller acts' },
+  cloud: { degraded: 'The cloud controller is failing', stopped: 'Nobody talks to the cloud' },
   nodes: { degraded: 'Not every node reports', stopped: 'No node reports' },
   pods: { degraded: 'Some containers cannot be managed', stopped: 'No pod runs' },
   services: { degraded: 'Some nodes have old rules', stopped: 'All rules are old' },
@@ -102,4 +104,9 @@ const SHOWN = {
 const ELECTED: Readonly<Record<Elected, { who: string; works: string; stands: string }>> = {
   scheduling: { who: 'scheduler', works: 'New pods get a node', stands: 'New pods wait for a node' },
   controllers: { who: 'controller manager', works: 'Controllers act', stands: 'No controller acts' },
+  cloud: {
+    who: 'cloud controller manager',
+    works: 'The cloud is asked for what is needed',
+    stands: 'New nodes and load balancers wait',
+  },
 };

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import controller from '../../ui/cloud/cloud-controller-manager.yaml?raw';
+import app from '../../ui/examples/load-balancer.yaml?raw';
+import type { Pod, Service } from '../api/generated/types.ts';
+import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../index.ts';
+import { health } from '../observing/health.ts';
+
+const inCloud = (options: ClusterOptions = {}) => createCluster({ seed: 1, profile: 'cloud', workers: 2, ...options });
+
+const addresses = (cluster: SimulatedCluster): string[] =>
+  (cluster.list('Service', 'default') as Service[]).flatMap(
+    ({ status }) => status?.loadBalancer?.ingress?.[0]?.ip ?? [],
+  );
+
+function answeredOfTen(cluster: SimulatedCluster): number {
+  cluster.ask({ to: `http://${addresses(cluster)[0]}`, perSecond: 10, times: 10 });
+  cluster.advance(2_000);
+  return cluster.usersTotal().answered;
+}
+
+function typed(cluster: SimulatedCluster, line: string): string {
+  cluster.submitTyped(line, `${line}\n`);
+  cluster.advance(2_000);
+  return JSON.stringify(cluster.terminal(line));
+}
+
+describe('a cluster in a cloud', () => {
+  it.each<ClusterOptions>([{ controlPlanes: 0 }, { controlPlanes: 3 }])(
+    'answers at its public address: %j',
+    (options) => {
+      const cluster = inCloud(options);
+      cluster.apply(app);
+      cluster.advance(40_000);
+      expect(answeredOfTen(cluster)).toBe(10);
+    },
+  );
+
+  it('answers the laptop over the rules that nft lists on a node', () => {
+    const cluster = inCloud({ proxyMode: 'nftables' });
+    cluster.apply(app);
+    cluster.advance(40_000);
+    const [address] = addresses(cluster);
+    expect(typed(cluster, `curl -s ${address}`)).toContain('Welcome to nginx');
+    expect(typed(cluster, 'docker exec kind-worker nft list map ip kube-proxy service-ips')).toContain(address);
+    expect(typed(cluster, 'docker exec kind-worker nft list table ip other')).toContain('No such file');
+  });
+
+  it('runs no pod until its controller is installed', () => {
+    const cluster = inCloud({ cloudController: false });
+    const state = () => health(cluster.kernel).find(({ id }) => id === 'cloud')?.state;
+    cluster.apply(app);
+    cluster.advance(60_000);
+    expect(new Set((cluster.list('Pod', 'default') as Pod[]).map(({ status }) => status?.phase))).toEqual(
+      new Set(['Pending']),
+    );
+    expect(state()).toBe('stopped');
+    cluster.apply(controller);
+    cluster.advance(90_000);
+    expect(state()).toBe('works');
+    expect(answeredOfTen(cluster)).toBe(10);
+  });
+
+  it('waits for a slow API, and goes on from a snapshot as it would have', () => {
+    const cluster = inCloud();
+    cluster.inject({ kind: 'cloud-api-slow' });
+    cluster.apply(app);
+    cluster.advance(30_000);
+    expect(addresses(cluster)).toEqual([]);
+    const other = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
+    for (const one of [cluster, other]) one.advance(60_000);
+    expect(addresses(other)).toHaveLength(1);
+    expect(other.list('Event')).toEqual(cluster.list('Event'));
+  });
+
+  it('refuses faults of what is not there', () => {
+    const cluster = inCloud();
+    expect(() => cluster.inject({ kind: 'cloud-lb-stop', target: 'default/web' })).toThrow('it has none at all');
+    expect(() => cluster.inject({ kind: 'cloud-vm-gone', target: 'nowhere' })).toThrow('nowhere');
+    expect(() => createCluster().inject({ kind: 'cloud-quota' })).toThrow('in no cloud');
+    expect(cluster.faults).toEqual([]);
+  });
+});
