@@ -9,6 +9,7 @@ import { type Cluster, type ClusterOptions, createCluster, type SimulatedCluster
 import { benchScheduling } from '../src/engine/scheduler/bench';
 import { EtcdGroup } from '../src/engine/testing/etcd-group';
 import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
+import { play, recordedCommands } from '../src/engine/testing/recorded-commands';
 import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
@@ -66,6 +67,8 @@ const FIGURES: Readonly<Record<string, Figure>> = {
     moreIsBetter: true,
     measure: () => requestRate(cpuSeconds, manifests(10)),
   },
+  'command-p50': { unit: 'CPU ms', target: 50, measure: () => percentile(commands(), 50) },
+  'command-max': { unit: 'CPU ms', target: 50, measure: () => percentile(commands(), 100) },
   'seek-p50': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 50) },
   'seek-max': { unit: 'CPU ms', target: 100, measure: () => percentile(seeks(), 100) },
   'history-hour': { unit: 'MB of heap per busy virtual hour', target: 96, measure: () => historyHour().heap },
@@ -333,6 +336,17 @@ function manifests(replicas: number): object[] {
       spec: { selector: labels, ports: [{ port: 80 }] },
     },
   ];
+}
+
+/** What the laptop works for each recorded command: the less of two plays, for the compiler's threads count too. */
+function commands(): number[] {
+  const least: number[] = [];
+  const seconds = cpuSeconds();
+  const note = ({ n, workMs }: { n: number; workMs: number }): void => {
+    least[n - 1] = Math.min(least[n - 1] ?? workMs, workMs);
+  };
+  for (let round = 0; round < 2; round++) play(recordedCommands(), note, () => seconds() * 1000);
+  return least.sort((a, b) => a - b);
 }
 
 function readyReplicas(cluster: Cluster): number {

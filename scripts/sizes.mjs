@@ -21,6 +21,12 @@ if (!existsSync(join(dist, 'index.html'))) {
 }
 
 const rows = Object.entries(BUDGETS).map(([name, budget]) => ({ name, bytes: sum(filesOf(name)), budget }));
+// What the first use of the terminal loads: its programs for the engine, and its panel, which is mostly xterm.js.
+for (const part of ['terminal.worker', 'Terminal']) {
+  const file = assets().find((name) => name.startsWith(`assets/${part}-`) && name.endsWith('.js'));
+  if (!file) throw new Error(`${part} is no file of its own: something imports it that is loaded at the start.`);
+  rows.push({ name: file, bytes: gzipped(file), budget: 110 * KB });
+}
 if (process.argv.includes('--json')) {
   console.log(JSON.stringify(rows));
   process.exit();

@@ -92,7 +92,6 @@ export type { Message } from './kernel/types.ts';
 export type { SchedulingDecision } from './scheduler/index.ts';
 export { OptionsError } from './setup/options.ts';
 export { Look } from './story/look.ts';
-export { loadTerminal } from './terminal.ts';
 
 const KUBECTL = `kubectl@${LAPTOP}`;
 const USERS = 'users@outside';

@@ -49,7 +49,7 @@ export function askKubelet(handling: Handling, op: KubeletRequest['op']): Result
     ...(query.sinceTime !== undefined && { sinceTime: query.sinceTime }),
     ...(op === 'exec' && { command: commandOf(query.command, request.body) }),
     ...((op === 'attach' || isFlagSet(query.follow) || isFlagSet(query.stdout)) && { stream: true }),
-    ...(isFlagSet(query.tty) && { tty: true }),
+    ...(isFlagSet(query.tty) && { tty: true, ...sizeIn(request.body) }),
     ...(typeof (request.body as { stdin?: unknown } | undefined)?.stdin === 'string' && {
       input: (request.body as { stdin: string }).stdin,
     }),
@@ -58,6 +58,12 @@ export function askKubelet(handling: Handling, op: KubeletRequest['op']): Result
   const url = `https://${address}/containerLogs/${info.namespace}/${info.name}/${container}`;
   const dial = `${op === 'logs' ? `Get "${url}":` : 'error dialing backend:'} dial tcp ${address}: `;
   return { type: 'kubelet', to: `kubelet@${node}`, question, dial };
+}
+
+/** The size of the client's window, which a real one sends first on the stream. */
+function sizeIn(body: unknown): Pick<KubeletRequest, 'size'> {
+  const { columns = 0, rows = 0 } = (body as Pick<KubeletRequest, 'size'> | undefined)?.size ?? {};
+  return columns > 0 && rows > 0 ? { size: { columns, rows } } : {};
 }
 
 /** Source: pkg/apis/core/validation/validation.go (ValidatePodLogOptions) */

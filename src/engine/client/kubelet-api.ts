@@ -23,6 +23,7 @@ export interface KubeletRequest extends Body {
   readonly stream?: true;
   /** With a terminal, in which a shell shows its prompt. */
   readonly tty?: true;
+  readonly size?: StreamInput['size'];
   /** What a file or pipe brings to the command. */
   readonly input?: string;
 }

@@ -1,4 +1,4 @@
-import type { PortRequest } from '../client/kubelet-api.ts';
+import type { PortRequest, StreamInput } from '../client/kubelet-api.ts';
 import type { Body } from '../kernel/types.ts';
 import type { ListUsage } from './usage.ts';
 
@@ -381,7 +381,7 @@ export interface ExecSync extends Body {
   /** What it is for, when it is a probe: a fault can make the application fail it. */
   readonly probe?: ProbeKind;
   /** What it says is told while it runs (`StreamData`), and it takes lines (`StreamInput`). In the CRI this is `Exec`. */
-  readonly session?: { readonly tty: boolean };
+  readonly session?: { readonly tty: boolean; readonly size?: StreamInput['size'] };
   /** What it reads, when nobody types. */
   readonly input?: string;
 }

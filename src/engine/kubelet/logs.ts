@@ -53,6 +53,11 @@ function readLogs(k: Kubelet, worker: PodWorker, name: string, request: KubeletR
     else reply(k, caller, 400, `${about} is waiting to start: ${waitingReason(worker, name)}`);
     return;
   }
+  if (previous && worker.runs[name]?.state === 'EXITED' && run !== worker.runs[name]) {
+    // Of a container only one dead run is kept.
+    reply(k, caller, 200, `unable to retrieve container logs for containerd://${run.id}`);
+    return;
+  }
   const about = { uid: worker.uid, container: name, detail: 'logs' };
   const since = sinceOf(k, request);
   const { stream, op } = request;
@@ -87,8 +92,8 @@ function execute(k: Kubelet, worker: PodWorker, name: string, request: KubeletRe
   }
   const command = request.command ?? [];
   const about = { uid: worker.uid, container: name, detail: 'exec' };
-  const { stream, tty = false, input } = request;
-  const session = { ...(stream && { session: { tty } }), ...(input !== undefined && { input }) };
+  const { stream, tty = false, input, size } = request;
+  const session = { ...(stream && { session: { tty, ...(size && { size }) } }), ...(input !== undefined && { input }) };
   const question = { type: 'execSync' as const, containerId: run.id, command, timeoutSeconds: 0, ...session };
   const id = callRuntime<ExecSync>(k, question, about);
   k.state.callers.set(String(id), caller);

@@ -30,6 +30,7 @@ const ROWS: Record<string, Row> = {
     tls: [6443],
     http: 'health',
     component: 'kube-apiserver',
+    logs: ['{klog} server.go:187] Version: v{version}'],
   },
   'registry.k8s.io/kube-controller-manager': {
     ...CONTROL_PLANE,
@@ -40,6 +41,7 @@ const ROWS: Record<string, Row> = {
     tls: [10257],
     http: 'health',
     component: 'kube-controller-manager',
+    logs: ['{klog} controllermanager.go:201] "Starting" version="v{version}"'],
   },
   'registry.k8s.io/kube-scheduler': {
     ...CONTROL_PLANE,
@@ -51,6 +53,7 @@ const ROWS: Record<string, Row> = {
     tls: [10259],
     http: 'health',
     component: 'kube-scheduler',
+    logs: ['{klog} server.go:180] "Starting Kubernetes Scheduler" version="v{version}"'],
   },
   'registry.k8s.io/cloud-controller-manager': {
     ...CONTROL_PLANE,
@@ -73,6 +76,11 @@ const ROWS: Record<string, Row> = {
     ports: [10256, 10249],
     http: 'health',
     component: 'kube-proxy',
+    logs: [
+      '{klog} server.go:218] "Successfully retrieved NodeIPs" NodeIPs=["{ip}"]',
+      '{klog} server_linux.go:136] "Using iptables Proxier"',
+      '{klog} server.go:529] "Version info" version="v{version}"',
+    ],
   },
   'registry.k8s.io/etcd': {
     ...GO,

@@ -14,7 +14,7 @@ import { environmentOf, launchOf, startProblem } from './programs.ts';
 import { runScript, setProcesses, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import type { Container, ContainerdState, Exec, Session } from './state.ts';
-import { INTERRUPT, promptOf, readTyped } from './streams.ts';
+import { INTERRUPT, promptOf, readTyped, withSize } from './streams.ts';
 import type { Signal } from './world.ts';
 
 /** Starting a process beside the main one, in ms. */
@@ -42,7 +42,7 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
   if (missing) return answer({ error: missing, exitCode: 126 });
   const environment = environmentOf(state, row);
 
-  const shell = shellOf(request, environment);
+  const shell = withSize(shellOf(request, environment), session?.size);
   const key = String(state.nextId++);
   const pid = Math.max(row.shell?.lastPid ?? 0, ...(row.processes ?? []).map((one) => one.pid)) + PID_GAP;
   const exec: Exec = {

@@ -82,6 +82,7 @@ export function filledIn(state: ContainerdState, container: Container, lines: re
   const values: Readonly<Record<string, string>> = {
     time: `${iso.slice(0, 10).replaceAll('-', '/')} ${iso.slice(11, 19)}`,
     iso,
+    klog: `I${iso.slice(5, 7)}${iso.slice(8, 10)} ${toRFC3339Micro(at).slice(11, -1)}       1`,
     version: parsed.ok ? versionOf(imageNamed(container.config.image), parsed.reference.tag) : '',
     hostname: sandbox?.config.hostname ?? '',
     ip: sandbox ? addressOf(state, sandbox) : '',

@@ -6,7 +6,7 @@ import { advance } from './containers.ts';
 import { typeInto } from './exec.ts';
 import { linesAfter, readLog } from './logs.ts';
 import type { Container, ContainerdState, Follower } from './state.ts';
-import { INTERRUPT, promptOf } from './streams.ts';
+import { INTERRUPT, promptOf, withSize } from './streams.ts';
 
 /** The log as the kubelet reads it; whoever follows it hears of all that is written afterwards. */
 export function readLogs(state: ContainerdState, request: ReadLogs, from: Address): Effect[] {
@@ -51,10 +51,7 @@ export function takeInput(state: ContainerdState, input: StreamInput, env: Env):
   if (follower === undefined) {
     const [key, exec] = [...state.execs.entries()].find(([, { requestId }]) => requestId === input.streamId) ?? [];
     if (key === undefined || exec === undefined) return [];
-    if (input.size && exec.session?.tty) {
-      const vars = { ...exec.shell.vars, COLUMNS: String(input.size.columns), LINES: String(input.size.rows) };
-      state.execs.set(key, { ...exec, shell: { ...exec.shell, vars } });
-    }
+    if (exec.session?.tty) state.execs.set(key, { ...exec, shell: withSize(exec.shell, input.size) });
     return typeInto(state, key, input, env);
   }
   if (input.isOver) state.followers.delete(id);

@@ -1,3 +1,4 @@
+import type { StreamInput } from '../client/kubelet-api.ts';
 import { isUnfinished } from '../shell/interactive.ts';
 import type { ShellState } from '../shell/state.ts';
 import type { Answer } from '../shell/world.ts';
@@ -33,3 +34,7 @@ export function readTyped(session: Session): { session: Session; shown: string; 
   }
   return { session: { ...session, typed: [], unfinished }, shown };
 }
+
+/** A shell that knows how large its window is. */
+export const withSize = (shell: ShellState, size: StreamInput['size']): ShellState =>
+  size ? { ...shell, vars: { ...shell.vars, COLUMNS: String(size.columns), LINES: String(size.rows) } } : shell;

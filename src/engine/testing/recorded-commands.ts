@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { createCluster, type SimulatedCluster } from '../index.ts';
 
 /** A command as somebody typed it into a real shell, with what came of it: one line of the record. */
@@ -18,6 +20,17 @@ export interface Played extends RecordedCommand {
   readonly text: string;
   readonly status: number;
   readonly isSame: boolean;
+  /** Processor time of the laptop's own steps, by the clock that `play` was given. */
+  readonly workMs: number;
+}
+
+/** The record, read from the root of the project. */
+export function recordedCommands(): RecordedCommand[] {
+  const text = gunzipSync(readFileSync('src/engine/testdata/golden/kubectl-commands-v1.35.jsonl.gz')).toString();
+  return text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 }
 
 const TERMINAL = '1';
@@ -25,13 +38,26 @@ const STOPPED_AFTER_MS = 6_000;
 const MAX_MS = 180_000;
 
 /** Types recorded commands one after another into one shell on the cluster that the record describes. */
-export function play(commands: readonly RecordedCommand[], told: (played: Played) => void): void {
+export function play(
+  commands: readonly RecordedCommand[],
+  told: (played: Played) => void,
+  clock: () => number = () => 0,
+): void {
   const cluster = createCluster({ seed: 1, nodeResources: { cpu: '2', memory: '24683728Ki' } });
+  const { tap } = cluster.kernel;
+  let [workMs, since] = [0, 0];
+  cluster.kernel.tap = (message) => {
+    tap?.(message);
+    const now = clock();
+    if (message.to.startsWith('kubectl@') || message.body.type === 'errand') workMs += now - since;
+    since = now;
+  };
   for (const command of commands) {
     if (!/^kubectl (wait|rollout status)/.test(command.cmd)) rest(cluster, (command.waited_s ?? 0) * 1000);
+    [workMs, since] = [0, clock()];
     const { text, status } = type(cluster, command);
     const isSame = agrees(text, command) && (command.exit === null || command.exit === status);
-    told({ ...command, text, status, isSame });
+    told({ ...command, text, status, isSame, workMs });
   }
 }
 
@@ -113,6 +139,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   // The machine that the record was made on.
   [/\b\d+\.\d+\.\d+-\d+-(amd64|generic)\b/g, '<kernel>'],
   [/containerd:\/\/\d+\.\S+/g, '<runtime>'],
+  [/(RLIMIT_NOFILE\)): \d+:\d+/g, '$1'],
   [/Image size: \d+ bytes/g, 'Image size: <n> bytes'],
   [/10\.244\.\d+\.\d+/g, '<pod-ip>'],
   [/10\.96\.(?!0\.1\b|0\.10\b)\d+\.\d+/g, '<service-ip>'],

@@ -130,17 +130,24 @@ export function readObjects(text: string, source: string): KubernetesObject[] {
   const { documents, error } = parseYaml(text);
   if (error !== undefined)
     throw wrong(`error parsing ${source}: error converting YAML to JSON: yaml: ${error.message}`);
-  return documents.flatMap(({ value }) => {
-    const object = value as KubernetesObject & { readonly items?: readonly KubernetesObject[] };
-    const missing = [...(object.apiVersion ? [] : ['apiVersion not set']), ...(object.kind ? [] : ['kind not set'])];
-    if (missing.length > 0) {
-      const what = missing.length === 1 ? missing[0] : `[${missing.join(', ')}]`;
-      throw wrong(
-        `error validating ${JSON.stringify(source)}: error validating data: ${what}; if you choose to ignore these errors, turn validation off with --validate=false`,
-      );
-    }
-    return object.kind.endsWith('List') && Array.isArray(object.items) ? object.items : [object];
+  return documents.flatMap(({ value }) => objectsIn(value, source));
+}
+
+function objectsIn(value: unknown, source: string): KubernetesObject[] {
+  const object = (value ?? {}) as KubernetesObject & { readonly items?: unknown };
+  const faults = (['apiVersion', 'kind'] as const).flatMap((field) => {
+    if (!object[field]) return `${field} not set`;
+    return typeof object[field] === 'string' ? [] : `${field} isn't string type`;
   });
+  if (faults.length > 0) {
+    const what = faults.length === 1 ? faults[0] : `[${faults.join(', ')}]`;
+    throw wrong(
+      `error validating ${JSON.stringify(source)}: error validating data: ${what}; if you choose to ignore these errors, turn validation off with --validate=false`,
+    );
+  }
+  const { apiVersion, kind, items, metadata } = object;
+  if (!kind.endsWith('List') || !Array.isArray(items)) return [{ ...object, metadata: metadata ?? {} }];
+  return items.flatMap((item) => objectsIn({ apiVersion, kind: kind.slice(0, -'List'.length), ...item }, source));
 }
 
 /** Finds the resource and the namespace of an object; ends the command when there is none, or when two are named. */

@@ -1,10 +1,17 @@
+import { JsonPathError } from '../../api/jsonpath.ts';
+import { JsonPatchError } from '../../api/patch/json-patch.ts';
+import { StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
 import type { Invocation, Run } from '../../laptop/program.ts';
-import { Failure } from './failure.ts';
+import { PatchError } from '../patch-type.ts';
 import { commandOf } from './commands.ts';
-import { globalHelp, helpOf, unknownCommand } from './help.ts';
+import { Failure, wrong } from './failure.ts';
 import { parseFlags } from './flags.ts';
+import { globalHelp, helpOf, unknownCommand } from './help.ts';
 import { Kubectl } from './kubectl.ts';
 import { VERBS } from './verbs.ts';
+
+/** What the libraries throw at a user's template or patch. */
+const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError];
 
 /** kubectl, the program: reads a command line, asks the API server, prints. Source: staging/src/k8s.io/kubectl/pkg/cmd */
 export function* kubectl(invocation: Invocation): Run {
@@ -16,7 +23,8 @@ export function* kubectl(invocation: Invocation): Run {
     const act = (!flags.isOn('help') && VERBS[command]) || help;
     const result = act(new Kubectl(invocation, command, flags));
     return typeof result === 'number' ? result : yield* result;
-  } catch (error) {
+  } catch (thrown) {
+    const error = MISTAKES.some((kind) => thrown instanceof kind) ? wrong((thrown as Error).message) : thrown;
     if (!(error instanceof Failure)) throw error;
     if (error.message !== '') invocation.err(error.message.endsWith('\n') ? error.message : `${error.message}\n`);
     return error.code;

@@ -88,7 +88,11 @@ function* session(
     method: 'POST',
     path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/${way}`,
     query: { ...options, stdout: 'true', ...(takesInput && { stdin: 'true' }), ...(tty && { tty: 'true' }) },
-    body: { ...(command && { command }), ...(takesInput && input !== undefined && { stdin: input }) },
+    body: {
+      ...(command && { command }),
+      ...(tty && { size: invocation.size }),
+      ...(takesInput && input !== undefined && { stdin: input }),
+    },
   };
   const stream = yield* open(call, yield* kubectl.reach());
   if (way === 'exec' && !takesInput) yield* type(stream, {});

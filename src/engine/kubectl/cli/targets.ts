@@ -67,6 +67,7 @@ export function* targetsOf(kubectl: Kubectl, args: readonly string[], options: T
   const list: Target[] = [];
   for (const [kind, name] of pairs) {
     const resource = yield* resourceNamed(kubectl, kind);
+    if (name === '') throw wrong('resource name may not be empty');
     if (resource.namespaced && everywhere) throw wrong('a resource cannot be retrieved by name across all namespaces');
     list.push({ resource, namespace: placeOf(resource, namespace), name });
   }

@@ -6,15 +6,15 @@ import { openssl } from './openssl.ts';
 import { docker, ssh } from './ssh.ts';
 import { CLEAR, watch } from './watch.ts';
 
-const HELP = `This is a shell on a laptop beside the cluster. Try:
+const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl get pods -A -o wide
   kubectl create deployment web --image=nginx
   kubectl exec -it deploy/web -- sh
   ls ~/examples     manifests to apply
   vi web.yaml       opens the editor
-  ssh kind-worker   crictl, iptables, ip, systemctl, journalctl
-Pipes, loops and variables work, as do curl, jq, grep and watch.
-Tab completes, the arrows bring back lines, Ctrl-C stops.
+  ssh kind-worker   crictl, iptables, systemctl
+Pipes, loops, curl, jq, grep and watch work.
+Tab completes, ↑ recalls a line, Ctrl-C stops.
 `;
 
 const says = (text: string, code = 0): Program =>

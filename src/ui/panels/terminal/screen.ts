@@ -58,7 +58,10 @@ export class Screen {
 
   close(): void {
     for (const stop of this.stops) stop();
-    this.xterm.dispose();
+    this.state = 'idle';
+    // A write that is under way cannot be called back.
+    this.xterm.element?.remove();
+    this.xterm.write('', () => this.xterm.dispose());
   }
 
   show(draft: Draft): void {
