@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
+import { loadTerminal } from '../engine/terminal.ts';
 import web from '../ui/examples/web.yaml?raw';
 import { TestHost } from './test-host.ts';
+
+loadTerminal();
 
 const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
 
@@ -45,4 +48,8 @@ it('a follower has the same cluster and beat: late, in motion, backwards, in ano
   teacher.input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
   tell(teacher, 3);
   follow(student, teacher);
+  teacher.input({ act: 'type', terminal: '1', text: 'kubectl run x --image=nginx\n' });
+  tell(teacher, 1);
+  follow(student, teacher);
+  expect(student.beats.map(({ fact }) => fact)).toEqual(teacher.beats.map(({ fact }) => fact));
 });

@@ -26,7 +26,7 @@ export async function openBroker(addresses: () => readonly string[]): Promise<Ex
   return {
     name: 'classroom',
     offer: () => addresses().join(' '),
-    lead: () => (taught === undefined ? '/class.html' : `/class.html#room=${taught}`),
+    lead: () => (taught === undefined ? '/class.html#early' : `/class.html#room=${taught}`),
     upgrade: (request, wire, unread) =>
       sockets.handleUpgrade(request, wire, unread, (socket) => {
         const client = broker.handle(

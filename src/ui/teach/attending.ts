@@ -22,10 +22,17 @@ export const attending = createStore<Attending>(() => ({ state: 'calling', answe
 
 /** Who reloads the page is still one student, with one answer. */
 const SEAT = 'orrery.seat';
+const ASK_AGAIN_MS = 3_000;
 let student: Student<Scene> | undefined;
 
 /** Joins the class of a link. */
 export function attend(link: URLSearchParams): void {
+  if (link.has('early')) {
+    // The short address knows no class yet.
+    attending.setState({ state: 'waiting' });
+    setTimeout(() => location.replace('classroom'), ASK_AGAIN_MS);
+    return;
+  }
   const room = link.get('room');
   const broker = link.get('broker') ?? socketOf('classroom');
   const refusal = isKey(room) ? brokerProblem(broker) : STUDENT.badLink;

@@ -50,8 +50,7 @@ export const STUDENT = spoken('teach/student', {
     offline: 'The connection is lost. You will catch up when it is back.',
     over: 'The class is over. The cluster is yours to explore.',
   },
-  badLink:
-    'The class has not begun yet, or its link is incomplete. Open your teacher’s link again, or scan their code.',
+  badLink: 'This link to a class is incomplete. Open your teacher’s link again, or scan their code.',
   unreadable: (why: string) => `Your teacher's stage cannot be shown: ${why}.`,
   otherVersion: 'Your teacher runs another version of Orrery, so details may differ. Reloading both pages mends that.',
   explore: 'Explore',

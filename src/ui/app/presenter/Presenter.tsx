@@ -23,9 +23,6 @@ import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
 
-/** A few large lines: the diagram is what a command is typed for. */
-const DOCK_HEIGHT = 150;
-
 interface PresenterProps {
   /** The diagram, or the two of a comparison. */
   readonly stage: ReactNode;
@@ -84,7 +81,9 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
         </div>
       )}
       <ShowOfHands />
-      <Dock />
+      <div className={styles.dock}>
+        <Dock />
+      </div>
       {isBlank && (
         <div className={styles.blank} role="status" aria-label={TEXT.blank} onPointerUp={() => setBlank(false)} />
       )}
@@ -95,17 +94,17 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
 function clearWall(): () => void {
   const { dataset } = document.documentElement;
-  const { dockOpen, dockHeight } = preferences.getState();
+  const { dockOpen } = preferences.getState();
   const { saysOnStage = true } = lessonStore.getState();
   dataset.presenting = '';
-  preferences.setState({ dockOpen: false, dockHeight: DOCK_HEIGHT });
+  preferences.setState({ dockOpen: false });
   view.setState({ selection: null, sheet: null });
   lessonStore.setState({ saysOnStage: true });
   return () => {
     delete dataset.presenting;
     setBlank(false);
     wall.setState({ tool: undefined, spot: undefined });
-    preferences.setState({ dockOpen, dockHeight });
+    preferences.setState({ dockOpen });
     lessonStore.setState({ saysOnStage });
   };
 }

@@ -61,7 +61,7 @@ export function move(to: Move): void {
   if (to === 'next') setAuto('beats');
   if (lesson === undefined) runAct(to === 'previous' ? 'step-back' : 'step');
   else if (to === 'previous') void (phase !== 'before' && stopOf(state)?.question ? goTo(index) : previous());
-  else if (isAside() && hasNextBeat(story.getState())) cluster().beat('next');
+  else if (to === 'beat' && isAside() && hasNextBeat(story.getState())) cluster().beat('next');
   else if (isAtEnd(state)) say(TEXT.over);
   else void (to === 'next' && phase === 'playing' ? skip() : next());
 }
