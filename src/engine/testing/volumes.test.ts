@@ -17,6 +17,7 @@ test('data in a provisioned volume outlives its pod and ties it to the node; it 
   expect(said(cluster, 'kubectl exec b -- cat /data/x')).toBe('kept');
   expect(said(cluster, 'kubectl exec b -- ls /scratch')).toBe('');
   expect(eventsOf(cluster, 'c')).toContain("1 node(s) didn't match PersistentVolume's node affinity");
+  expect(said(cluster, 'kubectl describe pv')).toContain('    Term 0:        kubernetes.io/hostname in [kind-worker2]');
   expect(said(cluster, 'kubectl delete pvc data --wait=false; sleep 5; kubectl get pvc')).toContain('Terminating');
   expect(said(cluster, 'kubectl exec spy -- ls /data')).toMatch(/^pvc-.*_default_data$/);
   cluster.run('kubectl delete pod b; sleep 10');

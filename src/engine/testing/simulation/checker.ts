@@ -1,3 +1,4 @@
+import { StorageRules } from './storage-rules.ts';
 import { Packets } from './packets.ts';
 import type { EtcdState } from '../../etcd/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
@@ -36,7 +37,8 @@ export class Checker {
     this.time = cluster.now;
     this.since = cluster.now;
     const objects = new Objects(cluster);
-    this.history = new History(kernel, (event) => objects.committed(event, cluster.now));
+const storage = new StorageRules();
+    this.history = new History(kernel, (event) => { objects.committed(event, cluster.now); storage.committed(event); });
     this.looks = looksOf(
       new EtcdCalls(this.history),
       new ApiCalls(this.history),

@@ -1,3 +1,5 @@
+import { giveUpHopeless } from './storage-acts.ts';
+import { wrongInStorage } from './storage-rules.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Act } from './acts.ts';
 import { wrongInCloud } from './cloud.ts';
@@ -30,7 +32,7 @@ export function converge(
     if (wrong === undefined && isCalm) return undefined;
     if (wrong !== undefined && cluster.now - healedAt >= CONVERGES_WITHIN_MS) return wrong;
     isCalm = wrong === undefined;
-    const help: Act[] = isCalm ? [] : [...uncordonAll(cluster), ...freeStopped(cluster), { do: 'tend' }];
+    const help: Act[] = isCalm ? [] : [...uncordonAll(cluster), ...freeStopped(cluster), ...giveUpHopeless(cluster), { do: 'tend' }];
     const isLong = cluster.now - healedAt >= PATIENCE_MS;
     for (const act of isLong ? [...help, ...deleteForgotten(cluster)] : help) perform(act);
     wait(isCalm ? CALM_MS : LOOK_EVERY_MS);
@@ -42,5 +44,6 @@ function* wrongNow(cluster: SimulatedCluster): Generator<string> {
   yield* unmet(cluster);
   yield* unmetWorkloads(cluster);
   yield* wrongInCloud(cluster);
+yield* wrongInStorage(cluster);
   yield* wrongAtRest(cluster);
 }

@@ -1,3 +1,5 @@
+import { customResources } from '../../kinds/custom/resources.ts';
+import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type {
   DaemonSet,
   Deployment,
@@ -156,6 +158,7 @@ function* strayContainers(cluster: SimulatedCluster, pods: readonly Pod[]): Gene
 
 /** What informers hold is what etcd has. */
 function* staleCopies(cluster: SimulatedCluster): Generator<string> {
+const custom = customResources(cluster.list('CustomResourceDefinition') as CustomResourceDefinition[]);
   const store = cluster.store();
   for (const { address, state } of cluster.kernel.processes.values()) {
     const { informers = {} } = clientOf(state) ?? {};
@@ -163,7 +166,7 @@ function* staleCopies(cluster: SimulatedCluster): Generator<string> {
       // Leases are renewed all the time: one is always on its way.
       if ((!synced && phase === 'stopped') || path.endsWith('/leases')) continue;
       for (const object of objects.values()) {
-        const resource = kindOf(object);
+        const resource = kindOf(object) ?? custom.find(({ kind }) => kind === object.kind);
         const key = resource && storageKey(resource, object.metadata.namespace, object.metadata.name);
         const kv = key === undefined ? undefined : store?.keys.get(key);
         const name = `${path} of ${address}: ${objectKey(object)}`;

@@ -25,7 +25,7 @@ export const TEXT = spoken('kinds/storage', {
   anyFolder: 'a folder on whichever node the pod runs on',
   otherStorage: 'outside the cluster',
   attachedTo: 'Attached to',
-  terms: 'Terms',
+  terms: 'Size and access',
   asked: 'Asked for',
   capacity: 'Capacity',
   access: 'Access',

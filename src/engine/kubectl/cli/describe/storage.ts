@@ -1,3 +1,5 @@
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts';
+import { accessModesText, claimNameOf, classNameOf } from '../../../api/volumes.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
 import type { Run } from '../../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -8,9 +10,6 @@ import { volumeSource } from './volumes.ts';
 
 type List = { readonly items: readonly KubernetesObject[] };
 
-const MODES: Texts = { ReadWriteOnce: 'RWO', ReadOnlyMany: 'ROX', ReadWriteMany: 'RWX', ReadWriteOncePod: 'RWOP' };
-const modesOf = (modes: readonly string[]): string => modes.map((mode) => MODES[mode] ?? mode).join(',');
-
 const statusOf = (sheet: Sheet, object: KubernetesObject): string => {
   const gone = object.metadata.deletionTimestamp;
   return gone ? `Terminating (lasts ${sheet.age(gone)})` : (at(object, 'status.phase') ?? '');
@@ -20,35 +19,46 @@ export function describeVolume(sheet: Sheet, object: KubernetesObject): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Finalizers', `[${(object.metadata.finalizers ?? []).join(' ')}]`);
-  sheet.field('StorageClass', at(object, 'spec.storageClassName') ?? '');
+  sheet.field('StorageClass', classNameOf(object as PersistentVolume));
   sheet.field('Status', statusOf(sheet, object));
   const claim = at<Texts>(object, 'spec.claimRef');
   sheet.field('Claim', claim === undefined ? '' : `${claim.namespace}/${claim.name}`);
   sheet.field('Reclaim Policy', at(object, 'spec.persistentVolumeReclaimPolicy'));
-  sheet.field('Access Modes', modesOf(listAt(object, 'spec.accessModes')));
+  sheet.field('Access Modes', accessModesText(listAt(object, 'spec.accessModes')));
   sheet.field('VolumeMode', at(object, 'spec.volumeMode'));
   sheet.field('Capacity', at(object, 'spec.capacity.storage') ?? '0');
-  sheet.line(0, 'Node Affinity:\t<none>');
+  nodeAffinity(sheet, object as PersistentVolume);
   sheet.field('Message', at(object, 'status.message') ?? '');
   sheet.line(0, 'Source:');
   volumeSource(sheet, at<object>(object, 'spec') ?? {});
 }
 
+function nodeAffinity(sheet: Sheet, { spec }: PersistentVolume): void {
+  const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
+  sheet.field('Node Affinity', terms ? '' : '<none>');
+  if (terms) sheet.field('Required Terms', '', 1);
+  for (const [i, { matchExpressions = [] }] of (terms ?? []).entries()) {
+    const [first = '<none>', ...more] = matchExpressions.map(({ key, operator, values }) => `${key} ${operator.toLowerCase()}${values ? ` [${values.join(', ')}]` : ''}`);
+    sheet.field(`Term ${i}`, first, 2);
+    for (const text of more) sheet.line(2, `\t${text}`);
+  }
+}
+
 export function* describeClaim(sheet: Sheet, object: KubernetesObject, kubectl: Kubectl): Run<void> {
   const { name, namespace } = object.metadata;
   sheet.head(object);
-  sheet.field('StorageClass', at(object, 'spec.storageClassName') ?? '');
+  sheet.field('StorageClass', classNameOf(object as PersistentVolumeClaim));
   sheet.field('Status', statusOf(sheet, object));
   sheet.field('Volume', at(object, 'spec.volumeName') ?? '');
   sheet.marks(object.metadata);
   sheet.field('Finalizers', `[${(object.metadata.finalizers ?? []).join(' ')}]`);
   const isBound = at(object, 'spec.volumeName') !== undefined;
   sheet.field('Capacity', isBound ? (at(object, 'status.capacity.storage') ?? '') : '');
-  sheet.field('Access Modes', isBound ? modesOf(listAt(object, 'status.accessModes')) : '');
+  sheet.field('Access Modes', isBound ? accessModesText(listAt(object, 'status.accessModes')) : '');
   sheet.field('VolumeMode', at(object, 'spec.volumeMode'));
   const { items } = yield* kubectl.get<List>(`/api/v1/namespaces/${namespace}/pods`);
   const users = items.filter((pod) =>
-    listAt(pod, 'spec.volumes').some((volume) => at(volume, 'persistentVolumeClaim.claimName') === name),
+    (pod as Pod).spec.volumes?.some((volume) => claimNameOf(pod as Pod, volume) === name),
   );
   sheet.list(
     'Used By',
