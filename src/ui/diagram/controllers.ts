@@ -53,6 +53,12 @@ export const CONTROLLERS: readonly Controller[] = [
     part: 'controller/horizontal-pod-autoscaler-controller',
     speaksAs: 'horizontal-pod-autoscaler',
   },
+  {
+    label: phrase('Volumes'),
+    width: 49,
+    part: 'controller/persistentvolume-controller',
+    speaksAs: 'persistent-volume-binder',
+  },
 ];
 
 /** The part of whoever speaks as that in the controller manager. */
