@@ -216,7 +216,7 @@ export class Host {
     if (this.ticking || !this.moving) return;
     this.ticking = true;
     this.lastTick = this.clock.now();
-    const isAlone = this.loading === undefined && this.comparison === undefined;
+    const isAlone = this.loading === undefined && this.comparison === undefined && this.follower === undefined;
     this.clock.after(
       isAlone && this.history !== undefined && this.player.isCalm(this.history) ? CALM_TICK_MS : TICK_MS,
       () => this.tick(),

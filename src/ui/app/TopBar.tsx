@@ -54,7 +54,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             {TEXT.guide}
           </button>
         )}
-        <Suspense>{offerOf('bridge') && <Connected />}</Suspense>
+        <Suspense>{!isPhone && offerOf('bridge') && <Connected />}</Suspense>
         {!isPhone && <ClassButton />}
       </div>
       <TimeControls />
