@@ -4,6 +4,9 @@ import type { Plugin, UserConfig } from 'vite';
 function wrapped(): Plugin {
   return {
     name: 'engine-parts',
+    onLog(_level, log) {
+      if (log.code === 'INEFFECTIVE_DYNAMIC_IMPORT') this.error(log.message);
+    },
     generateBundle(_options, bundle) {
       for (const chunk of Object.values(bundle)) {
         if (chunk.type !== 'chunk') continue;

@@ -91,10 +91,10 @@ const RFC3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 const NOT_POSITIVE = 'must be greater than zero';
 
 /** A piece of an answer that a kubelet is still making, on its way to the client. */
-export function passDown(state: ApiServerState, { requestId, text }: StreamData): Effect[] {
+export function passDown(state: ApiServerState, { requestId, text, isError }: StreamData): Effect[] {
   const waiting = state.waiting.get(requestId);
   if (waiting?.wait !== 'kubelet') return [];
-  return [sendData(waiting.from, waiting.request.requestId, text)];
+  return [sendData(waiting.from, waiting.request.requestId, text, isError)];
 }
 
 /** What a client says in a session with a container. */

@@ -148,7 +148,7 @@ export function piecesOf(body: Body): Piece[] {
       return piece.events.at(-1)?.type === 'ERROR' ? [piece, { is: 'end' }] : [piece];
     }
     case 'streamData':
-      return [{ is: 'data', text: (body as StreamData).text }];
+      return [{ is: 'data', text: (body as StreamData).text, ...('isError' in body && { isError: true }) }];
     case 'watchClosed':
     case 'readLogsResponse':
       return [{ is: 'end' }];

@@ -7,7 +7,7 @@ export type Piece =
   | { readonly is: 'open' }
   | { readonly is: 'events'; readonly events: readonly WatchEvent[] }
   /** Of a log that is followed, or of a session in a container. */
-  | { readonly is: 'data'; readonly text: string }
+  | { readonly is: 'data'; readonly text: string; readonly isError?: true }
   /** Status 0: the API server could not be reached. */
   | { readonly is: 'answer'; readonly response: RestResponse }
   /** A watch or a log is over. */

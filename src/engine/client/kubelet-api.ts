@@ -42,6 +42,8 @@ export interface StreamData extends Body {
   readonly reply: true;
   readonly requestId: number;
   readonly text: string;
+  /** Standard error of a command without a terminal. */
+  readonly isError?: true;
 }
 
 /** What somebody types in such a session: a line, or without `text` that nobody will type any more. */
@@ -56,8 +58,8 @@ export interface StreamInput extends Body {
   readonly isOver?: true;
 }
 
-export function sendData(to: Address, requestId: number, text: string): Effect {
-  const data: StreamData = { type: 'streamData', reply: true, requestId, text };
+export function sendData(to: Address, requestId: number, text: string, isError = false): Effect {
+  const data: StreamData = { type: 'streamData', reply: true, requestId, text, ...(isError && { isError }) };
   return send(to, data, { periodic: false });
 }
 

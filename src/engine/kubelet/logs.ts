@@ -100,10 +100,10 @@ function execute(k: Kubelet, worker: PodWorker, name: string, request: KubeletRe
 }
 
 /** A piece of what somebody follows. */
-export function passDown(k: Kubelet, { requestId, text }: StreamData): void {
+export function passDown(k: Kubelet, { requestId, text, isError }: StreamData): void {
   const caller = k.state.callers.get(String(requestId));
   if (caller === undefined) return;
-  k.out.push(sendData(caller.from, caller.requestId, text));
+  k.out.push(sendData(caller.from, caller.requestId, text, isError));
 }
 
 /** What somebody types in a session with a container. */

@@ -82,7 +82,7 @@ export interface Identity {
 /** Something that happened while a program waited. */
 export type Happening =
   | { readonly type: 'events'; readonly stream: number; readonly events: readonly WatchEvent[] }
-  | { readonly type: 'data'; readonly stream: number; readonly text: string }
+  | { readonly type: 'data'; readonly stream: number; readonly text: string; readonly isError: boolean }
   /** The stream is over; `answer` is there when the server answered the request itself. */
   | { readonly type: 'end'; readonly stream: number; readonly answer?: Answer }
   /** Without text nobody will type any more. */

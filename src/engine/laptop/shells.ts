@@ -172,6 +172,7 @@ function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorl
     random: () => env.random(),
     hostname: host ?? 'laptop',
     captureMax: CAPTURE_MAX,
+    slicesPerPause: 8,
     has: (name) => isInstalled(desk, host, name) || Object.hasOwn(builtins, name) || isShell(name),
     refusal: (path) => (READ_ONLY.test(pathOn(host, path)) ? 'Read-only file system' : undefined),
     readFile: (path) => readFile(files, pathOn(host, path)),

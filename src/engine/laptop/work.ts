@@ -121,7 +121,7 @@ function happeningOf(body: Body, stream: number, cause: number, periodic: boolea
     case 'errandDone':
       return { type: 'done', stream, result: (body as ErrandDone).result };
     case 'streamData':
-      return { type: 'data', stream, text: (body as StreamData).text };
+      return { type: 'data', stream, text: (body as StreamData).text, isError: 'isError' in body };
     case 'apiResponse': {
       const { status, body: content, warnings } = body as ApiResponse;
       return { type: 'end', stream, answer: { tag: stream, status, body: content, warnings, cause, periodic } };

@@ -4,6 +4,7 @@ import { type Body, cancel, type Effect, type Env, type Message, send, timer } f
 import { INTERACT, interruptShell, isInteractive, startInteractive } from '../shell/interactive.ts';
 import type { ShellResult } from '../shell/run.ts';
 import { type ShellState, startShell } from '../shell/state.ts';
+import { APART, ERROR_MARK } from '../shell/streams.ts';
 import type { Answer } from '../shell/world.ts';
 import { finish } from './containers.ts';
 import { Files } from './files.ts';
@@ -23,6 +24,8 @@ const EXEC_MS = 20;
 const PID_GAP = 20;
 /** Lines that are kept of a command that nobody watches. */
 const LINES_MAX = 10_000;
+/** Lines of standard error that follow each other. */
+const ERRORS = new RegExp(`((?:${ERROR_MARK}[^\\n]*\\n?)+)`);
 
 /** Source: containerd internal/cri/server/container_execsync.go. */
 export function execSync(state: ContainerdState, request: ExecSync, message: Message, env: Env): Effect[] {
@@ -45,11 +48,12 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
   const shell = withSize(shellOf(request, environment), session?.size);
   const key = String(state.nextId++);
   const pid = Math.max(row.shell?.lastPid ?? 0, ...(row.processes ?? []).map((one) => one.pid)) + PID_GAP;
+  const outs = session && !session.tty ? [APART] : [];
   const exec: Exec = {
     containerId,
     from: message.from,
     requestId,
-    shell: { ...shell, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
+    shell: { ...shell, outs, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
     wait: { for: 'time', until: env.now },
     lines: [],
     ...(session && { session: { ...session, typed: [], unfinished: '' } }),
@@ -136,7 +140,8 @@ function runExec(
 /** What a session says is told at once, and not kept. */
 function tell(exec: Exec, { state: shell, wait, lines }: ShellResult, effects: Effect[]): Exec {
   const said = text(lines) + shell.partial;
-  if (said !== '') effects.push(sendData(exec.from, exec.requestId, said));
+  for (const piece of said.split(ERRORS).filter(Boolean))
+    effects.push(sendData(exec.from, exec.requestId, piece.replaceAll(ERROR_MARK, ''), piece.startsWith(ERROR_MARK)));
   return { ...exec, shell: { ...shell, partial: '' }, wait };
 }
 

@@ -38,7 +38,8 @@ export function runSlice(state: ShellState, world: ShellWorld, answer?: Answer):
 
 function pause(m: Machine): ShellWait {
   const slices = Math.floor(m.steps / STEPS_PER_SLICE);
-  const ms = Math.min(BUSY_PAUSE_MS * 2 ** Math.floor(m.s.busy / SLICES_PER_PAUSE), MAX_BUSY_PAUSE_MS);
+  const { slicesPerPause = SLICES_PER_PAUSE } = m.world;
+  const ms = Math.min(BUSY_PAUSE_MS * 2 ** Math.floor(m.s.busy / slicesPerPause), MAX_BUSY_PAUSE_MS);
   m.s.busy += slices;
   return { for: 'time', until: m.world.now + ms * slices };
 }

@@ -100,8 +100,8 @@ export interface Captured {
   readonly status?: number;
 }
 
-/** Where text goes: the log, a file by its path, or a capture by its number. */
-export type Target = 'log' | `/${string}` | number;
+/** Where text goes: the log, the log marked as an error, a file by its path, or a capture by its number. */
+export type Target = 'log' | 'error' | `/${string}` | number;
 /** By file descriptor. */
 export type Outs = Readonly<Record<string, Target>>;
 

@@ -9,6 +9,9 @@ const CAPTURE_MAX = 1_000_000;
 const LINE_MAX = 16_384;
 const STANDARD: Outs = { 1: 'log', 2: 'log' };
 export const NOWHERE = '/dev/null';
+/** For whoever keeps the two outputs apart: what follows ERROR_MARK in a line is standard error. */
+export const APART: Outs = { 1: 'log', 2: 'error' };
+export const ERROR_MARK = '\ufdd0';
 
 /** A redirection whose word is expanded. */
 export interface Opening {
@@ -41,13 +44,14 @@ export class Streams {
   write(text: string, to = this.outs[1]): void {
     if (to === undefined || to === NOWHERE || text === '') return;
     if (to === 'log') this.log(withoutBulk(text));
+    else if (to === 'error') this.log(withoutBulk(text).replace(/[^\n]*\n|[^\n]+/g, `${ERROR_MARK}$&`));
     else if (typeof to === 'number') this.collect(to, text);
     else if (!this.world.writeFile(to, text, true)) throw new Failure(`write error: ${this.whyNot(to)}`);
   }
 
   writeError(line: string): void {
     const to = this.outs[2];
-    if (to === 'log' || to === NOWHERE || typeof to !== 'string') this.write(`${line}\n`, to);
+    if (to === 'log' || to === 'error' || to === NOWHERE || typeof to !== 'string') this.write(`${line}\n`, to);
     else this.world.writeFile(to, `${line}\n`, true);
   }
 

@@ -26,6 +26,8 @@ export interface ShellWorld {
   readonly detach?: (job: ShellState) => string;
   /** How much a pipe or a `$(...)` takes. */
   readonly captureMax?: number;
+  /** After how many slices in a row a loop is slowed down further. */
+  readonly slicesPerPause?: number;
   /** Whether there is a program of this name; without it there are all tools. */
   readonly has?: (program: string) => boolean;
   /** Its tools speak as those of BusyBox, not of GNU. */

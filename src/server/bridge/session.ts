@@ -85,7 +85,8 @@ export class Session {
 
   private hear(piece: Piece): void {
     if (piece.is === 'answer') this.end(outcomeOf(piece.response));
-    if (piece.is === 'data') this.show(piece.text);
+    if (piece.is === 'data' && piece.isError) this.send(CHANNEL.stderr, piece.text);
+    else if (piece.is === 'data') this.show(piece.text);
     for (const line of this.early ?? []) this.exchange?.type(line);
     this.early = undefined;
   }

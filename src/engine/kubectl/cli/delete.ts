@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../api/object.ts';
 import { nextOrLine, type Run } from '../../laptop/program.ts';
 import { collectionOf, type Resource, singularName } from './discovery.ts';
 import { Failure, joined, wrong } from './failure.ts';
-import { manifestsOf } from './files.ts';
+import { namedManifestsOf } from './files.ts';
 import { objectName } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { sendRaw } from './raw.ts';
@@ -102,7 +102,7 @@ export function cascadeOf(kubectl: Kubectl): string {
 function* doomedOf(kubectl: Kubectl): Run<readonly Doomed[]> {
   const { flags } = kubectl;
   if (flags.has('filename') || flags.has('kustomize'))
-    return (yield* manifestsOf(kubectl)).map(({ object, ...place }) => ({ ...place, name: object.metadata.name }));
+    return (yield* namedManifestsOf(kubectl)).map(({ object, ...place }) => ({ ...place, name: object.metadata.name }));
   const doomed: Doomed[] = [];
   for (const { resource, namespace, name } of (yield* targetsOf(kubectl, kubectl.args)).list) {
     if (name !== undefined) {

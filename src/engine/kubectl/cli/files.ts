@@ -38,6 +38,13 @@ export function* manifestsOf(kubectl: Kubectl, skipped?: Failure[]): Run<readonl
   return manifests;
 }
 
+/** The same for a command that looks them up by their names. */
+export function* namedManifestsOf(kubectl: Kubectl): Run<readonly Manifest[]> {
+  const manifests = yield* manifestsOf(kubectl);
+  if (manifests.some(({ object }) => !object.metadata.name)) throw wrong('resource name may not be empty');
+  return manifests;
+}
+
 interface Sourced {
   readonly object: KubernetesObject;
   readonly source: string;

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../api/object.ts';
 import type { Run } from '../../laptop/program.ts';
 import { collectionOf, type Resource } from './discovery.ts';
 import { Failure, joined } from './failure.ts';
-import { manifestsOf } from './files.ts';
+import { namedManifestsOf } from './files.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type TargetOptions, targetsOf } from './targets.ts';
 
@@ -50,7 +50,7 @@ export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: Ta
     }
   };
   if (flags.has('filename') || flags.has('kustomize')) {
-    const manifests = yield* manifestsOf(kubectl);
+    const manifests = yield* namedManifestsOf(kubectl);
     if (flags.isOn('local')) {
       const own = manifests.map(({ written, ...one }) => ({ ...one, object: written, name: written.metadata?.name }));
       return ended(own, own.length === 1, []);

@@ -7,7 +7,7 @@ import { close, next, open, type Run } from '../../laptop/program.ts';
 import { numberAt } from './describe/at.ts';
 import { fullName, type Resource, singularName } from './discovery.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';
-import { manifestsOf } from './files.ts';
+import { namedManifestsOf } from './files.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { type Printer, printerOf, relaxed } from './print/printer.ts';
 import { type Row, type Table, type TableOptions, TablePrinter } from './print/table.ts';
@@ -36,7 +36,7 @@ function* wantedOf(kubectl: Kubectl): Run<Targets> {
   if (!flags.has('filename') && !flags.has('kustomize'))
     return yield* targetsOf(kubectl, kubectl.args, { allowsAll: true });
   const list: Target[] = [];
-  for (const { resource, namespace, object } of yield* manifestsOf(kubectl))
+  for (const { resource, namespace, object } of yield* namedManifestsOf(kubectl))
     list.push({ resource, namespace, name: object.metadata.name });
   return { list, isSingle: list.length === 1 };
 }

@@ -64,6 +64,7 @@ it('cp takes a folder there and back', () => {
 });
 
 it('a debug container shares the network of its pod, and is not started again', () => {
+  expect(run("kubectl exec web -- sh -c 'echo a; echo b >&2; echo c' 2>/dev/null")).toBe('a\nc');
   run('kubectl debug web -it --image=busybox -c look');
   expect(run('wget -qO- localhost')).toContain('Welcome to nginx!');
   run('exit');
@@ -78,6 +79,9 @@ it.each([
   ['kubectl get pods --token=nonsense', 'You must be logged in to the server (Unauthorized)'],
   ['kubectl explain deploy.spec', '  selector\t<LabelSelector> -required-'],
   ['kubectl scale --help', '--replicas='],
+  ['kubectl delete pod ""', 'error: resource name may not be empty'],
+  ['echo "{apiVersion: v1, kind: Pod}" | kubectl delete -f -', 'error: resource name may not be empty'],
+  ['echo "{apiVersion: v1, kind: 5}" | kubectl apply -f -', "kind isn't string type"],
   ['kubectl set image -f examples/pods/simple-pod.yaml nginx=other --local -o yaml', 'image: other'],
   [
     'kubectl create role r --verb=get --resource=pods --dry-run=client -o yaml | kubectl auth reconcile -f -',

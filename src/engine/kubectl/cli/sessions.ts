@@ -105,7 +105,8 @@ function* session(
     const happening = yield* nextInSession(takesInput && input === undefined && isPrompted, tty);
     switch (happening.type) {
       case 'data':
-        kubectl.out(happening.text);
+        if (happening.isError) kubectl.err(happening.text);
+        else kubectl.out(happening.text);
         if (tty) isPrompted = !happening.text.endsWith('\n');
         break;
       case 'line':
