@@ -1,4 +1,4 @@
-import { iptablesSave } from '../kube-proxy/iptables-save.ts';
+import { iptablesSave, mangleSave } from '../kube-proxy/iptables-save.ts';
 import { nftList } from '../kube-proxy/nftables-table.ts';
 import { cniChains } from '../packets/cni-rules.ts';
 import { networkOf } from '../packets/machine-network.ts';
@@ -7,10 +7,11 @@ import { failure, lines, only, type Tool, type Visit } from './tool.ts';
 
 function saved({ kernel, config }: Visit, table: string | undefined): string {
   const { state, runtime, podSubnet } = networkOf(kernel, config.name);
-  const tables = iptablesSave(state?.packetFilter ?? null, kernel.now, true, cniChains(runtime, podSubnet)).split(
-    /^(?=# Generated)/m,
-  );
-  return tables.filter((text) => table === undefined || text.includes(`\n*${table}\n`)).join('');
+  const filter = state?.packetFilter ?? null;
+  const tables = iptablesSave(filter, kernel.now, true, cniChains(runtime, podSubnet)).split(/^(?=# Generated)/m);
+  return [mangleSave(filter, kernel.now), ...tables]
+    .filter((text) => table === undefined || text.includes(`\n*${table}\n`))
+    .join('');
 }
 
 /** The node's packet filter, whole or one table of it. */

@@ -3,6 +3,7 @@ import type { IngressNginxState } from '../ingress-nginx/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { healthOfProxy } from '../kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../kube-proxy/state.ts';
+import { WORLD_ADDRESS } from '../network/outside-names.ts';
 import { answerHttp, type HttpAnswer } from '../runtime/http-answers.ts';
 import { containersAt } from '../runtime/network.ts';
 import { listenerOf } from '../runtime/processes.ts';
@@ -22,6 +23,7 @@ export interface Asked {
 
 /** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
 export function serverAt(kernel: Kernel, machine: string, address: string, port: number): string | undefined {
+  if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) ? WORLD : undefined;
   const network = networkOf(kernel, machine);
   const { runtime } = network;
   const own = network.isLocal(address) ? network.address : address;
@@ -34,6 +36,12 @@ export function serverAt(kernel: Kernel, machine: string, address: string, port:
 }
 
 const PROXY = 'kube-proxy';
+/** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
+const WORLD = 'world';
+const STAND_IN: HttpAnswer = {
+  status: 200,
+  body: '# A stand-in: this simulated cluster does not reach the internet.\n',
+};
 
 /** Whether that very process still runs. */
 export function isServing(kernel: Kernel, machine: string, server: string): boolean {
@@ -44,7 +52,7 @@ export function isServing(kernel: Kernel, machine: string, server: string): bool
 }
 
 /** Ports on which the Ingress controller takes requests for others; on the rest it answers itself. */
-const RELAYED = new Set([80, 443]);
+const WEB_PORTS = new Set([80, 443]);
 
 /** Where an Ingress controller takes a request, or what it says itself; undefined: that process is none. */
 export function routeAt(
@@ -56,12 +64,13 @@ export function routeAt(
 ): Route | undefined {
   const container = networkOf(kernel, machine).runtime?.containers.get(server.split(' ')[0] as string);
   const state = kernel.state<IngressNginxState>(`ingress-nginx@${machine}`);
-  if (state === undefined || container?.program.component !== 'ingress-nginx' || !RELAYED.has(port)) return undefined;
+  if (state === undefined || container?.program.component !== 'ingress-nginx' || !WEB_PORTS.has(port)) return undefined;
   return routeOf(state, asked.host, asked.path);
 }
 
 /** What it says to an HTTP request; undefined when it has ended. */
 export function answerOf(kernel: Kernel, machine: string, server: string, request: Asked): HttpAnswer | undefined {
+  if (server === WORLD) return STAND_IN;
   if (!isServing(kernel, machine, server)) return undefined;
   const [id = '', , port] = server.split(' ');
   if (id === PROXY)

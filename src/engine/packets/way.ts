@@ -1,6 +1,7 @@
 import type { Pod } from '../api/generated/types.ts';
 import { CLOUD_HOST } from '../client/cloud-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { WORLD_ADDRESS } from '../network/outside-names.ts';
 import { passCloud } from './cloud-network.ts';
 import { Passage } from './filter.ts';
 import { type MachineNetwork, networkOf } from './machine-network.ts';
@@ -94,6 +95,8 @@ function throughHooks(site: Site, machine: MachineNetwork, passage: Passage, isO
 function leave(site: Site, machine: MachineNetwork, goes: Packet, matches: readonly Match[]): Passed {
   const { name } = machine;
   const { destination: address } = goes;
+  // The way through the internet is not followed.
+  if (address === WORLD_ADDRESS) return { goes, matches, obstacle: forbiddenAt(site, machine, goes, undefined) };
   const pod = machine.podAt(address);
   const to = pod === undefined ? machine.routeTo(address) : undefined;
   if (pod === undefined && (to === undefined || to === name)) {

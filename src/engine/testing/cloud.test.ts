@@ -4,6 +4,7 @@ import app from '../../ui/examples/load-balancer.yaml?raw';
 import type { Pod, Service } from '../api/generated/types.ts';
 import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { health } from '../observing/health.ts';
+import { typist } from './typist.ts';
 
 const inCloud = (options: ClusterOptions = {}) => createCluster({ seed: 1, profile: 'cloud', workers: 2, ...options });
 
@@ -18,12 +19,6 @@ function answeredOfTen(cluster: SimulatedCluster): number {
   return cluster.usersTotal().answered;
 }
 
-function typed(cluster: SimulatedCluster, line: string): string {
-  cluster.submitTyped(line, `${line}\n`);
-  cluster.advance(2_000);
-  return JSON.stringify(cluster.terminal(line));
-}
-
 describe('a cluster in a cloud', () => {
   it.each<ClusterOptions>([{ controlPlanes: 0 }, { controlPlanes: 3 }])(
     'answers at its public address: %j',
@@ -36,13 +31,14 @@ describe('a cluster in a cloud', () => {
   );
 
   it('answers the laptop over the rules that nft lists on a node', () => {
-    const cluster = inCloud({ proxyMode: 'nftables' });
+    const { cluster, run } = typist({ profile: 'cloud', proxyConfig: { mode: 'nftables' } });
     cluster.apply(app);
     cluster.advance(40_000);
+    expect(run('docker exec kind-worker iptables-save -t mangle')).toContain(':KUBE-IPTABLES-HINT');
     const [address] = addresses(cluster);
-    expect(typed(cluster, `curl -s ${address}`)).toContain('Welcome to nginx');
-    expect(typed(cluster, 'docker exec kind-worker nft list map ip kube-proxy service-ips')).toContain(address);
-    expect(typed(cluster, 'docker exec kind-worker nft list table ip other')).toContain('No such file');
+    expect(run(`curl -s ${address}`)).toContain('Welcome to nginx');
+    expect(run('docker exec kind-worker nft list map ip kube-proxy service-ips')).toContain(address);
+    expect(run('docker exec kind-worker nft list table ip other')).toContain('No such file');
   });
 
   it('runs no pod until its controller is installed', () => {

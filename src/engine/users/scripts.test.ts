@@ -29,6 +29,7 @@ describe('scripts on the network', () => {
   it.each([
     ['wget -qO- http://web', '<title>Welcome to nginx!</title>'],
     ['nslookup web', 'Name:\tweb.default.svc.cluster.local\nAddress: 10.96.20.5'],
+    ['wget -qO- http://example.com', '# A stand-in'],
     ['nslookup nobody', 'NXDOMAIN'],
     ['wget -qO- http://nobody', "wget: bad address 'nobody'"],
     ['wget -qO- http://empty', "wget: can't connect to remote host (10.96.20.6): Connection refused"],
@@ -43,7 +44,7 @@ describe('scripts on the network', () => {
     const cluster = shop.fork();
     const spec = { podSelector: {}, policyTypes: ['Egress'] };
     cluster.apply({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec });
-    expect(outputOf('nslookup web; wget -qO- 10.96.20.5', cluster)).toMatch(
+    expect(outputOf('nslookup web; wget -qO- 192.0.2.10', cluster)).toMatch(
       /no servers could be reached.*download timed out/s,
     );
     expect(cluster.follow()?.failure?.because).toBe('policy');

@@ -3,6 +3,7 @@ import type { BalancerView, CloudView, ComponentView } from '../../engine/door.t
 import { Facts, Note, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { Badge } from '../shared/Badge.tsx';
 import { Table } from '../shared/Table.tsx';
+import styles from './cloud.module.css';
 import { TEXT } from './text.ts';
 
 const nodeLink = (name: string): ReactNode => <ObjectLink of={`Node//${name}`} />;
@@ -58,7 +59,7 @@ const TONES = {
 export function Balancer({ of }: { readonly of: BalancerView }): ReactNode {
   const { service, address, ports, phase, sourceRanges, healthPort, backends, machines } = of;
   return (
-    <>
+    <div className={styles.details}>
       <Facts
         rows={[
           [
@@ -91,7 +92,7 @@ export function Balancer({ of }: { readonly of: BalancerView }): ReactNode {
         ]}
       />
       <More all={machines} shown={backends} />
-    </>
+    </div>
   );
 }
 

@@ -86,7 +86,7 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
     ...placed.cards,
     users,
     ...(placed.more > 0 && { 'more-services': rowRect({ ...rows.get('last')!, height: 16 }, wide(view, measures)) }),
-...(structure.hasCloud && { [CLOUD]: rowRect(rows.get(CLOUD)!, wide(view, measures)) }),
+    ...(structure.hasCloud && { [CLOUD]: rowRect(rows.get(CLOUD)!, wide(view, measures)) }),
     'system-services': own,
     ...notesIn(grid, rows, structure, upper.hasMachines),
   };
@@ -98,9 +98,11 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
 function lowerRows(measures: Measures, { sentence }: Wanted, isGrid: boolean, hasCloud: boolean): readonly Row[] {
   const { service, users } = measures;
   const { open, closed, bottom } = isGrid ? measures.gridGutters : measures.gutters;
+  // A sentence below the nodes shares its room with the names of the cluster's own Services.
+  const told = hasCloud ? { ...open, wanted: Math.min(open.most, open.wanted + measures.tab) } : open;
   return [
-    elastic('gutter', sentence === 'above' ? open : closed),
-    elastic('under', sentence === 'below' ? open : { ...closed, least: isGrid ? closed.least : measures.tab + 6 }),
+    elastic('gutter', sentence === 'above' ? told : closed),
+    elastic('under', sentence === 'below' ? told : { ...closed, least: isGrid ? closed.least : measures.tab + 6 }),
     fixed('services', service),
     ...(hasCloud ? cloudRows(measures) : [elastic('last', closed)]),
     fixed('users', users),
