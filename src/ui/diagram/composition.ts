@@ -58,7 +58,7 @@ function belowNodes(layout: Layout, { beat, lead, rest }: Told, measure: Measure
   const { under, measures } = layout;
   // The strands run above the words, and nothing runs below them.
   const lower = { ...layout, gutter: { ...under, y: under.y + measures.rail } };
-  const nodes = beat.objects.filter((key) => key.startsWith('Node//'));
+  const nodes = beat.objects.filter((key) => layout.machines.some(({ name }) => key === `Node//${name}`));
   const said = { lead, rest, beside: nodes.slice(0, 1).map((key) => `machine@${key.slice(6)}`) };
   const x = trunkAt(layout, entryOf(mainUsers(mirror.users)));
   const sides = [x - 4, x + 16].map((side) => ({

@@ -190,5 +190,8 @@ export function tagOf(pod: Pod): string {
   const { name = '', namespace = '', labels } = pod.metadata;
   const suffix = name.slice(name.lastIndexOf('-') + 1);
   if (SYSTEM.has(namespace)) return labels?.['k8s-app'] === 'kube-dns' ? 'DNS' : suffix;
+  // An ordinal alone would not say whose it is.
+  if (/^\d{1,2}$/.test(suffix) && name !== suffix)
+    return `${name.slice(0, -suffix.length - 1).slice(0, 4 - suffix.length)}-${suffix}`;
   return suffix.length > 5 ? suffix.slice(0, 5) : suffix;
 }

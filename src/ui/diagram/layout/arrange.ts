@@ -75,7 +75,8 @@ function arrangeWith(measures: Measures, structure: Structure, view: Size, wante
       services,
       machines.find(({ name }) => name === structure.entry),
     ),
-    systemServices,
+    // The small print makes way for a sentence.
+    systemServices: hasBand && wanted.sentence === 'below' ? [] : systemServices,
     more: structure.services.length + structure.moreServices - services.length,
     gutter: rowRect(rows.get('gutter')!, wide(view, measures)),
     under: rowRect(rows.get('under')!, wide(view, measures)),
