@@ -1,3 +1,4 @@
+import { jobPods } from '../src/engine/testing/workload-bench';
 // How fast and how large the engine is, without a page around it: `npm run bench [-- name ...]`.
 // One line of JSON per figure. Each is measured in a process of its own, so that none warms up another; CPU time, not
 // wall time: the garbage collector's and the compiler's threads count too.
@@ -29,6 +30,7 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'pods-10': { unit: 'CPU s', measure: () => startPods(10, 10).seconds },
   'pods-100': { unit: 'CPU s', measure: () => startPods(100, 10).seconds },
   'pods-1000': { unit: 'CPU s', target: 1, measure: () => startPods(1_000, 10).seconds },
+  'job-pods-1000': { unit: 'CPU s', target: 1, measure: () => jobPods(cpuSeconds, 1_000) },
   'pods-3000': { unit: 'CPU s', target: 4, measure: () => startPods(3_000, 28).seconds },
   'idle-10': { unit: 'virtual s per CPU s', target: 2_000, moreIsBetter: true, measure: () => idle(10, HOUR_MS) },
   'idle-100': { unit: 'virtual s per CPU s', target: 500, moreIsBetter: true, measure: () => idle(100, HOUR_MS / 2) },

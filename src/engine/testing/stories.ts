@@ -1,10 +1,15 @@
+import autoscaler from '../../ui/examples/autoscaler.yaml?raw';
+import cronjob from '../../ui/examples/cronjob.yaml?raw';
 import customDefinition from '../../ui/examples/custom-definition.yaml?raw';
 import customObject from '../../ui/examples/custom-object.yaml?raw';
+import job from '../../ui/examples/job.yaml?raw';
+import balanced from '../../ui/examples/load-balancer.yaml?raw';
+import metricsServer from '../../ui/examples/metrics-server.yaml?raw';
 import preemptionFull from '../../ui/examples/preemption-full.yaml?raw';
 import preemptionUrgent from '../../ui/examples/preemption-urgent.yaml?raw';
-import balanced from '../../ui/examples/load-balancer.yaml?raw';
 import rolloutBad from '../../ui/examples/rollout-bad.yaml?raw';
 import rolloutGood from '../../ui/examples/rollout-good.yaml?raw';
+import statefulset from '../../ui/examples/statefulset.yaml?raw';
 import tooBig from '../../ui/examples/too-big.yaml?raw';
 import volume from '../../ui/examples/volume.yaml?raw';
 import web from '../../ui/examples/web.yaml?raw';
@@ -93,6 +98,14 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
     before: [apply(web), USERS],
     act: afterAWhile(apply(web.replace('nginx:1.27', 'nginx:1.28'))),
   },
+  statefulset: { title: 'A StatefulSet starts in order', act: does(apply(statefulset)) },
+  job: { title: 'A Job runs to its end', act: does(apply(job)) },
+  cronjob: { title: 'A CronJob has its first run', act: does(apply(cronjob)) },
+  autoscaler: {
+    title: 'Users come to an app with an autoscaler',
+    before: [apply(metricsServer), apply(autoscaler)],
+    act: does({ act: 'ask', users: { to: 'Service/default/shop', perSecond: 10 } }),
+  },
   volume: { title: 'A claim gets a folder', act: does(apply(volume)) },
   'volume-in-cloud': { title: 'A claim gets a disk', options: { profile: 'cloud' }, act: does(apply(volume)) },
   preemption: {
@@ -103,7 +116,7 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
   'custom-resource': {
     title: 'A kind is defined and used',
     act: does(apply(`${customDefinition}---\n${customObject}`)),
-},
+  },
   'public-address': {
     title: 'I ask for a public address',
     options: { profile: 'cloud' },

@@ -200,3 +200,17 @@ it('quota: three of five pods', () => {
   expect(refused.length).toBeGreaterThan(0);
   expect((refused[0] as { message?: string }).message).toContain('exceeded quota: team-quota');
 });
+
+it('StatefulSet: a deleted pod comes back with its name and its data', () => {
+  const cluster = applied('statefulset');
+  const { text } = cluster.run(
+    'kubectl exec db-1 -- touch /data/mine; kubectl delete pod db-1; sleep 5; kubectl exec db-1 -- ls /data',
+  );
+  expect(text).toMatch(/^mine$/m);
+});
+
+it('CronJob: the last three Jobs are kept', () => {
+  const cluster = applied('cronjob');
+  cluster.advance(300_000);
+  expect(cluster.list('Job')).toHaveLength(3);
+});

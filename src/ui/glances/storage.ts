@@ -7,6 +7,7 @@ import { mirror } from '../store/mirror.ts';
 import { placeOf } from '../store/volumes.ts';
 import type { GlanceOfKind } from './glance.ts';
 import { TEXT } from './text.ts';
+import { isOfOrdinal } from './workloads.ts';
 
 /** A claim says which volume it is tied to: by its place, as the names of provisioned ones say nothing. */
 export const claim: GlanceOfKind<PersistentVolumeClaim> = {
@@ -16,6 +17,7 @@ export const claim: GlanceOfKind<PersistentVolumeClaim> = {
     if (status?.phase === 'Lost') return { says: TEXT.claimLost, isBad: true, cells: [{ state: 'failed' }] };
     const bound = status?.phase === 'Bound' && mirror.object<PersistentVolume>(`PersistentVolume//${spec.volumeName}`);
     if (!bound) return { says: TEXT.claimWaits, cells: [{ state: 'missing' }] };
+    if (isOfOrdinal(metadata)) return undefined;
     return {
       says: TEXT.claimBound(status.capacity?.storage ?? '', placeOf(bound) ?? bound.metadata.name),
       cells: [{ state: 'ready' }],

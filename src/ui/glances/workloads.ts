@@ -18,6 +18,14 @@ export const ordinals: GlanceOfKind<StatefulSet> = {
   },
 };
 
+/** Whether a claim is that of a StatefulSet's pod, whose cell then stands for it too. */
+export function isOfOrdinal({ namespace, name }: Pod['metadata']): boolean {
+  return [...name.matchAll(/-/g)].some(
+    ({ index }) =>
+      mirror.object(`Pod/${namespace}/${name.slice(index + 1)}`)?.metadata.ownerReferences?.[0]?.kind === 'StatefulSet',
+  );
+}
+
 /** Each completion that a Job needs; the Jobs of a CronJob are cells of that one. */
 export const completions: GlanceOfKind<Job> = {
   of(job) {

@@ -32,7 +32,7 @@ function Body({ of }: { readonly of: string }) {
   return (
     <>
       <Section title={WORDS.progress}>
-        <Meter label={WORDS.succeeded} share={succeeded / Math.max(1, completions ?? parallelism)} />
+        <Meter isFullGood label={WORDS.succeeded} share={succeeded / Math.max(1, completions ?? parallelism)} />
         <Facts
           rows={[
             [WORDS.succeeded, <b key="done">{WORDS.outOf(succeeded, completions)}</b>],

@@ -54,7 +54,7 @@ export const WORDS = spoken('kinds/workloads', {
   ago: (span: string) => `${span} ago`,
   overlap: 'If one still runs',
   overlaps: { Allow: 'both run', Forbid: 'the new one waits', Replace: 'the new one replaces it' },
-  history: 'Jobs kept',
+  history: 'Keeps at most',
   kept: (good: number, bad: number) => `${good} complete, ${bad} failed`,
   jobs: 'Jobs',
   job: 'Job',

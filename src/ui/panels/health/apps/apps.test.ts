@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { Pod } from '../../../../engine/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../../engine/index.ts';
+import { autoscaler, job, statefulSet } from '../../../../engine/testing/workloads.ts';
 import { say } from '../../../../words/index.ts';
 import { Mirror } from '../../../store/mirror.ts';
 import { appsOf } from './apps.ts';
@@ -179,4 +181,35 @@ it('looks at thousands of pods in a moment', () => {
   const began = performance.now();
   expect(appsOf(mirror).lines).toHaveLength(1);
   expect(performance.now() - began).toBeLessThan(200);
+});
+
+it('tells of a Job that has given up, an autoscaler without metrics, and a pod that a dead node holds', () => {
+  const set = statefulSet('db', { replicas: 1 });
+  cluster.apply([
+    set,
+    autoscaler(set, { maxReplicas: 2 }),
+    job('good', 'true'),
+    job('bad', 'exit 1', { backoffLimit: 0 }),
+  ]);
+  cluster.advance(20_000);
+  cluster.inject({ kind: 'node-power-off', target: (cluster.get('Pod', 'default', 'db-0') as Pod).spec.nodeName });
+  expect(seenIn(400, '')).toMatchInlineSnapshot(`
+    [
+      [
+        "fails",
+        "Job bad has failed",
+        "It has used up the retries that its backoffLimit allows.",
+      ],
+      [
+        "waits",
+        "db waits, 0 of 1",
+        "Only kind-worker can confirm that db-0 has stopped, and it does not report. Two pods of one name must never run, so there is no replacement until the node returns or somebody deletes the pod by force.",
+      ],
+      [
+        "waits",
+        "db is not autoscaled",
+        "Nothing measures the pods: metrics-server is not installed.",
+      ],
+    ]
+  `);
 });
