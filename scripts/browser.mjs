@@ -4,9 +4,10 @@ import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 const COMMANDS = [
+  // It draws no window of its own around each page, which costs more than many a test.
+  'chromium-headless-shell',
   'chromium',
   'chromium-browser',
-  'chromium-headless-shell',
   'google-chrome',
   'google-chrome-stable',
   'microsoft-edge',
@@ -55,7 +56,7 @@ export function findFirefox() {
   return process.env.FIREFOX_PATH || firstOf(['firefox', 'firefox-esr'], FIREFOX_PLACES);
 }
 
-/** In the order of the commands, not of PATH: a full browser is preferred to whatever comes first. */
+/** In the order of the commands, not of PATH. */
 function firstOf(commands, places) {
   const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => directory !== '');
   const onPath = commands.flatMap((command) => directories.map((directory) => join(directory, command)));

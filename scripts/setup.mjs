@@ -38,7 +38,15 @@ function installBrowser() {
   if (process.platform === 'linux' && process.getuid?.() === 0) {
     run('apt-get', ['update', '-qq']) &&
       // The fonts matter: a browser on a machine without any draws no text at all.
-      run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium', 'fonts-dejavu-core']);
+      run('apt-get', [
+        'install',
+        '-y',
+        '-qq',
+        '--no-install-recommends',
+        'chromium',
+        'chromium-headless-shell',
+        'fonts-dejavu-core',
+      ]);
   }
   if (!findBrowser().found) {
     stop('The end-to-end tests need Chromium: install it, or set CHROMIUM_PATH to the one you have, and try again.');

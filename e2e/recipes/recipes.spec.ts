@@ -32,10 +32,10 @@ for (const [site, { files, build, darken }] of Object.entries(SITES)) {
     await frame.getByRole('button', { name: 'Play' }).click();
     await expect(frame.getByRole('application').first()).toContainText('You ask for three copies');
     await expect(frame.locator('body')).toHaveCSS('color', 'rgb(23, 32, 43)');
-    await page.screenshot({ path: info.outputPath('light.png') });
+    await page.screenshot({ path: info.outputPath('light.png'), animations: 'disabled' });
     await (darken?.(page) ?? page.emulateMedia({ colorScheme: 'dark' }));
     await expect(frame.locator('body')).toHaveCSS('color', 'rgb(230, 236, 244)');
-    await page.screenshot({ path: info.outputPath('dark.png') });
+    await page.screenshot({ path: info.outputPath('dark.png'), animations: 'disabled' });
     docs.close();
     orrery.close();
   });
