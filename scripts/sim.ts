@@ -57,7 +57,9 @@ const jobs = Number(option('jobs', '1'));
 const out = option('out', '');
 
 if (!['ha', 'kind', 'cloud'].includes(profile) || ![minutes, from, seeds, jobs].every((number) => number > 0)) {
-  console.error('usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud [--from S] [--jobs n] [--out file]');
+  console.error(
+    'usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud [--from S] [--jobs n] [--out file]',
+  );
   process.exit(2);
 }
 if (words.includes('--sum')) {

@@ -21,7 +21,6 @@ import type {
 } from './door.ts';
 import type { Moment } from './kernel/moment.ts';
 import type { PackedSnapshot } from './kernel/pack.ts';
-import { loadTerminal } from './terminal.ts';
 import {
   type ActiveFault,
   activeFault,
@@ -38,6 +37,7 @@ import {
   withSentence,
 } from './sentences.ts';
 import { momentParts, newParts, snapshotParts } from './setup/parts.ts';
+import { loadTerminal } from './terminal.ts';
 
 export * from './cluster.ts';
 export type {

@@ -8,7 +8,10 @@ const HASH_LENGTH = 8;
 export const MASQUERADE = 'mark-for-masquerade';
 
 /** A rule of nftables: how `nft` writes it, what it does, and what that means where its target does not say so. */
-export const nft = (text: string, rule: Rule, fact?: RuleFact): Rule => ({ ...rule, nft: { text, ...(fact && { fact }) } });
+export const nft = (text: string, rule: Rule, fact?: RuleFact): Rule => ({
+  ...rule,
+  nft: { text, ...(fact && { fact }) },
+});
 
 /** `service-LTLJUC5Y-shop/web/tcp/http`. */
 function chainOf(prefix: string, { name, protocol }: ServicePort, endpoint?: Endpoint): string {
@@ -28,17 +31,24 @@ export function nftRules(fragment: PortFragment, config: RuleConfig): PortRules 
   const hasExternal = hasEndpoints && (!port.externalLocal || local.length > 0);
   const addresses = [...new Set([...port.externalIPs, ...port.loadBalancerIPs])];
   const nodePorts = port.nodePort === 0 ? [] : [undefined];
-  const leads = (prefix: string) => (address?: string): Rule => {
-    const fact: RuleFact = address ? { say: 'rule-address', service, address, port: port.port } : { say: 'rule-node-port', service, port: port.nodePort };
-    return element(port, address, `: goto ${chainOf(prefix, port)}`, chainOf(prefix, port), fact);
-  };
+  const leads =
+    (prefix: string) =>
+    (address?: string): Rule => {
+      const fact: RuleFact = address
+        ? { say: 'rule-address', service, address, port: port.port }
+        : { say: 'rule-node-port', service, port: port.nodePort };
+      return element(port, address, `: goto ${chainOf(prefix, port)}`, chainOf(prefix, port), fact);
+    };
   const stops = (address?: string): Rule =>
     hasEndpoints
       ? element(port, address, `comment "${service}" : drop`, 'DROP', { say: 'rule-drops', service, because: 'far' })
       : element(port, address, `comment "${service}" : goto reject-chain`, 'REJECT', { say: 'rule-refuses', service });
   const inside = leads(port.internalLocal ? 'local' : 'service');
   return {
-    natServices: [...(hasInternal ? [inside(clusterIP)] : []), ...(hasEndpoints ? addresses.map(leads('external')) : [])],
+    natServices: [
+      ...(hasInternal ? [inside(clusterIP)] : []),
+      ...(hasEndpoints ? addresses.map(leads('external')) : []),
+    ],
     natNodePorts: hasEndpoints ? nodePorts.map(leads('external')) : [],
     natChains: chainsOf(fragment, config, hasExternal),
     filterServices: [...(hasInternal ? [] : [clusterIP]), ...(hasExternal ? [] : addresses)].map(stops),
@@ -50,19 +60,33 @@ export function nftRules(fragment: PortFragment, config: RuleConfig): PortRules 
 }
 
 /** Of a verdict map: for an address of the Service, or without one for its node port. */
-function element(port: ServicePort, destination: string | undefined, verdict: string, jump: string, fact: RuleFact): Rule {
+function element(
+  port: ServicePort,
+  destination: string | undefined,
+  verdict: string,
+  jump: string,
+  fact: RuleFact,
+): Rule {
   const { protocol } = port;
   const dport = destination ? port.port : port.nodePort;
   const text = `${destination ? `${destination} . ` : ''}${protocol} . ${dport} ${verdict}`;
-  return nft(text, { ...(destination && { destination }), protocol, matches: [{ match: 'port', protocol, dport }], jump }, fact);
+  return nft(
+    text,
+    { ...(destination && { destination }), protocol, matches: [{ match: 'port', protocol, dport }], jump },
+    fact,
+  );
 }
 
 function chainsOf(fragment: PortFragment, config: RuleConfig, hasExternal: boolean): Chain[] {
   const { port, cluster, local, reachable, hasEndpoints } = fragment;
   const chains = reachable.map((endpoint) => endpointChain(port, endpoint));
-  for (const [prefix, endpoints] of [['service', cluster], ['local', local]] as const) {
+  for (const [prefix, endpoints] of [
+    ['service', cluster],
+    ['local', local],
+  ] as const) {
     const head = port.internalLocal === (prefix === 'local') ? masqueradeOthers(port, config) : [];
-    if (endpoints.length > 0) chains.push({ name: chainOf(prefix, port), rules: [...head, ...spread(port, endpoints)] });
+    if (endpoints.length > 0)
+      chains.push({ name: chainOf(prefix, port), rules: [...head, ...spread(port, endpoints)] });
   }
   if (hasEndpoints && isExternallyAccessible(port))
     chains.push({ name: chainOf('external', port), rules: externalRules(port, config, hasExternal) });
@@ -81,11 +105,18 @@ function masqueradeOthers({ clusterIP: destination }: ServicePort, { masqueradeA
 
 function externalRules(port: ServicePort, { clusterCIDR: source }: RuleConfig, hasExternal: boolean): Rule[] {
   const [jump, near] = [chainOf('service', port), chainOf('local', port)];
-  if (!port.externalLocal) return [nft(`jump ${MASQUERADE}`, { jump: MASQUERADE }, STRANGER), nft(`goto ${jump}`, { jump })];
+  if (!port.externalLocal)
+    return [nft(`jump ${MASQUERADE}`, { jump: MASQUERADE }, STRANGER), nft(`goto ${jump}`, { jump })];
   const matches: Match[] = [{ match: 'addrtype', side: 'src' }];
   return [
-    ...(source === '' ? [] : [nft(`ip saddr ${source} goto ${jump} comment "short-circuit pod traffic"`, { source, jump })]),
-    nft(`fib saddr type local jump ${MASQUERADE} comment "masquerade local traffic"`, { matches, jump: MASQUERADE }, STRANGER),
+    ...(source === ''
+      ? []
+      : [nft(`ip saddr ${source} goto ${jump} comment "short-circuit pod traffic"`, { source, jump })]),
+    nft(
+      `fib saddr type local jump ${MASQUERADE} comment "masquerade local traffic"`,
+      { matches, jump: MASQUERADE },
+      STRANGER,
+    ),
     nft(`fib saddr type local goto ${jump} comment "short-circuit local traffic"`, { matches, jump }),
     ...(hasExternal ? [nft(`goto ${near}`, { jump: near })] : []),
   ];
@@ -122,7 +153,11 @@ function endpointChain(port: ServicePort, endpoint: Endpoint): Chain {
   return {
     name: chainOf('endpoint', port, endpoint),
     rules: [
-      nft(`ip saddr ${source} jump ${MASQUERADE}`, { source, jump: MASQUERADE }, { say: 'rule-marks', because: 'itself' }),
+      nft(
+        `ip saddr ${source} jump ${MASQUERADE}`,
+        { source, jump: MASQUERADE },
+        { say: 'rule-marks', because: 'itself' },
+      ),
       ...(list ? [nft(`update @${list} { ip saddr }`, { matches: [{ match: 'recent', list }] })] : []),
       nft(`meta l4proto ${protocol} dnat to ${to}`, { protocol, jump: 'DNAT', to }),
     ],

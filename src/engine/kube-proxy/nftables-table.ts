@@ -17,9 +17,19 @@ export function fixedNftChains(filter: PacketFilter): FixedChain[] {
   const { serviceCIDR: range } = filter.config;
   const byAddress = (jump: string): Rule => nft(`${ADDRESS_MAP} ${jump}`, { jump });
   const byPort = (jump: string): Rule =>
-    nft(`ip daddr @nodeport-ips meta l4proto . th dport vmap ${jump}`, { destination: nodePortAddress(filter), jump }, { say: 'rule-own-address' });
-  const wrongPort = nft('ip daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"', { jump: '@cluster-ips' });
-  const nobody = nft(`ip daddr ${range} drop comment "Drop traffic to unallocated ClusterIPs"`, { destination: range, jump: 'DROP' }, { say: 'rule-drops', because: 'unallocated' });
+    nft(
+      `ip daddr @nodeport-ips meta l4proto . th dport vmap ${jump}`,
+      { destination: nodePortAddress(filter), jump },
+      { say: 'rule-own-address' },
+    );
+  const wrongPort = nft('ip daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"', {
+    jump: '@cluster-ips',
+  });
+  const nobody = nft(
+    `ip daddr ${range} drop comment "Drop traffic to unallocated ClusterIPs"`,
+    { destination: range, jump: 'DROP' },
+    { say: 'rule-drops', because: 'unallocated' },
+  );
   return [
     base('filter', 'prerouting', '-pre-dnat', 'dstnat - 10', 'firewall-check'),
     base('filter', 'output', '-pre-dnat', '-110', 'firewall-check'),
@@ -36,7 +46,11 @@ export function fixedNftChains(filter: PacketFilter): FixedChain[] {
     { name: 'masquerading', rules: MASQUERADING },
     { name: 'cluster-ips-check', rules: range ? [wrongPort, nobody] : [wrongPort] },
     { name: MASQUERADE, rules: [nft('meta mark set meta mark | 0x00004000', { jump: 'MARK', mark: 'set' })] },
-    { name: 'reject-chain', head: 'comment "helper for @no-endpoint-services / @no-endpoint-nodeports"', rules: [nft('reject', { jump: 'REJECT' })] },
+    {
+      name: 'reject-chain',
+      head: 'comment "helper for @no-endpoint-services / @no-endpoint-nodeports"',
+      rules: [nft('reject', { jump: 'REJECT' })],
+    },
   ];
 }
 
@@ -103,7 +117,12 @@ function affinitySets({ natChains }: PortRules): string[] {
     .flatMap(({ rules }) => rules.flatMap(({ matches = [] }) => matches))
     .flatMap((match) => {
       if (match.match !== 'recent' || match.seconds === undefined) return [];
-      return block(`set ${match.list}`, ['type ipv4_addr', 'size 65535', 'flags dynamic,timeout', `timeout ${spanOf(match.seconds)}`]);
+      return block(`set ${match.list}`, [
+        'type ipv4_addr',
+        'size 65535',
+        'flags dynamic,timeout',
+        `timeout ${spanOf(match.seconds)}`,
+      ]);
     });
   return [...new Set(sets)];
 }
@@ -111,5 +130,7 @@ function affinitySets({ natChains }: PortRules): string[] {
 /** `1h30m`. */
 function spanOf(seconds: number): string {
   const parts = { d: seconds / 86_400, h: (seconds / 3_600) % 24, m: (seconds / 60) % 60, s: seconds % 60 };
-  return Object.entries(parts).map(([unit, count]) => (count < 1 ? '' : `${Math.floor(count)}${unit}`)).join('');
+  return Object.entries(parts)
+    .map(([unit, count]) => (count < 1 ? '' : `${Math.floor(count)}${unit}`))
+    .join('');
 }

@@ -127,7 +127,7 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
       masqueradeAll: ofMode?.masqueradeAll ?? false,
       nodePortAddresses: given.nodePortAddresses ?? [],
       localhostNodePorts: given.iptables?.localhostNodePorts ?? true,
-...(isNft && { mode: 'nftables', serviceCIDR: process.serviceCIDR ?? '' }),
+      ...(isNft && { mode: 'nftables', serviceCIDR: process.serviceCIDR ?? '' }),
     },
     nodeName,
     nodeIP,

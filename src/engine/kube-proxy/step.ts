@@ -1,4 +1,3 @@
-import { rulesFor } from './port-rules.ts';
 import type { EndpointSlice, Node, Service } from '../api/generated/types.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../client/index.ts';
 import { plain } from '../kernel/plain.ts';
@@ -8,6 +7,7 @@ import type { HealthCheck, HealthChecked } from '../network/messages.ts';
 import type { RuleChange, ServiceRules } from '../network/packet-filter.ts';
 import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
+import { rulesFor } from './port-rules.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from './rules.ts';
 import { isCurrent, type KubeProxyState, type SyncChange, serviceKeyOf } from './state.ts';
 
@@ -147,7 +147,12 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
     set,
     remove,
   };
-  const body = { type: 'iptablesRestore', requestId: state.restoring, rules, ...(state.rules.mode && { isNft: true }) } as Body;
+  const body = {
+    type: 'iptablesRestore',
+    requestId: state.restoring,
+    rules,
+    ...(state.rules.mode && { isNft: true }),
+  } as Body;
   return [send(`machine@${env.host}`, body, cause === undefined ? undefined : { cause })];
 }
 

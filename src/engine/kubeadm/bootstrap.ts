@@ -1,8 +1,8 @@
-import { proxyModeOf } from '../setup/options.ts';
 import type { ClusterOptions } from '../door.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Definitions } from '../kernel/types.ts';
 import { dnsAddress, LAPTOP, type Plan } from '../setup/machines.ts';
+import { proxyModeOf } from '../setup/options.ts';
 import { accounts, addons, cloudAccounts } from './addons.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */

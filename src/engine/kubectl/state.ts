@@ -1,8 +1,8 @@
-import type { TerminalSize } from '../door.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { newClient } from '../client/client.ts';
 import type { Call } from '../client/messages.ts';
 import type { ClientState } from '../client/state.ts';
+import type { TerminalSize } from '../door.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 import type { Address, Body } from '../kernel/types.ts';
 import type { Laptop } from '../laptop/state.ts';

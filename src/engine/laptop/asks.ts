@@ -1,15 +1,15 @@
-import { foregroundOf } from './foreground.ts';
-import type { Process } from './state.ts';
-import { hangUp, listenerAt, respond } from './ports.ts';
-import { logIn, runFor } from './logins.ts';
-import type { ErrandRequest } from './errands.ts';
 import { call } from '../client/client.ts';
 import { newRequestId, requestOf } from '../client/connection.ts';
 import { sendInput } from '../client/kubelet-api.ts';
 import { cancel, send, timer } from '../kernel/types.ts';
 import { type Desk, PROCESS_TIMER } from './desk.ts';
+import type { ErrandRequest } from './errands.ts';
 import { install, listDirectory, pathOn, readFile, writeFile } from './files.ts';
+import { foregroundOf } from './foreground.ts';
+import { logIn, runFor } from './logins.ts';
+import { hangUp, listenerAt, respond } from './ports.ts';
 import type { Ask, Happening } from './program.ts';
+import type { Process } from './state.ts';
 import { takeLine } from './typing.ts';
 
 /** A person waits for minutes, not for ten seconds. */

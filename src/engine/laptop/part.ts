@@ -1,9 +1,9 @@
-import type { Outside } from './foreground.ts';
-import type { Site } from '../packets/site.ts';
-import type { TerminalSize } from '../door.ts';
 import type { Answer } from '../client/messages.ts';
 import type { ClientState } from '../client/state.ts';
+import type { TerminalSize } from '../door.ts';
 import { assert, type Effect, type Env, type Message } from '../kernel/types.ts';
+import type { Site } from '../packets/site.ts';
+import type { Outside } from './foreground.ts';
 import type { Laptop } from './state.ts';
 
 /**

@@ -16,7 +16,7 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
     packetFilterAt: 0,
     routes: newRoutes(),
     recent: newRecent(),
-counters: newCounters(),
+    counters: newCounters(),
   }),
   step,
   view: ({ booted, services, packetFilterAt, routes, config }) => ({

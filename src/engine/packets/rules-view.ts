@@ -1,4 +1,3 @@
-import { routeText } from '../network/routes.ts';
 import { routesOf } from '../cloud/operations.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { iptablesSave, portLines } from '../kube-proxy/iptables-save.ts';
@@ -6,6 +5,7 @@ import { nftList } from '../kube-proxy/nftables-table.ts';
 import { fragmentsOf, rulesFor } from '../kube-proxy/port-rules.ts';
 import type { PortFragment } from '../network/fragments.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
+import { routeText } from '../network/routes.ts';
 import { cloudOf } from './cloud-network.ts';
 import { cniChains } from './cni-rules.ts';
 import { networkOf } from './machine-network.ts';
@@ -20,7 +20,9 @@ export function viewRules(kernel: Kernel, node: string): NodeRules {
     mode: filter?.config.mode ?? 'iptables',
     text: nftList(filter) || iptablesSave(filter, state?.packetFilterAt ?? 0, true, cniChains(runtime, podSubnet)),
     ports: filter ? fragmentsOf(filter).map((fragment) => viewPort(fragment, filter)) : [],
-    routes: cloud ? routesOf(cloud).map(({ name, machine }) => `${name} via ${machine}`) : [...(state?.routes.values() ?? [])].map(routeText).sort(),
+    routes: cloud
+      ? routesOf(cloud).map(({ name, machine }) => `${name} via ${machine}`)
+      : [...(state?.routes.values() ?? [])].map(routeText).sort(),
   };
 }
 

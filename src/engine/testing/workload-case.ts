@@ -12,10 +12,10 @@ interface WorkloadStep extends Omit<FieldStep, 'events'> {
   readonly patch?: Named;
   readonly body?: object;
   readonly delete?: Named;
-readonly evict?: readonly [namespace: string, pod: string];
+  readonly evict?: readonly [namespace: string, pod: string];
   readonly force?: boolean;
-/** False: applied as by `kubectl apply --validate=false`. */
-readonly validate?: boolean;
+  /** False: applied as by `kubectl apply --validate=false`. */
+  readonly validate?: boolean;
   readonly kubectl?: readonly string[];
   /** Its kind and its target. */
   readonly fault?: string;
@@ -33,19 +33,22 @@ let plain: SimulatedCluster | undefined;
 export function playWorkloadCase({ given, steps, options }: WorkloadCase): string[] {
   plain ??= createCluster();
   const cluster = options ? createCluster(options) : plain.fork();
-  return steps.flatMap((step) => act(cluster, given, step) ?? look(cluster, step) ?? play(cluster, given, step as FieldStep));
+  return steps.flatMap(
+    (step) => act(cluster, given, step) ?? look(cluster, step) ?? play(cluster, given, step as FieldStep),
+  );
 }
 
 const refOf = ([kind, namespace, name]: Named) => ({ kind, namespace, name });
 
 function act(cluster: SimulatedCluster, given: readonly string[], step: WorkloadStep): string[] | undefined {
-if (step.validate === false) return [cluster.run(`kubectl apply --validate=false -f - <<END\n${given[step.apply ?? 0]}\nEND`).text.trimEnd()];
+  if (step.validate === false)
+    return [cluster.run(`kubectl apply --validate=false -f - <<END\n${given[step.apply ?? 0]}\nEND`).text.trimEnd()];
   if (step.kubectl)
     return cluster
       .run(`kubectl ${step.kubectl.join(' ')}`)
       .text.trimEnd()
       .split('\n');
-if (step.evict) return [evict(cluster, ...step.evict)];
+  if (step.evict) return [evict(cluster, ...step.evict)];
   if (step.patch) {
     const headers = { 'content-type': 'application/merge-patch+json' };
     const { status, body } = cluster.request({
@@ -66,7 +69,11 @@ if (step.evict) return [evict(cluster, ...step.evict)];
 
 function evict(cluster: SimulatedCluster, namespace: string, name: string): string {
   const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name } };
-  const answer = cluster.request({ method: 'POST', path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, body });
+  const answer = cluster.request({
+    method: 'POST',
+    path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`,
+    body,
+  });
   return `evict: ${answer.status} ${fieldOf(answer.body, 'message')}`;
 }
 

@@ -1,6 +1,6 @@
 import type { Service } from '../../engine/api/generated/types.ts';
-import { mainUsers } from '../requests/users.ts';
 import { CLOUD } from '../cloud/use-cloud.ts';
+import { mainUsers } from '../requests/users.ts';
 import { componentOf, hostOf } from '../store/keys.ts';
 import type { Mirror } from '../store/mirror.ts';
 

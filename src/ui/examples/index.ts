@@ -12,8 +12,8 @@ import ingress from './ingress.yaml?raw';
 import initContainers from './init-containers.yaml?raw';
 import job from './job.yaml?raw';
 import livenessExec from './liveness-exec.yaml?raw';
-import metricsServer from './metrics-server.yaml?raw';
 import loadBalancer from './load-balancer.yaml?raw';
+import metricsServer from './metrics-server.yaml?raw';
 import networkPolicy from './network-policy.yaml?raw';
 import nginxDeployment from './nginx-deployment.yaml?raw';
 import nodeAffinity from './node-affinity.yaml?raw';
@@ -90,8 +90,8 @@ export const EXAMPLES: readonly Example[] = [
       { label: phrase('2. app and autoscaler'), text: autoscaler },
     ],
     page: 'tasks/run-application/horizontal-pod-autoscale-walkthrough/',
-},
-{
+  },
+  {
     id: 'load-balancer',
     title: phrase('A public address'),
     description: phrase('In a cloud the Service gets a load balancer; anywhere else its address stays pending.'),

@@ -52,10 +52,14 @@ const section = (title: string, lines: readonly string[]): string =>
   lines.length === 0 ? '' : `\n${title}:\n${lines.map((line) => `  ${line.trimEnd()}\n`).join('')}`;
 
 const flagLines = (command: string): string[] =>
-  flagsOf(command).map(({ name, short, type, fallback }) => `${short ? `-${short},` : '   '} --${name}=${fallback || { b: 'false', l: '[]', s: "''", i: 'N', d: '0s' }[type]}`);
+  flagsOf(command).map(
+    ({ name, short, type, fallback }) =>
+      `${short ? `-${short},` : '   '} --${name}=${fallback || { b: 'false', l: '[]', s: "''", i: 'N', d: '0s' }[type]}`,
+  );
 
 /** `kubectl options`. */
-export const globalHelp = (): string => section('The following options can be passed to any command', flagLines('')).trimStart();
+export const globalHelp = (): string =>
+  section('The following options can be passed to any command', flagLines('')).trimStart();
 
 /** `--help`: the real commands and flags, in fewer words. */
 export function helpOf(command: string): string {
@@ -76,7 +80,9 @@ const MEANT: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'd
 
 /** With the commands that are spelt nearly so. Source: spf13/cobra command.go (SuggestionsFor) */
 export function unknownCommand(word: string): Failure {
-  const near = commandsUnder('').filter((name) => distance(word.toLowerCase(), name) <= 2 || name.startsWith(word) || MEANT[word] === name);
+  const near = commandsUnder('').filter(
+    (name) => distance(word.toLowerCase(), name) <= 2 || name.startsWith(word) || MEANT[word] === name,
+  );
   const advice = near.length === 0 ? '' : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join('')}`;
   return new Failure(`error: unknown command ${JSON.stringify(word)} for "kubectl"${advice}`);
 }

@@ -1,11 +1,10 @@
-import { userIn } from '../../laptop/credentials.ts';
 import { decodeBase64 } from '../../api/base64.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import { userIn } from '../../laptop/credentials.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Identity, type Invocation, type Run, readFile } from '../../laptop/program.ts';
 import { wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
-
 
 interface Named {
   readonly name: string;
@@ -44,7 +43,10 @@ export interface Access {
 
 export function pathOf(invocation: Invocation, flags: Flags): string {
   const { env } = invocation;
-  return absolute(invocation, flags.text('kubeconfig') || env.KUBECONFIG?.split(':').find(Boolean) || `${env.HOME ?? ''}/.kube/config`);
+  return absolute(
+    invocation,
+    flags.text('kubeconfig') || env.KUBECONFIG?.split(':').find(Boolean) || `${env.HOME ?? ''}/.kube/config`,
+  );
 }
 
 /** Of several files in `KUBECONFIG` the first one that says something counts. */
@@ -112,5 +114,3 @@ function asOf(flags: Flags): Pick<Identity, 'impersonate'> {
     throw wrong('requesting groups or user-extra for impersonation without impersonating a user');
   return user === '' ? {} : { impersonate: { user, ...(groups.length > 0 && { groups }) } };
 }
-
-

@@ -1,12 +1,12 @@
-import { logExchange, logStart } from './verbose.ts';
-import { isApiServer, SERVER } from '../../laptop/credentials.ts';
 import type { Status } from '../../api/generated/types.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import type { Answer, Call } from '../../client/messages.ts';
+import { isApiServer, SERVER } from '../../laptop/credentials.ts';
 import { type Identity, type Invocation, type Run, request } from '../../laptop/program.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
 import { type Access, accessOf } from './kubeconfig.ts';
+import { logExchange, logStart } from './verbose.ts';
 
 /** One command of kubectl at work: what was typed, and its way to the server. */
 export class Kubectl {

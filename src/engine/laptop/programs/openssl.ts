@@ -20,7 +20,9 @@ export function* openssl(invocation: Invocation): Run {
   }
   if (verb === 'genrsa' || verb === 'genpkey') return yield* put(option('-out'), KEY);
   if (verb !== 'req' && verb !== 'x509')
-    return fail('openssl: there is no cryptography here; genrsa, req and x509 make stand-ins that only name a subject.');
+    return fail(
+      'openssl: there is no cryptography here; genrsa, req and x509 make stand-ins that only name a subject.',
+    );
   const file = option('-in') ?? option('-key');
   const text = file === undefined ? (invocation.input ?? '') : yield* readFile(absolute(invocation, file));
   if (text === undefined) return fail(`Could not open file or uri for loading from ${file}`);

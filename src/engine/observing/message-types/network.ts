@@ -6,7 +6,11 @@ const OUTCOMES = { answered: 'done', refused: 'refused', timeout: 'no-answer' } 
 
 /** To a machine's packet filter and routes, and over the network of pods. */
 export const NETWORK: MessageTypes = {
-  ...calls(['iptablesRestore'], { traffic: 'packet-filter', label: ({ body }) => ('isNft' in body ? 'nft -f' : 'iptables-restore'), carries: always }),
+  ...calls(['iptablesRestore'], {
+    traffic: 'packet-filter',
+    label: ({ body }) => ('isNft' in body ? 'nft -f' : 'iptables-restore'),
+    carries: always,
+  }),
   iptablesRestored: { traffic: 'packet-filter', label: () => 'ok' },
   ...calls(['replaceRoutes'], { traffic: 'packet-filter', label: () => 'ip route replace' }),
   ...calls(['connect'], { traffic: 'packet-filter' }),

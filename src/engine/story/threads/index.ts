@@ -1,7 +1,7 @@
 import { AUTOSCALERS } from './autoscalers.ts';
+import { CLOUD } from './cloud.ts';
 import { JOBS } from './jobs.ts';
 import { MILESTONES } from './milestones.ts';
-import { CLOUD } from './cloud.ts';
 import { ROLLOUTS } from './rollouts.ts';
 import { STATEFUL_SETS } from './statefulsets.ts';
 import type { Thread } from './thread.ts';

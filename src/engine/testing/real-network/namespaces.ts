@@ -105,9 +105,10 @@ export class Namespaces {
 
   private restore(node: string, cluster: SimulatedCluster): void {
     execute('ip', ['netns', 'exec', this.prefix + node, 'iptables-restore'], cluster.iptablesSave(node));
- const rules = cluster.rules(node);
- // nft reads a pipe, but not the socket that Node gives it.
- if (rules?.mode === 'nftables') execute('ip', ['netns', 'exec', this.prefix + node, 'sh', '-c', 'cat | nft -f -'], rules.text);
+    const rules = cluster.rules(node);
+    // nft reads a pipe, but not the socket that Node gives it.
+    if (rules?.mode === 'nftables')
+      execute('ip', ['netns', 'exec', this.prefix + node, 'sh', '-c', 'cat | nft -f -'], rules.text);
   }
 
   /** The rules as the kernel of this computer gives them back, without the lines with date and version. */
@@ -162,7 +163,10 @@ const ask = (left) => {
 ask(Number(times));`;
 
 export const linesOf = (rules: string): string[] =>
-  rules.replace(/\[\d+:\d+\]/g, '').split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+  rules
+    .replace(/\[\d+:\d+\]/g, '')
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'));
 
 export const addressOf = (status: Node['status']): string =>
   status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';

@@ -1,7 +1,7 @@
-import { whoAnswers } from '../who-answers.ts';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
+import { whoAnswers } from '../who-answers.ts';
 import { addressOf, linesOf, Namespaces, whyNot } from './namespaces.ts';
 
 /** Three web servers and a client on two workers, and Services of many kinds in front of them. */
@@ -53,46 +53,46 @@ const CONNECTIONS = [
 ] as const;
 
 for (const [mode, missing] of ['iptables', 'nftables'].map((one) => [one, whyNot(one)]))
-describe.skipIf(missing !== undefined)(
-  `${mode}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
-  () => {
-    let cluster: SimulatedCluster;
-    let real: Namespaces;
+  describe.skipIf(missing !== undefined)(
+    `${mode}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
+    () => {
+      let cluster: SimulatedCluster;
+      let real: Namespaces;
 
-    beforeAll(async () => {
-      cluster = createCluster({ workers: 2, seed: 1, proxyConfig: { mode } });
-      cluster.apply(APP);
-      cluster.advance(30_000);
-      real = new Namespaces(cluster);
-      await Promise.all(SERVERS.map((name) => real.listen(name)));
-    }, 120_000);
+      beforeAll(async () => {
+        cluster = createCluster({ workers: 2, seed: 1, proxyConfig: { mode } });
+        cluster.apply(APP);
+        cluster.advance(30_000);
+        real = new Namespaces(cluster);
+        await Promise.all(SERVERS.map((name) => real.listen(name)));
+      }, 120_000);
 
-    afterAll(() => real?.close());
+      afterAll(() => real?.close());
 
-    it.each(['kind-control-plane', 'kind-worker', 'kind-worker2'])(
-      'the kernel takes the rules of %s, and gives back the same',
-      (node) => {
-        expect(real.rulesOf(node)).toEqual(linesOf(cluster.iptablesSave(node)));
-      },
-    );
+      it.each(['kind-control-plane', 'kind-worker', 'kind-worker2'])(
+        'the kernel takes the rules of %s, and gives back the same',
+        (node) => {
+          expect(real.rulesOf(node)).toEqual(linesOf(cluster.iptablesSave(node)));
+        },
+      );
 
-    it.each(CONNECTIONS)('%s asks %s, %i times', { timeout: 60_000 }, (from, to, times) => {
-      const [host = '', port] = to.split(':');
-      const node = cluster.get('Node', '', host) as Node | undefined;
-      const address = node === undefined ? host : addressOf(node.status);
-      const there = real.ask(from, address, Number(port), times);
-      const here = whoAnswers(cluster, from, `${address}:${port}`, times);
-      if (to.startsWith('10.96.1.2')) {
-        // Who it is was drawn by each on its own.
-        expect([Object.keys(there).length, Object.keys(here).length]).toEqual([1, 1]);
-        return;
-      }
-      expect(Object.keys(here).sort()).toEqual(Object.keys(there).sort());
-      // Five standard deviations between two draws.
-      const total = Object.values(here).reduce((sum, count) => sum + count, 0);
-      expect(total).toBe(times);
-      for (const [answer, count] of Object.entries(there))
-        expect(Math.abs(count - (here[answer] ?? 0)), answer).toBeLessThanOrEqual(5 * Math.sqrt(times / 2));
-    });
-  },
-);
+      it.each(CONNECTIONS)('%s asks %s, %i times', { timeout: 60_000 }, (from, to, times) => {
+        const [host = '', port] = to.split(':');
+        const node = cluster.get('Node', '', host) as Node | undefined;
+        const address = node === undefined ? host : addressOf(node.status);
+        const there = real.ask(from, address, Number(port), times);
+        const here = whoAnswers(cluster, from, `${address}:${port}`, times);
+        if (to.startsWith('10.96.1.2')) {
+          // Who it is was drawn by each on its own.
+          expect([Object.keys(there).length, Object.keys(here).length]).toEqual([1, 1]);
+          return;
+        }
+        expect(Object.keys(here).sort()).toEqual(Object.keys(there).sort());
+        // Five standard deviations between two draws.
+        const total = Object.values(here).reduce((sum, count) => sum + count, 0);
+        expect(total).toBe(times);
+        for (const [answer, count] of Object.entries(there))
+          expect(Math.abs(count - (here[answer] ?? 0)), answer).toBeLessThanOrEqual(5 * Math.sqrt(times / 2));
+      });
+    },
+  );

@@ -1,5 +1,3 @@
-import { StorageRules } from './storage-rules.ts';
-import { Packets } from './packets.ts';
 import type { EtcdState } from '../../etcd/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -10,6 +8,8 @@ import { EtcdCalls } from './etcd-calls.ts';
 import { History } from './history.ts';
 import { Nodes } from './nodes.ts';
 import { Objects } from './objects.ts';
+import { Packets } from './packets.ts';
+import { StorageRules } from './storage-rules.ts';
 import { fail } from './violation.ts';
 import { Watches } from './watches.ts';
 
@@ -37,8 +37,11 @@ export class Checker {
     this.time = cluster.now;
     this.since = cluster.now;
     const objects = new Objects(cluster);
-const storage = new StorageRules();
-    this.history = new History(kernel, (event) => { objects.committed(event, cluster.now); storage.committed(event); });
+    const storage = new StorageRules();
+    this.history = new History(kernel, (event) => {
+      objects.committed(event, cluster.now);
+      storage.committed(event);
+    });
     this.looks = looksOf(
       new EtcdCalls(this.history),
       new ApiCalls(this.history),
@@ -52,7 +55,7 @@ const storage = new StorageRules();
     kernel.tap = (message) => {
       tap?.(message);
       this.check(message);
-packets.check(message);
+      packets.check(message);
     };
   }
 

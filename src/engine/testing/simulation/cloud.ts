@@ -9,22 +9,38 @@ export function* wrongInCloud(cluster: SimulatedCluster): Generator<string> {
   if (state === undefined) return;
   const { instances, routes, balancers } = view(state);
   const nodes = cluster.list('Node') as Node[];
-  yield* unequal('machines', instances.map(({ name }) => name).filter((name) => !name.includes('etcd')), nodes.map(({ metadata }) => metadata.name));
-  yield* unequal('routes', routes.map(({ name, machine }) => `${name} ${machine}`), nodes.map(({ spec, metadata }) => `${spec.podCIDR} ${metadata.name}`));
+  yield* unequal(
+    'machines',
+    instances.map(({ name }) => name).filter((name) => !name.includes('etcd')),
+    nodes.map(({ metadata }) => metadata.name),
+  );
+  yield* unequal(
+    'routes',
+    routes.map(({ name, machine }) => `${name} ${machine}`),
+    nodes.map(({ spec, metadata }) => `${spec.podCIDR} ${metadata.name}`),
+  );
   for (const { spec, metadata } of nodes) {
     if (spec.providerID === undefined) yield `Node ${metadata.name} has no providerID`;
-    for (const { key } of spec.taints ?? []) if (/cloudprovider|network-unavailable/.test(key)) yield `Node ${metadata.name} has the taint ${key}`;
+    for (const { key } of spec.taints ?? [])
+      if (/cloudprovider|network-unavailable/.test(key)) yield `Node ${metadata.name} has the taint ${key}`;
   }
   const services = cluster.list('Service') as Service[];
   const wanted = services.filter(({ spec, metadata }) => spec?.type === 'LoadBalancer' || metadata.finalizers?.length);
   yield* unequal(
     'load balancers',
     balancers.map(({ service, address }) => `${service} ${address}`),
-    wanted.map(({ metadata, status }) => `${metadata.namespace}/${metadata.name} ${status?.loadBalancer?.ingress?.[0]?.ip}`),
+    wanted.map(
+      ({ metadata, status }) => `${metadata.namespace}/${metadata.name} ${status?.loadBalancer?.ingress?.[0]?.ip}`,
+    ),
   );
   for (const { metadata } of services) if (metadata.deletionTimestamp) yield `Service ${metadata.name} is Terminating`;
   const workers = nodes.map(({ metadata }) => `${metadata.name} healthy`).filter((name) => name.includes('worker'));
-  for (const { backends } of balancers) yield* unequal('backends', backends.map(({ machine, health }) => `${machine} ${health}`), workers);
+  for (const { backends } of balancers)
+    yield* unequal(
+      'backends',
+      backends.map(({ machine, health }) => `${machine} ${health}`),
+      workers,
+    );
 }
 
 function* unequal(what: string, has: string[], wanted: string[]): Generator<string> {

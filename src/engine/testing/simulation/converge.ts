@@ -1,11 +1,11 @@
-import { giveUpHopeless } from './storage-acts.ts';
-import { wrongInStorage } from './storage-rules.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Act } from './acts.ts';
 import { wrongInCloud } from './cloud.ts';
 import { wrongMembers } from './members.ts';
 import { deleteForgotten } from './orphans.ts';
 import { unmet, wrongAtRest } from './rest.ts';
+import { giveUpHopeless } from './storage-acts.ts';
+import { wrongInStorage } from './storage-rules.ts';
 import { freeStopped, uncordonAll } from './workload.ts';
 import { unmetWorkloads } from './workload-rules.ts';
 
@@ -32,7 +32,9 @@ export function converge(
     if (wrong === undefined && isCalm) return undefined;
     if (wrong !== undefined && cluster.now - healedAt >= CONVERGES_WITHIN_MS) return wrong;
     isCalm = wrong === undefined;
-    const help: Act[] = isCalm ? [] : [...uncordonAll(cluster), ...freeStopped(cluster), ...giveUpHopeless(cluster), { do: 'tend' }];
+    const help: Act[] = isCalm
+      ? []
+      : [...uncordonAll(cluster), ...freeStopped(cluster), ...giveUpHopeless(cluster), { do: 'tend' }];
     const isLong = cluster.now - healedAt >= PATIENCE_MS;
     for (const act of isLong ? [...help, ...deleteForgotten(cluster)] : help) perform(act);
     wait(isCalm ? CALM_MS : LOOK_EVERY_MS);
@@ -44,6 +46,6 @@ function* wrongNow(cluster: SimulatedCluster): Generator<string> {
   yield* unmet(cluster);
   yield* unmetWorkloads(cluster);
   yield* wrongInCloud(cluster);
-yield* wrongInStorage(cluster);
+  yield* wrongInStorage(cluster);
   yield* wrongAtRest(cluster);
 }

@@ -21,7 +21,8 @@ export class Packets {
   }
 
   check({ body, to, dueAt }: Message): void {
-    if (body.type === 'iptablesRestore' && this.cluster.kernel.processes.has(to)) this.written(hostOf(to), body as IptablesRestore, dueAt);
+    if (body.type === 'iptablesRestore' && this.cluster.kernel.processes.has(to))
+      this.written(hostOf(to), body as IptablesRestore, dueAt);
     if (dueAt - this.lookedAt < LOOK_EVERY_MS) return;
     const { lookedAt } = this;
     this.lookedAt = dueAt;

@@ -1,4 +1,3 @@
-import { withStorage } from './storage-acts.ts';
 import type { ClusterOptions } from '../../door.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../faults/catalogue.ts';
 import { hostOf } from '../../kernel/types.ts';
@@ -7,6 +6,7 @@ import type { Act } from './acts.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
 import { randomBalancing, randomUsers } from './requests.ts';
+import { withStorage } from './storage-acts.ts';
 import { randomChange, randomUse } from './workload.ts';
 import { withWorkloads } from './workload-acts.ts';
 
@@ -85,7 +85,11 @@ export function planOf(seed: number, profile: Profile, minutes: number): Plan {
     else if (parts.members.length < 2 || dice.chance(0.5)) acts.push({ do: 'heal' });
     else acts.push({ do: 'moveLeader', member: dice.pick(parts.members), to: hostOf(dice.pick(parts.members)) });
   }
-  return { seed, options, acts: withWorkloads(withStorage(acts, seed, parts.workers), new Dice(seed, 'workloads'), isCloud) };
+  return {
+    seed,
+    options,
+    acts: withWorkloads(withStorage(acts, seed, parts.workers), new Dice(seed, 'workloads'), isCloud),
+  };
 }
 
 /** What there is to break in a cluster of these options, and on machines that may be there later. */

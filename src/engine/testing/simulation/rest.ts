@@ -1,6 +1,5 @@
-import { customResources } from '../../kinds/custom/resources.ts';
-import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type {
+  CustomResourceDefinition,
   DaemonSet,
   Deployment,
   EndpointSlice,
@@ -17,6 +16,7 @@ import { objectKey } from '../../client/informer.ts';
 import type { ClientState } from '../../client/state.ts';
 import type { EtcdState } from '../../etcd/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
+import { customResources } from '../../kinds/custom/resources.ts';
 import { kindOf } from '../../kinds/index.ts';
 import type { ContainerdState } from '../../runtime/state.ts';
 import { orphans } from './orphans.ts';
@@ -158,7 +158,7 @@ function* strayContainers(cluster: SimulatedCluster, pods: readonly Pod[]): Gene
 
 /** What informers hold is what etcd has. */
 function* staleCopies(cluster: SimulatedCluster): Generator<string> {
-const custom = customResources(cluster.list('CustomResourceDefinition') as CustomResourceDefinition[]);
+  const custom = customResources(cluster.list('CustomResourceDefinition') as CustomResourceDefinition[]);
   const store = cluster.store();
   for (const { address, state } of cluster.kernel.processes.values()) {
     const { informers = {} } = clientOf(state) ?? {};

@@ -35,12 +35,17 @@ const rival: Use = (dice, serial, [node = 'kind-control-plane']) => {
   const value = dice.int(1, 4);
   const name = `rank-${value}`;
   const containers = [{ name: 'main', image: 'nginx:1.27' }];
-const labels = { role: RIVAL };
-const apart = { labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' };
-const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } };
+  const labels = { role: RIVAL };
+  const apart = { labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' };
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } };
   return submit(
     { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name }, value },
-    { apiVersion: 'v1', kind: 'Pod', metadata: { name: `${RIVAL}-${serial}`, labels }, spec: { ...on(node), priorityClassName: name, affinity, containers } },
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: `${RIVAL}-${serial}`, labels },
+      spec: { ...on(node), priorityClassName: name, affinity, containers },
+    },
   );
 };
 
@@ -54,8 +59,17 @@ const note: Use = (_dice, serial) => {
 };
 
 const USES: readonly Use[] = [
-  keeper, keeper, rival, rival, rival, note,
-  (_dice, serial) => submit(...['a', 'b'].map((name) => claim(`${name}-${serial}`, { storageClassName: '' })), volume(`shelf-${serial}`, '1Gi')),
+  keeper,
+  keeper,
+  rival,
+  rival,
+  rival,
+  note,
+  (_dice, serial) =>
+    submit(
+      ...['a', 'b'].map((name) => claim(`${name}-${serial}`, { storageClassName: '' })),
+      volume(`shelf-${serial}`, '1Gi'),
+    ),
   (dice) => remove(`${HOME}/persistentvolumeclaims${dice.chance(0.3) ? '' : `/data-${dice.int(0, 1)}`}`),
   () => remove(`/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${NOTES}`),
 ];
@@ -69,8 +83,13 @@ export function giveUpHopeless(cluster: SimulatedCluster): Act[] {
   const lacksClaim = (pod: Pod): boolean =>
     pod.metadata.name.startsWith('keeper') &&
     claimKeysOf(pod).some((key) => {
-      const found = cluster.get('PersistentVolumeClaim', 'default', key.slice('default/'.length)) as PersistentVolumeClaim | undefined;
+      const found = cluster.get('PersistentVolumeClaim', 'default', key.slice('default/'.length)) as
+        | PersistentVolumeClaim
+        | undefined;
       return !found || found.metadata.deletionTimestamp !== undefined;
     });
-  return [...rivals.filter(isOutranked), ...pods.filter(lacksClaim)].map((pod) => ({ do: 'request', call: deleting(pod) }));
+  return [...rivals.filter(isOutranked), ...pods.filter(lacksClaim)].map((pod) => ({
+    do: 'request',
+    call: deleting(pod),
+  }));
 }

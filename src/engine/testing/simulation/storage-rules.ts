@@ -1,4 +1,11 @@
-import type { CustomResourceDefinition, Event, PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachment } from '../../api/generated/types.ts';
+import type {
+  CustomResourceDefinition,
+  Event,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  VolumeAttachment,
+} from '../../api/generated/types.ts';
 import { claimKeyOf, claimKeysOf, volumesFor } from '../../api/volume-matching.ts';
 import type { EtcdEvent } from '../../etcd/messages.ts';
 import type { SimulatedCluster } from '../../index.ts';
@@ -39,17 +46,21 @@ export function* wrongInStorage(cluster: SimulatedCluster): Generator<string> {
   for (const claim of claims) {
     const key = `${claim.metadata.namespace}/${claim.metadata.name}`;
     if (claim.metadata.deletionTimestamp && users(key).length === 0) yield `the unused claim ${key} is Terminating`;
-    if (claim.status?.phase !== 'Bound' && volumesFor(claim, volumes).length > 0) yield `the claim ${key} has not got a volume that fits`;
+    if (claim.status?.phase !== 'Bound' && volumesFor(claim, volumes).length > 0)
+      yield `the claim ${key} has not got a volume that fits`;
   }
   for (const { metadata, spec, status } of volumes) {
     const isClaimed = claims.some((claim) => claim.spec.volumeName === metadata.name);
     if (isClaimed !== (status?.phase === 'Bound')) yield `the volume ${metadata.name} is ${status?.phase}`;
-    if (!isClaimed && spec.persistentVolumeReclaimPolicy === 'Delete') yield `the volume ${metadata.name} is not deleted`;
+    if (!isClaimed && spec.persistentVolumeReclaimPolicy === 'Delete')
+      yield `the volume ${metadata.name} is not deleted`;
   }
   for (const { spec } of cluster.list('VolumeAttachment') as VolumeAttachment[]) {
     const volume = volumes.find(({ metadata }) => metadata.name === spec.source.persistentVolumeName);
-    if (!volume || !users(claimKeyOf(volume)).some((pod) => pod.spec.nodeName === spec.nodeName)) yield `${spec.nodeName} has a disk that no pod there needs`;
+    if (!volume || !users(claimKeyOf(volume)).some((pod) => pod.spec.nodeName === spec.nodeName))
+      yield `${spec.nodeName} has a disk that no pod there needs`;
   }
   for (const definition of cluster.list('CustomResourceDefinition') as CustomResourceDefinition[])
-    if (definition.metadata.deletionTimestamp || !isEstablished(definition)) yield `${definition.metadata.name} is not served`;
+    if (definition.metadata.deletionTimestamp || !isEstablished(definition))
+      yield `${definition.metadata.name} is not served`;
 }

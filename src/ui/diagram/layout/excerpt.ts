@@ -42,7 +42,7 @@ export function excerpt(structure: Structure, view: Size, parts: ReadonlySet<str
   const cards: Record<string, Rect> = Object.fromEntries(planes.ids.map((id, i) => [id, place('planes', planes, i)]));
   if (parts.has('kubectl')) cards.kubectl = clientRect(rows, measures);
   if (parts.has('users')) cards.users = across('users');
-if (cast.hasCloud) cards[CLOUD] = across(CLOUD);
+  if (cast.hasCloud) cards[CLOUD] = across(CLOUD);
   if (more > 0) cards['more-nodes'] = across('under');
   const servers = structure.apiservers.map((host) => `apiserver@${host}`);
   const server = [...parts].find((part) => servers.includes(part)) ?? servers[0]!;
@@ -78,7 +78,10 @@ interface Group {
   readonly columns: readonly Column[];
 }
 
-type Cast = Readonly<Record<'planes' | 'nodes' | 'services', Group>> & { readonly more: number; readonly hasCloud: boolean };
+type Cast = Readonly<Record<'planes' | 'nodes' | 'services', Group>> & {
+  readonly more: number;
+  readonly hasCloud: boolean;
+};
 
 function castOf(structure: Structure, parts: ReadonlySet<string>, { x, width }: Column, { gap }: Measures): Cast {
   const planes = ['etcd', 'scheduler', 'controller-manager', 'cloud'].filter((id) => parts.has(id));
@@ -99,8 +102,8 @@ function castOf(structure: Structure, parts: ReadonlySet<string>, { x, width }: 
     ),
     services: group(services, Math.max(1, services.length)),
     more: concerned.length - shown.length,
-hasCloud: structure.hasCloud && [CLOUD, 'cloud', 'users'].some((id) => parts.has(id)),
-};
+    hasCloud: structure.hasCloud && [CLOUD, 'cloud', 'users'].some((id) => parts.has(id)),
+  };
 }
 
 function rowsOf(
@@ -125,8 +128,8 @@ function rowsOf(
     ...each(nodes, (i) => [{ id: `nodes ${i}`, least: 64, wanted, most: 190 }, fixed(`under nodes ${i}`, nodeGap)]),
     elastic('under', gutters.closed),
     ...each(services, (i) => [fixed(`services ${i}`, service)]),
-...(hasCloud ? cloudRows(measures) : parts.has('users') ? [elastic('last', gutters.closed)] : []),
-...(parts.has('users') ? [fixed('users', users)] : []),
+    ...(hasCloud ? cloudRows(measures) : parts.has('users') ? [elastic('last', gutters.closed)] : []),
+    ...(parts.has('users') ? [fixed('users', users)] : []),
     elastic('bottom', { least: top, wanted: 28, most: 72 }),
   ];
 }

@@ -18,12 +18,16 @@ const isSystem = ({ name }: PortView): number => Number(/^(kube-system\/|default
 
 /** A card for each port of each Service, the user's own first. */
 export function ByService({ ports, counts, find }: ByServiceProps): ReactNode {
-  const shown = ports.filter(({ name, lines }) => found([name, ...lines], find).length > 0).sort((a, b) => isSystem(a) - isSystem(b));
+  const shown = ports
+    .filter(({ name, lines }) => found([name, ...lines], find).length > 0)
+    .sort((a, b) => isSystem(a) - isSystem(b));
   return (
     <>
       <p className={panel.none}>{shown.length === 0 ? TEXT.noMatch : TEXT.intro}</p>
       <ul className={styles.services}>
-        {shown.slice(0, MOST_SHOWN).map((port) => <Port key={`${port.name} ${port.protocol}`} port={port} counts={counts} />)}
+        {shown.slice(0, MOST_SHOWN).map((port) => (
+          <Port key={`${port.name} ${port.protocol}`} port={port} counts={counts} />
+        ))}
       </ul>
       {shown.length > MOST_SHOWN && <p className={panel.none}>{TEXT.andMore(shown.length - MOST_SHOWN)}</p>}
       <p className={panel.none}>{TEXT.userspace}</p>
@@ -41,9 +45,13 @@ function Port({ port, counts }: PortProps): ReactNode {
   return (
     <li className={styles.service}>
       <h3 className={styles.name}>
-        <button type="button" onClick={() => selectObject(`Service/${name.replace(/:.*$/, '')}`)}>{name}</button>
+        <button type="button" onClick={() => selectObject(`Service/${name.replace(/:.*$/, '')}`)}>
+          {name}
+        </button>
       </h3>
-      {ways.map((way) => <Way key={way.addresses.join()} way={way} port={port} counts={counts} />)}
+      {ways.map((way) => (
+        <Way key={way.addresses.join()} way={way} port={port} counts={counts} />
+      ))}
       <details className={styles.lines}>
         <summary>{TEXT.showLines(lines.length)}</summary>
         <Lines lines={lines} counts={counts} />
@@ -52,13 +60,18 @@ function Port({ port, counts }: PortProps): ReactNode {
   );
 }
 
-function Way({ way: { addresses, nodePort, endpoints }, port, counts }: PortProps & { readonly way: WayIn }): ReactNode {
+function Way({
+  way: { addresses, nodePort, endpoints },
+  port,
+  counts,
+}: PortProps & { readonly way: WayIn }): ReactNode {
   const most = Math.max(1, ...endpoints.map(({ line }) => counts[line] ?? 0));
   const stopped = port.hasEndpoints ? TEXT.dropped : TEXT.refused;
   return (
     <>
       <p className={styles.entry}>
-        {TEXT.connectionsTo(port.protocol, addresses, nodePort)} {endpoints.length === 0 ? stopped : TEXT.goTo(endpoints.length, port.isSticky)}
+        {TEXT.connectionsTo(port.protocol, addresses, nodePort)}{' '}
+        {endpoints.length === 0 ? stopped : TEXT.goTo(endpoints.length, port.isSticky)}
       </p>
       <ul className={styles.backends}>
         {endpoints.map(({ address, line }) => (

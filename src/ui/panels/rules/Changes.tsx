@@ -25,7 +25,8 @@ export function LastSync({ node, find }: { readonly node: string; readonly find:
   return (
     <>
       <p className={panel.none}>
-        {TEXT.synced(Math.max(0, Math.round((now - at) / 1000)), services)} {isCut ? TEXT.firstOnly : added.length + removed.length === 0 && TEXT.unchanged}
+        {TEXT.synced(Math.max(0, Math.round((now - at) / 1000)), services)}{' '}
+        {isCut ? TEXT.firstOnly : added.length + removed.length === 0 && TEXT.unchanged}
       </p>
       <Side title={TEXT.added} lines={found(added, find)} />
       <Side title={TEXT.removed} lines={found(removed, find)} />
@@ -63,7 +64,9 @@ function Side({ title, lines }: { readonly title: string; readonly lines: readon
   if (lines.length === 0) return null;
   return (
     <>
-      <h3 className={styles.side}>{title} ({lines.length})</h3>
+      <h3 className={styles.side}>
+        {title} ({lines.length})
+      </h3>
       <Lines lines={lines} />
     </>
   );

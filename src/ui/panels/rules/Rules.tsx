@@ -22,7 +22,9 @@ type How = keyof typeof TEXT.views;
 
 /** The first of the wanted ones that this cluster has, or else a worker. */
 const chooseNode = (nodes: readonly string[], ...wanted: (string | undefined)[]): string | undefined =>
-  wanted.find((name) => name !== undefined && nodes.includes(name)) ?? nodes.find((name) => !name.includes('control-plane')) ?? nodes[0];
+  wanted.find((name) => name !== undefined && nodes.includes(name)) ??
+  nodes.find((name) => !name.includes('control-plane')) ??
+  nodes[0];
 
 /** Packet filter rules and routes of one node. */
 export function Rules(): ReactNode {
@@ -41,15 +43,27 @@ export function Rules(): ReactNode {
         <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={setChosen} />
         <select aria-label={TEXT.view} value={how} onChange={(event) => setHow(event.target.value as How)}>
           {Object.entries(TEXT.views).map(([value, name]) => (
-            <option key={value} value={value}>{name}</option>
+            <option key={value} value={value}>
+              {name}
+            </option>
           ))}
         </select>
         {how === 'difference' && <NodeSelect label={TEXT.otherNode} nodes={others} node={other} onNode={setCompared} />}
-        <input type="search" aria-label={TEXT.find} placeholder={TEXT.findHint} value={find} onChange={(event) => setFind(event.target.value)} />
+        <input
+          type="search"
+          aria-label={TEXT.find}
+          placeholder={TEXT.findHint}
+          value={find}
+          onChange={(event) => setFind(event.target.value)}
+        />
       </form>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard. */}
       <section className={panel.scroll} tabIndex={0} aria-label={TEXT.views[how]}>
-        {node === undefined ? <p className={panel.none}>{TEXT.noNodes}</p> : <OfNode key={node} node={node} other={other} how={how} find={find} />}
+        {node === undefined ? (
+          <p className={panel.none}>{TEXT.noNodes}</p>
+        ) : (
+          <OfNode key={node} node={node} other={other} how={how} find={find} />
+        )}
       </section>
     </div>
   );
@@ -66,7 +80,9 @@ function NodeSelect({ label, nodes, node, onNode }: NodeSelectProps): ReactNode 
   if (node === undefined) return null;
   return (
     <select aria-label={label} value={node} onChange={(event) => onNode(event.target.value)}>
-      {nodes.map((name) => <option key={name}>{name}</option>)}
+      {nodes.map((name) => (
+        <option key={name}>{name}</option>
+      ))}
     </select>
   );
 }
@@ -92,13 +108,27 @@ function OfNode({ node, other, how, find }: OfNodeProps): ReactNode {
       return rules.ports.length === 0 ? say(TEXT.none) : <ByService ports={rules.ports} counts={counts} find={find} />;
     case 'text': {
       const lines = found(rules.text.trimEnd().split('\n'), find);
-      return <>{say(lines.length === 0 ? TEXT.noMatch : TEXT.printed[rules.mode])}<Lines lines={lines} counts={rules.mode === 'iptables' ? counts : undefined} /></>;
+      return (
+        <>
+          {say(lines.length === 0 ? TEXT.noMatch : TEXT.printed[rules.mode])}
+          <Lines lines={lines} counts={rules.mode === 'iptables' ? counts : undefined} />
+        </>
+      );
     }
     case 'sync':
       return <LastSync node={node} find={find} />;
     case 'difference':
-      return other === undefined ? say(TEXT.noOther) : <Difference node={node} rules={rules} other={other} find={find} />;
+      return other === undefined ? (
+        say(TEXT.noOther)
+      ) : (
+        <Difference node={node} rules={rules} other={other} find={find} />
+      );
     case 'routes':
-      return <>{say(hasCloud ? TEXT.cloudRoutes : rules.routes.length === 0 ? TEXT.noRoutes : TEXT.routesIntro)}<Lines lines={found(rules.routes, find)} /></>;
+      return (
+        <>
+          {say(hasCloud ? TEXT.cloudRoutes : rules.routes.length === 0 ? TEXT.noRoutes : TEXT.routesIntro)}
+          <Lines lines={found(rules.routes, find)} />
+        </>
+      );
   }
 }

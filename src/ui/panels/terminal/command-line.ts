@@ -102,7 +102,8 @@ export class CommandLine {
   }
 
   private send(text: string): void {
-    for (const line of text.split('\n').slice(-101, -1)) if (line.trim() !== '' && history.at(-1) !== line) history.push(line);
+    for (const line of text.split('\n').slice(-101, -1))
+      if (line.trim() !== '' && history.at(-1) !== line) history.push(line);
     this.back = 0;
     type(text);
     this.set('');

@@ -1,6 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts';
-import { accessModesText, claimNameOf, classNameOf } from '../../../api/volumes.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
+import { accessModesText, claimNameOf, classNameOf } from '../../../api/volumes.ts';
 import type { Run } from '../../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { labelText } from '../print/table.ts';
@@ -38,7 +38,9 @@ function nodeAffinity(sheet: Sheet, { spec }: PersistentVolume): void {
   sheet.field('Node Affinity', terms ? '' : '<none>');
   if (terms) sheet.field('Required Terms', '', 1);
   for (const [i, { matchExpressions = [] }] of (terms ?? []).entries()) {
-    const [first = '<none>', ...more] = matchExpressions.map(({ key, operator, values }) => `${key} ${operator.toLowerCase()}${values ? ` [${values.join(', ')}]` : ''}`);
+    const [first = '<none>', ...more] = matchExpressions.map(
+      ({ key, operator, values }) => `${key} ${operator.toLowerCase()}${values ? ` [${values.join(', ')}]` : ''}`,
+    );
     sheet.field(`Term ${i}`, first, 2);
     for (const text of more) sheet.line(2, `\t${text}`);
   }

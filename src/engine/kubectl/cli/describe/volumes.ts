@@ -50,7 +50,8 @@ export function volumeSource(
   else if (csi)
     fields('CSI (a Container Storage Interface (CSI) volume source)', {
       Driver: csi.driver,
-      FSType: csi.fsType ?? '', ...('volumeHandle' in csi && { VolumeHandle: csi.volumeHandle }),
+      FSType: csi.fsType ?? '',
+      ...('volumeHandle' in csi && { VolumeHandle: csi.volumeHandle }),
       ReadOnly: csi.readOnly === true,
       VolumeAttributes: '<none>',
     });

@@ -20,10 +20,16 @@ type Form = (args: Args, input: Found, scope: Scope, value: unknown) => Iterable
 const own = <Value>(table: Readonly<Record<string, Value>>, name: string): Value | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined;
 const inside = ({ path }: Found, key: unknown, value: unknown): Found => ({ value, path: path && [...path, key] });
-const valuesOf = (filter: Filter, { value }: Found, scope: Scope): unknown[] => [...evaluate(filter, { value }, scope)].map((one) => one.value);
-const bound = (scope: Scope, name: unknown, value: unknown): Scope => ({ ...scope, variables: { ...scope.variables, [String(name)]: value } });
+const valuesOf = (filter: Filter, { value }: Found, scope: Scope): unknown[] =>
+  [...evaluate(filter, { value }, scope)].map((one) => one.value);
+const bound = (scope: Scope, name: unknown, value: unknown): Scope => ({
+  ...scope,
+  variables: { ...scope.variables, [String(name)]: value },
+});
 const pathsOf = (filter: Filter, { value }: Found, scope: Scope): Path[] =>
-  [...evaluate(filter, { value, path: [] }, scope)].map((one) => one.path ?? fail(`Invalid path expression with result ${named(one.value)}`));
+  [...evaluate(filter, { value, path: [] }, scope)].map(
+    (one) => one.path ?? fail(`Invalid path expression with result ${named(one.value)}`),
+  );
 
 /** Puts the definitions of functions in the place of their calls, and refuses those that do not exist. */
 export function resolve(filter: Filter, given: Readonly<Record<string, Filter | undefined>> = {}): Filter {
@@ -49,7 +55,9 @@ const plain = (name: string): Form =>
   function* (args, input, scope) {
     const lists = args.map((arg) => valuesOf(arg, input, scope));
     for (const values of combinations(lists))
-      yield { value: own(OPERATORS, name)?.(values[0], values[1]) ?? FUNCTIONS[name]?.(input.value, ...values) ?? null };
+      yield {
+        value: own(OPERATORS, name)?.(values[0], values[1]) ?? FUNCTIONS[name]?.(input.value, ...values) ?? null,
+      };
   };
 
 function* combinations([first, ...rest]: readonly unknown[][]): Iterable<unknown[]> {
@@ -68,7 +76,8 @@ const assignment = (sign: string): Form =>
   };
 
 /** `or` is decided by a left side that is true, `and` by one that is not. */
-const logic = (decides: boolean): Form =>
+const logic =
+  (decides: boolean): Form =>
   ([a, b], input, scope) =>
     valuesOf(a, input, scope)
       .flatMap((left) => (isTrue(left) === decides ? [left] : valuesOf(b, input, scope)))
@@ -120,8 +129,11 @@ const FORMS: Readonly<Record<string, Form>> = {
     for (const value of valuesOf(source, input, scope)) yield* evaluate(body, input, bound(scope, name, value));
   },
   '#reduce'([source, start, step], input, scope, name) {
-    const fold = (value: unknown, item: unknown): unknown => valuesOf(step, { value }, bound(scope, name, item)).at(-1) ?? null;
-    return valuesOf(start, input, scope).map((first) => ({ value: valuesOf(source, input, scope).reduce(fold, first) }));
+    const fold = (value: unknown, item: unknown): unknown =>
+      valuesOf(step, { value }, bound(scope, name, item)).at(-1) ?? null;
+    return valuesOf(start, input, scope).map((first) => ({
+      value: valuesOf(source, input, scope).reduce(fold, first),
+    }));
   },
   *'#try'([body, handler], input, scope) {
     try {

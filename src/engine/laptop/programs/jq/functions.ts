@@ -1,7 +1,20 @@
 import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
 import { parseJson } from '../../../api/json.ts';
 import { EPOCH_SECONDS, timeOf } from '../../../api/time.ts';
-import { add, compare, entriesOf, fail, index, isObject, isTrue, itemsOf, named, textOf, typeOf, withValue } from './values.ts';
+import {
+  add,
+  compare,
+  entriesOf,
+  fail,
+  index,
+  isObject,
+  isTrue,
+  itemsOf,
+  named,
+  textOf,
+  typeOf,
+  withValue,
+} from './values.ts';
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : fail(`${named(value)} is not a string`));
 const keysOf = (value: unknown): unknown[] => entriesOf(value).map(([key]) => key);
@@ -41,7 +54,8 @@ function grouped(list: unknown, keys: unknown): unknown[][] {
 /** Functions that make one value of their input and the values of their arguments. */
 export const FUNCTIONS: Readonly<Record<string, (input: unknown, ...args: unknown[]) => unknown>> = {
   '#object': (_, ...parts) => Object.fromEntries(parts.flatMap((key, i) => (i % 2 ? [] : [[text(key), parts[i + 1]]]))),
-  '#slice': (_, of, from, to) => of && (Array.isArray(of) ? of : text(of)).slice(Number(from), to === null ? undefined : Number(to)),
+  '#slice': (_, of, from, to) =>
+    of && (Array.isArray(of) ? of : text(of)).slice(Number(from), to === null ? undefined : Number(to)),
   '#string': (_, ...parts) => parts.map(textOf).join(''),
   '@base64': (input) => encodeBase64(textOf(input)),
   '@base64d': (input) => decodeBase64(textOf(input)),
@@ -56,7 +70,10 @@ export const FUNCTIONS: Readonly<Record<string, (input: unknown, ...args: unknow
   ascii_downcase: (input) => text(input).toLowerCase(),
   ascii_upcase: (input) => text(input).toUpperCase(),
   contains,
-  delpaths: (input, paths) => itemsOf(paths).sort(compare).reduceRight((whole, path) => withValue(whole, itemsOf(path), undefined) ?? null, input),
+  delpaths: (input, paths) =>
+    itemsOf(paths)
+      .sort(compare)
+      .reduceRight((whole, path) => withValue(whole, itemsOf(path), undefined) ?? null, input),
   endswith: (input, end) => text(input).endsWith(text(end)),
   error: (input, message = input) => fail(textOf(message)),
   flatten: (input, depth = 64) => itemsOf(input).flat(Number(depth)),
@@ -73,12 +90,16 @@ export const FUNCTIONS: Readonly<Record<string, (input: unknown, ...args: unknow
   join: (input, by) => cells(input, String).join(text(by)),
   keys: (input) => keysOf(input).sort(compare),
   keys_unsorted: keysOf,
-  length: (input) => (typeof input === 'number' ? Math.abs(input) : (typeof input === 'string' ? [...input] : itemsOf(input ?? [])).length),
+  length: (input) =>
+    typeof input === 'number'
+      ? Math.abs(input)
+      : (typeof input === 'string' ? [...input] : itemsOf(input ?? [])).length,
   ltrimstr: (input, start) => (textOf(input).startsWith(text(start)) ? textOf(input).slice(text(start).length) : input),
   not: (input) => !isTrue(input),
   reverse: (input) => itemsOf(input).reverse(),
   round: (input) => Math.round(Number(input)),
-  rtrimstr: (input, end) => (end && textOf(input).endsWith(text(end)) ? textOf(input).slice(0, -text(end).length) : input),
+  rtrimstr: (input, end) =>
+    end && textOf(input).endsWith(text(end)) ? textOf(input).slice(0, -text(end).length) : input,
   sort: (input) => itemsOf(input).sort(compare),
   split: (input, by) => text(input).split(text(by)),
   startswith: (input, start) => text(input).startsWith(text(start)),

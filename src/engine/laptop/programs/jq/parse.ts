@@ -16,7 +16,17 @@ const NAME = /[A-Za-z_]\w*/y;
 const VARIABLE = /\$\w+/y;
 
 /** Operators, from those that bind least; the first two end a value in an object. */
-const LEVELS = [/\|(?!=)/y, /,/y, /\/\//y, /[-+*/|]?=(?!=)/y, /or\b/y, /and\b/y, /[=!]=|[<>]=?/y, /[-+](?!=)/y, /[*%](?!=)|\/(?![/=])/y];
+const LEVELS = [
+  /\|(?!=)/y,
+  /,/y,
+  /\/\//y,
+  /[-+*/|]?=(?!=)/y,
+  /or\b/y,
+  /and\b/y,
+  /[=!]=|[<>]=?/y,
+  /[-+](?!=)/y,
+  /[*%](?!=)|\/(?![/=])/y,
+];
 
 /** Reads a program of jq; `def`, `label`, `foreach` and patterns are not known. */
 export function parseFilter(text: string): Filter {
@@ -44,7 +54,10 @@ class Reader {
   }
 
   need(pattern: RegExp): string {
-    return this.take(pattern) ?? fail(`syntax error, unexpected ${this.text[this.at] ? `'${this.text[this.at]}'` : 'end of file'}`);
+    return (
+      this.take(pattern) ??
+      fail(`syntax error, unexpected ${this.text[this.at] ? `'${this.text[this.at]}'` : 'end of file'}`)
+    );
   }
 
   private until(end: RegExp): Filter {
@@ -57,7 +70,8 @@ class Reader {
     const pattern = LEVELS[level];
     if (pattern === undefined) return this.binding();
     let left = this.expression(level + 1);
-    for (let sign = this.take(pattern); sign; sign = this.take(pattern)) left = call(sign, left, this.expression(level + 1));
+    for (let sign = this.take(pattern); sign; sign = this.take(pattern))
+      left = call(sign, left, this.expression(level + 1));
     return left;
   }
 

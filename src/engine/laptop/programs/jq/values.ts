@@ -5,7 +5,8 @@ export type Path = readonly unknown[];
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeOf(value) === 'object';
 export const isTrue = (value: unknown): boolean => value !== null && value !== false;
-export const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
+export const typeOf = (value: unknown): string =>
+  value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 export function fail(message: string): never {
@@ -41,7 +42,9 @@ export function withValue(whole: unknown, [key, ...rest]: Path, value: unknown):
   if (value === undefined && (whole === null || (old === null && rest.length > 0))) return whole;
   const inner = withValue(old, rest, value);
   if (typeof key !== 'number')
-    return Object.fromEntries(Object.entries({ ...(whole as object), [key as string]: inner }).filter(([, one]) => one !== undefined));
+    return Object.fromEntries(
+      Object.entries({ ...(whole as object), [key as string]: inner }).filter(([, one]) => one !== undefined),
+    );
   const list = (whole ?? []) as readonly unknown[];
   const at = key < 0 ? list.length + key : key;
   if (at < 0 || at > LONGEST_LIST) fail('Array index is out of bounds');
@@ -87,7 +90,8 @@ export const OPERATORS: Readonly<Record<string, (a: unknown, b: unknown) => unkn
       ? a.filter((one) => b.every((other) => compare(one, other) !== 0))
       : calculate(a, b, 'subtracted', (x, y) => x - y),
   '*': (a, b) => (isObject(a) && isObject(b) ? merged(a, b) : calculate(a, b, 'multiplied', (x, y) => x * y)),
-  '/': (a, b) => (typeof a === 'string' && typeof b === 'string' ? a.split(b) : calculate(a, b, 'divided', (x, y) => x / y)),
+  '/': (a, b) =>
+    typeof a === 'string' && typeof b === 'string' ? a.split(b) : calculate(a, b, 'divided', (x, y) => x / y),
   '%': (a, b) => calculate(a, b, 'divided', (x, y) => x % y),
   '==': (a, b) => compare(a, b) === 0,
   '!=': (a, b) => compare(a, b) !== 0,

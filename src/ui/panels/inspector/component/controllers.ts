@@ -67,22 +67,30 @@ const CONTROLLERS: Readonly<Record<string, AboutController>> = {
   'certificatesigningrequest-signing-controller': {
     name: phrase('Certificate signing'),
     does: phrase('Issues the certificate for a request that has been approved.'),
-},
+  },
   'cloud-node-controller': {
     name: phrase('Cloud node'),
-    does: phrase('Asks the cloud which machine a new node is, writes its zone, type and addresses into the Node, and takes off the taint that kept pods away.'),
+    does: phrase(
+      'Asks the cloud which machine a new node is, writes its zone, type and addresses into the Node, and takes off the taint that kept pods away.',
+    ),
   },
   'cloud-node-lifecycle-controller': {
     name: phrase('Cloud node lifecycle'),
-    does: phrase('Asks the cloud about every node that is not ready. If its machine is gone, it deletes the Node; if it is only off, it taints it.'),
+    does: phrase(
+      'Asks the cloud about every node that is not ready. If its machine is gone, it deletes the Node; if it is only off, it taints it.',
+    ),
   },
   'service-controller': {
     name: phrase('Service'),
-    does: phrase('Orders a load balancer for each Service of type LoadBalancer, keeps its ports and nodes up to date, and has it deleted before the Service goes.'),
+    does: phrase(
+      'Orders a load balancer for each Service of type LoadBalancer, keeps its ports and nodes up to date, and has it deleted before the Service goes.',
+    ),
   },
   'route-controller': {
     name: phrase('Route'),
-    does: phrase('Checks every ten seconds that the cloud has a route to the pods of each node, and says in the Node when it has none.'),
+    does: phrase(
+      'Checks every ten seconds that the cloud has a route to the pods of each node, and says in the Node when it has none.',
+    ),
   },
   'endpointslice-controller': {
     name: phrase('EndpointSlice'),
