@@ -4,6 +4,7 @@ import type { Translated } from '../words/spoken.ts';
 /** Every English table of words, by the name that it gives to `spoken`. */
 interface English {
   readonly words: Language;
+  readonly address: typeof import('../ui/shared/address-text.ts').TEXT;
   readonly app: typeof import('../ui/app/text.ts').TEXT;
   readonly 'app/presenter': typeof import('../ui/app/presenter/text.ts').TEXT;
   readonly bridge: typeof import('../ui/bridge/text.ts').TEXT;
@@ -31,6 +32,7 @@ interface English {
   readonly 'lessons/misconceptions': typeof import('../lessons/misconceptions.ts').MISCONCEPTIONS;
   readonly messages: typeof import('../ui/panels/messages/text.ts').TEXT;
   readonly requests: typeof import('../ui/requests/text.ts').TEXT;
+  readonly 'requests/steps': typeof import('../ui/requests/step-text.ts').STEPS;
   readonly rules: typeof import('../ui/panels/rules/text.ts').TEXT;
   readonly 'teach/notes': typeof import('../ui/teach/text.ts').NOTES;
   readonly 'teach/poll': typeof import('../ui/teach/text.ts').POLL;

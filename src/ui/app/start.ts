@@ -2,6 +2,7 @@ import type { ClusterOptions } from '../../engine/door.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
 import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from '../shared/address.ts';
+import { TEXT } from '../shared/address-text.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
 export interface StartOptions {
@@ -45,34 +46,34 @@ const STANDARD_MEMBERS = { kind: 1, ha: 3, cloud: 1 };
 const GRAMMAR: Grammar<Asked> = {
   seed: SEED,
   workers: {
-    allowed: `a whole number from 0 to ${MOST_WORKERS}`,
+    allowed: TEXT.whole(0, MOST_WORKERS),
     read: (text) => given('workers', wholeNumber(text, 0, MOST_WORKERS)),
     inForce: ({ workers }) => `${workers ?? STANDARD_WORKERS}`,
   },
   profile: {
-    allowed: 'kind, ha or cloud',
+    allowed: TEXT.or('kind, ha', 'cloud'),
     read: (text) => (text === 'kind' || text === 'ha' || text === 'cloud' ? { profile: text } : undefined),
     inForce: ({ profile }) => profile,
   },
   etcd: {
-    allowed: `a whole number from 1 to ${MOST_ETCD_MEMBERS}`,
+    allowed: TEXT.whole(1, MOST_ETCD_MEMBERS),
     read: (text) => given('etcd', wholeNumber(text, 1, MOST_ETCD_MEMBERS)),
     inForce: ({ etcd, profile }) => `${etcd ?? STANDARD_MEMBERS[profile]}`,
   },
   proxy: {
-    allowed: 'iptables or nftables',
+    allowed: TEXT.or('iptables', 'nftables'),
     read: (text) => (text === 'iptables' || text === 'nftables' ? { proxy: text } : undefined),
     inForce: ({ proxy }) => proxy,
   },
   paused: {
-    allowed: '1 or 0',
+    allowed: TEXT.or('1', '0'),
     read: (text) => given('playing', wordFor({ '': false, '1': false, true: false, '0': true, false: true }, text)),
     inForce: ({ playing }) => (playing ? '0' : '1'),
   },
   speed: SPEED,
   lang: LANGUAGE,
   engine: {
-    allowed: 'worker or page',
+    allowed: TEXT.or('worker', 'page'),
     read: (text) => given('inPage', wordFor({ worker: false, page: true }, text)),
     inForce: ({ inPage }) => (inPage ? 'page' : 'worker'),
   },

@@ -113,6 +113,7 @@ export const TEXT = spoken('app', {
   etcdMembers: 'etcd members',
   etcdMembersHint: '1 to 7; more than there are control-plane machines get machines of their own',
   workers: 'Worker nodes',
+  workersHint: (most: number) => `1 to ${most}`,
   cpuPerNode: 'CPU of each node',
   memoryPerNode: 'Memory of each node',
   zones: 'Zones, if any',
@@ -124,6 +125,16 @@ export const TEXT = spoken('app', {
   nftables: 'kube-proxy writes nftables instead of iptables',
   newClusterNote:
     'The present run and its branches go. “Orrery” in the bar saves a run first. The same seed and the same acts give the same run.',
+  wrong: {
+    whole: (least: number, most: number) => `This has to be a whole number from ${least} to ${most}.`,
+    atLeast: (least: number) => `At least ${least}.`,
+    atMost: (most: number | string) => `At most ${most}.`,
+    cpu: 'Cores such as 8 or 0.5, or thousandths such as 500m.',
+    memory: 'A size such as 16Gi or 2000M.',
+    label: (bad: string) => `“${bad}” cannot be a label: letters, digits, - and . only.`,
+    twice: (twice: string) => `“${twice}” is there twice.`,
+    tooSmall: (least: string) => `At least ${least}: the node’s own parts need some.`,
+  },
   cancel: 'Cancel',
   create: 'Create',
 } as const);

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from '../../engine/api/generated/types.ts';
+import { TEXT } from './text.ts';
 
 /** How a pod is drawn. Each has a shape of its own; colour only repeats it. */
 export type PodLook =
@@ -175,11 +176,11 @@ export function podLabel(pod: Pod, isLost = false): string {
   const { name, namespace } = pod.metadata;
   const node = pod.spec?.nodeName;
   return [
-    `Pod ${name}${namespace === 'default' ? '' : ` in ${namespace}`}`,
+    TEXT.podLabel.name(name, namespace),
     text,
-    `${ready} of ${containers} ready`,
-    restarts > 0 ? `${restarts} restarts` : '',
-    node === undefined ? 'no node yet' : `on ${node}${isLost ? ', which is not heard of' : ''}`,
+    TEXT.podLabel.ready(ready, containers),
+    restarts > 0 ? TEXT.podLabel.restarts(restarts) : '',
+    TEXT.podLabel.place(node, isLost),
   ]
     .filter((part) => part !== '')
     .join(', ');

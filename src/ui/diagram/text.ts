@@ -59,6 +59,7 @@ export const TEXT = spoken('diagram', {
   leads: 'leads',
   waits: 'waits',
   etcdMember: 'etcd member',
+  term: (term: number) => `term ${term}`,
   ofMembers: (agreeing: number, all: number) => `${agreeing} of ${all} agree`,
   isQuorum: ['that is a quorum', 'a quorum'],
   noQuorum: (needed: number) => `${needed} are needed`,
@@ -153,6 +154,13 @@ export const TEXT = spoken('diagram', {
   minimap: 'Map',
   heartbeats: 'Heartbeats',
   legend: 'What the shapes mean',
+  podLabel: {
+    name: (name?: string, namespace?: string) => `Pod ${name}${namespace === 'default' ? '' : ` in ${namespace}`}`,
+    ready: (ready: number, containers: number) => `${ready} of ${containers} ready`,
+    restarts: (restarts: number) => `${restarts} restarts`,
+    place: (node: string | undefined, isLost: boolean) =>
+      node === undefined ? 'no node yet' : `on ${node}${isLost ? ', which is not heard of' : ''}`,
+  },
   podIs: {
     pending: 'has a place, is not started',
     pulling: 'waits for its image',

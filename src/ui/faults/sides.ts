@@ -16,7 +16,7 @@ const LAPTOP = 'laptop';
 export const spokenSide = (names: readonly string[]): readonly string[] =>
   names.map((name) => {
     if (name === LAPTOP) return TEXT.laptop;
-    return name.includes('@') ? `${componentName(componentOf(name))} on ${hostOf(name)}` : name;
+    return name.includes('@') ? TEXT.on(componentName(componentOf(name)), hostOf(name)) : name;
   });
 
 /** Machines and addresses that a part of the diagram stands for; none for what sends no messages. */

@@ -39,6 +39,7 @@ export const TEXT = spoken('faults', {
   sideB: 'Side B',
   neither: 'Neither',
   laptop: 'your computer (kubectl)',
+  on: (part: string, host: string) => `${part} on ${host}`,
   sidesHint: 'Nothing on side B means everything else.',
   components: 'Single components too',
   options: {

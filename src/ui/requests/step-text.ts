@@ -2,7 +2,7 @@ import type { FollowedRequest } from '../../engine/door.ts';
 import { spoken } from '../../words/spoken.ts';
 import { durationText } from '../shared/time.ts';
 import type { Step } from './steps.ts';
-import { failureText, TEXT } from './text.ts';
+import { TEXT } from './text.ts';
 
 /** A line for the list of steps, the sentence, and what explains it. */
 type StepText = readonly [title: string, lead: string, note: string];
@@ -63,7 +63,7 @@ export const STEPS: Readonly<Record<Step['what'], (step: Step, request: Followed
     ],
     fails: (_, { failure, end, tries }) => [
       end === 'refused' ? 'It is refused' : 'It gets no answer',
-      failure === undefined ? '' : failureText(failure),
+      failure === undefined ? '' : TEXT.failure(failure),
       tries > 1 ? TEXT.tries(tries) : '',
     ],
   },

@@ -62,10 +62,11 @@ export const TEXT = spoken('requests', {
     `Not ${endpoint}: the draw, ${drawn.toFixed(2)}, is over ${below.toFixed(2)}.`,
   allRules: (count: number) => `All ${count} rules that it met, with their text`,
   lookUp: (name: string, server: string) => `First it asked the name server ${server} for ${name}.`,
+  failure: failureText,
 } as const);
 
 /** Why a request came to nothing. */
-export function failureText(failure: Failure): string {
+function failureText(failure: Failure): string {
   switch (failure.because) {
     case 'no-address':
       return `Service ${nameOf(failure.name)} has no address that these users can reach.`;

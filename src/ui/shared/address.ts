@@ -1,4 +1,5 @@
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
+import { TEXT } from './address-text.ts';
 
 /** One option of a page's address. */
 export interface AddressOption<T> {
@@ -31,9 +32,8 @@ export function readAddress<T extends object>(
   const problems = wrong.map(([name, text]) => {
     const given = shortened(text === '' ? name : `${name}=${text}`);
     const option = Object.hasOwn(grammar, name) ? grammar[name] : undefined;
-    if (option === undefined)
-      return `“${given}” means nothing here: the options are ${Object.keys(grammar).join(', ')}.`;
-    return `“${given}” is not used: ${name} has to be ${option.allowed}. Instead it is ${option.inForce(options)}.`;
+    if (option === undefined) return TEXT.unknown(given, Object.keys(grammar).join(', '));
+    return TEXT.notUsed(given, name, option.allowed, option.inForce(options));
   });
   return { options, problems };
 }
@@ -56,7 +56,7 @@ const FASTEST = 1000;
 
 /** `story`, or virtual milliseconds per real one. */
 export const SPEED = {
-  allowed: `story, or a number from ${SLOWEST} to ${FASTEST}`,
+  allowed: TEXT.speed(SLOWEST, FASTEST),
   read: (text: string): { readonly speed: number | 'story' } | undefined => {
     if (text === 'story') return { speed: text };
     const speed = Number(text);
@@ -69,7 +69,7 @@ const MOST_SEED = 2 ** 32 - 1;
 
 /** The seed of all chance. */
 export const SEED = {
-  allowed: `a whole number from 0 to ${MOST_SEED}`,
+  allowed: TEXT.whole(0, MOST_SEED),
   read: (text: string): { readonly seed: number } | undefined => {
     const seed = wholeNumber(text, 0, MOST_SEED);
     return seed === undefined ? undefined : { seed };
@@ -78,7 +78,7 @@ export const SEED = {
 };
 
 export const LANGUAGE = {
-  allowed: `one of ${Object.keys(LANGUAGES).join(', ')}`,
+  allowed: TEXT.oneOf(Object.keys(LANGUAGES).join(', ')),
   read: (lang: string): { readonly lang: LanguageCode } | undefined => (isLanguage(lang) ? { lang } : undefined),
   inForce: ({ lang = 'en' }: { readonly lang?: LanguageCode }): string => lang,
 };

@@ -67,7 +67,7 @@ export function NewClusterDialog() {
           placeholder={form.profile === 'ha' ? '3' : '1'}
           hint={form.cloud ? TEXT.managedHint : TEXT.controlPlanesHint}
         />
-        <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={`1 to ${MOST_WORKERS}`} />
+        <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={TEXT.workersHint(MOST_WORKERS)} />
         <Field
           {...field('etcdMembers')}
           label={TEXT.etcdMembers}

@@ -1,4 +1,5 @@
 import type { ClusterOptions } from '../../../engine/door.ts';
+import { TEXT } from '../text.ts';
 
 /** The form as it is written; each value is text. */
 export interface NewClusterForm {
@@ -102,33 +103,33 @@ function wrongIfAny(text: string, least: number, most: number): string | undefin
 }
 
 function wrongWhole(text: string, least: number, most: number): string | undefined {
-  if (!/^\d+$/.test(text.trim())) return `This has to be a whole number from ${least} to ${most}.`;
+  if (!/^\d+$/.test(text.trim())) return TEXT.wrong.whole(least, most);
   const value = Number(text);
-  if (value < least) return `At least ${least}.`;
-  return value > most ? `At most ${most}.` : undefined;
+  if (value < least) return TEXT.wrong.atLeast(least);
+  return value > most ? TEXT.wrong.atMost(most) : undefined;
 }
 
 function wrongCpu(text: string): string | undefined {
   const match = /^(\d+(?:\.\d+)?)(m?)$/.exec(text);
-  if (match === null) return 'Cores such as 8 or 0.5, or thousandths such as 500m.';
+  if (match === null) return TEXT.wrong.cpu;
   const millis = Number(match[1]) * (match[2] === 'm' ? 1 : 1000);
-  if (millis < 1000) return 'At least 1: the node’s own parts need some.';
-  return millis > MOST_CPU_MILLIS ? 'At most 1024.' : undefined;
+  if (millis < 1000) return TEXT.wrong.tooSmall('1');
+  return millis > MOST_CPU_MILLIS ? TEXT.wrong.atMost('1024') : undefined;
 }
 
 function wrongMemory(text: string): string | undefined {
   const match = /^(\d+(?:\.\d+)?)([kMGT]|[KMGT]i)?$/.exec(text);
-  if (match === null) return 'A size such as 16Gi or 2000M.';
+  if (match === null) return TEXT.wrong.memory;
   const bytes = Number(match[1]) * (BYTES[match[2] ?? ''] ?? 0);
-  if (bytes < LEAST_MEMORY) return 'At least 512Mi: the node’s own parts need some.';
-  return bytes > MOST_MEMORY ? 'At most 64Ti.' : undefined;
+  if (bytes < LEAST_MEMORY) return TEXT.wrong.tooSmall('512Mi');
+  return bytes > MOST_MEMORY ? TEXT.wrong.atMost('64Ti') : undefined;
 }
 
 function wrongZones(zones: readonly string[]): string | undefined {
   const bad = zones.find((zone) => !ZONE.test(zone) || zone.length > 63);
-  if (bad !== undefined) return `“${bad}” cannot be a label: letters, digits, - and . only.`;
+  if (bad !== undefined) return TEXT.wrong.label(bad);
   const twice = zones.find((zone, i) => zones.indexOf(zone) !== i);
-  return twice === undefined ? undefined : `“${twice}” is there twice.`;
+  return twice === undefined ? undefined : TEXT.wrong.twice(twice);
 }
 
 function withoutUndefined(errors: FormErrors): FormErrors {

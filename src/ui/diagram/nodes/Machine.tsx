@@ -154,7 +154,7 @@ function AgentMark({ agent, box, rect, machine }: AgentMarkProps) {
   return (
     <Part
       id={`${agent}@${box.name}`}
-      label={`${TEXT.agents[agent]} on ${box.name}${isRunning ? '' : `, ${TEXT.down}`}`}
+      label={`${TEXT.on(TEXT.agents[agent], box.name)}${isRunning ? '' : `, ${TEXT.down}`}`}
       className={isRunning ? styles.agent : `${styles.agent} ${styles.stopped}`}
       style={{ ...placeIn(box, rect), '--hue': hueOf(agent) }}
     >

@@ -82,7 +82,7 @@ export const MemberNode = memo(function MemberNode({ id: address }: NodeProps<Fl
   return (
     <Part
       id={address}
-      label={`${TEXT.on(TEXT.etcdMember, hostOf(address))}, ${isDown ? down : role}${term === undefined ? '' : `, term ${term}`}`}
+      label={`${TEXT.on(TEXT.etcdMember, hostOf(address))}, ${isDown ? down : role}${term === undefined ? '' : `, ${TEXT.term(term)}`}`}
       className={classes.filter(Boolean).join(' ')}
       style={{ '--hue': hueOf('etcd'), paddingLeft: isRoomy ? 6 : 10 }}
     >

@@ -29,7 +29,7 @@ export function Gallery() {
                   aria-label={label === '' ? title : `${title}: ${label}`}
                   onClick={() => openText(text, label === '' ? title : `${title}, ${label}`)}
                 >
-                  {label === '' ? 'Open' : label}
+                  {label === '' ? TEXT.openExample : label}
                 </Button>
               ))}
             </div>

@@ -13,6 +13,7 @@ export const TEXT = spoken('editor', {
   paused: 'The clock is paused. Press Play or Step, and the API server answers.',
   open: 'Open a file…',
   examples: 'Examples',
+  openExample: 'Open',
   result: 'Result',
   restore: 'Bring back my text',
   line: (line: number) => `line ${line}`,
