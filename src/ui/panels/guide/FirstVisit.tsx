@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { filled, type Question, type Stop } from '../../../lessons/lesson.ts';
 import { translated } from '../../../lessons/overlay.ts';
-import { runAct } from '../../acts/acts.ts';
 import { Follower } from '../../lesson/following.ts';
 import { Said } from '../../lesson/Said.tsx';
 import { Button } from '../../shared/Button.tsx';
+import { cluster } from '../../store/cluster.ts';
 import { preferences } from '../../store/preferences.ts';
 import { useIsReady } from '../../store/selectors.ts';
 import { story } from '../../store/story.ts';
@@ -66,7 +66,7 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
       {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
       <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />
       {!isOver && (acts || !stop.do) && (
-        <button type="button" className={styles.skip} onClick={() => runAct('run-until-idle')}>
+        <button type="button" className={styles.skip} onClick={() => cluster().runUntilIdle()}>
           {TEXT.hurry}
         </button>
       )}
