@@ -104,11 +104,17 @@ describe('without etcd', () => {
 
   it('is not healthy: etcd has two seconds to answer', () => {
     const server = cluster();
+    const withoutHooks = (body: unknown): string =>
+      String(body).replace(/^\[\+\](poststarthook|autoregister).*\n/gm, '');
+    const get = (path: string, query = {}) => {
+      const { status, body } = server.call({ method: 'GET', path, query });
+      return { status, body: withoutHooks(body) };
+    };
     server.now = 1_500;
-    expect(server.call({ method: 'GET', path: '/livez' }).body).toBe('ok');
-    expect(server.call({ method: 'GET', path: '/livez/etcd' }).body).toBe('ok');
-    expect(server.call({ method: 'GET', path: '/livez/shutdown' }).status).toBe(404);
-    expect(server.call({ method: 'GET', path: '/readyz', query: { verbose: '' } }).body).toBe(
+    expect(get('/livez').body).toBe('ok');
+    expect(get('/livez/etcd').body).toBe('ok');
+    expect(get('/livez/shutdown').status).toBe(404);
+    expect(get('/readyz', { verbose: '' }).body).toBe(
       '[+]ping ok\n[+]log ok\n[+]etcd ok\n[+]etcd-readiness ok\n[+]informer-sync ok\n[+]shutdown ok\nreadyz check passed\n',
     );
     server.stopEtcd();
@@ -119,13 +125,14 @@ describe('without etcd', () => {
     server.fire('health');
     const answer = answerTo(server, check);
     expect(answer?.status).toBe(500);
-    expect(answer?.body).toBe('[+]ping ok\n[+]log ok\n[-]etcd failed: reason withheld\nlivez check failed\n');
+    expect(withoutHooks(answer?.body)).toBe(
+      '[+]ping ok\n[+]log ok\n[-]etcd failed: reason withheld\nlivez check failed\n',
+    );
     const query = { exclude: 'etcd', verbose: 'true' };
-    expect(server.call({ method: 'GET', path: '/livez', query })).toMatchObject({
+    expect(get('/livez', query)).toMatchObject({
       status: 200,
       body: '[+]ping ok\n[+]log ok\n[+]etcd excluded: ok\nlivez check passed\n',
     });
-    const get = (path: string, query = {}) => server.call({ method: 'GET', path, query });
     expect(get('/livez/ping')).toMatchObject({ status: 200, body: 'ok' });
     expect(get('/livez/etcd')).toMatchObject({
       status: 500,

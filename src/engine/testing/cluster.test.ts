@@ -321,7 +321,7 @@ describe('what cannot run', () => {
     const securityContext = { runAsNonRoot: true };
     cluster.apply([
       pod('root', { securityContext }),
-      pod('chosen', { securityContext: { ...securityContext, runAsUser: 1000 } }),
+      pod('chosen', { securityContext: { ...securityContext, runAsUser: 1000 } }, { command: ['sleep', '3600'] }),
       pod('zero', { securityContext }, { securityContext: { runAsUser: 0 } }),
       pod('named', { securityContext }, { image: 'curlimages/curl' }),
       pod('other', { securityContext }, { image: 'nginxinc/nginx-unprivileged' }),
