@@ -9,7 +9,10 @@ import type {
 import type { IngressNginxState } from './state.ts';
 
 /** What becomes of an HTTP request: it is handed on to one of these pods, or answered here. */
-export type Route = { readonly addresses: readonly string[] } | { readonly status: 404 | 503 };
+export type Route =
+  | { readonly addresses: readonly string[] }
+  | { readonly status: 404 }
+  | { readonly status: 503; readonly service: string };
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
@@ -71,14 +74,14 @@ function behind({ client }: IngressNginxState, { metadata }: Ingress, { service 
   const found = client.informers.services?.objects.get(key) as Service | undefined;
   const { number, name } = service?.port ?? {};
   const line = found?.spec?.ports?.find((port) => (number === undefined ? port.name === name : port.port === number));
-  if (line === undefined) return { status: 503 };
+  if (line === undefined) return { status: 503, service: key };
   const slices = (client.informers.endpointslices?.objects.by('service', key) ?? []) as unknown as EndpointSlice[];
   const addresses = slices.flatMap(({ endpoints, ports }) => {
     const port = ports?.find((one) => (one.name ?? '') === (line.name ?? ''))?.port;
     const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready ?? true);
     return port === undefined ? [] : ready.map((endpoint) => `${endpoint.addresses[0]}:${port}`);
   });
-  return addresses.length > 0 ? { addresses } : { status: 503 };
+  return addresses.length > 0 ? { addresses } : { status: 503, service: key };
 }
 
 const TITLES: Readonly<Record<number, string>> = {

@@ -14,7 +14,12 @@ export type TableName = ToldRule['table'];
 /** A rule at its place, with all fields present and nothing left to look up: packets meet millions of them. */
 export interface Line
   extends Pick<Rule, 'protocol' | 'numgen' | 'matches' | 'jump' | 'mark' | 'bit' | 'isFullyRandom'> {
+  /** The rule after it in its chain. */
+  readonly below: Line | undefined;
   readonly range: Range | undefined;
+  /** Of its `port` match, which is not among `matches`. */
+  readonly port: number | undefined;
+  readonly rule: ToldRule;
   /** That it has matched. */
   readonly met: Match;
   readonly text: string;
@@ -24,6 +29,7 @@ export interface Line
   readonly oneIn: number | undefined;
   /** Where its DNAT leads. */
   readonly toAddress: string;
+  readonly toBits: number;
   readonly toPort: number;
 }
 
@@ -40,7 +46,8 @@ type Numbers = Readonly<Record<TableName, ReadonlyMap<string, number>>>;
 
 /** Chains by number, as far as they can concern one packet. */
 export interface Chains {
-  readonly lines: readonly (readonly Line[])[];
+  /** The first rule of each. */
+  readonly lines: readonly (Line | undefined)[];
   readonly numbers: Numbers;
   /** Those of the chains that are there without any Service: the same for all packets. */
   readonly fixed?: Numbers;
@@ -101,34 +108,48 @@ function withChains(others: Chains, added: readonly Placed[]): Chains {
   const lines = [...others.lines];
   for (const { table, name, rules, under = name } of added.toReversed()) {
     const numberOf = (chain: string): number => {
-      if (!numbers[table].has(chain)) numbers[table].set(chain, lines.push([]) - 1);
+      if (!numbers[table].has(chain)) numbers[table].set(chain, lines.push(undefined) - 1);
       return numbers[table].get(chain) as number;
     };
     const at = numberOf(under);
-    lines[at] = rules.map((rule) => lineOf(table, name, rule, numberOf)).concat(lines[at] ?? []);
+    lines[at] = rules.reduceRight((below, rule) => lineOf(table, name, rule, numberOf, below), lines[at]);
   }
   return { lines, numbers, fixed: others.fixed ?? numbers };
 }
 
+/** Texts of the source are compared by identity, computed ones letter by letter. */
+const PROTOCOLS = ['tcp', 'udp'];
 const TARGETS = new Set(['ACCEPT', 'DROP', 'REJECT', 'RETURN', 'MARK', 'MASQUERADE', 'DNAT']);
 
-function lineOf(table: TableName, chain: string, rule: Rule, numberOf: (chain: string) => number): Line {
+function lineOf(
+  table: TableName,
+  chain: string,
+  rule: Rule,
+  numberOf: (chain: string) => number,
+  below: Line | undefined,
+): Line {
   const fact = Object.freeze(rule.nft?.fact ?? meaningOf(chain, rule));
   const text = ruleText(chain, rule);
-  const { protocol, numgen, jump, mark, bit, isFullyRandom } = rule;
-  const matches = rule.matches?.filter(({ match }) => match !== 'comment' && match !== 'statistic');
+  const told = Object.freeze({ table, chain, text, fact });
+  const ofPort = rule.matches?.find((one) => one.match === 'port');
+  const { protocol = ofPort?.protocol, numgen, jump, mark, bit, isFullyRandom } = rule;
+  const matches = rule.matches?.filter(({ match }) => match !== 'comment' && match !== 'statistic' && match !== 'port');
   const [toAddress = '', toPort = 0] = rule.to?.split(':') ?? [];
   return {
+    below,
     range: rangeOf(rule),
-    protocol,
+    port: ofPort?.dport,
+    protocol: PROTOCOLS.find((one) => one === protocol) ?? protocol,
     numgen,
     matches: matches?.length ? matches : undefined,
     oneIn: rule.matches?.find((one) => one.match === 'statistic')?.oneIn,
-    met: Object.freeze({ rule: Object.freeze({ table, chain, text, fact }) }),
+    rule: told,
+    met: Object.freeze({ rule: told }),
     text,
     jump,
     next: jump === undefined || TARGETS.has(jump) ? undefined : numberOf(jump),
     toAddress,
+    toBits: addressBits(toAddress),
     toPort: Number(toPort),
     mark,
     bit,

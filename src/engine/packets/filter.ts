@@ -53,7 +53,7 @@ export class Passage {
   }
 
   private follow(chain: number): Verdict | undefined {
-    for (const line of this.chains.lines[chain] as readonly Line[]) {
+    for (let line = this.chains.lines[chain]; line !== undefined; line = line.below) {
       if (!this.meets(line)) continue;
       const { met, next, jump } = line;
       const match = line.oneIn === undefined && line.numgen === undefined ? met : this.draw(line);
@@ -90,14 +90,14 @@ export class Passage {
         return 'ACCEPT';
       default:
         this.packet = { ...this.packet, destination: rule.toAddress, port: rule.toPort };
-        this.destination = addressBits(rule.toAddress);
+        this.destination = rule.toBits;
         this.isTranslated = true;
         return 'ACCEPT';
     }
   }
 
   /** iptables draws for each rule, nftables once for a whole map, of which only the chosen element is told. */
-  private draw({ met: { rule }, numgen, oneIn = 1 }: Line): Match | undefined {
+  private draw({ rule, numgen, oneIn = 1 }: Line): Match | undefined {
     if (!numgen?.is) this.chance = this.host.draw();
     const drawn = this.chance;
     const below = numgen ? (numgen.is + 1) / numgen.mod : 1 / oneIn;
@@ -107,6 +107,7 @@ export class Passage {
 
   private meets(rule: Line): boolean {
     if (rule.protocol !== undefined && rule.protocol !== this.packet.protocol) return false;
+    if (rule.port !== undefined && rule.port !== this.packet.port) return false;
     for (let range = rule.range; range !== undefined; range = range.and) {
       const address = range.isSource ? this.source : this.destination;
       if ((((address ^ range.base) & range.mask) === 0) !== range.isIn) return false;
@@ -116,13 +117,12 @@ export class Passage {
   }
 
   private holds(condition: Condition): boolean {
-    const { source, destination, protocol, port } = this.packet;
+    const { source, destination, port } = this.packet;
     switch (condition.match) {
       case 'comment':
       case 'statistic':
-        return true;
       case 'port':
-        return condition.protocol === protocol && (condition.dport === undefined || condition.dport === port);
+        return true;
       case 'mark':
         return ((this.mark & bitOf(condition)) !== 0) !== (condition.not === true);
       case 'addrtype':

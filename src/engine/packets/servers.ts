@@ -15,6 +15,7 @@ import { networkOf } from './machine-network.ts';
 export interface Asked {
   readonly host: string;
   readonly path: string;
+  readonly port: number;
   /** Where it comes from, as the process sees it. */
   readonly client: string;
   /** The program that asks; only such requests stand in an access log. */
@@ -34,6 +35,8 @@ export function serverAt(kernel: Kernel, machine: string, address: string, port:
     return undefined;
   return `${PROXY} ${proxy.startedAt} ${port}`;
 }
+
+const idOf = (server: string): string => server.slice(0, server.indexOf(' '));
 
 const PROXY = 'kube-proxy';
 /** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
@@ -59,23 +62,22 @@ export function routeAt(
   kernel: Kernel,
   machine: string,
   server: string,
-  port: number,
-  asked: Asked,
+  { host, path, port }: Asked,
 ): Route | undefined {
-  const container = networkOf(kernel, machine).runtime?.containers.get(server.split(' ')[0] as string);
+  const container = networkOf(kernel, machine).runtime?.containers.get(idOf(server));
+  if (container?.program.component !== 'ingress-nginx' || !WEB_PORTS.has(port)) return undefined;
   const state = kernel.state<IngressNginxState>(`ingress-nginx@${machine}`);
-  if (state === undefined || container?.program.component !== 'ingress-nginx' || !WEB_PORTS.has(port)) return undefined;
-  return routeOf(state, asked.host, asked.path);
+  return state && routeOf(state, host, path);
 }
 
 /** What it says to an HTTP request; undefined when it has ended. */
 export function answerOf(kernel: Kernel, machine: string, server: string, request: Asked): HttpAnswer | undefined {
   if (server === WORLD) return STAND_IN;
   if (!isServing(kernel, machine, server)) return undefined;
-  const [id = '', , port] = server.split(' ');
+  const id = idOf(server);
   if (id === PROXY)
-    return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, Number(port), kernel.now);
+    return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   countAnswer(runtime, id);
-  return answerHttp(runtime, runtime.containers.get(id) as Container, { ...request, port: Number(port) }, kernel.now);
+  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now);
 }

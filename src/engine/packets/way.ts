@@ -146,6 +146,13 @@ const FREE_PORTS = 64_512;
 /** The same packet is sent again, because nothing came back: where it was let through before, it goes the same way. */
 export function openAgain(site: Site, packet: Packet, from: string, first: string, way: Way, afterMs: number): Way {
   const { hops, obstacle } = way;
+  // It has passed the filter, so connection tracking keeps the choice, although nobody has the address.
+  if (
+    obstacle?.because === 'nobody-there' &&
+    obstacle.machine !== CLOUD_HOST &&
+    !networkOf(site.kernel, obstacle.machine).podAt(obstacle.address)
+  )
+    return way;
   const isOnWire = obstacle?.because === 'no-power' || obstacle?.because === 'wire-cut';
   const passed = isOnWire ? hops : hops.slice(0, -1);
   const last = passed.at(-1);

@@ -124,7 +124,11 @@ export class Asking {
   }
 
   private later(what: Due['what'], afterMs: number, request: Request): void {
-    const { id } = request;
+    const { id, until, isLost } = request;
+    if (!isLost && this.kernel.now + afterMs > until) {
+      this.giveUp(request);
+      return;
+    }
     this.book.underWay.set(String(id), request);
     this.queue.push({ dueAt: nearestTick(this.kernel.now + afterMs), id, what });
   }
@@ -230,13 +234,13 @@ export class Asking {
       return;
     }
     const served = { ...request, servedAt: kernel.now };
-    const { port } = arrivedAs(request);
-    const route = routeAt(kernel, machine, request.server, port, askedBy(request));
+    const asked = askedBy(request);
+    const route = routeAt(kernel, machine, request.server, asked);
     if (route !== undefined) {
       this.relay(served, machine, route);
       return;
     }
-    const answer = answerOf(kernel, machine, request.server, askedBy(request));
+    const answer = answerOf(kernel, machine, request.server, asked);
     if (answer !== undefined) this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body));
     else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }
@@ -247,7 +251,9 @@ export class Asking {
     const back = travel(kernel, placesOf(request).reverse());
     const backMs = typeof back === 'number' ? back : 0;
     if ('status' in route) {
-      this.endLater(WORK_MS + backMs, answeredWith(request, route.status, errorPage(route.status)));
+      const answered = answeredWith(request, route.status, errorPage(route.status));
+      const why = route.status === 503 && ({ failure: { because: 'no-backend', service: route.service } } as const);
+      this.endLater(WORK_MS + backMs, { ...this.unlost(answered), ...why });
       return;
     }
     const chosen = route.addresses[Math.floor(kernel.randomOf(`ingress-nginx@${machine}`) * route.addresses.length)];
@@ -285,7 +291,7 @@ export class Asking {
 
   /** Told at once that nobody takes it. */
   private refuse(request: Request, failure: Failure, ms: number): void {
-    this.endLater(2 * ms, { ...request, failure, end: 'refused' });
+    this.endLater(2 * ms, { ...this.unlost(request), failure, end: 'refused' });
   }
 
   private endLater(afterMs: number, request: Request): void {
@@ -301,6 +307,16 @@ export class Asking {
     const left = request.until - this.kernel.now;
     if (wait < left) this.later('try', wait, lost);
     else this.later('end', Math.max(0, left), { ...lost, end: 'lost', endsAt: request.until });
+  }
+
+  /** Whatever would come of it comes too late: nobody waits so long. */
+  private giveUp(request: Request): void {
+    const { until, sentAt } = request;
+    const users = this.usersOf(request);
+    if (users) countEnd(users, request, 'lost');
+    const failure: Failure = { because: 'too-late', patienceMs: until - sentAt };
+    const late: Request = { ...request, failure, isLost: true, end: 'lost', endsAt: until, status: undefined };
+    this.later('end', Math.max(0, until - this.kernel.now), late);
   }
 
   /** It got through after all. */

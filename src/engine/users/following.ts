@@ -1,7 +1,11 @@
 import type { ActiveFault, Fault } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { networkOf } from '../packets/machine-network.ts';
 import type { Site } from '../packets/site.ts';
+import { OUTSIDE } from '../packets/wires.ts';
+import { LAPTOP } from '../setup/machines.ts';
 import type { Request, UsersBook } from './book.ts';
+import { placesOf } from './request.ts';
 import { stopsOf } from './times.ts';
 import type { About, Failure, FollowedRequest, RequestLike, Stop } from './view.ts';
 
@@ -16,10 +20,12 @@ export function followRequest(
   const key = String(id);
   const found = typeof id === 'object' ? newestLike(book, id) : (over.get(key) ?? underWay.get(key));
   if (found === undefined) return undefined;
-  const { sentAt, target, tries, endpoint, endsAt, end, status, failure, isLost, isKept } = found;
+  const { sentAt, target, tries, endpoint, endsAt, end, status, isLost, isKept } = found;
+  // What has stopped the request of an Ingress controller has stopped the one that it was sent for.
+  const failure = found.inner?.failure ?? found.failure;
   const known = end ?? (isLost ? 'lost' : undefined);
   const stops = stopsOf(found);
-  const about = failure && (staleBy(site.kernel, faults, found, stops) ?? aboutOf(site, failure, endpoint?.pod ?? ''));
+  const about = failure && (staleBy(site.kernel, faults, found, stops) ?? aboutOf(site, failure, found));
   return {
     id: found.id,
     users: users.find((one) => one.id === found.users)?.name ?? '',
@@ -55,15 +61,16 @@ function newestLike({ over, underWay, users }: UsersBook, like: RequestLike): Re
 function staleBy(
   kernel: Kernel,
   faults: readonly ActiveFault[],
-  { failure, sentAt }: Request,
+  request: Request,
   stops: readonly Stop[],
 ): number | undefined {
+  const { failure, sentAt } = request;
   if (!['nobody-there', 'rejected', 'dropped'].includes(failure?.because ?? '')) return undefined;
-  const chooser = stops.find(({ matches }) => matches.length > 0)?.place;
+  const chooser = stops.find(({ matches }) => matches.length > 0)?.place ?? '';
   const stop = faults.find(
     ({ fault, since }) => fault.kind === 'kube-proxy-stop' && fault.target === chooser && since <= sentAt,
   );
-  return stop && newestFault(kernel, stop.fault.kind, chooser);
+  return stop && newestFault(kernel, request, [stop.fault.kind], [chooser]);
 }
 
 /** A Service that has nobody: its slice knows when and why the last one left. */
@@ -76,22 +83,32 @@ function listOf(site: Site, service: string): About {
 }
 
 /** The act that broke something, or the object that is not as it should be. */
-function aboutOf(site: Site, failure: Failure, pod: string): About | undefined {
+function aboutOf(site: Site, failure: Failure, request: Request): About | undefined {
   const { kernel } = site;
+  const pod = request.endpoint?.pod ?? '';
+  const fault = (kinds: readonly string[], targets: readonly string[]): number | undefined =>
+    newestFault(kernel, request, kinds, targets);
   switch (failure.because) {
     case 'no-power':
-      return faultOn(kernel, [failure.machine]);
+      return fault(['node-power-off', 'node-reboot', 'cloud-vm-gone'], [failure.machine]);
     case 'wire-cut':
-      return faultOn(kernel, [failure.from, failure.to]);
+      return fault(['partition'], [failure.from, failure.to]);
+    case 'too-late':
+      return fault(['link-latency', 'message-drop'], placesOf(request.inner ?? request));
     case 'balancer':
-      return failure.why === 'stopped' ? newestFault(kernel, 'cloud-lb-stop') : refOf(`Service/${failure.service}`);
-    case 'no-route':
-      return newestFault(kernel, 'cloud-route-gone');
+      return failure.why === 'stopped'
+        ? fault(['cloud-lb-stop'], [failure.service])
+        : refOf(`Service/${failure.service}`);
+    case 'no-route': {
+      const owner = [...kernel.machines.keys()].filter((name) => networkOf(kernel, name).isOwnRange(failure.address));
+      return fault(['cloud-route-gone'], owner);
+    }
     case 'policy':
       return refOf(`NetworkPolicy/${failure.namespace}/${failure.policies[0]}`);
     case 'no-address':
     case 'no-sender':
       return refOf(failure.name);
+    case 'no-backend':
     case 'rejected':
       return failure.service === undefined ? undefined : listOf(site, failure.service);
     case 'dropped':
@@ -105,20 +122,18 @@ function aboutOf(site: Site, failure: Failure, pod: string): About | undefined {
   }
 }
 
-/** The newest fault that was done to one of the machines, or to a wire of theirs. */
-function faultOn({ log }: Kernel, machines: readonly string[]): number | undefined {
-  const isAbout = (name: string): boolean =>
-    machines.some((machine) => name === machine || name.endsWith(`@${machine}`));
-  return log.acts.findLast(({ body }) => {
+/** The newest fault of these kinds, before the request ended, that was done to one of the targets or to all. */
+function newestFault(
+  { log, now }: Kernel,
+  { endsAt = now }: Request,
+  kinds: readonly string[],
+  targets: readonly string[],
+): number | undefined {
+  const isMeant = (name: string): boolean => targets.includes(name === LAPTOP ? OUTSIDE : name);
+  return log.acts.findLast(({ body, sentAt }) => {
     const { fault } = body as { fault?: Fault };
-    return body.type === 'fault' && [fault?.target ?? [], fault?.to ?? []].flat().some(isAbout);
-  })?.id;
-}
-
-function newestFault({ log }: Kernel, kind: string, target?: string): number | undefined {
-  return log.acts.findLast(({ body }) => {
-    const { fault } = body as { fault?: Fault };
-    return body.type === 'fault' && fault?.kind === kind && (target === undefined || fault.target === target);
+    if (body.type !== 'fault' || fault === undefined || !kinds.includes(fault.kind) || sentAt > endsAt) return false;
+    return fault.target === undefined || [fault.target, fault.to ?? []].flat().some(isMeant);
   })?.id;
 }
 

@@ -50,8 +50,8 @@ export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).
 
 /** The request as the process that answers it sees it. */
 export function askedBy(request: Request): Asked {
-  const { source, sourcePort } = arrivedAs(request);
-  const asked = { host: request.target.host, path: request.target.path, client: `${source}:${sourcePort}` };
+  const { source, sourcePort, port } = arrivedAs(request);
+  const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
   return request.script ? { ...asked, agent: 'Wget' } : asked;
 }
 

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import ingress from '../../ui/examples/ingress.yaml?raw';
 import type { Pod } from '../api/generated/types.ts';
 import { continueFrom, createCluster, perform, restore, type SimulatedCluster, type UsersSpec } from '../index.ts';
 
@@ -104,6 +105,40 @@ describe('users', () => {
   });
 
   const blamed = () => cluster.why(cluster.follow({ isBad: true })?.about as number).at(-1);
+
+  const blamedFault = () =>
+    cluster.kernel.log.acts.find(({ id }) => id === cluster.follow({ isBad: true })?.about)?.body;
+
+  it('blame the loss of power, whatever else was done to that machine', () => {
+    cluster.inject({ kind: 'node-power-off', target: 'kind-worker3' });
+    cluster.inject({ kind: 'clock-skew', target: 'kind-worker3' });
+    ask({ times: 30 });
+    cluster.advance(6_000);
+    expect(blamedFault()).toMatchObject({ fault: { kind: 'node-power-off' } });
+  });
+
+  it('do not wait for an answer that a slow wire brings too late', () => {
+    cluster.inject({ kind: 'link-latency', target: 'kind-worker3', to: 'kind-worker2', ms: 1_500 });
+    ask({ times: 30 });
+    cluster.advance(10_000);
+    const { total, nodes } = seen();
+    expect(nodes?.['kind-worker3']).toMatchObject({ answered: 0, lost: 30 - total.answered });
+    expect(blamedFault()).toMatchObject({ fault: { kind: 'link-latency' } });
+  });
+
+  it('learn why an Ingress controller says 504, and then 503', () => {
+    cluster.apply(ingress);
+    cluster.advance(40_000);
+    const pod = cluster.list('Pod', 'default').find(({ metadata }) => metadata.labels?.app === 'coffee') as Pod;
+    cluster.inject({ kind: 'node-power-off', target: pod.spec?.nodeName });
+    ask({ to: 'http://kind-control-plane/coffee', host: 'shop.example.com', perSecond: 1, patienceMs: 10_000 });
+    cluster.advance(10_000);
+    expect(cluster.follow()).toMatchObject({ status: 504, failure: { because: 'no-power' } });
+    expect(blamed()).toMatchObject({ end: 'fault' });
+    cluster.advance(60_000);
+    expect(cluster.follow()).toMatchObject({ status: 503, failure: { service: 'default/coffee' } });
+    expect(blamed()).toMatchObject({ end: 'timer' });
+  });
 
   it('learn that the rules were old because kube-proxy was stopped', () => {
     cluster.inject({ kind: 'kube-proxy-stop', target: 'kind-worker' });

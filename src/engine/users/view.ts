@@ -171,5 +171,9 @@ export type Failure =
   /** The Service has no address that users outside can use, or none at all; or the pod that asks is gone. */
   | { readonly because: 'no-address' | 'no-sender'; readonly name: string }
   | { readonly because: 'no-name'; readonly name: string }
+  /** The wires are so slow that its sender has stopped waiting. */
+  | { readonly because: 'too-late'; readonly patienceMs: number }
+  /** An Ingress controller knows no ready pod of that Service (`namespace/name`). */
+  | { readonly because: 'no-backend'; readonly service: string }
   /** The process ended while it worked on the request. */
   | { readonly because: 'reset'; readonly machine: string; readonly address: string };

@@ -1,10 +1,11 @@
-import { useState } from 'react';
-import type { UsersView } from '../../engine/door.ts';
+import { type ReactNode, useState } from 'react';
+import type { Tally, UsersView } from '../../engine/door.ts';
 import { isSystemPodKey } from '../diagram/pod-status.ts';
 import { isSystemService } from '../diagram/structure.ts';
 import { Facts, Head, Lead, ObjectLink, Section } from '../panels/inspector/parts.tsx';
 import { Button } from '../shared/Button.tsx';
 import form from '../shared/Form.module.css';
+import { durationText } from '../shared/time.ts';
 import { splitKey } from '../store/keys.ts';
 import { mirror } from '../store/mirror.ts';
 import { say } from '../store/said.ts';
@@ -12,11 +13,16 @@ import { useMirror } from '../store/selectors.ts';
 import { select } from '../store/view.ts';
 import { followOne } from './following.ts';
 import styles from './requests.module.css';
+import { someAddress } from './some-address.ts';
+import { unansweredOf } from './tallies.ts';
 import { TEXT } from './text.ts';
 import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from './users.ts';
 
 /** Requests a second; 0 is a single one. */
 const RATES = [0, 1, 10, 100, 1_000] as const;
+
+/** In the place of a Service's key. */
+const AN_ADDRESS = 'address';
 
 /** Who uses the apps: lets them in, counts what they get, and follows one request. */
 export function UsersPanel() {
@@ -34,7 +40,11 @@ export function UsersPanel() {
 
 function Asking({ users }: { readonly users: UsersView | undefined }) {
   const services = useMirror('kind:Service', () => mirror.keysOfKind('Service')).filter((key) => !isSystemService(key));
-  const [service = users?.service ?? services[0], setService] = useState<string>();
+  const asked = users?.service === undefined && !users?.isScript ? users?.spec : undefined;
+  const [chosen, setService] = useState(asked ? AN_ADDRESS : users?.service);
+  const service = chosen === AN_ADDRESS || services.includes(chosen ?? '') ? chosen : services[0];
+  const [address = someAddress(), setAddress] = useState(asked && { to: asked.to, host: asked.host ?? '' });
+  const isAddress = service === AN_ADDRESS;
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
   const pods = useMirror('kind:Pod', () => mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
   const [from, setFrom] = useState(users?.spec.from);
@@ -48,9 +58,10 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           <select className={form.input} value={service} onChange={(event) => setService(event.target.value)}>
             {services.map((key) => (
               <option key={key} value={key}>
-                {splitKey(key).name}
+                {key.replace(/^Service\/(default\/)?/, '')}
               </option>
             ))}
+            <option value={AN_ADDRESS}>{TEXT.anAddress}</option>
           </select>
         </label>
         <label className={styles.field}>
@@ -64,6 +75,20 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           </select>
         </label>
       </div>
+      {isAddress &&
+        (['to', 'host'] as const).map((field) => (
+          <div key={field} className={styles.asking}>
+            <label className={styles.field}>
+              {field === 'to' ? TEXT.address : TEXT.host}
+              <input
+                className={form.input}
+                spellCheck={false}
+                value={address[field]}
+                onChange={(event) => setAddress({ ...address, [field]: event.target.value.trim() })}
+              />
+            </label>
+          </div>
+        ))}
       <div className={styles.asking}>
         <label className={styles.field}>
           {TEXT.sender}
@@ -89,7 +114,8 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           look="primary"
           small
           onClick={() =>
-            letUsersIn(service, {
+            letUsersIn(isAddress ? address.to : service, {
+              ...(isAddress && address.host !== '' && { host: address.host }),
               ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
               ...(from && { from }),
               keepAlive,
@@ -108,21 +134,21 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   );
 }
 
-async function follow(isBad: boolean): Promise<void> {
+async function follow(users: string, isBad: boolean): Promise<void> {
   // The stage needs the room.
-  if (await followOne({ isBad })) select(null);
+  if (await followOne({ users, isBad })) select(null);
   else say(TEXT.longGone);
 }
 
-function Counts({ users: { total, latency, endpoints } }: { readonly users: UsersView }) {
+function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { readonly users: UsersView }) {
   const others = TEXT.others(total.lost, total.refused, total.failed);
   return (
     <Section title={TEXT.total}>
       <div className={styles.asking}>
-        <Button small disabled={total.answered === 0} onClick={() => void follow(false)}>
+        <Button small disabled={total.answered === 0} onClick={() => void follow(name, false)}>
           {TEXT.followGood}
         </Button>
-        <Button small disabled={others === ''} onClick={() => void follow(true)}>
+        <Button small disabled={others === ''} onClick={() => void follow(name, true)}>
           {TEXT.followBad}
         </Button>
       </div>
@@ -131,28 +157,54 @@ function Counts({ users: { total, latency, endpoints } }: { readonly users: User
           [TEXT.share, TEXT.answered(total.answered, total.sent)],
           others !== '' && ['', others],
           latency && [TEXT.latency, TEXT.latencyText(latency.p50, latency.p99)],
+          latency && [TEXT.slowest, durationText(latency.max)],
         ]}
       />
-      {endpoints.length > 0 && (
-        <table className={styles.table}>
-          <thead>
-            <tr>
-              <th scope="col">{TEXT.byPod}</th>
-              <th scope="col">{TEXT.share}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {endpoints.map(({ address, pod, answered, sent }) => (
-              <tr key={address}>
-                <td>{pod === undefined ? `${address} (${TEXT.gone})` : <ObjectLink of={pod} />}</td>
-                <td data-bad={answered < sent - 1 ? '' : undefined}>
-                  {answered} / {sent}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
+      <Shares
+        title={TEXT.byPod}
+        rows={endpoints.map((one) => ({
+          key: one.address,
+          tally: one,
+          who: one.pod === undefined ? `${one.address} (${TEXT.gone})` : <ObjectLink of={one.pod} />,
+        }))}
+      />
+      <Shares
+        title={TEXT.byNode}
+        rows={Object.entries(nodes)
+          .filter(([, { sent }]) => sent > 0)
+          .sort(([a], [b]) => a.localeCompare(b))
+          .map(([key, tally]) => ({ key, tally, who: <ObjectLink of={`Node//${key}`} /> }))}
+      />
     </Section>
+  );
+}
+
+interface Share {
+  readonly key: string;
+  readonly who: ReactNode;
+  readonly tally: Tally;
+}
+
+function Shares({ title, rows }: { readonly title: string; readonly rows: readonly Share[] }): ReactNode {
+  if (rows.length === 0) return null;
+  return (
+    <table className={styles.table}>
+      <thead>
+        <tr>
+          <th scope="col">{title}</th>
+          <th scope="col">{TEXT.share}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ key, who, tally }) => (
+          <tr key={key}>
+            <td>{who}</td>
+            <td data-bad={unansweredOf(tally) > 0 ? '' : undefined}>
+              {tally.answered} / {tally.sent}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -70,4 +70,8 @@ export const STEPS: Readonly<Record<Step['what'], (step: Step, request: Followed
 );
 
 /** What is said of one step of a request. */
-export const stepText = (step: Step, request: FollowedRequest): StepText => STEPS[step.what](step, request);
+export function stepText(step: Step, request: FollowedRequest): StepText {
+  const [title, lead, note] = STEPS[step.what](step, request);
+  // A proxy answers although its own request has failed.
+  return [step.what === 'fails' && request.status !== undefined ? TEXT.toldStatus(request.status) : title, lead, note];
+}

@@ -13,6 +13,12 @@ export const TEXT = spoken('requests', {
   noService: 'There is no Service of yours yet: nobody could be asked.',
   ask: 'Requests',
   to: 'Service',
+  anAddress: 'an address…',
+  address: 'Address',
+  host: 'Host, for an Ingress',
+  byNode: 'On which node',
+  slowest: 'Slowest',
+  toldStatus: (status: number) => `It gets status ${status}`,
   perSecond: 'A second',
   begin: 'Let them in',
   end: 'Send them away',
@@ -74,6 +80,10 @@ function failureText(failure: Failure): string {
       return 'Who was to ask is gone.';
     case 'no-name':
       return `Nobody knows the name ${failure.name}.`;
+    case 'too-late':
+      return `The network is too slow: after ${durationText(failure.patienceMs)} nobody waits for the answer any more.`;
+    case 'no-backend':
+      return `The Ingress controller knows no ready pod of Service ${nameOf(failure.service)}.`;
     case 'reset':
       return `${failure.address} ended while it worked on the request.`;
     case 'no-power':

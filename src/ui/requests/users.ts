@@ -13,15 +13,19 @@ export const useUsers = (): readonly UsersView[] => useMirror('users', () => mir
 export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
   users.find(({ isAsking }) => isAsking) ?? users.findLast(({ isScript }) => !isScript);
 
+const firstOf = (role: string): string | undefined =>
+  mirror.machineNames().find((name) => mirror.machine(name)?.role === role);
+
 /** From where a Service is asked unless somebody says: from outside where it has a port there, else from one of the nodes. */
 export function senderFor(service: string): string {
+  if (!service.startsWith('Service/')) return 'outside';
   const { type, ports = [] } = mirror.object<Service>(service)?.spec ?? {};
   const isOpen = type === 'LoadBalancer' || ports.some(({ nodePort }) => nodePort !== undefined);
-  const node = mirror.machineNames().find((name) => mirror.machine(name)?.role === 'worker');
+  const node = firstOf('worker') ?? firstOf('control-plane');
   return isOpen || node === undefined ? 'outside' : node;
 }
 
-/** Users begin to ask a Service. */
+/** Users begin to ask a Service, or an address. */
 export function letUsersIn(service: string, how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND }): void {
   const { from = senderFor(service), ...rest } = how;
   void attempt({ act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });

@@ -48,6 +48,8 @@ const REASONS: Readonly<Partial<Record<string, string>>> = {
   reset: 'the server ends while it works on them',
   'no-address': 'the Service has no address that these users can reach',
   'no-name': 'the name is not known',
+  'too-late': 'the network is slower than their patience',
+  'no-backend': 'the Ingress controller knows no ready pod',
   'no-sender': 'the pod that was to send them is gone',
 };
 

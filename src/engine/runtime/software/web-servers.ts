@@ -70,7 +70,7 @@ function locationOf(sites: readonly Site[], { path, host, port }: Visit): Locati
   const here = sites.filter(({ listens }) => listens.some(([address]) => (portOf(address) ?? 80) === port));
   const { locations = [] } =
     here.find(({ names }) => names.includes(host)) ??
-    here.find(({ listens }) => listens.flat().includes('default_server')) ??
+    here.find(({ listens }) => listens.some((words) => words.includes('default_server'))) ??
     here[0] ??
     {};
   const lengthOf = ({ match }: Location): number => match.at(-1)?.length ?? 0;

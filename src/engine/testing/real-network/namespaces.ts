@@ -12,6 +12,7 @@ export function whyNot(mode: string): string | undefined {
   if (process.getuid?.() !== 0) return 'needs root';
   for (const [program, of] of [
     ['ip', 'iproute2'],
+    ['sysctl', 'procps'],
     ['iptables-restore', 'iptables'],
     ...(mode === 'nftables' ? [['nft', 'nftables'] as const] : []),
   ] as const)
@@ -19,9 +20,19 @@ export function whyNot(mode: string): string | undefined {
   const name = `orrery-${process.pid}-probe`;
   const { status } = spawnSync('ip', ['netns', 'add', name]);
   if (status !== 0) return 'needs network namespaces';
+  const tried = spawnSync('ip', ['netns', 'exec', name, 'sh', '-ec', mode === 'nftables' ? TRIAL + NFT_TRIAL : TRIAL]);
   spawnSync('ip', ['netns', 'del', name]);
-  return undefined;
+  return tried.status === 0 ? undefined : `needs a kernel with bridges, veth and the modules of ${mode}`;
 }
+
+/** What a kernel may lack, tried in an empty namespace. */
+const TRIAL = `
+ip link add switch type bridge
+ip link add one type veth peer name two
+sysctl -qw net.ipv4.ip_forward=1
+iptables -t nat -A POSTROUTING -m statistic --mode random --probability 0.5 -m recent --set -j MASQUERADE`;
+const NFT_TRIAL = `
+nft 'add table ip t; add chain ip t c; add rule ip t c fib daddr type local numgen random mod 2 vmap { 0 : drop }'`;
 
 /**
  * The machines and pods of a cluster as network namespaces of this computer, wired as kindnet does it, with the rules that
@@ -125,7 +136,7 @@ export class Namespaces {
   }
 
   /** Connects so many times, one after the other: what was heard, how often. */
-  ask(from: string, address: string, port: number, times: number): Record<string, number> {
+  ask(from: string, address: string, port: number, times: number, patienceMs: number): Record<string, number> {
     const out = execute('ip', [
       'netns',
       'exec',
@@ -136,6 +147,7 @@ export class Namespaces {
       address,
       String(port),
       String(times),
+      String(patienceMs),
     ]);
     return JSON.parse(out) as Record<string, number>;
   }
@@ -146,16 +158,16 @@ export class Namespaces {
   }
 }
 
-/** Run in a namespace, with address, port and number of connections. */
+/** Run in a namespace, with address, port, number of connections and patience. */
 const ASK = `
-const [address, port, times] = process.argv.slice(1);
+const [address, port, times, patienceMs] = process.argv.slice(1);
 const heard = {};
 const ask = (left) => {
   if (left === 0) return console.log(JSON.stringify(heard));
   const done = (what) => { heard[what] = (heard[what] ?? 0) + 1; socket.destroy(); ask(left - 1); };
   let text = '';
   const socket = require('net').connect({ host: address, port: Number(port) });
-  socket.setTimeout(700, () => done('silence'));
+  socket.setTimeout(Number(patienceMs), () => done('silence'));
   socket.on('data', (data) => { text += data; });
   socket.on('end', () => done(text));
   socket.on('error', ({ code }) => done(code === 'ECONNREFUSED' ? 'refused' : code));

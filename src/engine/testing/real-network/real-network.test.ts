@@ -52,7 +52,12 @@ const CONNECTIONS = [
   ['kind-control-plane', '10.96.1.6:80', 1],
 ] as const;
 
-for (const [mode, missing] of ['iptables', 'nftables'].map((one) => [one, whyNot(one)]))
+const MODES = ['iptables', 'nftables'].map((mode) => [mode, whyNot(mode)]);
+const [skipped, need] = MODES.find(([, missing]) => missing !== undefined) ?? [];
+if (need !== undefined)
+  process.stdout.write(`Skipped: the comparison with the real ${skipped} of this computer ${need}.\n`);
+
+for (const [mode, missing] of MODES)
   describe.skipIf(missing !== undefined)(
     `${mode}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
     () => {
@@ -80,8 +85,9 @@ for (const [mode, missing] of ['iptables', 'nftables'].map((one) => [one, whyNot
         const [host = '', port] = to.split(':');
         const node = cluster.get('Node', '', host) as Node | undefined;
         const address = node === undefined ? host : addressOf(node.status);
-        const there = real.ask(from, address, Number(port), times);
         const here = whoAnswers(cluster, from, `${address}:${port}`, times);
+        // Only silence is waited out: a busy computer may take long for an answer.
+        const there = real.ask(from, address, Number(port), times, 'silence' in here ? 700 : 20_000);
         if (to.startsWith('10.96.1.2')) {
           // Who it is was drawn by each on its own.
           expect([Object.keys(there).length, Object.keys(here).length]).toEqual([1, 1]);

@@ -1,8 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { useCloud } from '../../cloud/use-cloud.ts';
+import { entryOf, mainUsers } from '../../requests/users.ts';
 import panel from '../../shared/Panel.module.css';
 import { componentOf, hostOf } from '../../store/keys.ts';
-import { useKeysOfKind, useMachine, useView } from '../../store/selectors.ts';
+import { mirror } from '../../store/mirror.ts';
+import { useKeysOfKind, useMachine, useMirror, useView } from '../../store/selectors.ts';
 import { type Selection, selectedNode } from '../../store/view.ts';
 import { ByService } from './ByService.tsx';
 import { Difference, LastSync } from './Changes.tsx';
@@ -34,7 +36,9 @@ export function Rules(): ReactNode {
   const [compared, setCompared] = useState<string>();
   const [how, setHow] = useState<How>('service');
   const [find, setFind] = useState('');
-  const node = chooseNode(nodes, chosen, selected);
+  // The counters move where the requests come in.
+  const entry = useMirror('users', () => entryOf(mainUsers(mirror.users)));
+  const node = chooseNode(nodes, chosen, selected, entry);
   const others = nodes.filter((name) => name !== node);
   const other = chooseNode(others, compared);
   return (
