@@ -53,8 +53,8 @@ function connect(
   const { source, destination, port } = way.hops.at(-1)?.goes ?? packet;
   const server = serverAt(kernel, machine, destination, port);
   if (server === undefined) return { failure: 'refused' };
-  const asked = { ...page, client: source };
-  const route = isRelayed ? undefined : routeAt(kernel, machine, server, port, asked);
+  const asked = { ...page, port, client: source };
+  const route = isRelayed ? undefined : routeAt(kernel, machine, server, asked);
   if (route === undefined) {
     const answer = answerOf(kernel, machine, server, asked);
     return answer === undefined ? { failure: 'empty' } : { status: answer.status, text: answer.body };

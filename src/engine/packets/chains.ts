@@ -2,7 +2,7 @@ import { addressBits } from '../api/cidr.ts';
 import { nodeTables, ruleText } from '../kube-proxy/iptables-save.ts';
 import { fixedNftChains } from '../kube-proxy/nftables-table.ts';
 import { rulesFor, sharedChains } from '../kube-proxy/port-rules.ts';
-import { type Chain, DEFAULT_RULE_CONFIG, type Rule } from '../kube-proxy/rules.ts';
+import { type Chain, type Match as Condition, DEFAULT_RULE_CONFIG, type Rule } from '../kube-proxy/rules.ts';
 import { type ProxyNode, serviceFragments } from '../network/fragments.ts';
 import type { PacketFilter, ServiceRules } from '../network/packet-filter.ts';
 import { fixedCniChains } from './cni-rules.ts';
@@ -112,10 +112,20 @@ function withChains(others: Chains, added: readonly Placed[]): Chains {
       return numbers[table].get(chain) as number;
     };
     const at = numberOf(under);
-    lines[at] = rules.reduceRight((below, rule) => lineOf(table, name, rule, numberOf, below), lines[at]);
+    lines[at] = rules
+      .filter(canMatch)
+      .reduceRight((below, rule) => lineOf(table, name, rule, numberOf, below), lines[at]);
   }
   return { lines, numbers, fixed: others.fixed ?? numbers };
 }
+
+/** Only the first packet of a connection is followed: it is never established, and never invalid. */
+const canMatch = ({ matches = [] }: Rule): boolean =>
+  matches.every((one) => one.match !== 'conntrack' || one.not || /NEW|DNAT/.test(one.states));
+
+/** Whether a condition needs no look at each packet: it always holds, or has a field of its own in a line. */
+const isSettled = (one: Condition): boolean =>
+  one.match === 'conntrack' ? one.states === 'NEW' && !one.not : ['comment', 'statistic', 'port'].includes(one.match);
 
 /** Texts of the source are compared by identity, computed ones letter by letter. */
 const PROTOCOLS = ['tcp', 'udp'];
@@ -133,7 +143,7 @@ function lineOf(
   const told = Object.freeze({ table, chain, text, fact });
   const ofPort = rule.matches?.find((one) => one.match === 'port');
   const { protocol = ofPort?.protocol, numgen, jump, mark, bit, isFullyRandom } = rule;
-  const matches = rule.matches?.filter(({ match }) => match !== 'comment' && match !== 'statistic' && match !== 'port');
+  const matches = rule.matches?.filter((one) => !isSettled(one));
   const [toAddress = '', toPort = 0] = rule.to?.split(':') ?? [];
   return {
     below,

@@ -143,4 +143,4 @@ export class Passage {
 }
 
 /** The bit of a packet's mark that is meant: kube-proxy's, unless another is named. */
-const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : Number(bit));
+const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : 0x2000);
