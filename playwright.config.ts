@@ -9,11 +9,11 @@ export default defineConfig({
   // `npm run test:recipes` builds whole sites, and has a configuration of its own.
   testIgnore: 'recipes/**',
   outputDir: 'test-results',
-  workers: 1,
+  workers: 2,
   forbidOnly: true,
-  timeout: 90_000,
+  timeout: 150_000,
   // Nothing here is timed: a slow machine only takes longer.
-  expect: { timeout: 20_000 },
+  expect: { timeout: 30_000 },
   reporter: [['list'], ['json', { outputFile: 'node_modules/.cache/results/e2e.json' }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,

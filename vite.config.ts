@@ -50,6 +50,13 @@ const MOCKING = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((file) => `src/${file.replaceAll('\\', '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file) && /\bvi\.\w/.test(readFileSync(file, 'utf8')));
 
+/** A third quicker; but Vitest counts coverage, and watches for changes, only in what it loads itself. */
+const LOADED_BY_NODE = process.argv.includes('run') &&
+  !process.argv.includes('--coverage') && {
+    execArgv: ['--enable-source-maps', '--import', new URL('scripts/load-source.mjs', import.meta.url).href],
+    server: { deps: { external: [/\/src\/(engine|words)\/.*(?<!\.test)\.ts$/] } },
+  };
+
 export default defineConfig(({ command }) => ({
   // Relative, so that the build runs under any path.
   base: './',
@@ -96,7 +103,13 @@ export default defineConfig(({ command }) => ({
     projects: [
       {
         extends: true,
-        test: { name: 'engine', include: ['src/{engine,worker}/**/*.test.ts'], exclude: MOCKING, isolate: false },
+        test: {
+          name: 'engine',
+          include: ['src/{engine,worker}/**/*.test.ts'],
+          exclude: MOCKING,
+          isolate: false,
+          ...LOADED_BY_NODE,
+        },
       },
       {
         extends: true,

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 test('a Service gets a public address, users come in by it, and the rules count them', async ({ page }) => {
   await page.goto('index.html?profile=cloud&proxy=nftables&speed=10');
   await page.getByRole('button', { name: 'Ask for a public address' }).click();
-  await expect(page.getByText('3 of 3 nodes healthy')).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByRole('button', { name: /^The cloud, .*3 of 3 nodes healthy/ })).toBeVisible();
   const users = page.locator('.react-flow__node[data-id="users"]');
   await expect(users).toContainText('100 %');
 

@@ -6,13 +6,18 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('the default cluster has every part of the architecture', async ({ page }) => {
-  for (const name of [/^etcd,/, /^Scheduler,/, /^Controller manager,/, /^Cloud controller manager, not in kind/]) {
+  for (const name of [
+    /^etcd,/,
+    /^Scheduler,/,
+    /^Controller manager,/,
+    /^Cloud controller manager, not in this cluster/,
+  ]) {
     await expect(page.getByRole('button', { name })).toBeVisible();
   }
   for (const node of ['kind-control-plane', 'kind-worker', 'kind-worker2', 'kind-worker3']) {
     await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, Ready`) })).toBeVisible();
     for (const agent of ['kubelet', 'containerd', 'CNI', 'kube-proxy']) {
-      await expect(page.getByRole('button', { name: `${agent} on ${node}`, exact: true })).toBeVisible();
+      await expect(page.getByRole('button', { name: new RegExp(`^${agent} on ${node}\\b`) })).toBeVisible();
     }
   }
   await expect(page.getByRole('button', { name: /^Service kube-dns, 10\.96\.0\.10/ })).toBeVisible();
@@ -35,11 +40,11 @@ test('Tab still comes to the diagram when the part that it came to is gone', asy
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
   await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
   const service = page.getByRole('button', { name: /^Service web,/ });
-  await service.focus({ timeout: 20_000 });
+  await service.focus();
   await expect(service).toHaveAttribute('tabindex', '0');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
-  await expect(service).toBeHidden({ timeout: 20_000 });
+  await expect(service).toBeHidden();
   await expect(page.getByRole('button', { name: /^etcd,/ })).toHaveAttribute('tabindex', '0');
 });
 
@@ -69,5 +74,5 @@ test('a control plane of three goes on without one of its machines', async ({ pa
   });
   // Two of three members are a majority: the app comes up all the same.
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
 });

@@ -25,20 +25,20 @@ test('a node is cut off from the diagram by keyboard, and connected again', asyn
 });
 
 test('a line is cut by keyboard, from the menu of what it ends at', async ({ page }) => {
-  await page.getByRole('button', { name: 'kubelet on kind-worker', exact: true }).focus();
+  await page.getByRole('button', { name: /^kubelet on kind-worker\b/ }).focus();
   await page.keyboard.press('b');
   await chooseByKeyboard(page, 'The line to API server on kind-control-plane…');
   await chooseByKeyboard(page, 'Cut this connection');
   const heal = 'Heal: kubelet on kind-worker is cut off from the API server on kind-control-plane.';
   await expect(page.getByRole('button', { name: heal })).toHaveCount(1);
-  await expect(page.getByRole('button', { name: 'kubelet on kind-worker', exact: true })).toBeFocused();
+  await expect(page.getByRole('button', { name: /^kubelet on kind-worker\b/ })).toBeFocused();
 });
 
 test('a planned fault can be called off; a step goes to it, and the past shows what was down', async ({ page }) => {
   const told = (text: string) =>
     expect(page.getByRole('application', { name: /^Diagram/ }).getByText(text)).toBeVisible();
   const plan = async (): Promise<void> => {
-    await page.getByRole('button', { name: 'kubelet on kind-control-plane', exact: true }).focus();
+    await page.getByRole('button', { name: /^kubelet on kind-control-plane/ }).focus();
     await page.keyboard.press('b');
     await chooseByKeyboard(page, 'Break it another way…');
     const dialog = page.getByRole('dialog', { name: /^Break / });

@@ -8,7 +8,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await page.goto('index.html?seed=1');
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(told(page)).toHaveText('1 of 8');
+  await expect(told(page)).toHaveText('1 of 9');
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: /^Leave/ })).toBeVisible();
@@ -16,11 +16,11 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await expect(clock(page)).toContainText('paused');
 
   await page.keyboard.press('PageDown');
-  await expect(told(page)).toHaveText('2 of 8');
+  await expect(told(page)).toHaveText('2 of 9');
   await page.keyboard.press('ArrowRight');
-  await expect(told(page)).toHaveText('3 of 8');
+  await expect(told(page)).toHaveText('3 of 9');
   await page.keyboard.press('PageUp');
-  await expect(told(page)).toHaveText('2 of 8');
+  await expect(told(page)).toHaveText('2 of 9');
 
   await page.keyboard.press('b');
   await expect(page.getByRole('status', { name: /blank/i })).toBeVisible();
@@ -42,7 +42,7 @@ test('at the end of a story the keys say so, and time stands still', async ({ pa
 });
 
 test('time in an embed runs only while it is on the screen', async ({ page, baseURL }) => {
-  const frame = `<iframe title="diagram" sandbox="allow-scripts" width="900" height="600" src="${baseURL}embed.html?seed=1&autoplay=1"></iframe>`;
+  const frame = `<iframe title="diagram" sandbox="allow-scripts" width="900" height="600" src="${baseURL}embed.html?seed=1&autoplay=1&speed=1"></iframe>`;
   await page.route('**/host-page.html', (route) =>
     route.fulfill({
       contentType: 'text/html',

@@ -26,7 +26,7 @@ export function Gallery() {
                 <Button
                   key={label}
                   small
-                  aria-label={label === '' ? title : `${title}: ${label}`}
+                  aria-label={`${title}: ${label || TEXT.openExample}`}
                   onClick={() => openText(text, label === '' ? title : `${title}, ${label}`)}
                 >
                   {label === '' ? TEXT.openExample : label}

@@ -33,8 +33,7 @@ export function Term({ of, children }: TermProps) {
         if (event.key !== 'Enter' && event.key !== ' ') return;
         event.preventDefault();
         event.stopPropagation();
-        if (isExplained) explainNothing();
-        else explain(of, event.currentTarget);
+        explain(of, event.currentTarget);
       }}
     >
       {children}
