@@ -32,6 +32,30 @@ export function unifiedDiff(before: readonly string[], after: readonly string[])
   return out;
 }
 
+/** What `diff` prints without options. */
+export function normalDiff(before: readonly string[], after: readonly string[]): string {
+  const signs = editsOf(before, after)
+    .map(({ sign }) => sign)
+    .join('');
+  const span = (done: number, count: number): string => (count > 1 ? `${done + 1},` : '') + (done + count);
+  const marked = (mark: string, lines: readonly string[]): string => lines.map((line) => `${mark} ${line}\n`).join('');
+  let [out, oldDone, newDone] = ['', 0, 0];
+  for (const run of signs.match(/ +|[-+]+/g) ?? []) {
+    const [gone, come] = [run.replaceAll('+', '').length, run.replaceAll('-', '').length];
+    if (run[0] !== ' ') {
+      out += `${span(oldDone, gone)}${gone === 0 ? 'a' : come === 0 ? 'd' : 'c'}${span(newDone, come)}\n`;
+      const sides = [
+        marked('<', before.slice(oldDone, oldDone + gone)),
+        marked('>', after.slice(newDone, newDone + come)),
+      ];
+      out += sides.filter(Boolean).join('---\n');
+    }
+    oldDone += gone;
+    newDone += come;
+  }
+  return out;
+}
+
 function range(line: number, count: number): string {
   if (count === 1) return String(line);
   return `${count === 0 ? line - 1 : line},${count}`;

@@ -1,6 +1,6 @@
 import { cancel, timer } from '../kernel/types.ts';
 import { Failure } from '../shell/failure.ts';
-import type { Io } from '../shell/world.ts';
+import type { Io, Outcome } from '../shell/world.ts';
 import { release } from './asks.ts';
 import { type Desk, SHELL_TIMER } from './desk.ts';
 import { forget } from './process.ts';
@@ -64,10 +64,12 @@ export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): 
   return jobs.map(lineOf).join('');
 }
 
-type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => number;
+type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => Outcome;
 
 const runningIn = ({ laptop }: Desk, id: string): readonly Job[] =>
   (laptop.shells.get(id) as Shell).jobs.filter(({ end }) => end === undefined);
+
+const isCalled = ({ number, pid }: Job, name: string): boolean => [`%${number}`, '%', '%%', pid].includes(name);
 
 function terminate(desk: Desk, id: string, { pid }: Job): void {
   stopShell(desk, pid);
@@ -78,7 +80,7 @@ const kill: Command = (desk, id, args, io) => {
   const codes = args
     .filter((arg) => !arg.startsWith('-'))
     .map((arg) => {
-      const job = runningIn(desk, id).findLast((one) => [`%${one.number}`, '%', '%%', one.pid].includes(arg));
+      const job = runningIn(desk, id).findLast((one) => isCalled(one, arg));
       if (job !== undefined) terminate(desk, id, job);
       else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
       return job === undefined ? 1 : 0;
@@ -99,6 +101,13 @@ export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
   kill,
   killall: killByName,
   pkill: killByName,
+  wait: ({ laptop }, id, args) => {
+    const meant = (laptop.shells.get(id) as Shell).jobs.filter(
+      (job) => args.length === 0 || args.some((arg) => isCalled(job, arg)),
+    );
+    if (meant.some(({ end }) => end === undefined)) return { for: 'signal' };
+    return args.length === 0 ? 0 : Number(meant.at(-1)?.end?.match(/\d+/) ?? 0);
+  },
   jobs: (desk, id, args, io) => {
     const pids = runningIn(desk, id).map(({ pid }) => `${pid}\n`);
     io.out(args.includes('-p') ? pids.join('') : reportJobs(desk.laptop, id, 'all'));

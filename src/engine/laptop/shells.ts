@@ -3,11 +3,12 @@ import { builtins } from '../shell/builtins.ts';
 import { INTERACT, isUnfinished } from '../shell/interactive.ts';
 import { runShell } from '../shell/run.ts';
 import { isShell } from '../shell/shells.ts';
+import { deadlineOf } from '../shell/slice.ts';
 import { quoted, type ShellWait } from '../shell/state.ts';
 import type { Answer, Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import { listDirectory, makeDirectory, pathOn, READ_ONLY, readFile, removePath, writeFile } from './files.ts';
-import { addJob, endJob, JOB_COMMANDS, reportJobs, stopShell } from './jobs.ts';
+import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell } from './jobs.ts';
 import { promptOf } from './logins.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
@@ -34,8 +35,11 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
   const { jobs } = laptop.shells.get(id) as Shell;
   laptop.shells.set(id, { ...shell, jobs, said, state: { ...state, partial: '' } });
   if (shell.owner === undefined) showFrom(desk, shell, text);
+  const awaited = shell.state.pending?.wait;
+  if (awaited?.for === 'program' && deadlineOf(shell.state) <= env.now) stop(desk, awaited.id);
   switch (wait.for) {
     case 'program':
+      if (deadlineOf(state) < Infinity) effects.push(timer(SHELL_TIMER + id, Math.max(0, deadlineOf(state) - env.now)));
       // One that has only been started has not run yet.
       if (laptop.processes.get(wait.id)?.ask === undefined) launch(desk, wait.id);
       break;
@@ -145,6 +149,7 @@ function end(desk: Desk, id: string, code: number): void {
   stopShell(desk, id);
   if (shell.parent !== undefined) {
     endJob(laptop, shell.parent, id, code === 0 ? 'Done' : `Exit ${code}`);
+    if (laptop.shells.get(shell.parent)?.state.pending?.argv[0] === 'wait') tasks.push({ shell: shell.parent });
     return;
   }
   if (shell.owner !== undefined) {

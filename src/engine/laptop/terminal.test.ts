@@ -60,8 +60,9 @@ describe('a terminal of the laptop', () => {
 
   it('keeps a bounded part of what it has shown', () => {
     const cluster = createCluster({ seed: 1 });
-    const { text } = cluster.run('for i in $(seq 1 30000); do echo "line $i of a text that nobody reads"; done');
+    const { text } = cluster.run('for i in 1 2 3; do seq -f "line %g of a text that nobody reads" 10000; done');
+    expect(cluster.terminal(TERMINAL).from).toBeGreaterThan(0);
     expect(text.length).toBeLessThanOrEqual(256 * 4096);
-    expect(text.endsWith('line 30000 of a text that nobody reads\n$ ')).toBe(true);
+    expect(text.endsWith('line 10000 of a text that nobody reads\n$ ')).toBe(true);
   });
 });

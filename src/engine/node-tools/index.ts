@@ -10,7 +10,7 @@ import { machineNamed, requestFrom } from './http.ts';
 import { ip } from './ip.ts';
 import { iptables, iptablesSaved, nft } from './iptables.ts';
 import { journalctl, systemctl } from './systemd.ts';
-import { failure, type Tool, type Visit } from './tool.ts';
+import { failure, lines, only, type Tool, type Visit } from './tool.ts';
 
 /** What is installed on a node. */
 export const TOOLS: Readonly<Record<string, Tool>> = {
@@ -20,6 +20,10 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   iptables,
   'iptables-save': iptablesSaved,
   journalctl,
+  kubelet: ({ config }, argv) =>
+    argv[1] === '--version'
+      ? lines([`Kubernetes ${config.kubeletVersion}`])
+      : only('kubelet', '--version; systemctl starts it'),
   nft,
   ps,
   service: (visit, [, unit = '', verb = '']) => systemctl(visit, ['systemctl', verb, unit]),

@@ -85,6 +85,11 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'page':
       return ok(`${option(program.argv, 'text') ?? `<html><head><title>${image.name}</title></head></html>`}\n`);
     case 'health':
+      if (image.component === 'kube-apiserver' && path.startsWith('/api'))
+        return {
+          status: 501,
+          body: 'In this model scripts in pods cannot use the API: try kubectl --token in the terminal.\n',
+        };
       return ok('ok');
     case 'agnhost':
       return agnhost(serving, path, request.client);

@@ -64,6 +64,10 @@ class Lexer {
     const found = OPERATORS.find((operator) => this.source.startsWith(operator, this.at));
     if (!found) return false;
     this.at += found.length;
+    if (found === '|' && this.source[this.at] === '&') {
+      this.at++;
+      this.out.push({ redirect: '2>&' }, { word: [{ t: '1' }] });
+    }
     this.out.push({ operator: found });
     if (found === '\n') this.readHeredocs();
     return true;

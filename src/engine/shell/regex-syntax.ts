@@ -4,7 +4,7 @@ import { Failure } from './failure.ts';
 export type Instruction =
   /** Matches one character or, as `^` does, a place. */
   | { readonly test: RegExp }
-  | { readonly save: number }
+  | { readonly save: number; readonly name?: string }
   | { readonly sameAs: number }
   | { readonly jump: number; readonly orElse?: number };
 
@@ -24,6 +24,10 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 const SIZE_MAX = 5_000;
 const TOKEN = /\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\?\{\d*,?\d*\\?\}|\\.|./gs;
+/** Perl's has groups of more kinds. What is looked for ahead or behind has no repeats here, so that it takes no time. */
+const PERL_TOKEN = new RegExp(String.raw`\(\?<?[=!](?:\\.|[^()*+?{\\])*\)|\(\?(?::|P?<\w+>)|${TOKEN.source}`, 'gs');
+
+export type Dialect = 'basic' | 'extended' | 'perl';
 
 /** A set of characters with ranges in the place of `[:digit:]` and the like. */
 export const withRanges = (set: string): string =>
@@ -32,10 +36,10 @@ export const withRanges = (set: string): string =>
 /** A text as an extended expression that matches just that. */
 export const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** Reads a basic or extended regular expression of POSIX, with GNU's additions. */
-export function readRegex(source: string, isExtended: boolean, flags: string): Instruction[] {
-  const written = source.match(TOKEN) ?? [];
-  const tokens = isExtended ? [...written] : written.map(extended);
+/** Reads a basic or extended regular expression of POSIX, with GNU's additions, or one of Perl. */
+export function readRegex(source: string, dialect: Dialect, flags: string): Instruction[] {
+  const written = source.match(dialect === 'perl' ? PERL_TOKEN : TOKEN) ?? [];
+  const tokens = dialect === 'basic' ? written.map(extended) : [...written];
   const bad = (why: string): Failure => new Failure(`bad regex '${source}': ${why}`, 2);
   if (tokens.length > SIZE_MAX / 2) throw bad('Regular expression too big');
   let groups = 0;
@@ -56,7 +60,9 @@ export function readRegex(source: string, isExtended: boolean, flags: string): I
       tokens.shift();
       const [least, most] = times;
       if (code.length * Math.max(least, most ?? 1) > SIZE_MAX) throw bad('Regular expression too big');
-      code = repeated(code, least, most);
+      const isLazy = dialect === 'perl' && tokens[0] === '?';
+      if (isLazy) tokens.shift();
+      code = repeated(code, least, most, isLazy);
     }
     return code;
   }
@@ -64,11 +70,14 @@ export function readRegex(source: string, isExtended: boolean, flags: string): I
   function atom(token: string): Instruction[] {
     if (/^\\[1-9]$/.test(token)) return [{ sameAs: Number(token[1]) }];
     if (token === '[') throw bad("Missing ']'");
-    if (token === '(') {
-      const group = ++groups;
+    if (dialect === 'perl' && token === '\\K') return [{ save: 0 }];
+    if (dialect === 'perl' && token === '?') throw bad('this kind of group is not modelled');
+    if (/^\([^)]*$/.test(token)) {
+      const group = token === '(?:' ? undefined : ++groups;
       const inner = choice();
       if (tokens.shift() !== ')') throw bad("Missing ')'");
-      return [{ save: 2 * group }, ...inner, { save: 2 * group + 1 }];
+      if (group === undefined) return inner;
+      return [{ save: 2 * group, name: /<(\w+)>/.exec(token)?.[1] }, ...inner, { save: 2 * group + 1 }];
     }
     try {
       return [{ test: new RegExp(nativeOf(token), `sy${flags}`) }];
@@ -92,7 +101,7 @@ function extended(token: string, at: number, all: readonly string[]): string {
 }
 
 function nativeOf(token: string): string {
-  if (/^[.^$]$|^\\[wWsSdDbBntr]$/.test(token)) return token;
+  if (/^[.^$]$|^\(\?|^\\[wWsSdDbBntr]$/.test(token)) return token;
   if (token === '\\<' || token === '\\>') return '\\b';
   if (!token.startsWith('[')) return literal(token.length > 1 ? token.replace(/^\\/, '') : token);
   return `[${withRanges(token.slice(1, -1)).replace(/\]|\\(?![ntrwsd])/g, '\\$&')}]`;
@@ -107,9 +116,10 @@ function timesOf(token = ''): readonly [least: number, most?: number] | undefine
   return comma && !most ? [Number(least)] : [Number(least), Number(most || least)];
 }
 
-function repeated(code: Instruction[], least: number, most: number | undefined): Instruction[] {
+function repeated(code: Instruction[], least: number, most: number | undefined, isLazy: boolean): Instruction[] {
+  const orSkip = (by: number): Instruction => (isLazy ? { jump: by, orElse: 1 } : { jump: 1, orElse: by });
   const all = Array.from({ length: least }, () => code).flat();
-  if (most === undefined) return [...all, { jump: 1, orElse: code.length + 2 }, ...code, { jump: -code.length - 1 }];
-  for (let n = least; n < most; n++) all.push({ jump: 1, orElse: code.length + 1 }, ...code);
+  if (most === undefined) return [...all, orSkip(code.length + 2), ...code, { jump: -code.length - 1 }];
+  for (let n = least; n < most; n++) all.push(orSkip(code.length + 1), ...code);
   return all;
 }

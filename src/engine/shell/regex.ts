@@ -1,5 +1,5 @@
 import { bounded } from './failure.ts';
-import { type Instruction, literal, readRegex } from './regex-syntax.ts';
+import { type Dialect, type Instruction, literal, readRegex } from './regex-syntax.ts';
 
 export interface Match {
   readonly start: number;
@@ -13,13 +13,23 @@ export interface Match {
  * tries each instruction at each place once.
  */
 export class Regex {
-  constructor(private readonly code: readonly Instruction[]) {}
+  constructor(
+    private readonly code: readonly Instruction[],
+    private readonly dialect: Dialect,
+  ) {}
+
+  /** For each group its name, if it has one. */
+  get names(): (string | undefined)[] {
+    const names: (string | undefined)[] = [];
+    for (const one of this.code) if ('save' in one && one.save % 2 === 0) names[one.save / 2] = one.name;
+    return names.slice(1);
+  }
 
   test(text: string): boolean {
     return this.find(text) !== undefined;
   }
 
-  /** The leftmost match, and of these the longest. */
+  /** The leftmost match, and of these the longest; in Perl the first. */
   find(text: string, from = 0): Match | undefined {
     const tried: Set<number>[] = [];
     const [first] = this.code;
@@ -28,7 +38,7 @@ export class Regex {
       const marks = this.longestAt(text, start, tried);
       if (marks === undefined) continue;
       const groups = Array.from({ length: marks.length / 2 }, (_, n) => groupOf(text, marks, n));
-      return { start, end: marks[1] as number, groups };
+      return { start: marks[0] as number, end: marks[1] as number, groups };
     }
     return undefined;
   }
@@ -61,6 +71,7 @@ export class Regex {
         pc += 'jump' in next ? next.jump : 1;
       }
       if (pc === this.code.length && at > (best?.[1] ?? -1)) best = marked(marks, 1, at);
+      if (best && this.dialect === 'perl') break;
     }
     return best;
   }
@@ -80,10 +91,10 @@ const known = new Map<string, Regex>();
 const KNOWN_MAX = 500;
 
 /** The matcher of an expression; fails as a command does when it is none. */
-export function regex(source: string, isExtended = true, ignoresCase = false): Regex {
-  const key = `${isExtended} ${ignoresCase} ${source}`;
+export function regex(source: string, dialect: Dialect = 'extended', ignoresCase = false): Regex {
+  const key = `${dialect} ${ignoresCase} ${source}`;
   if (known.size >= KNOWN_MAX) known.clear();
-  const found = known.get(key) ?? new Regex(readRegex(source, isExtended, ignoresCase ? 'i' : ''));
+  const found = known.get(key) ?? new Regex(readRegex(source, dialect, ignoresCase ? 'i' : ''), dialect);
   known.set(key, found);
   return found;
 }

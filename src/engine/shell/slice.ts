@@ -44,8 +44,12 @@ function pause(m: Machine): ShellWait {
   return { for: 'time', until: m.world.now + ms * slices };
 }
 
+/** When the first `timeout` that is running strikes. */
+export const deadlineOf = ({ subs }: ShellState): number =>
+  subs.reduce((first, { deadline = Infinity }) => Math.min(first, deadline), Infinity);
+
 function withinDeadline({ s, world }: Machine, wait: ShellWait): ShellWait {
-  const until = s.subs.reduce((first, { deadline = Infinity }) => Math.min(first, deadline), Infinity);
+  const until = deadlineOf(s);
   if (until === Infinity) return wait;
   if (wait.for === 'http' || wait.for === 'lookup')
     return { ...wait, timeoutMs: Math.min(wait.timeoutMs ?? Infinity, until - world.now) };

@@ -79,7 +79,8 @@ export const specials: Readonly<Record<string, Special>> = {
     m.s.cwd = target;
     return 0;
   },
-  wait: waitForJobs,
+  wait: (m, args, _plan, io) =>
+    m.world.detach ? m.world.start?.(['wait', ...args], io, () => false) : waitForJobs(m, args),
   command: (m, args, _plan, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
   type: (m, args, _plan, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
 };

@@ -110,6 +110,14 @@ describe.skipIf(!hasKubectl)('a real kubectl, 1.31 or newer, where one is instal
     expect(commands.length - otherwise.length, otherwise.join('\n')).toBeGreaterThanOrEqual(72);
   });
 
+  it('copies a folder into a container and back, and refuses what is no text', async () => {
+    served.run('kubectl run shelf --image=nginx && kubectl wait --for=condition=Ready pod/shelf');
+    await run("mkdir -p out/in; echo grüß > out/ä; seq 500 > 'out/in/a b'; printf '\\377' > bytes");
+    const copied = await run('kubectl cp out shelf:/tmp && kubectl cp shelf:/tmp/out back && diff -r out back');
+    expect(copied).toEqual({ text: '\n', status: 0 });
+    expect((await run('kubectl cp bytes shelf:/tmp/bytes')).text).toContain('only folders and text files');
+  });
+
   it.each(['true', 'false'])('forwards a port, with WebSockets: %s', async (overWebSocket) => {
     served.apply('{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {containers: [{name: c, image: nginx}]}}');
     served.advance(15_000);

@@ -3,8 +3,9 @@ import type { WebSocket } from 'ws';
 import type { RestRequest, RestResponse } from '../../engine/acts/rest.ts';
 import { isFlagSet } from '../../engine/api/strconv.ts';
 import type { Piece } from '../../engine/calls/pieces.ts';
+import { type Copying, copyingOf } from './copying.ts';
 import { lineDiscipline } from './line-discipline.ts';
-import { messageOf, Refusal } from './refusal.ts';
+import { messageOf, Refusal, refusalOf } from './refusal.ts';
 import { MAX_BODY_BYTES } from './requests.ts';
 import type { Exchange, Switchboard } from './switchboard.ts';
 
@@ -19,6 +20,9 @@ export class Session {
   private readonly open: (stdin?: string) => Exchange;
   private readonly decoder = new StringDecoder();
   private readonly press: ((keys: string) => void) | undefined;
+  private readonly copying: Copying | undefined;
+  /** What goes into an archive, or has come as one. */
+  private readonly copied: Buffer[] = [];
   private exchange: Exchange | undefined;
   /** Lines that wait until the process is there. */
   private early: (string | undefined)[] | undefined = [];
@@ -31,11 +35,13 @@ export class Session {
     const call = { ...head, method: 'POST', query: { ...asked, stdout: 'true' } };
     const isExec = head.path.endsWith('/exec');
     this.socket = socket;
-    this.open = (stdin) => board.open({ ...call, body: { command, stdin } }, (piece) => this.hear(piece));
+    this.copying = copyingOf(command);
+    this.open = (stdin) =>
+      board.open({ ...call, body: { command: this.copying?.command ?? command, stdin } }, (piece) => this.hear(piece));
     if (isFlagSet(asked.tty))
       this.press = lineDiscipline({ echo: (text) => this.show(text), line: (text) => this.type(text) });
-    if (isExec && isFlagSet(asked.stdin) && !this.press) this.pause = setTimeout(() => this.begin(), PAUSE_MS);
-    else this.begin();
+    if (!isExec || !isFlagSet(asked.stdin) || this.press) this.begin();
+    else if (!this.copying?.unpack) this.pause = setTimeout(() => this.begin(), PAUSE_MS);
     if (isExec && !isFlagSet(asked.stdin)) this.type();
     socket.on('message', (data: Buffer) => this.receive(data));
     socket.on('close', () => {
@@ -55,6 +61,7 @@ export class Session {
     if (this.inputBytes > MAX_BODY_BYTES)
       this.end(new Refusal(413, `a session takes at most ${MAX_BODY_BYTES} bytes of input`).status);
     else if (data[0] === CHANNEL.close && data[1] === CHANNEL.stdin) this.endInput();
+    else if (data[0] === CHANNEL.stdin && this.copying?.unpack) this.copied.push(data.subarray(1));
     else if (data[0] === CHANNEL.stdin) {
       const text = this.decoder.write(data.subarray(1));
       if (this.press) this.press(text);
@@ -65,10 +72,15 @@ export class Session {
   }
 
   private endInput(): void {
-    if (this.exchange === undefined) this.begin(this.input);
-    else {
+    if (this.exchange !== undefined) {
       if (this.input !== '') this.type(this.input);
       this.type();
+      return;
+    }
+    try {
+      this.begin(this.copying?.unpack?.(Buffer.concat(this.copied)) ?? this.input);
+    } catch (error) {
+      this.end(refusalOf(error).status);
     }
   }
 
@@ -84,8 +96,11 @@ export class Session {
   }
 
   private hear(piece: Piece): void {
+    const pack = this.copying?.pack;
+    if (piece.is === 'answer' && pack && this.copied.length > 0) this.send(CHANNEL.stdout, pack(this.copied.join('')));
     if (piece.is === 'answer') this.end(outcomeOf(piece.response));
     if (piece.is === 'data' && piece.isError) this.send(CHANNEL.stderr, piece.text);
+    else if (piece.is === 'data' && pack) this.copied.push(Buffer.from(piece.text));
     else if (piece.is === 'data') this.show(piece.text);
     for (const line of this.early ?? []) this.exchange?.type(line);
     this.early = undefined;
@@ -95,7 +110,7 @@ export class Session {
     this.send(CHANNEL.stdout, this.press ? text.replaceAll('\n', '\r\n') : text);
   }
 
-  private send(channel: number, text: string): void {
+  private send(channel: number, text: string | Buffer): void {
     this.socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)]));
   }
 

@@ -5,6 +5,7 @@ import { find, type Resource, resources } from './discovery.ts';
 import { Failure, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { printerOf } from './print/printer.ts';
+import { RULE_HEADERS, ruleLines } from './print/rules.ts';
 import { align, GET_TABS } from './print/tab-writer.ts';
 
 const AUTHORIZATION = 'authorization.k8s.io/v1';
@@ -83,33 +84,10 @@ function* listAll(kubectl: Kubectl): Run {
     throw wrong("list option can't be specified with neither quiet, all-namespaces nor subresource options");
   const spec = { namespace: yield* kubectl.namespace() };
   const { status } = yield* ask<Rules>(kubectl, AUTHORIZATION, 'SelfSubjectRulesReview', spec);
-  const rows = [...compact(status.resourceRules), ...status.nonResourceRules.flatMap(pathRows)];
-  const lines = [...(flags.isOn('no-headers') ? [] : [HEADERS]), ...rows.map((cells) => cells.join('\t'))];
+  const rows = ruleLines([...status.resourceRules, ...status.nonResourceRules]);
+  const lines = flags.isOn('no-headers') ? rows : [RULE_HEADERS, ...rows];
   kubectl.out(align(`${lines.join('\n')}\n`, GET_TABS));
   return 0;
-}
-
-const HEADERS = 'Resources\tNon-Resource URLs\tResource Names\tVerbs';
-
-const pathRows = ({ verbs, nonResourceURLs }: PolicyRule): string[][] =>
-  (nonResourceURLs ?? []).map((url) => ['', `[${url}]`, '[]', `[${verbs.join(' ')}]`]);
-
-/** One line for each resource and name, with all its verbs. Source: pkg/util/rbac/rbac.go (CompactRules) */
-function compact(rules: readonly PolicyRule[]): string[][] {
-  const found = new Map<string, { resource: string; name: string; verbs: Set<string> }>();
-  for (const { apiGroups, resources: list, resourceNames, verbs } of rules)
-    for (const group of apiGroups ?? [])
-      for (const resource of list ?? [])
-        for (const name of resourceNames?.length ? resourceNames : ['']) {
-          const [plural, part] = resource.split('/');
-          const whole = `${plural}${group && `.${group}`}${part ? `/${part}` : ''}`;
-          const row = found.get(`${whole} ${name}`) ?? { resource: whole, name, verbs: new Set() };
-          for (const verb of verbs) row.verbs.add(verb);
-          found.set(`${whole} ${name}`, row);
-        }
-  return [...found.values()]
-    .sort((a, b) => (a.resource < b.resource ? -1 : 1))
-    .map(({ resource, name, verbs }) => [resource, '[]', `[${name}]`, `[${[...verbs].join(' ')}]`]);
 }
 
 interface UserInfo {

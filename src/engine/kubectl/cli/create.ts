@@ -1,12 +1,14 @@
 import { encodeBase64 } from '../../api/base64.ts';
 import type { KubernetesObject } from '../../api/object.ts';
+import { without } from '../../api/share.ts';
 import type { Run } from '../../laptop/program.ts';
 import { withLastApplied } from '../last-applied.ts';
 import { collectionOf, resourceOf } from './discovery.ts';
+import { editedCopy } from './edit.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
 import { binding, role } from './generate/access.ts';
-import { configMap, contentOf, genericSecret, secretOf, withHash } from './generate/data.ts';
+import { configMap, contentOf, genericSecret, type Sources, secretOf, withHash } from './generate/data.ts';
 import { disruptionBudget, priorityClass, quota } from './generate/policies.ts';
 import { ingress, service } from './generate/services.ts';
 import { cronJob, deployment, job, needed, object } from './generate/workloads.ts';
@@ -20,21 +22,22 @@ import { type DryRun, dryRunOf, reporterOf, saved, writeQuery } from './writing.
 export function* create(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   if (flags.has('raw')) return yield* sendRaw(kubectl, 'POST');
-  if (!flags.has('filename') && !flags.has('kustomize')) {
-    kubectl.err('error: must specify one of -f and -k\n\n');
-    throw args[0] === undefined ? new Failure('') : kubectl.usage(`unknown command ${JSON.stringify(args.join(' '))}`);
-  }
+  if (args.length > 0) throw kubectl.usage(`Unexpected args: [${args.join(' ')}]`);
+  if (!flags.has('filename') && !flags.has('kustomize')) throw wrong('must specify one of -f and -k');
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
   const failures: Failure[] = [];
   for (const manifest of yield* manifestsOf(kubectl, failures)) {
     const { resource, namespace, source } = manifest;
-    const made = saved(kubectl, recorded(kubectl, manifest.object), namespace);
+    const wanted = flags.isOn('edit') ? yield* editedCopy(kubectl, manifest.object) : manifest.object;
+    if (wanted === undefined) continue;
+    const made = saved(kubectl, recorded(kubectl, wanted), namespace);
     const call = {
       method: 'POST',
       path: collectionOf(resource, namespace),
       query: writeQuery(kubectl, dryRun),
-      body: made,
+      // What `get -o yaml` has printed can be created again.
+      body: { ...made, metadata: without(made.metadata, 'resourceVersion') },
     } as const;
     try {
       report(dryRun === 'client' ? made : yield* kubectl.call(call, `creating ${JSON.stringify(source)}`), 'created');
@@ -76,11 +79,11 @@ const GENERATORS: Readonly<
   serviceaccount: (_kubectl, name) => object('v1', 'ServiceAccount', name, {}),
 };
 
-const sourcesOf = ({ flags }: Kubectl) => ({
-  literals: flags.texts('from-literal'),
-  files: flags.list('from-file'),
-  envs: flags.list('from-env-file'),
-});
+function sourcesOf({ flags }: Kubectl): Sources {
+  if (flags.has('from-env-file') && (flags.has('from-file') || flags.has('from-literal')))
+    throw wrong('from-env-file cannot be combined with from-file or from-literal');
+  return { literals: flags.texts('from-literal'), files: flags.list('from-file'), envs: flags.list('from-env-file') };
+}
 
 /** `create deployment`, `create secret generic` and all the others. */
 export function* createOne(kubectl: Kubectl): Run {

@@ -125,7 +125,8 @@ function* isConfirmed(kubectl: Kubectl, doomed: readonly Doomed[]): Run<boolean>
   kubectl.out(`${doomed.length} resource(s):\n`);
   for (const { resource, name } of doomed) kubectl.out(`${singularName(resource)}/${name}\n`);
   kubectl.out('Do you want to continue? (y/N): ');
-  const answer = yield* nextOrLine();
+  const { input } = kubectl.invocation;
+  const answer = input === undefined ? yield* nextOrLine() : ({ type: 'line', text: input.split('\n')[0] } as const);
   if (answer.type === 'line' && /^y(es)?$/i.test(answer.text ?? '')) return true;
   kubectl.out('deletion is cancelled\n');
   return false;

@@ -1,3 +1,4 @@
+import { goJson } from '../../api/go-json.ts';
 import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { deepEqual, without } from '../../api/share.ts';
@@ -5,10 +6,12 @@ import { parseYaml } from '../../api/yaml.ts';
 import { kindOf } from '../../kinds/index.ts';
 import { type Run, random, readFile, runCommand, writeFile } from '../../laptop/program.ts';
 import { type Failure, wrong } from './failure.ts';
+import { readObjects } from './files.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
+import { nameOf } from './print/printer.ts';
 import { patchBetween } from './set.ts';
-import { reporterOf, writeQuery } from './writing.ts';
+import { writeQuery } from './writing.ts';
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
 # and an empty file will abort the edit. If an error occurs while saving this file will be
@@ -27,8 +30,9 @@ export function* edit(kubectl: Kubectl): Run {
   const { list, failure } = yield* objectsFound(kubectl);
   if (failure !== undefined) throw failure;
   if (list.length === 0) throw wrong('edit cancelled, no objects found');
-  const original = goYaml(shownOf(list));
-  let text = HEADER + original;
+  const isJson = kubectl.flags.text('output') === 'json';
+  const original = isJson ? `${goJson(shownOf(list), 4)}\n` : goYaml(shownOf(list));
+  let text = isJson ? original : HEADER + original;
   for (let before: string | undefined; ; ) {
     const { edited, file } = yield* openEditor(kubectl, text);
     if (before !== undefined && withoutRemarks(before) === withoutRemarks(edited))
@@ -46,6 +50,14 @@ export function* edit(kubectl: Kubectl): Run {
     before = edited;
     text = HEADER + reasons.map(remark).join('') + withoutRemarks(edited);
   }
+}
+
+/** One round in the editor; undefined when the file was left empty. */
+export function* editedCopy(kubectl: Kubectl, object: KubernetesObject): Run<KubernetesObject | undefined> {
+  const { edited, file } = yield* openEditor(kubectl, HEADER + goYaml(object));
+  const [copy] = readObjects(edited, file);
+  if (copy === undefined) kubectl.err('Edit cancelled, saved file was empty.\n');
+  return copy && { ...copy, metadata: { ...copy.metadata } };
 }
 
 function shownOf(list: readonly Found[]): unknown {
@@ -77,7 +89,7 @@ function* save(kubectl: Kubectl, list: readonly Found[], text: string, file: str
   const { documents, error } = parseYaml(text);
   if (error !== undefined) return { reasons: [`The edited file had a syntax error: ${error.message}`] };
   const [whole] = documents.map(({ value }) => value as KubernetesObject & { items?: readonly KubernetesObject[] });
-  const report = yield* reporterOf(kubectl, 'none');
+  const report = (object: KubernetesObject, done: string): void => kubectl.out(`${nameOf(object)} ${done}\n`);
   const reasons: string[] = [];
   let code = 0;
   for (const object of whole?.items ?? [whole as KubernetesObject]) {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../api/object.ts';
-import { parseYaml } from '../../api/yaml.ts';
+import { parseYaml, type YamlError } from '../../api/yaml.ts';
 import { NOT_FETCHED, statusLine } from '../../laptop/http.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { listDirectory, nextOrLine, type Run, readFile } from '../../laptop/program.ts';
@@ -7,7 +7,7 @@ import { transfer, urlOf } from '../../laptop/programs/transfer.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { Failure, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
-import { kustomize } from './kustomize.ts';
+import { kustomize } from './kustomize/build.ts';
 
 /** An object of a file, with where it belongs. */
 export interface Manifest {
@@ -136,8 +136,18 @@ function* textAt({ invocation }: Kubectl, url: string): Run<string> {
 export function readObjects(text: string, source: string): KubernetesObject[] {
   const { documents, error } = parseYaml(text);
   if (error !== undefined)
-    throw wrong(`error parsing ${source}: error converting YAML to JSON: yaml: ${error.message}`);
+    throw wrong(`error parsing ${source}: error converting YAML to JSON: yaml: ${inGoWords(text, error)}`);
   return documents.flatMap(({ value }) => objectsIn(value, source));
+}
+
+/** The commonest slips of indentation, in the words that people search for. */
+function inGoWords(text: string, { message, line, column }: YamlError): string {
+  if (/\d: tab characters[^(]*$/.test(message)) return `line ${line}: found character that cannot start any token`;
+  if (!/\d: bad indentation of a \w+ entry$/.test(message)) return message;
+  if (text.split('\n')[line - 1]?.[column - 1] === ':')
+    return `line ${line}: mapping values are not allowed in this context`;
+  // Go's parser, unlike its scanner, counts lines from 0.
+  return `line ${line - 1}: did not find expected key`;
 }
 
 function objectsIn(value: unknown, source: string): KubernetesObject[] {

@@ -14,6 +14,8 @@ export interface Found {
   readonly object: KubernetesObject;
   /** The file that names it. */
   readonly source?: string;
+  /** Only the beginning of its name was given. */
+  readonly isByPrefix?: true;
 }
 
 export interface FoundObjects {
@@ -86,6 +88,7 @@ function* beginningWith(kubectl: Kubectl, { resource, namespace, name }: Omit<Fo
       namespace,
       name: item.metadata.name,
       object: { ...item, apiVersion, kind: resource.kind },
+      isByPrefix: true,
     }));
 }
 

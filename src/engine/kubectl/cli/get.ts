@@ -21,7 +21,12 @@ const TABLE =
 export function* get(kubectl: Kubectl): Run {
   const { flags } = kubectl;
   if (flags.has('raw')) return yield* sendRaw(kubectl, 'GET');
-  if (kubectl.args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw kubectl.nothingNamed();
+  if (kubectl.args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) {
+    kubectl.err(`${kubectl.nothingNamed()}\n`);
+    throw kubectl.usage(
+      'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
+    );
+  }
   const printer = yield* printerOf(kubectl, true);
   if (printer !== undefined && flags.isOn('show-labels'))
     throw wrong(`--show-labels option cannot be used with ${flags.text('output')} printer`);
@@ -73,7 +78,7 @@ function* readAll<Answer extends { readonly metadata?: object }>(
       method: 'GET',
       path,
       query: rest === '' ? query : { ...query, continue: rest },
-      ...(accept && { accept }),
+      ...(accept && kubectl.flags.isOn('server-print') && { accept }),
     });
     if (answer.status >= 400) throw listRefusal(target, query, answer);
     const piece = (

@@ -2,7 +2,7 @@ import { commandsUnder } from './commands.ts';
 import { Failure } from './failure.ts';
 import { flagsOf } from './flags.ts';
 
-/** For each command: what it does, and an example. */
+/** For each command: what it does, and examples. */
 const ABOUT: Readonly<Record<string, string>> = {
   annotate: 'Change the annotations of objects|pod web owner=ana',
   'api-resources': 'List the kinds that the server has|--namespaced=false',
@@ -18,6 +18,25 @@ const ABOUT: Readonly<Record<string, string>> = {
   cordon: 'Keep new pods off a node|kind-worker',
   cp: 'Copy files to or from a container|web.yaml web:/tmp/web.yaml',
   create: 'Create objects from files or flags|deployment web --image=nginx --replicas=3',
+  'create clusterrole': 'Create a role for the whole cluster|node-reader --verb=get,list --resource=nodes',
+  'create clusterrolebinding': 'Grant a cluster role everywhere|ops --clusterrole=view --group=ops',
+  'create configmap': 'Create a ConfigMap|settings --from-literal=color=blue|settings --from-file=app.conf',
+  'create cronjob': 'Create a CronJob|tick --image=busybox --schedule="*/5 * * * *" -- date',
+  'create deployment': 'Create a Deployment|web --image=nginx --replicas=3 --port=80',
+  'create ingress': 'Create an Ingress|web --class=nginx --rule="shop.example/*=web:80,tls=shop-cert"',
+  'create job': 'Create a Job|once --image=busybox -- date|now --from=cronjob/tick',
+  'create namespace': 'Create a namespace|dev',
+  'create poddisruptionbudget': 'Limit how many pods may be evicted|web --selector=app=web --min-available=2',
+  'create priorityclass': 'Create a PriorityClass|urgent --value=1000',
+  'create quota': 'Limit what a namespace may use|small --hard=pods=5,requests.cpu=2',
+  'create role': 'Create a role in a namespace|reader --verb=get,list --resource=pods,pods/log',
+  'create rolebinding': 'Grant a role in a namespace|readers --role=reader --user=ana --serviceaccount=default:bot',
+  'create secret':
+    'Create a Secret|generic db --from-literal=password=s3cret|tls shop-cert --cert=tls.crt --key=tls.key|docker-registry pull --docker-username=ana --docker-password=s3cret',
+  'create service':
+    'Create a Service|clusterip web --tcp=80:8080|nodeport web --tcp=80 --node-port=30080|loadbalancer web --tcp=80|externalname db --external-name=db.example',
+  'create serviceaccount': 'Create an account for pods|bot',
+  'create token': 'Print a token of a service account|bot --duration=1h',
   debug: 'Add a container with tools to a pod, a copy of it, or a node|web -it --image=busybox',
   delete: 'Delete objects|pods -l app=web',
   describe: 'Show objects in detail, with their events|pod web',
@@ -37,10 +56,11 @@ const ABOUT: Readonly<Record<string, string>> = {
   'port-forward': 'Reach a pod by a local port|service/web 8080:80',
   proxy: 'Reach the API server by a local port|--port=8001',
   replace: 'Replace objects with those of a file|-f web.yaml',
-  rollout: 'Follow, pause, restart or undo a rollout|undo deployment/web',
-  run: 'Start one pod|test --image=busybox --rm -it -- sh',
+  rollout:
+    'Follow, pause, restart or undo a rollout|status deployment/web|history deployment/web --revision=2|undo deployment/web --to-revision=1|restart deployment/web|pause deployment/web|resume deployment/web',
+  run: 'Start one pod|test --image=busybox --rm -it -- sh|web --image=nginx --port=80 --labels=app=web --env=MODE=test|web --image=nginx --dry-run=client -o yaml',
   scale: 'Set the number of replicas|deployment web --replicas=5',
-  set: 'Change one thing in a pod template|image deployment/web nginx=nginx:1.28',
+  set: 'Change one thing in a pod template|image deployment/web nginx=nginx:1.28|env deployment/web MODE=test|resources deployment/web --requests=cpu=100m --limits=memory=128Mi|serviceaccount deployment/web bot',
   taint: 'Change the taints of nodes|node kind-worker dedicated=db:NoSchedule',
   top: 'Show how much CPU and memory is used|pod',
   uncordon: 'Let new pods on a node again|kind-worker',
@@ -63,12 +83,15 @@ export const globalHelp = (): string =>
 
 /** `--help`: the real commands and flags, in fewer words. */
 export function helpOf(command: string): string {
-  const [verb = ''] = command.split(' ');
-  const [about, example] = (ABOUT[verb] ?? 'kubectl controls the Kubernetes cluster manager').split('|');
+  const verb = Object.keys(ABOUT).findLast((known) => `${command} `.startsWith(`${known} `)) ?? '';
+  const [about, ...examples] = (ABOUT[verb] ?? 'kubectl controls the Kubernetes cluster manager').split('|');
   const under = commandsUnder(command).map((name) => (command ? name : name.padEnd(16) + ABOUT[name]?.split('|')[0]));
   return [
     `${about}.\n`,
-    section('Examples', example && `${verb} ${example}`.startsWith(command) ? [`kubectl ${verb} ${example}`] : []),
+    section(
+      'Examples',
+      examples.map((rest) => `kubectl ${verb} ${rest}`).filter((line) => line.startsWith(`kubectl ${command}`)),
+    ),
     section('Available Commands', under),
     section('Options', flagLines(command).slice(0, -flagsOf('').length)),
     section('Usage', [`kubectl ${command || 'COMMAND'} [flags] [options]`]),

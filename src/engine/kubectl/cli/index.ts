@@ -2,6 +2,7 @@ import { JsonPathError } from '../../api/jsonpath.ts';
 import { JsonPatchError } from '../../api/patch/json-patch.ts';
 import { StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
 import type { Invocation, Run } from '../../laptop/program.ts';
+import { Failure as BadPattern } from '../../shell/failure.ts';
 import { PatchError } from '../patch-type.ts';
 import { commandOf } from './commands.ts';
 import { Failure, wrong } from './failure.ts';
@@ -11,7 +12,7 @@ import { Kubectl } from './kubectl.ts';
 import { VERBS } from './verbs.ts';
 
 /** What the libraries throw at a user's template or patch. */
-const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError];
+const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError, BadPattern];
 
 /** kubectl, the program: reads a command line, asks the API server, prints. Source: staging/src/k8s.io/kubectl/pkg/cmd */
 export function* kubectl(invocation: Invocation): Run {
@@ -26,7 +27,10 @@ export function* kubectl(invocation: Invocation): Run {
   } catch (thrown) {
     const error = MISTAKES.some((kind) => thrown instanceof kind) ? wrong((thrown as Error).message) : thrown;
     if (!(error instanceof Failure)) throw error;
-    if (error.message !== '') invocation.err(error.message.endsWith('\n') ? error.message : `${error.message}\n`);
+    if (error.message !== '')
+      invocation.err(
+        error.message.endsWith('\n') && error.status?.reason !== 'Invalid' ? error.message : `${error.message}\n`,
+      );
     return error.code;
   }
 }

@@ -3,7 +3,7 @@ import { parseYaml } from '../../api/yaml.ts';
 import { userIn } from '../../laptop/credentials.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Identity, type Invocation, type Run, readFile } from '../../laptop/program.ts';
-import { wrong } from './failure.ts';
+import { Failure, wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
 
 interface Named {
@@ -85,7 +85,8 @@ export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
   const config = yield* readKubeconfig(invocation, flags);
   const name = flags.text('context') || config['current-context'] || '';
   const entry = config.contexts?.find((context) => context.name === name);
-  if (entry === undefined && flags.has('context')) throw wrong(`context ${JSON.stringify(name)} does not exist`);
+  if (entry === undefined && flags.has('context'))
+    throw new Failure(`Error in configuration: context was not found for specified context: ${name}`);
   const context = entry?.context ?? {};
   const clusterName = flags.everywhere('cluster') || context.cluster;
   const cluster = config.clusters?.find((candidate) => candidate.name === clusterName)?.cluster;

@@ -42,13 +42,8 @@ export class Kubectl {
   }
 
   /** `get` or `describe` without a kind. */
-  nothingNamed(): Failure {
-    const { command } = this;
-    return new Failure(`You must specify the type of resource to ${command}. Use "kubectl api-resources" for a complete list of supported resources.
-
-error: Required resource not specified.
-Use "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).
-See 'kubectl ${command} -h' for help and examples`);
+  nothingNamed(): string {
+    return `You must specify the type of resource to ${this.command}. Use "kubectl api-resources" for a complete list of supported resources.\n`;
   }
 
   *context(): Run<Access> {

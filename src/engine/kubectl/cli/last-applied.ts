@@ -1,10 +1,15 @@
 import { goJson } from '../../api/go-json.ts';
 import { goYaml } from '../../api/go-yaml.ts';
+import { parseJson } from '../../api/json.ts';
+import type { KubernetesObject } from '../../api/object.ts';
+import { deepEqual } from '../../api/share.ts';
+import type { Call } from '../../client/messages.ts';
 import type { Run } from '../../laptop/program.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
+import { editedCopy } from './edit.ts';
 import { wrong } from './failure.ts';
 import { manifestsOf } from './files.ts';
-import { objectsFound, pathOf } from './found.ts';
+import { type Found, objectsFound, pathOf } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 import { dryRunOf, reporterOf } from './writing.ts';
 
@@ -13,11 +18,7 @@ export function* viewLastApplied(kubectl: Kubectl): Run {
   const output = kubectl.flags.text('output');
   const { list, failure } = yield* objectsFound(kubectl);
   if (failure !== undefined) throw failure;
-  const texts = list.map(({ object, name }) => {
-    const text = object.metadata.annotations?.[LAST_APPLIED];
-    if (text === undefined) throw wrong(`no last-applied-configuration annotation found on resource: ${name}\n`);
-    return JSON.parse(text) as unknown;
-  });
+  const texts = list.map(lastAppliedOf);
   if (output !== 'yaml' && output !== 'json')
     throw kubectl.usage(`Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`);
   kubectl.out(texts.map((value) => (output === 'yaml' ? goYaml(value) : `${goJson(value, 2)}\n`)).join(''));
@@ -42,16 +43,37 @@ export function* setLastApplied(kubectl: Kubectl): Run {
       kubectl.out(`set-last-applied ${name}: no changes required.\n`);
       continue;
     }
-    const contentType = 'application/merge-patch+json';
-    const query = dryRun === 'server' ? { dryRun: 'All' } : undefined;
-    const body = { metadata: { annotations: { [LAST_APPLIED]: text } } };
-    const call = { method: 'PATCH', path, contentType, body, ...(query && { query }) } as const;
+    const call = { ...noting(path, text), ...(dryRun === 'server' && { query: { dryRun: 'All' } }) };
     report(dryRun === 'client' ? live : yield* kubectl.call(call), 'configured');
   }
   return 0;
 }
 
-/** Hardly anybody types it. */
-export function editLastApplied(): number {
-  throw wrong('edit-last-applied is not modelled: use view-last-applied, and set-last-applied with the changed file');
+/** Source: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_edit_last_applied.go */
+export function* editLastApplied(kubectl: Kubectl): Run {
+  const report = yield* reporterOf(kubectl, 'none');
+  const { list, failure } = yield* objectsFound(kubectl);
+  if (failure !== undefined) throw failure;
+  for (const found of list) {
+    const before = lastAppliedOf(found);
+    const after = yield* editedCopy(kubectl, before);
+    if (deepEqual(after, before)) kubectl.err('Edit cancelled, no changes made.\n');
+    else if (after) report(yield* kubectl.call(noting(pathOf(found), `${goJson(after)}\n`)), 'edited');
+  }
+  return 0;
 }
+
+function lastAppliedOf({ object, name }: Found): KubernetesObject {
+  const text = object.metadata.annotations?.[LAST_APPLIED];
+  if (text === undefined) throw wrong(`no last-applied-configuration annotation found on resource: ${name}\n`);
+  const read = parseJson(text);
+  if ('value' in read) return read.value as KubernetesObject;
+  throw wrong(read.error);
+}
+
+const noting = (path: string, text: string | undefined): Call => ({
+  method: 'PATCH',
+  path,
+  contentType: 'application/merge-patch+json',
+  body: { metadata: { annotations: { [LAST_APPLIED]: text } } },
+});

@@ -52,7 +52,9 @@ function progressOf(object: KubernetesObject, revision: number): Progress {
     case 'StatefulSet':
       return statefulSet(object);
     default:
-      throw wrong(`no status viewer has been implemented for {${object.apiVersion.split('/')[0]} ${object.kind}}`);
+      throw wrong(
+        `no status viewer has been implemented for ${[object.kind, ...object.apiVersion.split('/').slice(0, -1)].join('.')}`,
+      );
   }
 }
 

@@ -133,7 +133,7 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
     if (dryRun === 'client') {
       const sheet = new Sheet(invocation.now());
       podTemplate(sheet, revision.template);
-      report(object, sheet.raw);
+      report(object, object.kind === 'Deployment' ? sheet.raw : `will roll back to ${sheet.raw}`);
       continue;
     }
     if (at(object, 'spec.paused'))

@@ -18,7 +18,7 @@ export function dryRunOf(kubectl: Kubectl): DryRun {
     log(
       kubectl.invocation,
       'W',
-      'helpers.go:720',
+      'helpers.go:719',
       '--dry-run is deprecated and can be replaced with --dry-run=client.',
     );
     return 'client';

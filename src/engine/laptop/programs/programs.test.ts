@@ -16,6 +16,12 @@ describe('jq', () => {
     ['reduce .items[] as $one (0; . + $one.v)', '3'],
     ['.items[-1:][] | [.n, if .v == 1 then "one" else null end] | @csv', '"a","one"'],
     ['[.. | numbers] | unique', '[1,2]'],
+    ['def twice(f): f * 2; def sum($n): if $n > 0 then $n + sum($n - 1) else 0 end; twice(sum(3))', '12'],
+    ['[foreach .items[] as {$n, v: $by} (0; . + $by; [$n, .])]', '[["b",2],["a",3]]'],
+    ['"a:1:2" | [capture("(?<x>.*?):").x, gsub("(?<d>[0-9])"; .d + .d), splits(":1")]', '["a","a:11:22","a",":2"]'],
+    ['walk(objects |= del(.l, .v))', '{"items":[{"n":"b"},{"n":"a"}]}'],
+    [`"${'a'.repeat(60)}!" | test("^(a+)+$")`, 'false'],
+    ['def f: f; f', expect.stringContaining('deeper than this model allows')],
     ['.items.n', expect.stringContaining('Cannot index array with')],
     ['.items[', expect.stringContaining('syntax error, unexpected end of file')],
     ['nope', expect.stringContaining('nope/0 is not defined')],
@@ -94,3 +100,12 @@ it.each([
   ['kubectl drain --ignore-d', ['--ignore-daemonsets']],
   ['kubectl apply -f examples/deb', ['examples/debug/']],
 ])('Tab after "%s"', (line, words) => expect(cluster.completions('1', line)).toEqual(words));
+
+describe('the shell of the laptop', () => {
+  it.each([
+    ['timeout 3 kubectl get pod web -w -o name; echo $?; kubectl label pod web a=b', 'pod/web\n124\npod/web labeled'],
+    ["sh -c '(sleep 2; echo one; exit 3) & wait $!; echo two $?'", expect.stringMatching(/one\ntwo 3$/)],
+    [String.raw`kubectl get pod nope |& grep -oP '\(\K.+?(?=F)'`, expect.stringMatching(/Not$/)],
+    ['diff <(seq 3) <(seq 2 5)', '1d0\n< 1\n3a3,4\n> 4\n> 5'],
+  ])('%s', (line, printed) => expect(run(line)).toEqual(printed));
+});

@@ -83,7 +83,7 @@ function locationOf(sites: readonly Site[], { path, host, port }: Visit): Locati
 
 function matches({ match: [sign, source = ''] }: Location, path: string): boolean {
   try {
-    return sign?.startsWith('~') === true && regex(source.replaceAll('(?:', '('), true, sign === '~*').test(path);
+    return sign?.startsWith('~') === true && regex(source.replaceAll('(?:', '('), 'extended', sign === '~*').test(path);
   } catch (error) {
     if (error instanceof Failure) return false;
     throw error;

@@ -92,7 +92,7 @@ function expr([, ...words]: readonly string[], io: Io): number {
   if (a === 'length') value = sign.length;
   else if (sign === '=' || sign === '!=') value = Number((a === b) === (sign === '='));
   else if (sign === ':') {
-    const match = regex(b.replace(/^\^?/, '^'), false).find(a);
+    const match = regex(b.replace(/^\^?/, '^'), 'basic').find(a);
     value = b.includes('\\(') ? (match?.groups[1] ?? '') : (match?.end ?? 0);
   } else if (words.some((word) => /[a-z]/i.test(word))) throw new Failure('non-numeric argument', 2);
   else value = evaluate(words.join(' '), io);

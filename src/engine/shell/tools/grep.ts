@@ -7,7 +7,10 @@ import { amountOf, type Options, readOptions } from './options.ts';
 
 /** Prints the lines that match. */
 export function grep(argv: readonly string[], io: Io): number {
-  const options = readOptions(argv, 'e f m A B C regexp max-count after-context before-context context');
+  const options = readOptions(
+    argv.map((word, i) => (/^(-e|--)$/.test(argv[i - 1] ?? '') ? word : word.replace(/^-(?=\d+$)/, '-C'))),
+    'e f m A B C regexp max-count after-context before-context context',
+  );
   const { operands, has } = options;
   const given = [...options.values('e', 'regexp'), ...options.values('f').flatMap((path) => readLines(io, [path]))];
   const patterns = has('e', 'regexp', 'f') ? given : operands.shift()?.split('\n');
@@ -40,8 +43,8 @@ export function grep(argv: readonly string[], io: Io): number {
 
 function matcher(patterns: readonly string[], { has }: Options): (line: string) => Match[] {
   const isFixed = has('F', 'fixed-strings');
-  const isExtended = isFixed || has('E', 'P', 'extended-regexp');
-  const all = patterns.map((text) => regex(isFixed ? literal(text) : text, isExtended, has('i', 'ignore-case')));
+  const dialect = has('P', 'perl-regexp') ? 'perl' : isFixed || has('E', 'extended-regexp') ? 'extended' : 'basic';
+  const all = patterns.map((text) => regex(isFixed ? literal(text) : text, dialect, has('i', 'ignore-case')));
   const fits = (line: string, { start, end }: Match): boolean =>
     has('x') ? end - start === line.length : !has('w') || !/\w/.test((line[start - 1] ?? '') + (line[end] ?? ''));
   return (line) => all.flatMap((one) => one.all(line)).filter((match) => fits(line, match));

@@ -38,7 +38,7 @@ export function readSedScript(script: string, isExtended: boolean): SedCommand[]
   };
   const expression = (source: string, flags: string): Regex => {
     lastSource = source || lastSource;
-    return regex(lastSource, isExtended, /i/i.test(flags));
+    return regex(lastSource, isExtended ? 'extended' : 'basic', /i/i.test(flags));
   };
   const address = (): Address | undefined => {
     const mark = take(/^(\/|\\.)/).at(-1);

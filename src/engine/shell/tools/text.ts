@@ -1,5 +1,5 @@
 import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
-import { unifiedDiff } from '../../api/unified-diff.ts';
+import { normalDiff, unifiedDiff } from '../../api/unified-diff.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
@@ -83,6 +83,7 @@ function cat(argv: readonly string[], io: Io): Outcome {
         io,
         readLines(io, [path]).map((line, n) => format('%6d\t%s', [n + 1, line])),
       );
+    else if (has('A')) io.out(read(io, path).replaceAll('\t', '^I').replaceAll('\r', '^M').replaceAll('\n', '$\n'));
     else io.out(read(io, path));
   });
 }
@@ -152,6 +153,7 @@ function diff(argv: readonly string[], io: Io): number {
   const [before, after] = [read(io, a), read(io, b)];
   if (before === after) return 0;
   if (has('q', 'brief')) print(io, [`Files ${a} and ${b} differ`]);
+  else if (!io.world.isBusybox && !has('u', 'U', 'unified')) io.out(normalDiff(linesOf(before), linesOf(after)));
   else print(io, [`--- ${a}`, `+++ ${b}`, ...linesOf(unifiedDiff(linesOf(before), linesOf(after)))]);
   return 1;
 }

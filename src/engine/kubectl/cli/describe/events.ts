@@ -6,22 +6,26 @@ import type { Kubectl } from '../kubectl.ts';
 import { at, numberAt } from './at.ts';
 import type { Sheet } from './sheet.ts';
 
-/** Events about an object, as `describe` ends with them; `uid` is what they call it, where that is not its own. */
-export function* describeEvents(kubectl: Kubectl, sheet: Sheet, object: KubernetesObject, uid?: string): Run<void> {
+/** Events about an object, as `describe` ends with them. */
+export function* describeEvents(kubectl: Kubectl, sheet: Sheet, object: KubernetesObject): Run<void> {
   if (!kubectl.flags.isOn('show-events')) return;
-  const { name, namespace } = object.metadata;
+  const { name, namespace, uid, annotations } = object.metadata;
+  // A kubelet calls its node by the name, and a static pod by the hash of its file.
+  const uids = object.kind === 'Node' ? [uid, name] : [annotations?.['kubernetes.io/config.mirror'] ?? uid];
   const fieldSelector = [
     `involvedObject.name=${name}`,
     `involvedObject.namespace=${namespace ?? ''}`,
     `involvedObject.kind=${object.kind}`,
-    `involvedObject.uid=${uid ?? object.metadata.uid}`,
   ];
   const path = namespace === undefined ? '/api/v1/events' : `/api/v1/namespaces/${namespace}/events`;
   const wanted = namespace === undefined ? fieldSelector.filter((part) => !part.endsWith('=')) : fieldSelector;
   try {
-    const query = { fieldSelector: wanted.join(','), limit: '500' };
-    const { items } = yield* kubectl.get<{ items: readonly KubernetesObject[] }>(path, query);
-    writeEvents(sheet, items);
+    const events: KubernetesObject[] = [];
+    for (const one of uids) {
+      const query = { fieldSelector: `${wanted.join(',')},involvedObject.uid=${one}`, limit: '500' };
+      events.push(...(yield* kubectl.get<{ items: readonly KubernetesObject[] }>(path, query)).items);
+    }
+    writeEvents(sheet, events);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
   }

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../api/object.ts';
 import type { Run } from '../../../laptop/program.ts';
-import { joined } from '../failure.ts';
+import { wrong } from '../failure.ts';
 import { objectsFound } from '../found.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { describeAutoscaler } from './autoscaler.ts';
@@ -12,7 +12,14 @@ import {
   describePriorityClass,
   describeQuota,
 } from './limits.ts';
-import { describeEndpointSlice, describeEndpoints, describeIngress, describeService } from './network.ts';
+import {
+  describeEndpointSlice,
+  describeEndpoints,
+  describeIngress,
+  describeIngressClass,
+  describeService,
+} from './network.ts';
+import { describeNetworkPolicy } from './network-policy.ts';
 import { describeNode } from './node.ts';
 import { describeAnything } from './others.ts';
 import {
@@ -41,9 +48,11 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   Endpoints: describeEndpoints,
   HorizontalPodAutoscaler: describeAutoscaler,
   Ingress: describeIngress,
+  IngressClass: describeIngressClass,
   Job: describeJob,
   LimitRange: describeLimitRange,
   Namespace: describeNamespace,
+  NetworkPolicy: describeNetworkPolicy,
   Node: describeNode,
   PersistentVolume: describeVolume,
   PersistentVolumeClaim: describeClaim,
@@ -78,12 +87,12 @@ const QUIET = new Set([
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/describe/describe.go */
 export function* describe(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
-  if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw kubectl.nothingNamed();
+  if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw wrong(kubectl.nothingNamed());
   const found = yield* objectsFound(kubectl, args, { allowsAll: true, prefixes: true });
   let isFirst = true;
-  for (const { object } of found.list) {
+  for (const { object, isByPrefix } of found.list) {
     const text = yield* describeObject(kubectl, object);
-    kubectl.out(isFirst ? text : `\n\n${text}`);
+    kubectl.out(isByPrefix ? `${text}\n` : isFirst ? text : `\n\n${text}`);
     isFirst = false;
   }
   if (isFirst && found.failure === undefined) {
@@ -92,8 +101,7 @@ export function* describe(kubectl: Kubectl): Run {
       everywhere ? 'No resources found\n' : `No resources found in ${yield* kubectl.namespace()} namespace.\n`,
     );
   }
-  const failure = joined(found.failure === undefined ? [] : [found.failure]);
-  if (failure !== undefined) throw failure;
+  if (found.failure !== undefined) throw found.failure;
   return 0;
 }
 
@@ -102,8 +110,6 @@ function* describeObject(kubectl: Kubectl, object: KubernetesObject): Run<string
   const describer = DESCRIBERS[object.kind] ?? describeAnything;
   const run = describer(sheet, object, kubectl);
   if (run !== undefined) yield* run;
-  // A kubelet calls its node by the name.
-  if (!QUIET.has(object.kind))
-    yield* describeEvents(kubectl, sheet, object, object.kind === 'Node' ? object.metadata.name : undefined);
+  if (!QUIET.has(object.kind)) yield* describeEvents(kubectl, sheet, object);
   return sheet.toString();
 }

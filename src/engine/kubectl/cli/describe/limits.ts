@@ -29,7 +29,21 @@ export function* describeNamespace(sheet: Sheet, object: KubernetesObject, kubec
   }
 }
 
+const SCOPES: Texts = {
+  BestEffort: 'do not have resource requirements set. These pods have a best effort quality of service',
+  NotBestEffort:
+    'have at least one resource requirement set. These pods have a burstable or guaranteed quality of service',
+  NotTerminating:
+    'do not have an active deadline. These pods usually include long running pods whose container command is not expected to terminate',
+  Terminating:
+    'have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system',
+};
+
 function amounts(sheet: Sheet, quota: KubernetesObject, level: number, rule: string): void {
+  const scopes = listAt<string>(quota, 'spec.scopes').toSorted();
+  if (scopes.length > 0) sheet.field('Scopes', scopes.join(', '), level);
+  for (const scope of scopes)
+    if (SCOPES[scope]) sheet.line(0, `${' '.repeat(level + 1)}* Matches all pods that ${SCOPES[scope]}.`);
   const [hard, used] = [at<Texts>(quota, 'status.hard') ?? {}, at<Texts>(quota, 'status.used') ?? {}];
   sheet.line(level, 'Resource\tUsed\tHard');
   sheet.line(level, `--------\t${rule}\t${rule}`);
@@ -38,8 +52,6 @@ function amounts(sheet: Sheet, quota: KubernetesObject, level: number, rule: str
 
 export function describeQuota(sheet: Sheet, object: KubernetesObject): void {
   sheet.head(object);
-  const scopes = listAt<string>(object, 'spec.scopes');
-  if (scopes.length > 0) sheet.field('Scopes', [...scopes].sort().join(', '));
   amounts(sheet, object, 0, '----');
 }
 

@@ -171,3 +171,15 @@ function* backendText(kubectl: Kubectl, namespace: string, { service, resource }
   const port = listAt<Port>(answer.body, 'spec.ports').find((entry) => entry.port === number || entry.name === name);
   return `${text} (${endpointsText(yield* slicesOf(kubectl, namespace, service.name), port?.name ?? '')})`;
 }
+
+export function describeIngressClass(sheet: Sheet, object: KubernetesObject): void {
+  sheet.head(object);
+  sheet.marks(object.metadata);
+  sheet.field('Controller', at(object, 'spec.controller'));
+  const parameters = at<Texts>(object, 'spec.parameters');
+  if (parameters === undefined) return;
+  sheet.line(0, 'Parameters:');
+  sheet.field('APIGroup', parameters.apiGroup, 1);
+  sheet.field('Kind', parameters.kind, 1);
+  sheet.field('Name', parameters.name, 1);
+}

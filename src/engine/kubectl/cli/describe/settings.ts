@@ -1,5 +1,6 @@
 import { base64Length, decodeBase64 } from '../../../api/base64.ts';
 import type { KubernetesObject } from '../../../api/object.ts';
+import { RULE_HEADERS, ruleLines } from '../print/rules.ts';
 import { at, listAt } from './at.ts';
 import type { Sheet, Texts } from './sheet.ts';
 
@@ -39,41 +40,13 @@ export function describeServiceAccount(sheet: Sheet, object: KubernetesObject): 
   );
 }
 
-interface Rule {
-  readonly apiGroups?: readonly string[];
-  readonly resources?: readonly string[];
-  readonly resourceNames?: readonly string[];
-  readonly nonResourceURLs?: readonly string[];
-  readonly verbs: readonly string[];
-}
-
-/** Each resource has a line of its own; verbs of several rules for it are joined. */
 export function describeRole(sheet: Sheet, object: KubernetesObject): void {
   sheet.field('Name', object.metadata.name);
   sheet.marks(object.metadata);
   sheet.line(0, 'PolicyRule:');
-  writeRules(sheet, listAt<Rule>(object, 'rules'), 1);
-}
-
-export function writeRules(sheet: Sheet, rules: readonly Rule[], level: number): void {
-  sheet.line(level, 'Resources\tNon-Resource URLs\tResource Names\tVerbs');
-  sheet.line(level, '---------\t-----------------\t--------------\t-----');
-  const lines = new Map<string, string[]>();
-  const add = (what: string, verbs: readonly string[]): void => {
-    lines.set(what, [...new Set([...(lines.get(what) ?? []), ...verbs])]);
-  };
-  for (const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs } of rules) {
-    const names = resourceNames.length === 0 ? [''] : resourceNames;
-    for (const group of apiGroups)
-      for (const resource of resources)
-        for (const name of names) {
-          const [plural, ...sub] = resource.split('/');
-          add(`${plural}${group && `.${group}`}${sub.length > 0 ? `/${sub.join('/')}` : ''}\t[]\t[${name}]`, verbs);
-        }
-    for (const url of nonResourceURLs) add(`\t[${url}]\t[]`, verbs);
-  }
-  for (const [what, verbs] of [...lines].sort(([a], [b]) => (a < b ? -1 : 1)))
-    sheet.line(level, `${what}\t[${verbs.join(' ')}]`);
+  sheet.line(1, RULE_HEADERS);
+  sheet.line(1, RULE_HEADERS.replace(/[^\t]/g, '-'));
+  for (const line of ruleLines(listAt(object, 'rules'))) sheet.line(1, line);
 }
 
 export function describeBinding(sheet: Sheet, object: KubernetesObject): void {

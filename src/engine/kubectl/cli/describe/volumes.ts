@@ -1,4 +1,5 @@
 import type { Volume } from '../../../api/generated/types.ts';
+import { labelText } from '../print/table.ts';
 import type { Sheet } from './sheet.ts';
 
 export function volumes(sheet: Sheet, list: readonly Volume[] | undefined, indent = ''): void {
@@ -53,7 +54,11 @@ export function volumeSource(
       FSType: csi.fsType ?? '',
       ...('volumeHandle' in csi && { VolumeHandle: csi.volumeHandle }),
       ReadOnly: csi.readOnly === true,
-      VolumeAttributes: '<none>',
+      VolumeAttributes:
+        Object.entries(csi.volumeAttributes ?? {})
+          .map((pair) => `    ${pair.join('=')}`)
+          .sort()
+          .join('\n        \t') || '<none>',
     });
   else if (local) fields('LocalVolume (a persistent volume backed by local storage on a node)', { Path: local.path });
   else if (volume.downwardAPI) {
@@ -61,8 +66,22 @@ export function volumeSource(
     sheet.line(2, 'Items:');
     for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI.items ?? [])
       sheet.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
-  } else if (volume.ephemeral)
-    fields('EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)', {});
+  } else if (volume.ephemeral) {
+    const { metadata, spec } = volume.ephemeral.volumeClaimTemplate ?? {};
+    fields('EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)', {
+      StorageClass: spec?.storageClassName,
+      Volume: spec?.volumeName,
+      Labels: `    ${labelText(metadata?.labels)}`,
+      Annotations: `    ${labelText(metadata?.annotations)}`,
+      Capacity: '',
+      'Access Modes': '',
+      VolumeMode: spec?.volumeMode,
+    });
+  } else if (volume.image)
+    fields('Image (a container image or OCI artifact)', {
+      Reference: volume.image.reference,
+      PullPolicy: volume.image.pullPolicy,
+    });
   else if (projected) {
     fields('Projected (a volume that contains injected data from multiple sources)', {});
     for (const source of projected.sources ?? []) {

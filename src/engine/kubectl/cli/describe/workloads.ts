@@ -6,7 +6,7 @@ import type { Run } from '../../../laptop/program.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { labelText } from '../print/table.ts';
 import { at, listAt, numberAt } from './at.ts';
-import { containers } from './containers.ts';
+import { containers, resources } from './containers.ts';
 import { podTemplate, selectorLine, spread, tolerations } from './pod-parts.ts';
 import { controllerOf, longTime, type Sheet, type Texts } from './sheet.ts';
 import { volumes } from './volumes.ts';
@@ -37,12 +37,19 @@ export function describePod(sheet: Sheet, object: KubernetesObject): void {
   for (const { ip } of ips) sheet.field('IP', ip, 1);
   sheet.field('Controlled By', controllerOf(object));
   if (status.nominatedNodeName) sheet.field('NominatedNodeName', status.nominatedNodeName);
+  if (spec.resources) sheet.line(0, 'Resources:');
+  resources(sheet, spec.resources, 1);
   if (spec.initContainers?.length)
     containers(sheet, 'Init Containers', spec.initContainers, status.initContainerStatuses ?? [], pod);
   containers(sheet, 'Containers', spec.containers, status.containerStatuses ?? [], pod);
   const ephemeral = listAt<PodSpec['containers'][0]>(pod, 'spec.ephemeralContainers');
   if (ephemeral.length > 0)
     containers(sheet, 'Ephemeral Containers', ephemeral, listAt(pod, 'status.ephemeralContainerStatuses'), pod);
+  if (spec.readinessGates?.length) sheet.line(0, 'Readiness Gates:\n  Type\tStatus');
+  for (const { conditionType } of spec.readinessGates ?? []) {
+    const condition = status.conditions?.find(({ type }) => type === conditionType);
+    sheet.line(1, `${conditionType} \t${condition?.status ?? '<none>'} `);
+  }
   if (status.conditions?.length) {
     sheet.line(0, 'Conditions:');
     sheet.line(1, 'Type\tStatus');

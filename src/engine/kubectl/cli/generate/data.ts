@@ -40,8 +40,6 @@ export function secretOf(name: string, type: string, data: Data): KubernetesObje
 
 function* dataFrom(invocation: Invocation, kind: string, name: string, sources: Sources): Run<Data> {
   const { literals, files, envs } = sources;
-  if (envs.length > 0 && (files.length > 0 || literals.length > 0))
-    throw wrong('from-env-file cannot be combined with from-file or from-literal');
   const data: Data = {};
   const add = (key: string, text: string): void => {
     if (!/^[-._a-zA-Z0-9]+$/.test(key))
@@ -101,9 +99,14 @@ function linesOf({ env }: Invocation, text: string): (readonly [string, string])
 
 /** The name with a hash of the content behind it. Source: staging/src/k8s.io/kubectl/pkg/util/hash/hash.go */
 export function withHash(object: KubernetesObject): KubernetesObject {
-  const { kind, metadata, data, type } = object as KubernetesObject & { readonly data?: Data; readonly type?: string };
-  const text = goJson({ kind, name: metadata.name, data: data ?? {}, ...(kind === 'Secret' && { type }) });
+  const { metadata } = object;
+  return { ...object, metadata: { ...metadata, name: `${metadata.name}-${hashOf(object, metadata.name)}` } };
+}
+
+/** kubectl hashes the name too; kustomize an empty one. */
+export function hashOf(object: KubernetesObject, name: string): string {
+  const { kind, data, type } = object as KubernetesObject & { readonly data?: Data; readonly type?: string };
+  const text = goJson({ kind, name, data: data ?? {}, ...(kind === 'Secret' && { type: type ?? '' }) });
   const letters: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
-  const hash = [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
-  return { ...object, metadata: { ...metadata, name: `${metadata.name}-${hash}` } };
+  return [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
 }

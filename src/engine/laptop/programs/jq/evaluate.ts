@@ -8,13 +8,29 @@ interface Found {
   readonly path?: Path;
 }
 
+/** A function, or an argument of one, with what it could see where it was written. */
+interface Closure {
+  readonly parameters: readonly string[];
+  readonly body: Filter;
+  readonly scope: Scope;
+}
+
 export interface Scope {
+  /** By name and number of arguments. */
+  readonly functions?: Readonly<Record<string, Closure>>;
+  readonly depth?: number;
+  /** Documents that nobody has read yet. */
+  readonly inputs: Iterable<unknown>;
   readonly variables: Readonly<Record<string, unknown>>;
   /** Steps that are left: no program may keep the engine busy. */
   readonly budget: { steps: number };
 }
 
-type Args = readonly [Filter, Filter, Filter];
+/** Far less than any browser's stack takes, so that all say the same. */
+const DEEPEST = 128;
+const parsed = new Map<string, Filter>();
+
+type Args = readonly [Filter, Filter, Filter, Filter];
 type Form = (args: Args, input: Found, scope: Scope, value: unknown) => Iterable<Found>;
 
 const own = <Value>(table: Readonly<Record<string, Value>>, name: string): Value | undefined =>
@@ -31,23 +47,42 @@ const pathsOf = (filter: Filter, { value }: Found, scope: Scope): Path[] =>
     (one) => one.path ?? fail(`Invalid path expression with result ${named(one.value)}`),
   );
 
-/** Puts the definitions of functions in the place of their calls, and refuses those that do not exist. */
-export function resolve(filter: Filter, given: Readonly<Record<string, Filter | undefined>> = {}): Filter {
-  const { name } = filter;
-  const args = filter.args.map((arg) => resolve(arg, given));
-  const source = DEFINED[`${name}/${args.length}`];
-  if (source !== undefined) return resolve(parseFilter(source), { f: args[0], g: args[1] });
-  const isKnown = /^[^\w@]/.test(name) || own(FORMS, name) || own(FUNCTIONS, name);
-  return own(given, name) ?? (isKnown ? { ...filter, args } : fail(`${name}/${args.length} is not defined`));
+/** Refuses calls of functions that do not exist. */
+export function check({ name, args, value }: Filter, defined: readonly string[] = []): void {
+  const names = name === '#def' ? (value as string[]) : [];
+  for (const [i, arg] of args.entries()) check(arg, [...defined, ...(i === 0 ? names : names.slice(0, 1))]);
+  const key = `${name}/${args.length}`;
+  const isKnown =
+    /^[^\w@]/.test(name) || defined.includes(key) || DEFINED[key] || own(FORMS, name) || own(FUNCTIONS, name);
+  if (!isKnown) fail(`${key} is not defined`);
 }
 
 /** All that a filter makes of one input. */
 export function* evaluate({ name, args, value }: Filter, input: Found, scope: Scope): Iterable<Found> {
-  const form = own(FORMS, name) ?? (/^[-+*/|]?=$/.test(name) ? assignment(name.slice(0, -1)) : plain(name));
+  const form =
+    defined(`${name}/${args.length}`, scope) ??
+    own(FORMS, name) ??
+    (/^[-+*/|]*=$/.test(name) ? assignment(name.slice(0, -1)) : plain(name));
   for (const found of form(args as Args, input, scope, value)) {
     if (scope.budget.steps-- < 0) throw new RangeError('the program takes more steps than this model allows');
     yield found;
   }
+}
+
+/** A function that is written in jq: the program's own, or one that comes with it. */
+function defined(key: string, caller: Scope): Form | undefined {
+  const source = DEFINED[key];
+  if (source !== undefined && !parsed.has(key)) parsed.set(key, parseFilter(source));
+  const { body = parsed.get(key), parameters = ['f/0', 'g/0', 'h/0'], scope } = caller.functions?.[key] ?? {};
+  if (body === undefined) return undefined;
+  const depth = (caller.depth ?? 0) + 1;
+  if (depth > DEEPEST) throw new RangeError('functions call each other deeper than this model allows');
+  return (args, input) => {
+    const given = Object.fromEntries(
+      args.map((arg, i) => [parameters[i], { parameters: [], body: arg, scope: caller }]),
+    );
+    return evaluate(body, input, { ...(scope ?? caller), depth, functions: { ...scope?.functions, ...given } });
+  };
 }
 
 /** An operator or function, for each combination of the values of its arguments. */
@@ -69,7 +104,11 @@ const assignment = (sign: string): Form =>
   function* ([place, source], input, scope) {
     for (const given of sign === '|' ? [null] : valuesOf(source, input, scope)) {
       const change = (old: unknown): unknown =>
-        sign === '|' ? valuesOf(source, { value: old }, scope)[0] : (OPERATORS[sign]?.(old, given) ?? given);
+        sign === '|'
+          ? valuesOf(source, { value: old }, scope)[0]
+          : sign === '//' && isTrue(old)
+            ? old
+            : (OPERATORS[sign]?.(old, given) ?? given);
       const put = (whole: unknown, path: Path): unknown => withValue(whole, path, change(path.reduce(index, whole)));
       yield { value: pathsOf(place, input, scope).reduceRight(put, input.value) ?? null };
     }
@@ -100,6 +139,29 @@ const FORMS: Readonly<Record<string, Form>> = {
   empty: () => [],
   path: ([of], input, scope) => pathsOf(of, input, scope).map((value) => ({ value })),
   recurse: (_args, input) => descend(input),
+  *inputs(_args, _input, { inputs }) {
+    for (const value of inputs) yield { value };
+  },
+  *limit([count, source], input, scope) {
+    let left = Number(valuesOf(count, input, scope)[0]);
+    for (const found of left > 0 ? evaluate(source, input, scope) : []) {
+      yield found;
+      if (--left <= 0) return;
+    }
+  },
+  '#def'([body, rest], input, outer, names) {
+    const [key = '', ...parameters] = names as string[];
+    const scope = { ...outer, functions: { ...outer.functions } };
+    scope.functions[key] = { parameters, body, scope };
+    return evaluate(rest, input, scope);
+  },
+  *'#foreach'([source, start, step, shown], input, scope, name) {
+    for (let value of valuesOf(start, input, scope))
+      for (const item of evaluate(source, input, scope)) {
+        const inner = bound(scope, name, item.value);
+        for (value of valuesOf(step, { value }, inner)) yield* evaluate(shown, { value }, inner);
+      }
+  },
   *range([from, to], input, scope) {
     const end = Number(valuesOf(to, input, scope)[0]);
     for (let value = Number(valuesOf(from, input, scope)[0]); value < end; value++) yield { value };

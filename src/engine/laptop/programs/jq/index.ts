@@ -1,8 +1,9 @@
 import { parseJson } from '../../../api/json.ts';
+import { EPOCH_SECONDS } from '../../../api/time.ts';
 import { type Options, readOptions } from '../../../shell/tools/options.ts';
 import { absolute } from '../../paths.ts';
 import { type Invocation, type Run, readFile } from '../../program.ts';
-import { evaluate, resolve } from './evaluate.ts';
+import { check, evaluate } from './evaluate.ts';
 import { type Filter, parseFilter } from './parse.ts';
 import { compare, fail, isObject, isTrue } from './values.ts';
 
@@ -11,7 +12,7 @@ const MOST_STEPS = 500_000;
 /** jq, as far as people use it on what kubectl prints. Source: the jq 1.7 manual */
 export function* jq(invocation: Invocation): Run {
   const argv = [...invocation.argv];
-  const variables: Record<string, unknown> = { $ENV: invocation.env };
+  const variables: Record<string, unknown> = { $ENV: invocation.env, $__now: EPOCH_SECONDS + invocation.now() / 1000 };
   let filter: Filter | undefined;
   try {
     for (let at = argv.length - 1; at >= 0; at--) {
@@ -21,10 +22,13 @@ export function* jq(invocation: Invocation): Run {
     }
     const options = readOptions(argv, 'indent');
     const [source = '.', ...files] = options.operands;
-    filter = resolve(parseFilter(source));
-    const scope = { variables, budget: { steps: MOST_STEPS } };
+    const program = parseFilter(source);
+    check(program);
+    filter = program;
+    const inputs = (yield* inputsOf(invocation, options, files)).values();
+    const scope = { variables, inputs, budget: { steps: MOST_STEPS } };
     let last: unknown = null;
-    for (const value of yield* inputsOf(invocation, options, files))
+    for (const value of options.has('n', 'null-input') ? [null] : inputs)
       for ({ value: last } of evaluate(filter, { value }, scope)) invocation.out(printed(last, options));
     return options.has('e', 'exit-status') && !isTrue(last) ? 1 : 0;
   } catch (error) {
@@ -38,7 +42,6 @@ export function* jq(invocation: Invocation): Run {
 }
 
 function* inputsOf(invocation: Invocation, options: Options, files: readonly string[]): Run<unknown[]> {
-  if (options.has('n', 'null-input')) return [null];
   let text = files.length === 0 ? (invocation.input ?? '') : '';
   for (const file of files)
     text += (yield* readFile(absolute(invocation, file))) ?? fail(`Could not open ${file}: No such file or directory`);

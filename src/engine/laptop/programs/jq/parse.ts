@@ -5,12 +5,14 @@ import { fail } from './values.ts';
 export interface Filter {
   readonly name: string;
   readonly args: readonly Filter[];
-  /** Of a literal; the name of a variable. */
+  /** Of a literal; the name of a variable; of a definition its name and parameters. */
   readonly value?: unknown;
 }
 
 const call = (name: string, ...args: Filter[]): Filter => ({ name, args });
 const literal = (value: unknown): Filter => ({ name: '#literal', args: [], value });
+const variable = (value: string): Filter => ({ ...call('#variable'), value });
+const bind = (value: string, source: Filter, body: Filter): Filter => ({ ...call('#as', source, body), value });
 const SAME = call('.');
 const NAME = /[A-Za-z_]\w*/y;
 const VARIABLE = /\$\w+/y;
@@ -19,8 +21,8 @@ const VARIABLE = /\$\w+/y;
 const LEVELS = [
   /\|(?!=)/y,
   /,/y,
-  /\/\//y,
-  /[-+*/|]?=(?!=)/y,
+  /\/\/(?!=)/y,
+  /(\/\/|[-+*/|])?=(?!=)/y,
   /or\b/y,
   /and\b/y,
   /[=!]=|[<>]=?/y,
@@ -28,7 +30,7 @@ const LEVELS = [
   /[*%](?!=)|\/(?![/=])/y,
 ];
 
-/** Reads a program of jq; `def`, `label`, `foreach` and patterns are not known. */
+/** Reads a program of jq; `label` and modules are not known. */
 export function parseFilter(text: string): Filter {
   const reader = new Reader(text.trim() || '.');
   const filter = reader.expression();
@@ -76,11 +78,41 @@ class Reader {
   }
 
   private binding(): Filter {
+    if (this.take(/def\b/y)) return this.definition();
     const source = this.postfix();
     if (!this.take(/as\b/y)) return source;
-    const value = this.need(VARIABLE);
+    const around = this.pattern(source);
     this.need(/\|/y);
-    return { ...call('#as', source, this.expression()), value };
+    return around(this.expression());
+  }
+
+  /** `$a`, `[$a, $b]` or `{key: $a, $b}`; what comes back gives a filter these variables. */
+  private pattern(source: Filter): (body: Filter) => Filter {
+    const opening = this.take(/[[{]/y);
+    const name = opening ? `#${this.at}` : this.need(VARIABLE);
+    const parts: ((body: Filter) => Filter)[] = [];
+    if (opening)
+      do {
+        const key =
+          opening === '[' ? parts.length : (this.take(/\w+\s*:/y) ?? this.text.slice(this.at)).match(/\w+/)?.[0];
+        parts.push(this.pattern(call('#index', variable(name), literal(key))));
+      } while (this.need(/[,\]}]/y) === ',');
+    return (body) =>
+      bind(
+        name,
+        source,
+        parts.reduceRight((inner, around) => around(inner), body),
+      );
+  }
+
+  private definition(): Filter {
+    const [name = '', ...parameters] = this.need(/\w+\s*(\([\s\w$;]+\)\s*)?:/y).match(/[\w$]+/g) ?? [];
+    const body = parameters.reduceRight(
+      (inner, one) => (one[0] === '$' ? bind(one, call(one.slice(1)), inner) : inner),
+      this.until(/;/y),
+    );
+    const value = [`${name}/${parameters.length}`, ...parameters.map((one) => `${one.replace('$', '')}/0`)];
+    return { ...call('#def', body, this.expression()), value };
   }
 
   private postfix(): Filter {
@@ -118,10 +150,12 @@ class Reader {
     if (this.take(/\[/y)) return this.take(/]/y) ? literal([]) : call('#list', this.until(/]/y));
     if (this.take(/\{/y)) return this.object();
     if (this.take(/if\b/y)) return this.choice();
-    if (this.take(/reduce\b/y)) return this.reduction();
+    const fold = this.take(/(reduce|foreach)\b/y);
+    if (fold) return this.fold(fold);
     if (this.take(/try\b/y)) return call('#try', this.postfix(), ...(this.take(/catch\b/y) ? [this.postfix()] : []));
     const name = this.need(/[$@]?\w+/y);
-    if (name.startsWith('$')) return { ...call('#variable'), value: name };
+    if (name.startsWith('$')) return variable(name);
+    if (name.startsWith('@') && this.take(/"/y)) return this.string(call(name));
     const args: Filter[] = [];
     if (this.take(/\(/y))
       do args.push(this.expression());
@@ -135,19 +169,21 @@ class Reader {
     return call('#if', test, then, word === 'elif' ? this.choice() : word === 'else' ? this.until(/end\b/y) : SAME);
   }
 
-  private reduction(): Filter {
+  private fold(name: string): Filter {
     const source = this.postfix();
-    const [, value] = [this.need(/as\b/y), this.need(VARIABLE), this.need(/\(/y)];
-    return { ...call('#reduce', source, this.until(/;/y), this.until(/\)/y)), value };
+    const [, around] = [this.need(/as\b/y), this.pattern(variable('#item')), this.need(/\(/y)];
+    const [start, step] = [this.until(/;/y), this.expression()];
+    const shown = this.need(/[;)]/y) === ';' ? this.until(/\)/y) : SAME;
+    return { ...call(`#${name}`, source, start, around(step), around(shown)), value: '#item' };
   }
 
-  private string(): Filter {
+  private string(format = SAME): Filter {
     const parts: Filter[] = [];
     for (;;) {
       const read = parseJson(`"${this.match(/([^"\\]|\\[^(])*/y)?.replaceAll('\n', '\\n')}"`);
       const text = literal('value' in read ? read.value : fail('Invalid escape'));
       if (this.need(/"|\\\(/y) === '"') return parts.length === 0 ? text : call('#string', ...parts, text);
-      parts.push(text, this.until(/\)/y));
+      parts.push(text, call('|', this.until(/\)/y), format));
     }
   }
 

@@ -1,9 +1,9 @@
-import { goYaml } from '../../api/go-yaml.ts';
-import { absolute } from '../../laptop/paths.ts';
-import { type Run, writeFile } from '../../laptop/program.ts';
-import { wrong } from './failure.ts';
-import type { Kubectl } from './kubectl.ts';
-import { kustomize } from './kustomize.ts';
+import { goYaml } from '../../../api/go-yaml.ts';
+import { absolute } from '../../../laptop/paths.ts';
+import { type Run, writeFile } from '../../../laptop/program.ts';
+import { wrong } from '../failure.ts';
+import type { Kubectl } from '../kubectl.ts';
+import { kustomize } from './build.ts';
 
 /** `kubectl kustomize FOLDER`: what `apply -k` would send. */
 export function* showKustomized(kubectl: Kubectl): Run {
