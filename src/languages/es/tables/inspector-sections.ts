@@ -1,0 +1,117 @@
+import { by } from '../../../words/en/numbers.ts';
+import type { Tables } from '../../tables.ts';
+import { agree, counted } from '../words/grammar.ts';
+
+export const TABLES: Tables = {
+  'inspector/etcd': {
+    thisMember: 'Este miembro',
+    leader: 'Sigue a',
+    vote: 'Voto en este mandato',
+    nobody: 'nadie',
+    notKnown: '–',
+    fsync: 'Escribir en disco tarda',
+    waiting: 'Clientes esperando escribir',
+    leaderless:
+      'No conoce a ningún líder. Hasta que haya uno, no puede escribir ni responder lecturas que deban estar al día.',
+    roles: {
+      leader: 'líder',
+      follower: 'seguidor',
+      candidate: 'candidato',
+      'pre-candidate': 'precandidato',
+      learner: 'learner',
+      joining: 'busca su grupo',
+    },
+    noVote: 'sin voto',
+    down: 'no corre',
+    inTerm: (term) => `mandato ${term}`,
+    election: (round, isAsking) =>
+      isAsking ? `Pregunta quién votaría por él en el mandato ${round} (PreVote).` : `Se presenta al mandato ${round}.`,
+    voted: (vote) => (vote === undefined ? 'sin respuesta' : vote ? 'sí' : 'no'),
+    meter: (inTouch, voters, needed) => `${inTouch} de ${counted(voters, 'votante')} en contacto; mínimo ${needed}`,
+    majorityNote:
+      'Una escritura cuenta cuando una mayoría la tiene en disco, contando al líder. Una lectura que deba estar al día pregunta a la mayoría si el líder aún lo es.',
+    aloneNote:
+      'Un miembro único confirma cada escritura en cuanto está en su disco. Mientras está caído no hay escrituras ni lecturas al día; el API server sigue respondiendo desde su caché, y lo que corre en los nodos sigue corriendo.',
+    log: 'Log',
+    emptyLog: 'Aún no hay entradas.',
+    legend: 'Leyenda',
+    marks: { proposed: '·', replicated: '◒', committed: '○', applied: '✓' },
+    means: {
+      proposed: 'solo en este log',
+      replicated: 'en el disco de este seguidor, o de algunos seguidores del líder',
+      committed: 'la tiene una mayoría: nunca se deshará',
+      applied: 'aplicada al almacén: los clientes la ven',
+    },
+    entry: (index, term, label, state, acks) =>
+      `${index}, mandato ${term}: ${label}, ${state}${acks === undefined ? '' : `, en ${counted(acks, 'disco')}`}`,
+    committed: 'Confirmado hasta',
+    applied: 'Aplicado hasta',
+    kept: 'Entradas guardadas',
+    fromTo: (from, to) => `de ${from} a ${to}`,
+    change: 'Cambiar el grupo',
+    add: 'Añadir votante',
+    addLearner: 'Añadir learner',
+    promote: (name) => `Dar voto a ${name}`,
+    lead: (name) => `Hacer líder a ${name}`,
+    remove: (name) => `Quitar ${name}`,
+    askedBy: (host) =>
+      `El API server de ${host} solo consulta a este miembro. Sin él, no puede escribir ni leer lo último.`,
+    wasRemoved:
+      'Se quitó del grupo. Cada vez que arranca, lo descubre y termina. Para recuperarlo, ve a un momento anterior.',
+    survive: 'Cuánto resistiría',
+    voters: 'Votantes',
+    now: (size) => `${size} (ahora)`,
+    haveToAgree: 'deben coincidir',
+    mayBeLost: 'pueden fallar',
+    even: 'Un número par no resiste más que el impar anterior, y cada escritura necesita a más miembros.',
+    evenNow: (voters) =>
+      `${voters} votantes no resisten más fallos que ${voters - 1}, y cada escritura necesita a más. Partidos en dos mitades, ninguna puede escribir.`,
+    indexNote:
+      'Las revisiones cuentan cambios de claves. El log incluye además elecciones, miembros y comparaciones fallidas: su índice va por delante.',
+  },
+  'inspector/offers': {
+    title: 'Qué puedes hacer',
+    delete: 'Eliminar',
+    deletesPods: 'también sus pods',
+    nextPod: 'enseguida llega otro',
+    noNextPod: 'nadie lo repone',
+    madeAgain: 'su dueño lo repone',
+    askForLess: 'Pedir menos',
+    wouldFit: (cpu) => `cabría con ${cpu} CPU`,
+    restart: 'Reiniciar',
+    restarts: 'pods nuevos, poco a poco',
+    suspend: 'Suspender',
+    suspends: { Job: 'elimina sus pods activos', CronJob: 'no crea más Jobs' },
+    resume: 'Reanudar',
+    resumes: 'continúa',
+    install: 'Instalar metrics-server',
+    installs: 'mide los pods',
+    force: 'Forzar borrado',
+    forces: 'seguro solo con su nodo apagado',
+    undo: 'Deshacer',
+    goesBackTo: (image) => `vuelve a ${image}`,
+    cordon: 'Acordonar',
+    closes: 'sin pods nuevos',
+    uncordon: 'Reabrir',
+    opens: 'vuelve a aceptar pods',
+    drain: 'Vaciar',
+    podsLeave: (count) => (count === 0 ? 'nada debe irse' : `${counted(count, 'pod')} ${agree(count, 'debe')} irse`),
+    scale: 'Escalar',
+    copies: 'Copias',
+    image: 'Cambiar imagen',
+    imageOf: (container) => `Imagen de ${container}`,
+  },
+  'inspector/preemption': {
+    title: 'Preemption',
+    madeRoom: (priority, node) =>
+      `Este pod de prioridad ${priority} no cabía en ningún nodo, y el scheduler le hizo espacio en ${node}.`,
+    hadToGo: 'Desplazados',
+    victim: (priority, breaksBudget) => `prioridad ${priority}${breaksBudget ? ', pese a su PodDisruptionBudget' : ''}`,
+    others: 'Qué habrían costado otros nodos',
+    cost: (pods, highest, broken) =>
+      `${counted(pods, 'pod')} de prioridad ${by(pods, '', 'hasta ')}${highest}${broken > 0 ? `, ${broken} pese a un budget` : ''}`,
+    rule: 'Elige el nodo con menos budgets incumplidos; luego, con prioridades más bajas, menos víctimas y las más recientes.',
+    gaveWay: 'El scheduler eliminó este pod para hacer espacio a otro de mayor prioridad.',
+    for: 'Desplazado por',
+  },
+};

@@ -1,0 +1,163 @@
+import type { Tables } from '../../tables.ts';
+import { counted } from '../words/grammar.ts';
+
+export const TABLES: Tables = {
+  'kinds/extensions': {
+    about: {
+      definition:
+        'Añade un tipo a la API. Sus objetos se validan con un esquema y se guardan, pero nada actúa hasta que un operador los observa.',
+      custom:
+        'Un recurso personalizado: un objeto de un tipo añadido por una CustomResourceDefinition. Sin un operador, es solo una ficha.',
+      api: 'Cede un grupo de la API a un servidor del clúster: el API server reenvía sus peticiones a un Service.',
+    },
+    api: 'En la API',
+    kind: 'Tipo',
+    group: 'Grupo',
+    scope: 'Ámbito',
+    versions: 'Versiones',
+    version: (name, isServed, isStored) => `${name}${isStored ? ' (en etcd)' : ''}${isServed ? '' : ' (no se sirve)'}`,
+    objects: 'Sus objetos',
+    fields: (version) => `Campos de spec en ${version}`,
+    field: (type, isRequired, fallback) =>
+      `${type}${isRequired ? ', obligatorio' : ''}${fallback === undefined ? '' : `, por defecto ${fallback}`}`,
+    any: 'cualquiera',
+    content: 'Qué dice',
+    definedBy: 'Lo define',
+    servedBy: 'Lo sirve',
+    itself: 'el propio API server',
+  },
+  'kinds/storage': {
+    about: {
+      claim:
+        'Una solicitud de almacenamiento que sobrevive a los pods. Se vincula a un PersistentVolume, y los pods la montan por su nombre.',
+      volume:
+        'Un almacenamiento: una carpeta de un nodo, un recurso compartido o un disco. Sirve a un claim a la vez y conserva sus datos cuando los pods se van.',
+      class: 'Una clase de disco que se pide por nombre: quién lo crea y qué le pasa cuando ya nadie lo reclama.',
+      attachment: 'Una solicitud de conectar un disco a un nodo, y si ya se hizo. Solo después lo monta el kubelet.',
+    },
+    chain: 'Del pod a los datos',
+    usedBy: 'Usado por',
+    noPod: 'ningún pod',
+    claim: 'Claim',
+    volume: 'Volumen',
+    volumes: 'Volúmenes',
+    noneYet: 'aún no hay',
+    data: 'Datos',
+    folderOn: 'una carpeta en',
+    diskIn: 'un disco en',
+    anyFolder: 'una carpeta del nodo donde corra el pod',
+    otherStorage: 'fuera del clúster',
+    attachedTo: 'Conectado a',
+    terms: 'Tamaño y acceso',
+    asked: 'Pedido',
+    capacity: 'Capacidad',
+    access: 'Acceso',
+    class: 'Clase',
+    afterwards: 'Tras el claim',
+    provisioner: 'Provisioner',
+    made: 'Vincula volúmenes',
+    grows: 'Permite ampliar',
+    isDefault: 'Por defecto',
+    attached: 'Conectado',
+    modes: {
+      ReadWriteOnce: 'ReadWriteOnce: un nodo',
+      ReadWriteOncePod: 'ReadWriteOncePod: un pod',
+      ReadWriteMany: 'ReadWriteMany: varios nodos',
+      ReadOnlyMany: 'ReadOnlyMany: varios nodos leen',
+    },
+    policies: {
+      Delete: 'Delete: los datos se borran',
+      Retain: 'Retain: los datos quedan',
+      Recycle: 'Recycle: se vuelve a ofrecer',
+    },
+    bindings: { Immediate: 'al instante', WaitForFirstConsumer: 'cuando un pod lo necesita' },
+    waitsForPod: 'Espera a su primer pod, para que el volumen esté donde corra. No es un fallo.',
+    beingMade: (node) => `Se está creando un volumen para ${node}.`,
+    protected: 'Se eliminó, pero se queda hasta que ningún pod con nodo lo use.',
+    released: 'Su claim ya no existe. Como aún lo nombra, ningún otro lo recibe hasta que se quite spec.claimRef.',
+    unbound: 'Volúmenes sin vincular',
+    ofClass: (name) => (name ? `clase ${name}` : 'sin clase'),
+    outlives: 'sobrevive al pod',
+    goesWithPod: 'se va con el pod',
+    staysOnNode: 'queda en el nodo',
+  },
+  'kinds/workloads': {
+    aboutStatefulSet:
+      'Pods con nombre fijo, cada uno con su almacenamiento. Un pod solo se reemplaza cuando es seguro que el anterior ya no existe.',
+    aboutJob: 'Ejecuta pods hasta que suficientes terminan bien. Si uno falla, se reintenta, hasta un límite.',
+    aboutCronJob: 'Crea un Job a cada hora programada y retira los viejos.',
+    aboutAutoscaler: 'Cada 15 segundos compara lo que usan los pods con un objetivo y ajusta las réplicas.',
+    aboutReplicationController:
+      'Mantiene un número de pods: el antecesor del ReplicaSet. Un cambio de plantilla solo afecta a los pods que cree después.',
+    pods: 'Pods',
+    pod: 'Pod',
+    claims: 'Claims',
+    unmade: 'aún sin crear',
+    old: (status) => `${status}, versión vieja`,
+    order: 'Orden',
+    orders: { OrderedReady: 'uno tras otro', Parallel: 'todos a la vez' },
+    partition: 'Partición',
+    dnsName: 'Nombre DNS',
+    waitsFor: (pod) => `No se crea, reduce ni actualiza nada más hasta que ${pod} esté listo.`,
+    stuckOnOld: (pod) =>
+      `${pod} se creó con una plantilla anterior. Si estaba mal, elimina el pod: el controlador no lo hará.`,
+    progress: 'Progreso',
+    succeeded: 'Con éxito',
+    failed: 'Fallidos',
+    active: 'Activos',
+    outOf: (count, wanted) => (wanted === undefined ? `${count}` : `${count} de ${wanted}`),
+    atOnce: (count, most) => `${count} (máximo ${most} a la vez)`,
+    retries: (count, limit, isPerIndex) =>
+      `${count} (máximo ${counted(limit, 'reintento')}${isPerIndex ? ' por índice' : ''})`,
+    indexesDone: 'Índices hechos',
+    indexesFailed: 'Índices fallidos',
+    deadline: 'Plazo',
+    afterStart: (seconds) => `${seconds} s tras empezar`,
+    deleted: 'Se elimina',
+    afterEnd: (seconds) => `${seconds} s tras terminar`,
+    schedule: 'Horario',
+    times: 'Cuándo',
+    zone: 'Zona horaria',
+    nextRun: 'Próxima vez',
+    lastRun: 'Última vez',
+    unplanned: 'ninguna prevista',
+    never: 'nunca',
+    suspended: 'ninguna: suspendido',
+    inTime: (time) => `en ${time}`,
+    ago: (time) => `hace ${time}`,
+    overlap: 'Si aún corre uno',
+    overlaps: { Allow: 'corren ambos', Forbid: 'el nuevo espera', Replace: 'el nuevo lo reemplaza' },
+    history: 'Guarda hasta',
+    kept: (good, bad) => `${counted(good, 'completo')}, ${counted(bad, 'fallido')}`,
+    jobs: 'Jobs',
+    job: 'Job',
+    target: 'Objetivo',
+    scales: 'Escala',
+    replicas: 'Réplicas',
+    between: (now, min, max) => `${now ?? '–'} (de ${min} a ${max})`,
+    against: (current, target) => `${current ?? 'sin datos'} (objetivo ${target})`,
+    calculation: 'Último cálculo',
+    uncalculated: 'Aún no ha calculado.',
+    terms: { pods: 'pods', target: 'objetivo', result: 'necesarios' },
+    assumed: ({ assumed }) =>
+      `Aún no hay cifras útiles de ${counted(assumed, 'pod')}, así que supone lo que menos cambio cause.`,
+    proposed: ({ kept, tolerance, replicas }) => {
+      if (kept === 'tolerance')
+        return `No se aleja más del ${Math.round(tolerance * 100)} % del objetivo: se queda en ${replicas}.`;
+      return kept === 'doubt'
+        ? `No hay una tendencia clara: se queda en ${replicas}.`
+        : `Redondeado hacia arriba: ${counted(replicas, 'pod')}.`;
+    },
+    largest: ({ recommended }) => `Cuenta el mayor: ${recommended}.`,
+    stabilized: ({ stabilized, windowSeconds }) =>
+      `Los resultados de los últimos ${windowSeconds} s aún cuentan y lo mantienen en ${stabilized}.`,
+    limits: {
+      TooFewReplicas: (n) => `Su mínimo es ${n}.`,
+      TooManyReplicas: (n) => `Su máximo es ${n}.`,
+      ScaleUpLimit: (n) => `En este paso solo puede subir a ${n}.`,
+      ScaleDownLimit: (n) => `En este paso solo puede bajar a ${n}.`,
+    },
+    result: ({ current, desired }) =>
+      `${current === desired ? 'Mantiene' : `Escala de ${current} a`} ${counted(desired, 'pod')}.`,
+  },
+};
