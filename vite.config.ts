@@ -16,7 +16,8 @@ const CONTENT_SECURITY_POLICY = [
   "style-src 'self'",
   "img-src 'self' data: blob:",
   "font-src 'self' data:",
-  "connect-src 'self'",
+  // A lesson by its address, what is typed after `kubectl apply -f`, and a class's broker.
+  "connect-src 'self' http: https: ws: wss:",
   "worker-src 'self' blob:",
   // The second diagram of a comparison.
   "frame-src 'self'",
@@ -24,21 +25,15 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-/** Pages with the terminal may fetch what somebody types there (`kubectl apply -f https://...`), and call a class's broker. */
-const policyOf = (path: string): string =>
-  ['/index.html', '/class.html', '/learn/index.html'].includes(path)
-    ? CONTENT_SECURITY_POLICY.replace("connect-src 'self'", '$& https: ws: wss:')
-    : CONTENT_SECURITY_POLICY;
-
 /** Only in the build: the dev server puts scripts of its own into the page. */
 function contentSecurityPolicy(): Plugin {
   return {
     name: 'content-security-policy',
     apply: 'build',
-    transformIndexHtml: (_html, { path }) => [
+    transformIndexHtml: () => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: policyOf(path) },
+        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
         injectTo: 'head-prepend',
       },
     ],

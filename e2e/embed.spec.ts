@@ -76,6 +76,12 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
   }).toPass();
 });
 
+test('a lesson comes from another server that allows it', async ({ page }) => {
+  docs = await someHost('/', { pages: { '/mine.yaml': EXAMPLE }, headers: { 'access-control-allow-origin': '*' } });
+  await page.goto(`embed.html?lesson=${docs.url}mine.yaml&from=Take one away&autoplay=1`);
+  await expect(page.getByRole('button', { name: 'The same pod starts again' })).toBeVisible();
+});
+
 test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) => {
   const link = readFileSync('src/worker/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);

@@ -7,7 +7,7 @@ import { serve } from '../bin/serve.mjs';
 import { launchOptions } from './browser.mjs';
 import { slowLine } from './slow-line.mjs';
 
-/** As issue and design ask: 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
+/** 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
 const FIGURES = {
   'page-first-act': firstAct,
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
@@ -15,6 +15,7 @@ const FIGURES = {
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
   'page-cpu-requests': costOfRequests,
+  'embeds-20': memoryOfEmbeds,
   'page-cpu-rest': (page) => usage(page, ''),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
 };
@@ -44,7 +45,7 @@ try {
 
 /**
  * How long a first visitor with a slow line and a slow processor waits for the first act: from opening the page, over
- * pressing "Deploy ..." as soon as that can be done, until time has moved in the cluster. The middle one of three visits.
+ * pressing "Deploy ..." as soon as that can be done, until the first beat is told. The middle one of three visits.
  */
 async function firstAct(page) {
   const line = await slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
@@ -56,16 +57,13 @@ async function firstAct(page) {
     // This slows the page's own thread; a browser slows no worker.
     await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
     await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
-    const clock = await visitor.waitForFunction(() => {
+    await visitor.waitForFunction(() => {
       const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
-      const shown = document.body?.innerText.match(/T\+[\d:.]+/)?.[0];
-      if (deploy === undefined || deploy.disabled || shown === undefined) return undefined;
-      deploy.click();
-      return shown;
+      deploy?.click();
+      return deploy?.disabled === false;
     });
     const moved = await visitor.waitForFunction(
-      (before) => !document.body.innerText.includes(before) && performance.now(),
-      await clock.jsonValue(),
+      () => document.body.textContent.includes('You ask for three copies of web') && performance.now(),
     );
     times.push(await moved.jsonValue());
     await context.close();
@@ -124,7 +122,7 @@ async function taskOfManyPods(page) {
     await apply();
     await page.evaluate(() => document.activeElement?.blur());
     await page.keyboard.press('End');
-    await shown(page, /1000 of 1000 pods available/);
+    await shown(page, /1000 of 1000 ready/);
   });
 }
 
@@ -199,6 +197,28 @@ async function costOfRequests(page) {
     costs.push((await used()) - before);
   }
   return (costs[1] / costs[0] - 1) * 100;
+}
+
+/** MB that twenty embeds add to a page when three were played in turn: private memory of the browser's renderers, on Linux. */
+async function memoryOfEmbeds(page) {
+  const session = await page.context().browser().newBrowserCDPSession();
+  const used = async () => {
+    await page.waitForTimeout(OPENING_MS);
+    await page.requestGC();
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    const kB = ({ id }) => Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))[1]);
+    return processInfo.filter(({ type }) => type === 'renderer').reduce((sum, one) => sum + kB(one), 0) / 1024;
+  };
+  await page.goto(new URL('kube-orrery.js', base).href);
+  const before = await used();
+  await page.setContent(
+    '<iframe sandbox="allow-scripts" width="760" height="560" src="embed.html"></iframe>'.repeat(20),
+  );
+  for (const frame of page.frames().slice(1, 4)) {
+    await frame.getByRole('button', { name: 'Play' }).click();
+    await shown(frame, /on paper/);
+  }
+  return (await used()) - before;
 }
 
 /** Processor ms of the longest task of the main thread while something is done. */

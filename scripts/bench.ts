@@ -1,4 +1,3 @@
-import { jobPods } from '../src/engine/testing/workload-bench';
 // How fast and how large the engine is, without a page around it: `npm run bench [-- name ...]`.
 // One line of JSON per figure. Each is measured in a process of its own, so that none warms up another; CPU time, not
 // wall time: the garbage collector's and the compiler's threads count too.
@@ -13,6 +12,7 @@ import { endpointChange, firstSync, packetRate, requestRate } from '../src/engin
 import { play, recordedCommands } from '../src/engine/testing/recorded-commands';
 import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
+import { jobPods } from '../src/engine/testing/workload-bench';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
 
 interface Figure {
@@ -94,6 +94,7 @@ const PAGE: Readonly<Record<string, Omit<Figure, 'measure'>>> = {
   'page-frames-story': { unit: 'ms, 95 % of frames', target: 17 },
   'page-longest-task': { unit: 'CPU ms', target: 50 },
   'page-story-task': { unit: 'CPU ms, 4 times slower', target: 50 },
+  'embeds-20': { unit: 'MB', target: 150 },
   'page-cpu-rest': { unit: '% of a core', target: 1 },
   'page-cpu-requests': { unit: '% more than without', target: 10 },
   'page-cpu-1x': { unit: '% of a core', target: 15 },

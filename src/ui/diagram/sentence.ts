@@ -75,14 +75,14 @@ export function placeBetween(
 /** The same where lines are everywhere: they pass behind it. As narrow as the height allows. */
 export function placeOver(layout: Layout, said: Said, measure: MeasureText): Rect {
   const { gutter, measures } = layout;
-  const { widest } = TYPES[measures.type];
+  const widest = Math.min(TYPES[measures.type].widest, gutter.width);
   const beside = textEdgeOf(layout, said.beside[0]);
   for (let width = LEAST_WIDTH; width < widest; width += 40) {
     const words = set(layout, said, Math.min(beside, right(gutter) - width), width, measure);
     if (fits(layout, words)) return words;
   }
   const x = Math.max(gutter.x, Math.min(beside, right(gutter) - widest));
-  return set(layout, said, x, Math.min(widest, gutter.width), measure);
+  return set(layout, said, x, widest, measure);
 }
 
 function set(

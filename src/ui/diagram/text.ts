@@ -26,7 +26,7 @@ export const TEXT = spoken('diagram', {
       ? `has no place: 0 of ${many(all, 'node')} would do`
       : `went to ${node}: ${possible} of ${all} would do`,
   controller: (name: string) => `${name} controller`,
-  controllers: 'Manager',
+  controllers: 'Controllers',
   controllerManager: 'Controller manager',
   controllerManagerIs: ['makes what is match what was asked for', 'makes what was asked for', 'makes it so'],
   cloud: 'Cloud controller',
@@ -145,7 +145,7 @@ export const TEXT = spoken('diagram', {
   dragToScale: 'Drag for more or fewer copies, or use the arrow keys and Enter',
   previous: 'The one before',
   next: 'Next',
-  placeOf: (place: number, count: number | undefined) => (count === undefined ? String(place) : `${place} of ${count}`),
+  placeOf: (place: number, count: number | undefined) => `${place} of ${count ?? '…'}`,
   later: (time: string) => `${time} later`,
 
   zoomIn: 'Zoom in',

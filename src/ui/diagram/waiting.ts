@@ -28,7 +28,7 @@ export function waitingPlaces({ cards, apiservers, gutter, measures }: Layout, k
     return { isNamed: true, places: keys.slice(0, most).map((id, i) => ({ id, rect: place(i) })) };
   }
   const bar = apiservers[0]?.rect ?? gutter;
-  const room = roomOn(bar, cards['controller-manager'], measures.name);
+  const room = roomOn(bar, measures.name);
   const isNamed = keys.length * named <= room.width;
   const each = isNamed ? named : shape;
   const y = bar.y + (bar.height - height) / 2;
@@ -36,9 +36,9 @@ export function waitingPlaces({ cards, apiservers, gutter, measures }: Layout, k
   return { isNamed, places: shown.map((id, i) => ({ id, rect: rect(room.x + i * each, y, each, height) })) };
 }
 
-/** Below whoever made them, if its card is there. */
-function roomOn(bar: Rect, maker: Rect | undefined, pad: number): Column {
+/** In its right half: the left one has the label of what passes. */
+function roomOn(bar: Rect, pad: number): Column {
   const isWide = bar.width >= WITH_COUNTS;
-  const x = isWide && maker !== undefined ? maker.x + pad : bar.x + NAME;
+  const x = bar.x + (isWide ? Math.round(bar.width / 2) - pad : NAME);
   return { x, width: right(bar) - (isWide ? COUNTS : pad) - x };
 }

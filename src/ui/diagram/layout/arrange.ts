@@ -19,7 +19,7 @@ export interface Size {
 }
 
 /** In a narrower or lower view, sentences and cards have no room in the larger type. */
-const LEAST_LARGE: Size = { width: 600, height: 720 };
+const LEAST_LARGE: Size = { width: 792, height: 720 };
 /** A Service needs this much to say its name and address. */
 const SERVICE_WIDTH = 200;
 

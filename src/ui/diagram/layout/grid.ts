@@ -28,8 +28,8 @@ interface Wanted {
 
 /** Sizes of a node's card: what it needs to say something, and what it is happy with. */
 const CARDS = {
-  large: { oneRow: 195, least: 160, happy: { width: 248, height: 150 } },
-  small: { oneRow: 168, least: 150, happy: { width: 200, height: 110 } },
+  large: { oneRow: 170, least: 160, happy: { width: 248, height: 150 } },
+  small: { oneRow: 138, least: 150, happy: { width: 200, height: 110 } },
 } as const;
 
 const ROWS: Readonly<Record<Measures['type'], Readonly<Record<'one' | 'many' | 'line', Elastic>>>> = {

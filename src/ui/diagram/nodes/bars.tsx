@@ -41,7 +41,11 @@ export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodePr
       <b className={card.name}>{TEXT.apiserver}</b>
       {(isAlone || height >= 44) && (
         <span className={isDown ? `${styles.says} ${card.bad}` : styles.says}>
-          {isAlone && !isDown && does === TEXT.apiserverIs ? <Passing room={width / 2 - 160} otherwise={says} /> : says}
+          {isAlone && !isDown && does === TEXT.apiserverIs ? (
+            <Passing room={width < WITH_COUNTS ? 0 : width / 2 - 160} otherwise={says} />
+          ) : (
+            says
+          )}
         </span>
       )}
       {isAlone && !isDown && <Counts isNarrow={width < WITH_COUNTS} />}

@@ -106,11 +106,16 @@ function Controller({ id, style }: { readonly id: string; readonly style: CSSPro
   );
 }
 
+/** What the mark and the stronger type of a name take from a line. */
+const MARK = 30;
+
 function ManagerCard({ isDown }: { readonly isDown: boolean }) {
+  const { cards, measures } = useDrawn().layout;
+  const room = (cards['controller-manager']?.width ?? 0) - 2 * measures.name;
   return (
     <PartCard
       id="controller-manager"
-      name={TEXT.controllerManager}
+      name={fitting([TEXT.controllerManager], room - MARK) ?? TEXT.controllers}
       isDown={isDown}
       says={TEXT.controllerManagerIs}
       label={`${TEXT.controllerManager}, ${TEXT.running}`}
@@ -158,7 +163,7 @@ function PartCard({ id, name, says, label, isDown = false, isGhost = false, chil
   const { cards, measures } = useDrawn().layout;
   const component = id === 'cloud' ? 'cloud-controller-manager' : id;
   const width = (cards[id]?.width ?? 0) - 2 * measures.name;
-  const beside = measures.type === 'small' ? 24 + name.length * 7.5 : 0;
+  const beside = measures.type === 'small' ? 36 + name.length * 6.8 : 0;
   const note = isDown ? TEXT.isDown : fitting(says, width - beside);
   const classes = [card.card, styles.part, isGhost && card.ghost, isDown && card.down];
   return (

@@ -41,6 +41,8 @@ export const QuorumNode = memo(function QuorumNode(_: NodeProps<FlowNode>) {
   const agrees = isLeading(leader) && inTouch >= needed;
   const end = members.find(({ id }) => id === lastUp)?.rect ?? members.at(-1)?.rect;
   const headWidth = (members[0]?.rect.x ?? 0) - band.x - measures.gap;
+  const count = TEXT.ofMembers(inTouch, voters);
+  const verdicts = agrees ? TEXT.isQuorum : [TEXT.noQuorum(needed)];
   const hasHead = headWidth > 110;
   return (
     <div
@@ -49,14 +51,15 @@ export const QuorumNode = memo(function QuorumNode(_: NodeProps<FlowNode>) {
     >
       {hasHead && (
         <span className={band.height >= ROOMY ? `${styles.head} ${styles.roomy}` : styles.head}>
-          <b>{TEXT.ofMembers(inTouch, voters)}</b>
-          {band.height >= TWO_LINES &&
-            fitting(agrees ? TEXT.isQuorum : [TEXT.noQuorum(needed)], headWidth - 2 * measures.name)}
+          <b>{band.height < TWO_LINES ? fitting([ofEtcd(count), count], headWidth - 3 * measures.name) : count}</b>
+          {band.height >= TWO_LINES && fitting([...verdicts.map(ofEtcd), ...verdicts], headWidth - 2 * measures.name)}
         </span>
       )}
     </div>
   );
 });
+
+const ofEtcd = (words: string): string => `${TEXT.etcd}: ${words}`;
 
 function lastRunning(members: readonly PartBox[]): string | undefined {
   return members.findLast(({ id }) => mirror.component(id)?.running === true)?.id;

@@ -17,10 +17,18 @@ interface StepProps {
 export function Step({ name, ahead, onPress, children }: StepProps) {
   const state = ahead < 0 ? 'done' : ahead === 0 ? 'now' : 'later';
   const item = useRef<HTMLLIElement>(null);
-  const seen = useRef(state);
+  const first = useRef(state);
   useEffect(() => {
-    if (state === 'now' && seen.current !== state) item.current?.scrollIntoView({ block: 'nearest' });
-    seen.current = state;
+    const element = item.current;
+    if (state !== 'now' || element === null) return;
+    // Its button comes later than its name, and the list above it may still grow. A page that opens stays at its top.
+    let isOpening = first.current === state;
+    const sizes = new ResizeObserver(() => {
+      if (!isOpening) element.scrollIntoView({ block: 'nearest' });
+      isOpening = false;
+    });
+    for (const step of [element, element.previousElementSibling ?? element]) sizes.observe(step);
+    return () => sizes.disconnect();
   }, [state]);
   const title = (
     <>
