@@ -36,7 +36,8 @@ export function utf8Length(text: string): number {
   return length;
 }
 
-function utf8(text: string): number[] {
+/** A text's bytes. */
+export function utf8(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {
     const code = character.codePointAt(0) ?? 0;

@@ -124,8 +124,8 @@ class ActionParser {
     if (parts.length > 1) return [{ type: 'union', parts: parts.map((part) => action(`[${part.trim()}]`)) }];
     const key = /^'([^']*)'$/.exec(inner)?.[1];
     if (key !== undefined) return action(`.${key}`);
-    const slice = SLICE.exec(inner === '*' ? ':' : inner);
-    if (slice === null || inner === '') throw new JsonPathError(`invalid array index ${inner}`);
+    const slice = SLICE.exec(inner === '*' ? ':' : inner || '0');
+    if (slice === null) throw new JsonPathError(`invalid array index ${inner}`);
     const [, from = '', to, step] = slice;
     const numberOf = (text: string | undefined): { value?: number } =>
       text === undefined || text === '' || text === ':' ? {} : { value: Number(text.replace(':', '')) };

@@ -24,8 +24,10 @@ export const crictl: Tool = (visit, argv) => {
   if (verb === 'ps') return containers(runtime, options, visit.kernel.now);
   if (verb === 'pods') return pods(runtime, options, visit.kernel.now);
   if (['images', 'image', 'img'].includes(verb)) return images(runtime, options);
-  if (!['logs', 'inspect', 'stop'].includes(verb)) return only('crictl', 'ps, pods, images, logs, inspect and stop');
+  if (!['logs', 'inspect', 'inspectp', 'stop'].includes(verb))
+    return only('crictl', 'ps, pods, images, logs, inspect, inspectp and stop');
   if (!ids[0]) return fatal('ID cannot be empty');
+  if (verb === 'inspectp') return inspectPod(runtime, ids[0]);
   const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
   const missing = ids[found.indexOf(undefined)];
   if (missing !== undefined)
@@ -34,6 +36,22 @@ export const crictl: Tool = (visit, argv) => {
     );
   return { out: found.map((one) => withContainer(visit, runtime, one as Container, options)).join('') };
 };
+
+function inspectPod(runtime: ContainerdState, wanted: string): ToolResult {
+  const found = [...runtime.sandboxes.values()].find(({ id }) => id.startsWith(wanted));
+  if (found === undefined) return fatal(`getting the pod sandbox status for "${wanted}": not found`);
+  const { id, ip, state, createdAt } = found;
+  const { attempt, name, namespace, labels } = found.config;
+  const status = {
+    createdAt: toRFC3339(createdAt),
+    id,
+    labels,
+    metadata: { attempt, name, namespace },
+    network: { ip },
+    state: `SANDBOX_${state}`,
+  };
+  return lines([JSON.stringify({ status }, null, 2)]);
+}
 
 function withContainer(visit: Visit, runtime: ContainerdState, container: Container, options: Options): string {
   const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;

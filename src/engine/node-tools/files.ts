@@ -8,9 +8,10 @@ const PKI = '/etc/kubernetes/pki';
 const CERTIFICATES = { ca: 'kubernetes', apiserver: 'kube-apiserver', 'etcd/ca': 'etcd-ca', 'etcd/server': 'etcd' };
 
 /** What kubeadm has left on a node. Source: cmd/kubeadm/app/constants/constants.go */
-export function filesOf({ name, role, manifests, serviceSubnet }: MachineConfig): Record<string, string> {
+export function filesOf({ name, role, manifests, serviceSubnet, internalIP }: MachineConfig): Record<string, string> {
   const files: Record<string, string> = {
     '/etc/hostname': `${name}\n`,
+    '/etc/hosts': `127.0.0.1\tlocalhost\n${internalIP}\t${name}\n`,
     [`${MANIFESTS}/.kubelet-keep`]: '',
     [`${PKI}/ca.crt`]: pem('CERTIFICATE', 'CN=kubernetes'),
     '/var/lib/kubelet/config.yaml': goYaml({

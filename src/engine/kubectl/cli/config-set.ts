@@ -4,7 +4,7 @@ import { absolute } from '../../laptop/paths.ts';
 import { type Run, readFile, writeFile } from '../../laptop/program.ts';
 import { configDelete } from './config.ts';
 import { wrong } from './failure.ts';
-import { type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
+import { type Kubeconfig, namedFile, pathOf, readKubeconfig } from './kubeconfig.ts';
 import type { Kubectl } from './kubectl.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -26,13 +26,11 @@ const CHANGES: Readonly<Record<string, (kubectl: Kubectl, config: Kubeconfig) =>
 export function* configChange(kubectl: Kubectl): Run {
   const { invocation, flags, command } = kubectl;
   const path = pathOf(invocation, flags);
-  // A file that is to be made is named too.
-  const isNew = (yield* readFile(path)) === undefined;
-  const config = isNew ? {} : yield* readKubeconfig(invocation, flags);
+  const config = yield* readKubeconfig(invocation, flags);
   const change = CHANGES[command] ?? configDelete;
   const changed = yield* change(kubectl, config);
   const sorted = (list: List): Fields => ({
-    [list]: [...(changed[list] ?? [])].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    [list]: changed[list]?.length ? [...changed[list]].sort((a, b) => (a.name < b.name ? -1 : 1)) : null,
   });
   const whole = {
     apiVersion: 'v1',
@@ -90,6 +88,7 @@ function* setCluster(kubectl: Kubectl, config: Kubeconfig): Run<Kubeconfig> {
   const files = yield* fileSettings(kubectl, ['certificate-authority']);
   kubectl.out(`Cluster ${JSON.stringify(name)} set.\n`);
   return withEntry(config, 'clusters', name, (old) => ({
+    server: '',
     ...old,
     ...given(kubectl, ['server', 'tls-server-name', 'proxy-url']),
     ...(isInsecure && { 'insecure-skip-tls-verify': true }),
@@ -112,7 +111,9 @@ function* setCredentials(kubectl: Kubectl, config: Kubeconfig): Run<Kubeconfig> 
       env: flags.has('exec-env')
         ? Object.entries(pairs('exec-env')).map(([key, value]) => ({ name: key, value }))
         : null,
-      interactiveMode: flags.text('exec-interactive-mode') || 'IfAvailable',
+      interactiveMode:
+        flags.text('exec-interactive-mode') ||
+        (flags.text('exec-api-version').endsWith('v1beta1') ? 'IfAvailable' : undefined),
       provideClusterInfo: flags.isOn('exec-provide-cluster-info'),
     },
   };
@@ -137,7 +138,8 @@ function* fileSettings(kubectl: Kubectl, names: readonly string[]): Run<Fields> 
   for (const name of used) {
     const path = flags.text(name);
     if (!isEmbedded) {
-      settings[name] = absolute(invocation, path);
+      const [whole, folder] = [absolute(invocation, path), `${namedFile(invocation, flags, '.')}/`];
+      settings[name] = whole.startsWith(folder) ? whole.slice(folder.length) : whole;
       continue;
     }
     const text = yield* readFile(absolute(invocation, path));

@@ -1,9 +1,10 @@
+import { encodeBase64 } from '../../api/base64.ts';
 import { goYaml } from '../../api/go-yaml.ts';
 import type { KubernetesObject } from '../../api/object.ts';
 import { without } from '../../api/share.ts';
-import type { Run } from '../../laptop/program.ts';
+import { type Run, readFile } from '../../laptop/program.ts';
 import { joined, wrong } from './failure.ts';
-import { type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
+import { type Kubeconfig, namedFile, pathOf, readKubeconfig } from './kubeconfig.ts';
 import type { Kubectl } from './kubectl.ts';
 import { printerOf } from './print/printer.ts';
 import { align, GET_TABS } from './print/tab-writer.ts';
@@ -23,8 +24,12 @@ export function* configView(kubectl: Kubectl): Run {
   if (args.length > 0) throw kubectl.usage(`unexpected arguments: [${args.join(' ')}]`);
   const all = yield* readKubeconfig(invocation, flags);
   const config = flags.isOn('minify') ? minified(all, flags.text('context') || all['current-context']) : all;
-  const isOpen = flags.isOn('raw') || flags.isOn('flatten');
-  const shown = { ...EMPTY, ...(isOpen ? config : redacted(config)) } as unknown as KubernetesObject;
+  const told = flags.isOn('flatten')
+    ? yield* flattened(kubectl, config)
+    : flags.isOn('raw')
+      ? config
+      : redacted(config);
+  const shown = { ...EMPTY, ...told } as unknown as KubernetesObject;
   const print = yield* printerOf(kubectl);
   kubectl.out(print === undefined ? goYaml(shown) : print(shown));
   return 0;
@@ -43,6 +48,21 @@ function minified(config: Kubeconfig, name = ''): Kubeconfig {
     clusters: config.clusters?.filter((entry) => entry.name === context.context?.cluster) ?? [],
     users: config.users?.filter((entry) => entry.name === context.context?.user) ?? [],
   };
+}
+
+/** With the content of the files that it names. */
+function* flattened<Value>(kubectl: Kubectl, value: Value): Run<Value> {
+  if (typeof value !== 'object' || value === null) return value;
+  const fields: Record<string, unknown> = {};
+  for (const [key, inner] of Object.entries(value)) {
+    if (`${key}-data` in HIDDEN) {
+      const path = namedFile(kubectl.invocation, kubectl.flags, String(inner));
+      const text = yield* readFile(path);
+      if (text === undefined) throw wrong(`open ${path}: no such file or directory`);
+      fields[`${key}-data`] = encodeBase64(text);
+    } else fields[key] = yield* flattened(kubectl, inner);
+  }
+  return (Array.isArray(value) ? Object.values(fields) : fields) as Value;
 }
 
 function redacted<Value>(value: Value): Value {
@@ -93,7 +113,7 @@ export function* configDelete(kubectl: Kubectl): Run<Kubeconfig> {
   const { flags, args, command, invocation } = kubectl;
   const config = yield* readKubeconfig(invocation, flags);
   const [name = '', renamed] = args;
-  const path = pathOf(invocation, flags);
+  const path = flags.text('kubeconfig') || pathOf(invocation, flags);
   const what = command.replace(/.*-/, '');
   const list = `${what}s` as 'clusters' | 'contexts' | 'users';
   const entries = (config[list] ?? []) as readonly { readonly name: string }[];

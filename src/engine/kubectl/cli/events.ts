@@ -33,7 +33,13 @@ export function* events(kubectl: Kubectl): Run {
   if (items.length === 0)
     kubectl.err(everywhere ? 'No events found.\n' : `No events found in ${namespace} namespace.\n`);
   else if (print === undefined) kubectl.out(table(kubectl, inOrder(items), !flags.isOn('no-headers')));
-  else kubectl.out(print({ ...list, items: inOrder(items) } as KubernetesObject));
+  else
+    kubectl.out(
+      print({
+        ...list,
+        items: inOrder(items).map((one) => ({ ...one, apiVersion: 'v1', kind: 'Event' })),
+      } as KubernetesObject),
+    );
   return 0;
 }
 

@@ -67,6 +67,8 @@ function typeOf({ items, additionalProperties, allOf, $ref, type }: Schema): str
   if (items) return `[]${typeOf(items)}`;
   if (additionalProperties) return `map[string]${typeOf(additionalProperties)}`;
   if (allOf?.[0] && !type) return typeOf(allOf[0]);
+  // kubectl names a type that it is referred to only if that is no plain one.
+  if (/\.(Micro)?Time$/.test($ref ?? '')) return 'string';
   return $ref?.split('.').at(-1) ?? (type === undefined || type === 'object' ? 'Object' : type);
 }
 

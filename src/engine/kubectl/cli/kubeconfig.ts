@@ -49,12 +49,16 @@ export function pathOf(invocation: Invocation, flags: Flags): string {
   );
 }
 
+/** Where a file is that the configuration names: its paths begin in its own folder. */
+export const namedFile = (invocation: Invocation, flags: Flags, path: string): string =>
+  absolute(invocation, path.startsWith('/') ? path : `${pathOf(invocation, flags)}/../${path}`);
+
 /** Of several files in `KUBECONFIG` the first one that says something counts. */
 export function* readKubeconfig(invocation: Invocation, flags: Flags): Run<Kubeconfig> {
-  let config = yield* readOne(pathOf(invocation, flags), flags);
+  let config = yield* readOne(pathOf(invocation, flags));
   const others = flags.has('kubeconfig') ? [] : (invocation.env.KUBECONFIG ?? '').split(':').filter(Boolean).slice(1);
   for (const path of others) {
-    const more = yield* readOne(absolute(invocation, path), flags);
+    const more = yield* readOne(absolute(invocation, path));
     config = {
       ...config,
       'current-context': config['current-context'] || more['current-context'],
@@ -69,12 +73,9 @@ export function* readKubeconfig(invocation: Invocation, flags: Flags): Run<Kubec
 const joinedByName = <Entry extends Named>(first?: readonly Entry[], second?: readonly Entry[]): Entry[] =>
   [...(first ?? []), ...(second ?? [])].filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
 
-function* readOne(path: string, flags: Flags): Run<Kubeconfig> {
+function* readOne(path: string): Run<Kubeconfig> {
   const text = yield* readFile(path);
-  if (text === undefined) {
-    if (flags.has('kubeconfig')) throw wrong(`stat ${flags.text('kubeconfig')}: no such file or directory`);
-    return {};
-  }
+  if (text === undefined) return {};
   const { documents, error } = parseYaml(text);
   if (error !== undefined) throw wrong(`error loading config file "${path}": yaml: ${error.message}`);
   return (documents[0]?.value ?? {}) as Kubeconfig;
@@ -82,6 +83,8 @@ function* readOne(path: string, flags: Flags): Run<Kubeconfig> {
 
 /** The context that a command uses, after its flags. */
 export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
+  if (flags.has('kubeconfig') && (yield* readFile(pathOf(invocation, flags))) === undefined)
+    throw wrong(`stat ${flags.text('kubeconfig')}: no such file or directory`);
   const config = yield* readKubeconfig(invocation, flags);
   const name = flags.text('context') || config['current-context'] || '';
   const entry = config.contexts?.find((context) => context.name === name);
@@ -94,7 +97,9 @@ export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
   const user = config.users?.find((candidate) => candidate.name === userName)?.user;
   const file = flags.everywhere('client-certificate') || (user?.['client-certificate'] as string | undefined);
   const certificate = file
-    ? yield* readFile(absolute(invocation, file))
+    ? yield* readFile(
+        flags.everywhere('client-certificate') ? absolute(invocation, file) : namedFile(invocation, flags, file),
+      )
     : decodeBase64(user?.['client-certificate-data'] ?? '');
   if (certificate === undefined)
     throw wrong(`unable to read client-cert ${file} for ${userName} due to open ${file}: no such file or directory`);

@@ -1,4 +1,4 @@
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { decodeBase64, encodeBase64, utf8 } from '../../api/base64.ts';
 import { normalDiff, unifiedDiff } from '../../api/unified-diff.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
@@ -17,7 +17,7 @@ import { shuf, sort, uniq } from './sort.ts';
 /** The tools that make and change text. */
 export const textTools: Tools = {
   ...{ awk, base64, cat, column, cut, diff, echo, grep, head, paste, printf, sed, seq, shuf, sort, tail, tee, tr },
-  ...{ uniq, wc, yes, less: cat, more: cat },
+  ...{ hexdump, uniq, wc, yes, less: cat, more: cat },
   egrep: ([, ...rest], io) => grep(['grep', '-E', ...rest], io),
   fgrep: ([, ...rest], io) => grep(['grep', '-F', ...rest], io),
   cmp: (argv, io) => diff([...argv, '-q'], argv.includes('-s') ? { ...io, out: () => {} } : io),
@@ -107,6 +107,19 @@ function wc(argv: readonly string[], io: Io): number {
     print(io, [counts.map((count) => String(count).padStart(width)).join(' ') + (path === '-' ? '' : ` ${path}`)]);
   }
   return 0;
+}
+
+/** Always as with `-C`, by which people look at what etcd holds. */
+function hexdump(argv: readonly string[], io: Io): number {
+  const { operands, value } = readOptions(argv, 'n e');
+  const bytes = utf8(read(io, operands[0])).slice(0, Number(value('n') ?? Infinity));
+  const hex = (number: number, width: number): string => number.toString(16).padStart(width, '0');
+  for (let at = 0; at < bytes.length; at += 16) {
+    const row = bytes.slice(at, at + 16);
+    const cells = row.map((byte, i) => `${i % 8 ? '' : ' '} ${hex(byte, 2)}`).join('');
+    print(io, [`${hex(at, 8)}${cells.padEnd(52)}|${String.fromCharCode(...row).replace(/[^ -~]/g, '.')}|`]);
+  }
+  return print(io, bytes.length > 0 ? [hex(bytes.length, 8)] : []);
 }
 
 const SEQUENCE_MAX = 100_000;
