@@ -151,13 +151,18 @@ describe('the apps', () => {
   });
 });
 
-it('looks at thousands of pods in a moment', () => {
+it('looks at each of thousands of pods only a few times', () => {
+  let looks = 0;
   const pods = Array.from({ length: 5000 }, (_, i) => {
     const name = `web-${i}`;
     const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'set', controller: true };
     const object = {
       kind: 'Pod',
-      metadata: { name, namespace: 'default', labels: { app: 'web' }, ownerReferences: [owner] },
+      get metadata() {
+        looks++;
+        return { name, namespace: 'default', labels: { app: 'web' }, ownerReferences: [owner] };
+      },
+      spec: { containers: [] },
     };
     return [`Pod/default/${name}`, object] as const;
   });
@@ -178,9 +183,9 @@ it('looks at thousands of pods in a moment', () => {
     spec: { replicas: 5000 },
   };
   mirror.apply({ ...frame, ...rest, objects: [['ReplicaSet/default/web', set], ...pods] } as never, 2);
-  const began = performance.now();
+  looks = 0;
   expect(appsOf(mirror).lines).toHaveLength(1);
-  expect(performance.now() - began).toBeLessThan(200);
+  expect(looks / pods.length).toBeLessThan(20);
 });
 
 it('tells of a Job that has given up, an autoscaler without metrics, and a pod that a dead node holds', () => {
