@@ -111,7 +111,9 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   const name = baseName(launch.argv[0] ?? '');
   const from = (table: Software): Program | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
-  const isMain = isOwn(launch.image, name) && !isTool(name) && !launch.image.tools.includes(name);
+  // An image without a shell has no tool of that name: `whoami` is a web server there.
+  const isMain =
+    isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
   const program = from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
   if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
   if (program.component !== undefined || program.ports.length === 0) return program;

@@ -315,7 +315,7 @@ export class Asking {
     const users = this.usersOf(request);
     if (users) countEnd(users, request, 'lost');
     const failure: Failure = { because: 'too-late', patienceMs: until - sentAt };
-    const late: Request = { ...request, failure, isLost: true, end: 'lost', endsAt: until, status: undefined };
+    const late: Request = { ...request, failure, isLost: true, end: 'lost', endsAt: until, status: null };
     this.later('end', Math.max(0, until - this.kernel.now), late);
   }
 
@@ -334,7 +334,8 @@ export class Asking {
       this.relayed({ ...request, endsAt: now }, request.outer);
       return;
     }
-    const { end = 'lost', server, isLost } = request;
+    const { server, isLost } = request;
+    const end = request.end ?? 'lost';
     const users = this.usersOf(request);
     if (users !== undefined) {
       if (!isLost) countEnd(users, request, end);

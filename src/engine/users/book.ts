@@ -81,10 +81,10 @@ export interface Request {
   /** A packet of it was lost, and nothing has come through since. */
   readonly isLost: boolean;
   /** When a process worked on it, and when its end was known to who has sent it, or will be. */
-  readonly servedAt?: number;
-  readonly endsAt?: number;
-  readonly end?: RequestEnd;
-  readonly status?: number;
+  readonly servedAt: number | null;
+  readonly endsAt: number | null;
+  readonly end: RequestEnd | null;
+  readonly status: number | null;
   readonly body?: string;
   /** The message with which a program in a container has asked. */
   readonly script?: { readonly requestId: number; readonly cause: number; readonly periodic: boolean };

@@ -37,9 +37,9 @@ export function followRequest(
     stops,
     ...(found.lookUp && { lookUp: found.lookUp }),
     ...(endpoint && { endpoint: endpoint.address }),
-    ...(endsAt !== undefined && { endsAt }),
+    ...(endsAt !== null && { endsAt }),
     ...(known && { end: known }),
-    ...(status !== undefined && { status }),
+    ...(status !== null && { status }),
     ...(failure && { failure }),
     ...(about !== undefined && { about }),
   };
@@ -125,14 +125,15 @@ function aboutOf(site: Site, failure: Failure, request: Request): About | undefi
 /** The newest fault of these kinds, before the request ended, that was done to one of the targets or to all. */
 function newestFault(
   { log, now }: Kernel,
-  { endsAt = now }: Request,
+  { endsAt }: Request,
   kinds: readonly string[],
   targets: readonly string[],
 ): number | undefined {
   const isMeant = (name: string): boolean => targets.includes(name === LAPTOP ? OUTSIDE : name);
   return log.acts.findLast(({ body, sentAt }) => {
     const { fault } = body as { fault?: Fault };
-    if (body.type !== 'fault' || fault === undefined || !kinds.includes(fault.kind) || sentAt > endsAt) return false;
+    if (body.type !== 'fault' || fault === undefined || !kinds.includes(fault.kind) || sentAt > (endsAt ?? now))
+      return false;
     return fault.target === undefined || [fault.target, fault.to ?? []].flat().some(isMeant);
   })?.id;
 }

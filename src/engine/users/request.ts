@@ -31,11 +31,11 @@ export function newRequest(
     endpoint: null,
     server: '',
     isLost: false,
-    // Present from the start: a copy that gains a field takes many times as long.
-    servedAt: undefined,
-    status: undefined,
-    end: undefined,
-    endsAt: undefined,
+    // Present from the start: a copy that gains a field takes many times as long. Null, for a snapshot keeps it.
+    servedAt: null,
+    status: null,
+    end: null,
+    endsAt: null,
   };
 }
 

@@ -65,7 +65,7 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     requestId: script.requestId,
     outcome: end === 'lost' ? 'timeout' : end === 'refused' ? 'refused' : 'answered',
     ...(hasAddress && { address: packet.destination }),
-    ...(status !== undefined && { status, body: body ?? '' }),
+    ...(status !== null && { status, body: body ?? '' }),
     ...(lookUp && { lookUp }),
   };
   kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);

@@ -16,7 +16,7 @@ export function stopsOf({ beganAt, target, packet, way, servedAt, endsAt, isLost
   });
   // What the request has led to lies between its way there and back.
   if (inner !== undefined) stops.push(...stopsOf(inner).slice(1, inner.isLost ? undefined : -1));
-  if (isLost || endsAt === undefined || end === 'lost') return stops;
+  if (isLost || endsAt === null || end === 'lost') return stops;
   // An answer that comes by passes the last place once more.
   const back = (inner === undefined ? there.slice(0, -1) : there.slice()).reverse();
   const returns = back.map(({ place, afterMs, came, goes }): Stop => {

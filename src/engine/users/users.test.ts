@@ -194,7 +194,8 @@ describe('users', () => {
   });
 
   it('go on in a copy and in a restored snapshot as they would have', () => {
-    ask({ from: 'kind-worker' });
+    ask({ from: 'kind-worker', patienceMs: 1_500 });
+    cluster.inject({ kind: 'node-power-off', target: 'kind-worker3' });
     cluster.advance(1_003);
     const others = [continueFrom(cluster.moment()), restore(JSON.parse(JSON.stringify(cluster.snapshot())))];
     cluster.advance(1_000);

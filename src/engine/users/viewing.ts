@@ -80,7 +80,7 @@ function flightOf(request: Request): Flight {
     ...(stoppedAt && { stoppedAt }),
     ...(endpoint && { endpoint: endpoint.address }),
     ...(known && { end: known }),
-    ...(status !== undefined && { status }),
+    ...(status !== null && { status }),
   };
 }
 

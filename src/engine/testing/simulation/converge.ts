@@ -7,6 +7,7 @@ import { unmet, wrongAtRest } from './rest.ts';
 import { giveUpHopeless } from './storage-acts.ts';
 import { wrongInStorage } from './storage-rules.ts';
 import { freeStopped, uncordonAll } from './workload.ts';
+import { resumeHolding } from './workload-acts.ts';
 import { unmetWorkloads } from './workload-rules.ts';
 
 /** Virtual time in which a healed cluster comes to what its specs ask: the longest back-off is five minutes. */
@@ -34,7 +35,13 @@ export function converge(
     isCalm = wrong === undefined;
     const help: Act[] = isCalm
       ? []
-      : [...uncordonAll(cluster), ...freeStopped(cluster), ...giveUpHopeless(cluster), { do: 'tend' }];
+      : [
+          ...uncordonAll(cluster),
+          ...freeStopped(cluster),
+          ...giveUpHopeless(cluster),
+          ...resumeHolding(cluster),
+          { do: 'tend' },
+        ];
     const isLong = cluster.now - healedAt >= PATIENCE_MS;
     for (const act of isLong ? [...help, ...deleteForgotten(cluster)] : help) perform(act);
     wait(isCalm ? CALM_MS : LOOK_EVERY_MS);

@@ -1,6 +1,8 @@
 import metricsServer from '../../../ui/examples/metrics-server.yaml?raw';
+import type { Job } from '../../api/generated/types.ts';
 import { readManifests } from '../../api/manifests.ts';
-import type { KubernetesObject } from '../../api/object.ts';
+import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../api/object.ts';
+import type { SimulatedCluster } from '../../index.ts';
 import {
   autoscaler,
   CLAIM_TEMPLATES,
@@ -84,4 +86,17 @@ function randomJob(dice: Dice, name: string): KubernetesObject {
     ...(dice.chance(0.2) && { ttlSecondsAfterFinished: dice.int(0, 20) }),
     ...(dice.chance(0.2) && { activeDeadlineSeconds: dice.int(1, 40) }),
   });
+}
+
+/** Resumes the Jobs that keep a deleted pod: with a limit per index it stays until another takes its place. */
+export function resumeHolding(cluster: SimulatedCluster): Act[] {
+  const holders = cluster
+    .list('Pod', 'default')
+    .filter(isBeingDeleted)
+    .map((pod) => controllerOf(pod)?.uid);
+  return (cluster.list('Job', 'default') as Job[])
+    .filter(
+      ({ metadata, spec }) => spec.suspend && spec.backoffLimitPerIndex !== undefined && holders.includes(metadata.uid),
+    )
+    .map(({ metadata }) => merge('PATCH', `${BATCH}/jobs/${metadata.name}`, { spec: { suspend: false } }));
 }
