@@ -154,7 +154,7 @@ function StateBadge({ status: { state, ready } }: { readonly status: ContainerSt
     return (
       <Badge tone={ready ? 'good' : 'warn'}>
         <Icon name={ready ? 'check' : 'warning'} size={11} />
-        {ready ? `running, ${TEXT.ready}` : `running, ${TEXT.notReady}`}
+        {`${TEXT.running}, ${ready ? TEXT.ready : TEXT.notReady}`}
       </Badge>
     );
   }

@@ -1,5 +1,6 @@
 import type { FaultFacts, FaultName, FaultValues } from '../facts.ts';
 import type { FaultWords, Words } from '../language.ts';
+import { span } from '../span.ts';
 import { capital } from './speakers.ts';
 
 /** What each fault is called, and what is said of it. */
@@ -258,11 +259,3 @@ const sidesOf = ({ target = [], to = '*' }: FaultValues): [string, string] => [
 const between = (fault: FaultValues): string => sidesOf(fault).join(' and ');
 
 const probesOf = ({ probe }: FaultValues): string => (probe ? `The ${probe} probes` : 'Probes');
-
-function span(ms: unknown): string {
-  const value = ms as number;
-  if (value < 1000) return `${value} ms`;
-  if (value < 120_000) return `${Math.round(value / 100) / 10} s`;
-  if (value < 7_200_000) return `${Math.round(value / 6_000) / 10} min`;
-  return `${Math.round(value / 360_000) / 10} h`;
-}

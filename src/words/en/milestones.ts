@@ -1,5 +1,6 @@
 import type { BeatText, Words } from '../language.ts';
 import type { MilestoneFacts } from '../milestone-facts.ts';
+import { reworded } from '../say.ts';
 import { number } from './numbers.ts';
 
 const LACKS = {
@@ -145,16 +146,7 @@ const ONE: Words<MilestoneFacts, BeatText> = {
         },
 };
 
-/** The same words for every key, put another way. */
-function each<Text>(put: (text: BeatText, more: number) => Text): Words<MilestoneFacts, Text> {
-  const entries = Object.entries(ONE).map(([say, words]) => [
-    say,
-    (values: { more?: number }) => put(words(values as never), values.more ?? 0),
-  ]);
-  return Object.fromEntries(entries);
-}
-
-export const MILESTONE_BEATS = each((text, more) =>
+export const MILESTONE_BEATS = reworded(ONE, (text, more) =>
   more > 0 ? { ...text, rest: `${text.rest} Likewise ${number(more)} more.` } : text,
 );
-export const MILESTONES = each(({ lead, rest }) => `${lead} ${rest}`.trim());
+export const MILESTONES = reworded(ONE, ({ lead, rest }) => `${lead} ${rest}`.trim());

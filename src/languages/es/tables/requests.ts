@@ -1,7 +1,7 @@
 import type { Failure } from '../../../engine/door.ts';
 import { by } from '../../../words/en/numbers.ts';
+import { span } from '../../../words/span.ts';
 import type { Tables } from '../../tables.ts';
-import { span } from '../words/common.ts';
 import { capital, counted, listed } from '../words/grammar.ts';
 
 const KEPT = 'Usa la conexión de una petición anterior: las reglas se consultaron entonces.';

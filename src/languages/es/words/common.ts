@@ -16,15 +16,3 @@ export const resourceName = (name: string): string => RESOURCES[name] ?? name;
 export const WISH_KEPT = 'El deseo se guarda';
 export const DEEDS = { create: 'crea', change: 'cambia', delete: 'elimina' } as const;
 export const CHANGES: Readonly<Record<Change, string>> = { new: 'se creó', changed: 'cambió', gone: 'ya no está' };
-
-/** From how many ms on a unit is used, and how many it has. */
-const UNITS = [
-  [7_200_000, 3_600_000, 'h'],
-  [120_000, 60_000, 'min'],
-  [1000, 1000, 's'],
-] as const;
-
-export function span(ms: unknown): string {
-  const [, size, unit] = UNITS.find(([from]) => Number(ms) >= from) ?? [0, 1, 'ms'];
-  return `${Math.round((Number(ms) * 10) / size) / 10} ${unit}`;
-}

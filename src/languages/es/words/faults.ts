@@ -1,6 +1,6 @@
 import type { FaultFacts, FaultName, FaultValues } from '../../../words/facts.ts';
 import type { FaultWords, Words } from '../../../words/language.ts';
-import { span } from './common.ts';
+import { span } from '../../../words/span.ts';
 import { a, capital, de, listed } from './grammar.ts';
 import { el } from './speakers.ts';
 

@@ -17,9 +17,9 @@ export const GLOSSARY: Glossary = {
   },
   etcd: { text: 'La memoria del clúster: una pequeña base de datos con la que solo habla el API server.' },
   scheduler: { text: 'El planificador: elige un nodo para cada pod nuevo. Solo anota la elección; no arranca nada.' },
-  controller: {
+  controlador: {
     isCommon: true,
-    also: ['controlador', 'controladores'],
+    also: ['controller', 'controladores'],
     text: 'Un controlador es un bucle que compara lo pedido con lo que hay y corrige la diferencia.',
   },
   'controlador de nodos': {
@@ -47,8 +47,8 @@ export const GLOSSARY: Glossary = {
   CoreDNS: {
     text: 'Responde con una dirección a los pods que preguntan por un nombre, como web.default.svc.cluster.local.',
   },
-  'load balancer': {
-    also: ['balanceador', 'balanceadores', 'balanceador de carga'],
+  'balanceador de carga': {
+    also: ['balanceador', 'balanceadores', 'load balancer'],
     text: 'Un balanceador de carga va delante de varios servidores y pasa cada conexión a uno que responda.',
   },
   kubectl: { text: 'El comando que escriben las personas. Convierte lo que piden en peticiones al API server.' },

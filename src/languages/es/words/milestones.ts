@@ -1,6 +1,7 @@
 import { upper } from '../../../words/en/numbers.ts';
 import type { BeatText, Words } from '../../../words/language.ts';
 import type { MilestoneFacts } from '../../../words/milestone-facts.ts';
+import { reworded } from '../../../words/say.ts';
 import { number, theObject } from './grammar.ts';
 
 const LACKS = {
@@ -140,13 +141,7 @@ const ONE: Words<MilestoneFacts, BeatText> = {
   },
 };
 
-/** The same words for every key, put another way. */
-const each = <Text>(put: (text: BeatText, more?: number) => Text): Words<MilestoneFacts, Text> =>
-  Object.fromEntries(
-    Object.entries(ONE).map(([key, words]) => [key, (fact: { more?: number }) => put(words(fact as never), fact.more)]),
-  ) as unknown as Words<MilestoneFacts, Text>;
-
-export const MILESTONE_BEATS = each((text, more) =>
+export const MILESTONE_BEATS = reworded(ONE, (text, more) =>
   more ? { ...text, rest: `${text.rest} Lo mismo con ${number(more)} más.` } : text,
 );
-export const MILESTONES = each(({ lead, rest }) => `${lead} ${rest}`.trim());
+export const MILESTONES = reworded(ONE, ({ lead, rest }) => `${lead} ${rest}`.trim());

@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { translationOf } from '../../../../scripts/translations.ts';
 import { createCluster, Look } from '../../../engine/cluster.ts';
 import { filled } from '../../../lessons/lesson.ts';
-import { beatText } from '../../../words/index.ts';
+import { ENGLISH } from '../../../words/en/index.ts';
+import type { Language } from '../../../words/language.ts';
+import { LANGUAGES } from '../../../words/languages.ts';
+import { wordsOf } from '../../../words/say.ts';
+import type { Translation } from '../../../words/spoken.ts';
 import { groundOf, Performer } from '../../../worker/lessons/performer.ts';
 import { enter } from '../../../worker/lessons/stops.ts';
 import { Mirror } from '../../store/mirror.ts';
@@ -25,13 +30,22 @@ function firstBeatOf(name: string) {
   const mirror = new Mirror();
   ground.cluster.observe((frame) => mirror.apply(frame, 1));
   ground.cluster.publish();
-  const words = beat ? beatText(beat.fact) : { lead: stop.say ?? '', rest: '' };
-  return pictureOf(mirror, { ...words, title }, beat?.parts ?? []);
+  return ({ tables, phrases }: Translation) => {
+    const { beats } = (tables as { words: Language }).words;
+    const said = (english = '') => phrases[english] ?? english;
+    const words = beat ? wordsOf(beats, beat.fact) : { lead: said(stop.say), rest: '' };
+    return pictureOf(mirror, { ...words, title: said(title) }, beat?.parts ?? []);
+  };
 }
 
 it('before Play a scenario shows the first beat that the engine tells', async () => {
-  const en = Object.fromEntries(SCENARIO_NAMES.map((name) => [name, firstBeatOf(name)]));
-  await expect(`${JSON.stringify({ en })}\n`).toMatchFileSnapshot('./generated/pictures.json');
+  const scenarios = SCENARIO_NAMES.map((name) => [name, firstBeatOf(name)] as const);
+  const pictures: Record<string, unknown> = {};
+  for (const code of Object.keys(LANGUAGES)) {
+    const language = code === 'en' ? { tables: { words: ENGLISH }, phrases: {} } : await translationOf(code);
+    pictures[code] = Object.fromEntries(scenarios.map(([name, pictureIn]) => [name, pictureIn(language)]));
+  }
+  await expect(`${JSON.stringify(pictures)}\n`).toMatchFileSnapshot('./generated/pictures.json');
 });
 
 it('whatever a link says becomes a picture', () => {

@@ -38,9 +38,12 @@ export function useFinder(): Finder | undefined {
   );
 }
 
-export function explain(term: string, element: HTMLElement): void {
+/** By any spelling: the diagram asks for its parts in English. */
+export function explain(spelling: string, element: HTMLElement): void {
   load();
-  const entry = known.getState().it?.entries[term];
+  const { it } = known.getState();
+  const term = it?.finder.named(spelling) ?? spelling;
+  const entry = it?.entries[term];
   if (entry !== undefined) explaining.setState({ now: { term, text: entry.text, element } });
 }
 

@@ -1,0 +1,20 @@
+import { expect, test } from '@playwright/test';
+
+test('the chosen language tells the story, and is remembered by Learn', async ({ page }) => {
+  await page.goto('index.html');
+  await page.getByRole('button', { name: 'Orrery' }).click();
+  await page.getByRole('menuitemradio', { name: /Deutsch.*machine-translated/ }).click();
+  await page.getByRole('button', { name: 'Web-App starten' }).click();
+  await expect(page.locator('[data-stage]')).toContainText('Du willst drei Kopien von web.');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+
+  await page.goto('learn/index.html');
+  await expect(page.getByText('maschinell übersetzt')).toBeVisible();
+  await page.getByRole('link', { name: /Teil 1 starten/ }).click();
+  await expect(page.getByRole('status').last()).toContainText('Schritt 1 von 5: Du und eine Tür');
+});
+
+test('an embed speaks its language before Play', async ({ page }) => {
+  await page.goto('embed.html?scenario=deploy&lang=es');
+  await expect(page.getByText(/tres copias de web/)).toBeVisible();
+});

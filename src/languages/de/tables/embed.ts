@@ -1,0 +1,40 @@
+import type { Tables } from '../../tables.ts';
+
+export const TABLES: Tables = {
+  embed: {
+    controls: 'Zeit',
+    play: 'Abspielen',
+    pause: 'Pause',
+    step: 'Schritt',
+    next: 'Weiter',
+    previous: 'Zurück',
+    restart: 'Von vorn',
+    open: 'In Orrery öffnen',
+    clock: 'Zeit, seit der Cluster bereit ist',
+    close: 'Schließen',
+    inPage: 'Die Engine läuft im Thread dieses Frames: Die Seite erlaubt keinen Web Worker.',
+    aRun: 'Geschichte eines Clusters',
+    needsTerminal: 'Zum Reparieren brauchst du ein Terminal: „In Orrery öffnen“ hat eines.',
+    endsBeforeStart: '„to“ liegt vor „from“',
+    noSecond: (given, last) => `„${given}“ ist keine Sekunde dieses Laufs, der von 0 bis ${last} geht`,
+    noStop: (given, names) => `Es gibt keine Station „${given}“, nur ${names.join(', ')}`,
+    copyEmbed: 'Einbetten',
+    nothingDone:
+      'Noch ist nichts passiert. Wende etwas an oder mach etwas kaputt, dann kannst du diese Geschichte in deine Seite einbetten.',
+    noEmbed: (why) => `Das lässt sich nicht einbetten: ${why}.`,
+    story: 'Geschichte',
+    thisRun: 'Was hier getan wurde',
+    theLesson: (title) => `Lektion: ${title}`,
+    from: 'Beginnt mit',
+    to: 'Endet nach',
+    preview: 'Vorschau',
+    site: 'Deine Website',
+    title: 'Titel',
+    into: (file) => `In ${file} einfügen`,
+    copy: 'Kopieren',
+    copied: 'Kopiert',
+    copyByHand: 'Markieren und kopieren',
+    loadsFrom: (home) =>
+      `Die Geschichte steckt im Snippet. Orrery selbst kommt von ${home}; das müssen deine Leser erreichen können.`,
+  },
+};

@@ -1,0 +1,37 @@
+import type { Tables } from '../../tables.ts';
+import { count } from '../words/grammar.ts';
+
+export const TABLES: Tables = {
+  'inspector/offers': {
+    title: 'Was du tun kannst',
+    delete: 'Löschen',
+    deletesPods: 'samt Pods',
+    nextPod: 'der nächste kommt sofort',
+    noNextPod: 'niemand ersetzt ihn',
+    madeAgain: 'der Besitzer sorgt für Ersatz',
+    askForLess: 'Weniger fordern',
+    wouldFit: (cpu) => `Platz ist für ${cpu} CPU`,
+    restart: 'Neustart',
+    restarts: 'neue Pods, nach und nach',
+    suspend: 'Aussetzen',
+    suspends: { Job: 'laufende Pods werden gelöscht', CronJob: 'keine neuen Jobs' },
+    resume: 'Fortsetzen',
+    resumes: 'es geht weiter',
+    install: 'metrics-server installieren',
+    installs: 'er misst die Pods',
+    force: 'Löschen erzwingen',
+    forces: 'nur sicher, wenn der Node aus ist',
+    undo: 'Rollback',
+    goesBackTo: (image) => `zurück zu ${image}`,
+    cordon: 'Cordon',
+    closes: 'keine neuen Pods',
+    uncordon: 'Uncordon',
+    opens: 'neue Pods dürfen kommen',
+    drain: 'Drain',
+    podsLeave: (n) => `${n === 0 ? 'nichts muss' : count(n, 'Pod muss', 'Pods müssen')} gehen`,
+    scale: 'Skalieren',
+    copies: 'Kopien',
+    image: 'Image setzen',
+    imageOf: (container) => `Image von ${container}`,
+  },
+};

@@ -1,0 +1,70 @@
+import type { Tables } from '../../tables.ts';
+
+export const TABLES: Tables = {
+  learn: {
+    product: 'Orrery',
+    learn: 'Lernen',
+    language: 'Sprache',
+    machineTranslated: 'maschinell übersetzt',
+    freePlay: 'Spielwiese',
+    title: 'Kubernetes in zwölf Teilen',
+    description:
+      'Lerne Kubernetes an einem Modell, das in deinem Browser läuft: ein kurzes Kapitel für jeden Teil und kaputte Cluster zum Reparieren.',
+    pageTitle: (title) => `${title} · Kubernetes lernen mit Orrery`,
+    known: (n, all) =>
+      n === all
+        ? 'Du kennst sie alle. Reparier jetzt ein paar Cluster.'
+        : `${n === 0 ? 'Je ein paar Minuten' : `Du kennst ${n} von ${all}`}. Was du gelernt hast, wird farbig.`,
+    onEveryNode: 'Auf jedem Node',
+    users: 'Nutzer',
+    minutes: (n) => `${n} min`,
+    startPart: (place) => `Teil ${place} starten`,
+    goOn: 'Weiter',
+    start: 'Start',
+    done: 'fertig',
+    paths: 'Kurze Pfade',
+    fixIt: 'Reparier zwölf kaputte Cluster',
+    fixItAbout: 'Die Kunden warten. Du hast ein Terminal und drei Tipps.',
+    count: (done, all) => `${done} von ${all}`,
+    place: {
+      chapters: (place, all) => `Teil ${place} von ${all}`,
+      paths: () => 'Ein kurzer Pfad',
+      challenges: (place, all) => `Fall ${place} von ${all}`,
+    },
+    picture: (parts) => `Die Teile von Kubernetes, darunter: ${parts}.`,
+    asText: 'Als Text lesen',
+    needsScript: 'Der Cluster läuft in dieser Seite und braucht JavaScript. Der Text steht unten.',
+    answer: 'Die Antwort',
+    steps: 'Schritte',
+    starting: 'Ein Cluster startet…',
+    notLoaded: 'Dieser Teil der Seite wurde nicht geladen. Prüf die Verbindung und lade neu.',
+    cannotPlay: 'Diese Lektion lässt sich nicht abspielen',
+    again: 'Von vorn',
+    present: 'Auf großer Bühne öffnen',
+    panels: { label: 'Werkzeuge', terminal: 'Terminal', yaml: 'YAML', events: 'Events' },
+    end: {
+      title: (title) => `Geschafft: ${title}`,
+      score: (right, all) => `Du hast ${right} von ${all} richtig vorhergesagt.`,
+      comesBack: 'Morgen wirst du hier gefragt, ob du es noch weißt.',
+      next: (title) => `Weiter: ${title}`,
+      home: 'Zur Übersicht',
+    },
+    review: {
+      title: (title) => `Sitzt „${title}“ noch?`,
+      about: 'Zwei Fragen, 1 min',
+      over: (right, all) => `Du wusstest ${right} von ${all}.`,
+      again: 'Noch einmal ansehen',
+    },
+    own: {
+      kept: 'Dein Fortschritt bleibt in diesem Browser.',
+      notKept: 'Dieser Browser speichert deinen Fortschritt nicht.',
+      save: 'Als Datei sichern',
+      load: 'Laden',
+      loaded: 'Dein Fortschritt ist geladen.',
+      notProgress: (name) => `${name} enthält keinen gesicherten Fortschritt. Nichts wurde geändert.`,
+      teachers: 'Eine Lektion ist eine Datei.',
+      open: 'Öffnen',
+      write: 'Selbst schreiben',
+    },
+  },
+};

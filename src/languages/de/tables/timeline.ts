@@ -1,0 +1,37 @@
+import type { Tables } from '../../tables.ts';
+
+export const TABLES: Tables = {
+  timeline: {
+    timeline: 'Zeitleiste',
+    lanesOf: 'Nachrichten nach Komponente',
+    more: 'Nachrichten jeder Komponente im Verlauf zeigen',
+    less: 'Nachrichten der Komponenten ausblenden',
+    skipped: (text) => `${text} übersprungen`,
+    scrubber: 'Zeiger: der ganze Lauf',
+    inThePast: (at, behind) => `${at}, ${behind} vor der Gegenwart`,
+    atNewest: (at) => `${at}, die Gegenwart`,
+    branches: (name, n) => `Zweig ${name}${n > 1 ? `, einer von ${n}` : ''}`,
+    manage: 'Zweige und Vergleich…',
+    pastLabel: 'Vergangenheit',
+    past: (behind) => `${behind} vor der Gegenwart`,
+    pastHint: 'Was du hier tust, beginnt einen neuen Zweig; dieser bleibt.',
+    toNewest: 'Zur Gegenwart',
+    begun: (name, parent) => `Hier beginnt ein neuer Zweig: „${name}“. Was danach kam, bleibt in „${parent}“.`,
+    back: (name) => `Zurück zu „${name}“`,
+    close: 'Schließen',
+    help: 'Nachrichten im Verlauf, eine Spur je Komponente. Darunter deine Aktionen und die Störungen. Pfeil links und rechts geht zur nächsten, hoch und runter wechselt die Spur, Enter wählt aus.',
+    lanes: {
+      user: 'du',
+      etcd: 'etcd',
+      apiserver: 'API-Server',
+      scheduler: 'Scheduler',
+      controllers: 'Controller',
+      kubelets: 'Kubelets',
+      proxies: 'kube-proxy',
+      requests: 'Anfragen',
+    },
+    spokenMark: (text, at) => `${text.replace(/\.$/, '')}, ${at}`,
+    markHint: 'Klick zeigt, was daraus folgte',
+    spoken: (label, from, to, at) => `${label}, von ${from} an ${to}, ${at}`,
+  },
+};

@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { englishKeys, englishPhrases, keysOf, translationOf } from '../../scripts/translations.ts';
+import { createCluster, Look } from '../engine/cluster.ts';
+import { finderFor } from '../ui/shared/terms/find.ts';
+import { GLOSSARY } from '../words/en/glossary.ts';
+import { ENGLISH } from '../words/en/index.ts';
+import type { Language } from '../words/language.ts';
+import { LANGUAGES } from '../words/languages.ts';
+import { wordsOf } from '../words/say.ts';
+
+const keys = new Set(await englishKeys());
+const sentences = new Set([...englishPhrases().values()].flat());
+
+const cluster = createCluster({ seed: 1 });
+cluster.apply(readFileSync('src/ui/examples/nginx-deployment.yaml', 'utf8'));
+const look = new Look(cluster, 'parts', cluster.now + 20_000);
+while (!look.goOn(() => false));
+
+const told = ({ beats }: Language): string[] =>
+  look.beats.map(({ fact }) => wordsOf(beats, fact)).map(({ lead, rest }) => `${lead} ${rest}`);
+
+/** What the engine fills in, and what people type. */
+const literals = (text: string): string[] => (text.match(/\$\w+|`[^`]*`/g) ?? []).toSorted();
+
+for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
+  const { tables, phrases } = await translationOf(code);
+  const { words } = tables as { words: Language };
+
+  describe(`language ${code}`, () => {
+    it('has nothing that English no longer says', () => {
+      expect(keysOf(tables).filter((key) => !keys.has(key))).toEqual([]);
+      expect(Object.keys(phrases).filter((english) => !sentences.has(english))).toEqual([]);
+    });
+
+    it('keeps $names and commands', () => {
+      for (const [english, own] of Object.entries(phrases)) expect(literals(own), own).toEqual(literals(english));
+    });
+
+    it('tells an apply in its own words, in which its glossary finds terms', async () => {
+      const story = told(words).join(' ');
+      expect(story).not.toMatch(/undefined|NaN|\[object/);
+      for (const english of told(ENGLISH)) expect(story).not.toContain(english);
+      const terms = finderFor(await words.glossary())
+        .split(story)
+        .map(({ term }) => term?.toLowerCase());
+      expect(terms).toEqual(expect.arrayContaining(['pod', 'scheduler', 'kubelet']));
+    });
+
+    it('explains every term, and knows the parts of the diagram by their English names', async () => {
+      const glossary = await words.glossary();
+      expect(Object.keys(glossary)).toHaveLength(Object.keys(GLOSSARY).length);
+      const parts = ['API server', 'controller', 'controller manager', 'cloud controller manager', 'load balancer'];
+      expect(parts.filter((part) => finderFor(glossary).named(part) === undefined)).toEqual([]);
+    });
+  });
+}
