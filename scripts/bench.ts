@@ -12,7 +12,7 @@ import { endpointChange, firstSync, packetRate, requestRate } from '../src/engin
 import { play, recordedCommands } from '../src/engine/testing/recorded-commands';
 import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
-import { jobPods } from '../src/engine/testing/workload-bench';
+import { applyDocuments, jobPods } from '../src/engine/testing/workload-bench';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
 
 interface Figure {
@@ -32,6 +32,8 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'pods-1000': { unit: 'CPU s', target: 1, measure: () => startPods(1_000, 10).seconds },
   'job-pods-1000': { unit: 'CPU s', target: 1, measure: () => jobPods(cpuSeconds, 1_000) },
   'pods-3000': { unit: 'CPU s', target: 4, measure: () => startPods(3_000, 28).seconds },
+  'apply-500': { unit: 'CPU s', measure: () => applyDocuments(cpuSeconds, 500) },
+  'apply-5000': { unit: 'CPU s', measure: () => applyDocuments(cpuSeconds, 5_000) },
   'idle-10': { unit: 'virtual s per CPU s', target: 2_000, moreIsBetter: true, measure: () => idle(10, HOUR_MS) },
   'idle-100': { unit: 'virtual s per CPU s', target: 500, moreIsBetter: true, measure: () => idle(100, HOUR_MS / 2) },
   'idle-1000': { unit: 'virtual s per CPU s', moreIsBetter: true, measure: () => idle(1_000, HOUR_MS / 20) },

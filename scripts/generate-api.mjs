@@ -77,7 +77,8 @@ const POINTER_STRINGS = new Set(
   PersistentVolumeSpec.volumeMode PodFailurePolicyOnExitCodesRequirement.containerName ServiceReference.path
   StorageClass.reclaimPolicy StorageClass.volumeBindingMode SuccessPolicyRule.succeededIndexes
   ValidatingWebhook.failurePolicy ValidatingWebhook.matchPolicy ValidatingWebhook.sideEffects
-  WebhookClientConfig.url`.split(/\s+/),
+  WebhookClientConfig.url CSIDriverSpec.fsGroupPolicy EndpointsPort.appProtocol RuleWithOperations.scope
+  VolumeAttachmentSource.persistentVolumeName`.split(/\s+/),
 );
 
 /** Numbers that are not pointers, by field name; the other optional ones are. */

@@ -21,6 +21,12 @@ describe('manifests', () => {
     expect(read).toMatchObject({ objects: [{ metadata: { name: 'p1' } }, { metadata: { name: 'p2' } }] });
   });
 
+  it('takes a list of one kind apart, whose items need not repeat it', () => {
+    expect(readManifests('{apiVersion: v1, kind: ConfigMapList, items: [{metadata: {name: a}}]}')).toMatchObject({
+      objects: [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }],
+    });
+  });
+
   it('reads numbers and booleans as kubectl does', () => {
     const read = readManifests(`${pod('a')}spec: {mode: 0644, flag: yes, port: 22:22, day: 2026-01-01}\n`);
     const spec = { mode: 420, flag: true, port: '22:22', day: '2026-01-01' };

@@ -32,7 +32,7 @@ export function readManifests(text: string): Manifests {
   let ended: ManifestError | undefined = error;
   for (const document of documents) {
     const { value, line } = document;
-    const entries = isRecord(value) && value.kind === 'List' && Array.isArray(value.items) ? value.items : [value];
+    const entries = itemsIn(value);
     const problem = entries.map(whatIsMissing).find((missing) => missing !== undefined);
     if (problem !== undefined) {
       ended = { message: problem, line, column: 1 };
@@ -53,6 +53,15 @@ export function withRemarks(read: Manifests, results: readonly ApplyResult[]): A
     return remark === undefined ? result : { ...result, warnings: [remark, ...(result.warnings ?? [])] };
   });
   return read.ended === undefined ? told : [...told, { verb: 'failed', status: badRequest(read.ended.message) }];
+}
+
+/** The items of a list, or else the value alone. Those of a `RoleList` need not say that they are Roles. */
+function itemsIn(value: unknown): unknown[] {
+  if (!isRecord(value) || typeof value.kind !== 'string') return [value];
+  const { apiVersion, kind, items } = value;
+  if (!kind.endsWith('List') || !Array.isArray(items)) return [value];
+  const given = kind === 'List' ? {} : { apiVersion, kind: kind.slice(0, -'List'.length) };
+  return items.flatMap((item) => itemsIn(isRecord(item) ? { ...given, ...item } : item));
 }
 
 /** kubectl needs to know what an object is before it can ask the server for it. */

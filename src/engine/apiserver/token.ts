@@ -1,15 +1,13 @@
-import { encodeBase64 } from '../api/base64.ts';
 import type { ServiceAccount } from '../api/generated/types.ts';
 import { hexText } from '../api/names.ts';
 import { invalidStatus, notFound } from '../api/status.ts';
 import { toRFC3339 } from '../api/time.ts';
-import { type Errors, invalid } from '../api/validation/field.ts';
+import { tokenOf, validateTokenLife } from '../api/tokens.ts';
+import type { Errors } from '../api/validation/field.ts';
 import { answer, current, type Handling, keyOfRequest, type Result, refuse } from './server.ts';
 
 const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 const HOUR_S = 3600;
-const LEAST_S = 600;
-const MOST_S = 2 ** 32;
 
 interface TokenSpec {
   readonly audiences?: readonly string[];
@@ -28,11 +26,7 @@ export function createToken(handling: Handling): Result {
   const { spec = {} } = (request.body ?? {}) as { spec?: TokenSpec };
   const { expirationSeconds = HOUR_S, audiences = [], boundObjectRef } = spec;
   const errors: Errors = [];
-  const field = 'spec.expirationSeconds';
-  if (expirationSeconds < LEAST_S)
-    invalid(errors, field, expirationSeconds, 'may not specify a duration less than 10 minutes');
-  if (expirationSeconds > MOST_S)
-    invalid(errors, field, expirationSeconds, 'may not specify a duration larger than 2^32 seconds');
+  validateTokenLife(errors, 'spec.expirationSeconds', expirationSeconds);
   if (errors.length > 0) return refuse(invalidStatus('TokenRequest', 'authentication.k8s.io', '', errors));
   const now = Math.floor(env.wallNow / 1000);
   const { namespace = '', name, uid } = account.metadata;
@@ -47,20 +41,12 @@ export function createToken(handling: Handling): Result {
     nbf: now,
     sub: `system:serviceaccount:${namespace}:${name}`,
   };
-  const header = { alg: 'RS256', kid: KEY_ID };
-  const signature = hexText(words(handling, 32));
-  const token = [JSON.stringify(header), JSON.stringify(claims), signature].map(urlSafe).join('.');
+  const token = tokenOf(claims, hexText(words(handling, 32)));
   const status = { expirationTimestamp: toRFC3339((now + expirationSeconds) * 1000), token };
   const metadata = { name, namespace, creationTimestamp: toRFC3339(env.wallNow) };
   const asked = { audiences: wanted, boundObjectRef: boundObjectRef ?? null, expirationSeconds };
   return answer(201, { kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1', metadata, spec: asked, status });
 }
-
-/** Which of the cluster's keys has signed. */
-const KEY_ID = 'service-account-key';
-
-const urlSafe = (text: string): string =>
-  encodeBase64(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
 const words = ({ env }: Handling, count: number): number[] =>
   Array.from({ length: count }, () => Math.floor(env.random() * 2 ** 32));

@@ -92,8 +92,8 @@ export class Context implements ControllerContext {
   send(what: Call, tag: Tag, periodic: boolean, delayMs = 0): void {
     const { state, controller, own, env } = this;
     const { cause, also } = this.cause;
-    const user =
-      state.config.account ?? `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`;
+    const account = `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`;
+    const user = state.config.account ?? (controller.asksAsManager ? state.client.user : account);
     const options = { limiter: own.limiter, periodic, cause, also, delayMs, user };
     this.effects.push(...call(state.client, env, what, tag, options));
   }

@@ -70,6 +70,8 @@ export interface Controller<State extends object = object> {
   readonly name: string;
   /** Service account that it asks as; `name` when absent. */
   readonly serviceAccount?: string;
+  /** It asks as the process itself: it is the one that gives accounts their tokens. */
+  readonly asksAsManager?: boolean;
   /** Client limits other than the process' 20 queries/s with a burst of 30. */
   readonly limits?: { readonly qps: number; readonly burst: number };
   /** `source.component` of its events; `name` when absent. */

@@ -19,6 +19,7 @@ import { replicaSetController } from './replicaset/index.ts';
 import { replicationController } from './replicaset/replication.ts';
 import { resourceQuotaController } from './resource-quota/index.ts';
 import { rootCAPublisher, serviceAccountController } from './service-account/index.ts';
+import { tokenController } from './service-account/tokens.ts';
 import { statefulSetController } from './statefulset/index.ts';
 import { taintEvictionController } from './taint-eviction/index.ts';
 import { VOLUME_CONTROLLERS } from './volume/index.ts';
@@ -49,4 +50,5 @@ export const definition = controllerManager({ component: 'controller-manager', n
   mirroringController,
   certificateController,
   ...VOLUME_CONTROLLERS,
+  tokenController,
 ]);

@@ -181,6 +181,8 @@ export interface ContainerConfig {
     readonly gid?: number;
     readonly groups?: readonly number[];
     readonly isReadOnly?: true;
+    /** It has dropped the capability to give files away. */
+    readonly lacksChown?: true;
   };
   readonly linux: {
     readonly cpuRequestMillis: number;

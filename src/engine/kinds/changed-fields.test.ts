@@ -19,11 +19,12 @@ interface Case {
   readonly said: string;
 }
 
-const file = new URL('../testdata/golden/changed-fields-v1.35.json.gz', import.meta.url);
-const record = JSON.parse(gunzipSync(readFileSync(file)).toString()) as {
-  objects: Record<string, KubernetesObject>;
-  cases: Case[];
-};
+function recordOf(version: string): { objects: Record<string, KubernetesObject>; cases: Case[] } {
+  const file = new URL(`../testdata/golden/changed-fields-${version}.json.gz`, import.meta.url);
+  return JSON.parse(gunzipSync(readFileSync(file)).toString());
+}
+
+const record = recordOf('v1.35');
 
 // biome-ignore lint/suspicious/noExplicitAny: walks any object of the record.
 function changed(tree: any, [key, ...rest]: Case['path'], value: unknown): any {
@@ -51,22 +52,22 @@ function read(sent: KubernetesObject): KubernetesObject {
   return { ...object, metadata };
 }
 
-function sayingOf(one: Case): string {
+function sayingOf(one: Case, { objects } = record, subresource = ''): string {
   try {
-    return judged(one);
+    return judged(one, objects[one.object]!, subresource);
   } catch (error) {
     if (error instanceof Refused) return error.message;
     throw error;
   }
 }
 
-function judged({ object, path, value, isUpdate }: Case): string {
-  const base = record.objects[object]!;
+function judged({ path, value, isUpdate }: Case, base: KubernetesObject, subresource: string): string {
   const stored = { ...base, metadata: { ...base.metadata, ...SERVER_SAYS, resourceVersion: '5' } };
-  const old = isUpdate && read(stored);
+  const old =
+    isUpdate && (base.kind === 'PersistentVolumeClaim' ? prepareForUpdate(read(stored), read(stored)) : read(stored));
   const sent = read(changed(isUpdate ? stored : base, path, value));
-  const ready = old ? prepareForUpdate(sent, old) : prepareForCreate(sent);
-  const errors: FieldError[] = old ? validateUpdate(ready, old) : validateCreate(ready);
+  const ready = old ? prepareForUpdate(sent, old, subresource) : prepareForCreate(sent);
+  const errors: FieldError[] = old ? validateUpdate(ready, old, subresource) : validateCreate(ready);
   if (errors.length === 0) return warningsOn(ready, old || undefined).join('\n');
   return invalidStatus(ready.kind, groupOf(ready.apiVersion), ready.metadata.name ?? '', errors).message ?? '';
 }
@@ -77,4 +78,24 @@ describe('an object with one field changed is refused or warned of as upstream d
     const said = cases.map((one) => ({ ...one, said: sayingOf(one) }));
     expect(said.filter((one, index) => one.said !== cases[index]?.said)).toEqual([]);
   });
+});
+
+test('workloads, storage and extensions are judged as a server of the version before judged them', () => {
+  const older = recordOf('v1.34');
+  const cases = older.cases.map((one) => ({
+    ...one,
+    here: sayingOf(one, older, one.path[0] === 'status' ? 'status' : ''),
+  }));
+  const otherwise = cases.filter(({ here, said }) => (here === '') !== (said === ''));
+  expect([...new Set(otherwise.map(({ path }) => path.findLast((key) => typeof key === 'string')))]).toEqual([
+    // An empty list counts as none.
+    'policies',
+    // v1.34 drops the field.
+    'nodeAllocatableUpdatePeriodSeconds',
+    // CEL is not compiled beforehand.
+    'expression',
+    // An empty text counts as none.
+    'deprecationWarning',
+  ]);
+  expect(cases.filter(({ here, said }) => here === said).length).toBeGreaterThanOrEqual(3020);
 });

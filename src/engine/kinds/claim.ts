@@ -1,6 +1,6 @@
 import type { PersistentVolumeClaimSpec, PersistentVolumeClaimTemplate } from '../api/generated/types.ts';
 import { checkLabel, checkSubdomain } from '../api/names.ts';
-import { quantityNanos } from '../api/quantity.ts';
+import { bytes, quantityNanos } from '../api/quantity.ts';
 import { complain, type Errors, forbidden, invalid, required, unsupported } from '../api/validation/field.ts';
 import { validateLabelSelector, validateLabels } from '../api/validation/labels.ts';
 import { validateAnnotations } from '../api/validation/metadata.ts';
@@ -63,4 +63,19 @@ function validateSources(errors: Errors, at: string, { dataSource, dataSourceRef
   // Go shows the path that it means as a struct without anything to see.
   if (namespace) invalid(errors, at, {}, 'may not be specified when dataSourceRef.namespace is specified');
   else if (!isSame) invalid(errors, at, {}, 'must match dataSourceRef');
+}
+
+/** `100m` is a tenth of a byte. Source: pkg/api/persistentvolumeclaim/util.go (GetWarningsForPersistentVolumeClaimSpec) */
+export function sizeWarnings(at: string, spec: PersistentVolumeClaimSpec): string[] {
+  return (['requests', 'limits'] as const).flatMap((which) => {
+    const size = spec.resources?.[which]?.storage;
+    if (quantityNanos(size) % 1_000_000_000n === 0n) return [];
+    return [`${at}.resources.${which}[storage]: fractional byte value "${size}" is invalid, must be an integer`];
+  });
+}
+
+/** No size is negative. Source: pkg/apis/core/validation/validation.go (validateBasicResource) */
+export function validateSizes(errors: Errors, at: string, sizes: Readonly<Record<string, string>> = {}): void {
+  for (const [name, size] of Object.entries(sizes))
+    if (quantityNanos(size) < 0n) invalid(errors, `${at}[${name}]`, bytes(size), 'must be a valid resource quantity');
 }

@@ -1,11 +1,13 @@
 import type { EndpointAddress, EndpointSubset, Endpoints } from '../api/generated/types.ts';
-import { isIP, NOT_AN_IP, specialUse } from '../api/ip.ts';
+import { addressWarnings, isIP, NOT_AN_IP, specialUse } from '../api/ip.ts';
 import { checkLabel, checkPortNumber, checkQualifiedName } from '../api/names.ts';
 import { fill, mapField, mapShared } from '../api/share.ts';
 import { complain, type Errors, oneOf, required, validateReference } from '../api/validation/field.ts';
 import { created, NONE } from './columns.ts';
 import { listed } from './endpointslice.ts';
 import { kind } from './kind.ts';
+
+const LISTS = ['addresses', 'notReadyAddresses'] as const;
 
 export const endpoints = kind<Endpoints>('v1', 'Endpoints', {
   plural: 'endpoints',
@@ -25,6 +27,12 @@ export const endpoints = kind<Endpoints>('v1', 'Endpoints', {
       for (const [index, subset] of subsets.entries()) validateSubset(errors, `subsets[${index}]`, subset);
     },
   },
+  warnings: ({ subsets = [] }) =>
+    subsets.flatMap((subset, i) =>
+      LISTS.flatMap(
+        (list) => subset[list]?.flatMap(({ ip }, j) => addressWarnings(`subsets[${i}].${list}[${j}].ip`, ip)) ?? [],
+      ),
+    ),
   columns: {
     names: 'Name,Endpoints,Age',
     cells(object, now) {
@@ -42,7 +50,7 @@ export const endpoints = kind<Endpoints>('v1', 'Endpoints', {
 function validateSubset(errors: Errors, at: string, { ports = [], ...subset }: EndpointSubset): void {
   if (!subset.addresses?.length && !subset.notReadyAddresses?.length)
     required(errors, at, 'must specify `addresses` or `notReadyAddresses`');
-  for (const list of ['addresses', 'notReadyAddresses'] as const)
+  for (const list of LISTS)
     for (const [index, address] of (subset[list] ?? []).entries())
       validateAddress(errors, `${at}.${list}[${index}]`, address);
   for (const [index, { name, port, protocol, appProtocol }] of ports.entries()) {

@@ -5,6 +5,8 @@ import { Verbatim } from '../api/status.ts';
 /** Order of fields where it is not alphabetical; structs that are not listed are rare in a spec. */
 const ORDER: Record<string, string> = {
   AppArmorProfile: 'type localhostProfile',
+  CSIPersistentVolumeSource:
+    'driver volumeHandle readOnly fsType volumeAttributes controllerPublishSecretRef nodeStageSecretRef nodePublishSecretRef controllerExpandSecretRef nodeExpandSecretRef',
   CSIVolumeSource: 'driver readOnly fsType volumeAttributes nodePublishSecretRef',
   ConfigMapKeySelector: 'name key optional',
   ConfigMapProjection: 'name items optional',
@@ -24,6 +26,7 @@ const ORDER: Record<string, string> = {
   ImageVolumeSource: 'reference pullPolicy',
   KeyToPath: 'key path mode',
   LifecycleHandler: 'exec httpGet tcpSocket sleep',
+  LocalVolumeSource: 'path fsType',
   NFSVolumeSource: 'server path readOnly',
   NodeAffinity: 'requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution',
   PersistentVolumeClaimSpec:
@@ -34,6 +37,7 @@ const ORDER: Record<string, string> = {
   PodAffinity: 'requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution',
   PodAffinityTerm: 'labelSelector namespaces topologyKey namespaceSelector matchLabelKeys mismatchLabelKeys',
   PodDNSConfig: 'nameservers searches options',
+  PodFailurePolicyOnPodConditionsPattern: 'type status',
   PodSecurityContext:
     'seLinuxOptions windowsOptions runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
   PodSpec:
@@ -62,6 +66,8 @@ const ORDER: Record<string, string> = {
     'maxSkew topologyKey whenUnsatisfiable labelSelector minDomains nodeAffinityPolicy nodeTaintsPolicy matchLabelKeys',
   Volume:
     'name hostPath emptyDir gcePersistentDisk awsElasticBlockStore gitRepo secret nfs iscsi glusterfs persistentVolumeClaim rbd quobyte flexVolume cinder cephfs flocker downwardAPI fc azureFile configMap vsphereVolume azureDisk photonPersistentDisk projected portworxVolume scaleIO storageos csi ephemeral image',
+  VolumeAttachmentSource: 'persistentVolumeName inlineVolumeSpec',
+  VolumeAttachmentSpec: 'attacher source nodeName',
   VolumeDevice: 'name devicePath',
   VolumeMount: 'name readOnly recursiveReadOnly mountPath subPath mountPropagation subPathExpr',
   VolumeProjection: 'secret downwardAPI configMap serviceAccountToken clusterTrustBundle podCertificate',
@@ -123,6 +129,8 @@ export function internalForm(struct: string, value: object | undefined): Verbati
 export function internal(struct: string, object: object): Record<string, unknown> {
   if (struct === 'LabelSelector') return { ...selectorForm(object) };
   const value = object as Record<string, unknown>;
+  if (struct === 'RollingUpdateStatefulSetStrategy')
+    return { Partition: value.partition ?? 0, MaxUnavailable: value.maxUnavailable ?? null };
   const { fields } = schemaOf(struct);
   const out: Record<string, unknown> = {};
   for (const name of ORDER[struct]?.split(' ') ?? fields.keys()) {

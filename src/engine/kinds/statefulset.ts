@@ -1,7 +1,6 @@
 import type { PersistentVolumeClaim, PodTemplateSpec, StatefulSet, StatefulSetSpec } from '../api/generated/types.ts';
 import { checkLabel } from '../api/names.ts';
 import { deepEqual, fill, mapField, mapShared, put } from '../api/share.ts';
-import { Verbatim } from '../api/status.ts';
 import {
   atLeastZero,
   atMostHundredPercent,
@@ -13,13 +12,13 @@ import {
   numberOf,
   oneOf,
 } from '../api/validation/field.ts';
-import { validateClaimSpec } from './claim.ts';
+import { sizeWarnings, validateClaimSpec } from './claim.ts';
 import { created } from './columns.ts';
 import { internalForm } from './internal-form.ts';
 import { kind, SCALE, subresource } from './kind.ts';
 import { defaultPodTemplate } from './pod/defaults.ts';
 import { defaultClaim } from './storage/persistentvolumeclaim.ts';
-import { containerCells, validateParts, validatePods, workloadWarnings } from './workload.ts';
+import { containerCells, validateCollisions, validateParts, validatePods, workloadWarnings } from './workload.ts';
 
 export const statefulSet = kind<StatefulSet>('apps/v1', 'StatefulSet', {
   shortNames: ['sts'],
@@ -33,6 +32,9 @@ export const statefulSet = kind<StatefulSet>('apps/v1', 'StatefulSet', {
   checks: { create: validate, update: validateUpdate, status: validateStatus },
   warnings: (set, old) => [
     ...workloadWarnings(set, old),
+    ...(set.spec.volumeClaimTemplates ?? []).flatMap(({ spec }, i) =>
+      sizeWarnings(`spec.volumeClaimTemplates[${i}]`, spec),
+    ),
     ...((set.spec.revisionHistoryLimit ?? 0) < 0
       ? ['spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended']
       : []),
@@ -82,7 +84,7 @@ function defaultTemplate(claim: PersistentVolumeClaim): PersistentVolumeClaim {
 }
 
 /** Source: pkg/apis/apps/validation/validation.go (ValidateStatefulSetSpec) */
-function validate(errors: Errors, { spec }: StatefulSet): void {
+function validate(errors: Errors, { spec }: StatefulSet, isNew = true): void {
   if (spec.podManagementPolicy !== 'OrderedReady' && spec.podManagementPolicy !== 'Parallel')
     invalid(errors, 'spec.podManagementPolicy', spec.podManagementPolicy, "must be 'OrderedReady' or 'Parallel'");
   validateStrategy(errors, spec);
@@ -94,11 +96,11 @@ function validate(errors: Errors, { spec }: StatefulSet): void {
       ['Retain', 'Delete'],
     );
   for (const [index, claim] of (spec.volumeClaimTemplates ?? []).entries())
-    validateClaimSpec(errors, `spec.volumeClaimTemplates[${index}].spec`, claim.spec ?? {});
+    if (isNew) validateClaimSpec(errors, `spec.volumeClaimTemplates[${index}].spec`, claim.spec ?? {});
   atLeastZero(errors, 'spec.replicas', spec.replicas);
   atLeastZero(errors, 'spec.minReadySeconds', spec.minReadySeconds);
   atLeastZero(errors, 'spec.ordinals.start', spec.ordinals?.start);
-  if (spec.serviceName) complain(errors, 'spec.serviceName', spec.serviceName, checkLabel(spec.serviceName));
+  if (isNew && spec.serviceName) complain(errors, 'spec.serviceName', spec.serviceName, checkLabel(spec.serviceName));
   // The controller says what its pods are called.
   const unnamed = mapField(spec.template, 'spec', (pod) =>
     put(put(pod, 'hostname', undefined), 'subdomain', undefined),
@@ -123,17 +125,14 @@ function validateStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSp
       "must be 'RollingUpdate' or 'OnDelete'",
     );
   else if (rollingUpdate !== undefined) {
-    const shown = JSON.stringify({
-      Partition: rollingUpdate.partition ?? 0,
-      MaxUnavailable: rollingUpdate.maxUnavailable ?? null,
-    });
-    invalid(errors, at, new Verbatim(shown), "only allowed for updateStrategy 'RollingUpdate'");
+    const shown = internalForm('RollingUpdateStatefulSetStrategy', rollingUpdate);
+    invalid(errors, at, shown, "only allowed for updateStrategy 'RollingUpdate'");
   }
 }
 
 function validateUpdate(errors: Errors, set: StatefulSet, old: StatefulSet): void {
   if (set.spec === old.spec) return;
-  validate(errors, set);
+  validate(errors, set, false);
   const kept = ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates'] as const;
   if (kept.some((key) => !deepEqual(set.spec[key], old.spec[key])))
     forbidden(
@@ -143,9 +142,11 @@ function validateUpdate(errors: Errors, set: StatefulSet, old: StatefulSet): voi
     );
 }
 
-function validateStatus(errors: Errors, { status = { replicas: 0 } }: StatefulSet): void {
+function validateStatus(errors: Errors, set: StatefulSet, old: StatefulSet): void {
+  const { status = { replicas: 0 } } = set;
   const parts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
   for (const key of ['replicas', ...parts, 'observedGeneration', 'collisionCount'] as const)
     atLeastZero(errors, `status.${key}`, status[key]);
-  validateParts(errors, status, parts, 'status.replicas');
+  validateParts(errors, status, parts, 'status.replicas', 'status.readyReplicas');
+  validateCollisions(errors, set, old);
 }

@@ -92,8 +92,7 @@ function replaced(kind: Kind, object: WithSpec, old: WithSpec, subresource: stri
     return put(out, 'metadata', metadata);
   }
   const out = hasStatus(kind) ? put(object, 'status', old.status) : object;
-  if (!kind.hasGeneration) return out;
-  const isNew = !deepEqual(out.spec, old.spec) || kind.isNewGeneration?.(out, old) === true;
+  const isNew = kind.hasGeneration && (!deepEqual(out.spec, old.spec) || kind.isNewGeneration?.(out, old) === true);
   const generation = (old.metadata.generation ?? 0) + 1;
   const counted = isNew ? put(out, 'metadata', { ...out.metadata, generation }) : out;
   return kind.finish?.(counted, old) ?? counted;

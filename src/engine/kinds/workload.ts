@@ -8,6 +8,7 @@ import type {
   PodTemplateSpec,
   ReplicaSet,
   ReplicaSetSpec,
+  StatefulSet,
 } from '../api/generated/types.ts';
 import { selectorOf, selectorText, selects } from '../api/selectors.ts';
 import { deepEqual } from '../api/share.ts';
@@ -47,15 +48,19 @@ export function workloadChecks<Object extends Workload>(
     status(errors, object, old) {
       if (object.status === old.status) return;
       status(errors, object);
-      const [collisions, before] = [collisionsOf(object), collisionsOf(old)];
-      if (before !== undefined && (collisions === undefined || collisions < before))
-        invalid(errors, 'status.collisionCount', collisions ?? 0, 'cannot be decremented');
+      validateCollisions(errors, object, old);
     },
   };
 }
 
-const collisionsOf = ({ status = {} }: Workload): number | undefined =>
-  'collisionCount' in status ? status.collisionCount : undefined;
+/** Collisions of hashes are only ever counted up. */
+export function validateCollisions(errors: Errors, object: Workload | StatefulSet, old: Workload | StatefulSet): void {
+  const [collisions, before] = [object, old].map(({ status }) =>
+    status && 'collisionCount' in status ? status.collisionCount : undefined,
+  );
+  if (before !== undefined && (collisions === undefined || collisions < before))
+    invalid(errors, 'status.collisionCount', collisions ?? 0, 'cannot be decremented');
+}
 
 /** Warnings of the template, and of a name that pods are named after; of a change only if it makes a new generation. */
 export function workloadWarnings({ metadata, spec }: WithPods, old?: WithPods): string[] {
@@ -86,14 +91,20 @@ interface Counts {
   availableReplicas?: number;
 }
 
-export function validateParts(errors: Errors, status: Counts, parts: readonly (keyof Counts)[], whole: string): void {
+export function validateParts(
+  errors: Errors,
+  status: Counts,
+  parts: readonly (keyof Counts)[],
+  whole: string,
+  ready = 'readyReplicas',
+): void {
   const replicas = status.replicas ?? 0;
   for (const key of parts) {
     const part = status[key] ?? 0;
     if (part > replicas) invalid(errors, `status.${key}`, part, `cannot be greater than ${whole}`);
   }
   if ((status.availableReplicas ?? 0) > (status.readyReplicas ?? 0))
-    invalid(errors, 'status.availableReplicas', status.availableReplicas, 'cannot be greater than readyReplicas');
+    invalid(errors, 'status.availableReplicas', status.availableReplicas, `cannot be greater than ${ready}`);
 }
 
 type WithTemplate = DeploymentSpec | ReplicaSetSpec | DaemonSetSpec;

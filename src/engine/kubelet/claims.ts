@@ -5,7 +5,9 @@ import { failureOf } from '../client/writes.ts';
 import { mountPointOf } from '../cri/disks.ts';
 import { matchesTerm } from './admission.ts';
 import { unmountIfUnused } from './disks.ts';
+import { hostPathProblem } from './host-paths.ts';
 import { ask, type Kubelet } from './kubelet.ts';
+import { containersOf, initContainersOf } from './resources.ts';
 import { type ClaimLookup, newClaims, type PodWorker } from './state.ts';
 import { syncSoon } from './work.ts';
 
@@ -64,16 +66,22 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
   const { claims, client, config } = k.state;
   const { name } = wanted;
   const { problem, volume } = claims?.get(`${uid}/${name}`) ?? {};
+  const unable = `Unable to attach or mount volumes: unmounted volumes=[${name}], unattached volumes=[], failed to process volumes=[${name}]:`;
   if (problem) {
     claims?.delete(`${uid}/${name}`);
-    return `Unable to attach or mount volumes: unmounted volumes=[${name}], unattached volumes=[], failed to process volumes=[${name}]: error processing PVC ${pod.metadata.namespace}/${claimNameOf(pod, wanted)}: ${problem}`;
+    return `${unable} error processing PVC ${pod.metadata.namespace}/${claimNameOf(pod, wanted)}: ${problem}`;
   }
   if (volume === undefined) return undefined;
-  const { nodeAffinity, csi } = volume.spec;
+  const { nodeAffinity, csi, hostPath, volumeMode } = volume.spec;
+  const wrongList = volumeMode === 'Block' ? 'volumeMounts' : 'volumeDevices';
+  if ([...initContainersOf(pod), ...containersOf(pod)].some((one) => one[wrongList]?.some((use) => use.name === name)))
+    return `${unable} volume ${name} has volumeMode ${volumeMode}, but is specified in ${wrongList}`;
   const failed = `failed for volume "${volume.metadata.name}" :`;
   const node = client.informers.node?.objects.get(config.name) as Node | undefined;
   if (node && nodeAffinity?.required?.nodeSelectorTerms.every((term) => !matchesTerm(term, node)))
     return `MountVolume.NodeAffinity check ${failed} no matching NodeSelectorTerms`;
+  const missing = hostPath && hostPathProblem(hostPath, k.state.node.hostPaths);
+  if (missing) return `MountVolume.SetUp ${failed} ${missing}`;
   if (csi === undefined || (diskOf(volume) && config.isInCloud)) return undefined;
   return `MountVolume.MountDevice ${failed} kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name ${csi.driver} not found in the list of registered CSI drivers`;
 }

@@ -103,7 +103,12 @@ export const restartsAfter = ({ spec }: Pod, container: Container, exitCode: num
 /** Whether somebody waits for the container's end: the containers after it, or a Job. */
 export const isTask = (pod: Pod, container: Container): boolean =>
   !isSidecar(container) &&
-  (initContainersOf(pod).includes(container) || pod.metadata.ownerReferences?.[0]?.kind === 'Job');
+  (initContainersOf(pod).includes(container) ||
+    (pod.metadata.ownerReferences?.[0]?.kind === 'Job' && !servesOthers(pod, container)));
+
+/** A proxy beside a Job's work goes on, and so keeps the Job from completing. */
+const servesOthers = (pod: Pod, { name, image }: Container): boolean =>
+  containersOf(pod).length > 1 && /proxy|sidecar|envoy/.test(`${name} ${image}`);
 
 /** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
 export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
@@ -115,6 +120,15 @@ export function securityOf({ spec }: Pod, { securityContext }: Container): Conta
     readOnlyRootFilesystem,
   } = { ...spec.securityContext, ...securityContext };
   const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
-  if (!uid && !gid && groups.length === 0 && !readOnlyRootFilesystem) return undefined;
-  return { ...(uid && { uid }), ...(gid && { gid }), groups, ...(readOnlyRootFilesystem && { isReadOnly: true }) };
+  const { add, drop } = securityContext?.capabilities ?? {};
+  const hasChown = (names: readonly string[] = []): boolean => names.some((name) => /^(all|chown)$/i.test(name));
+  const lacksChown = hasChown(drop) && !hasChown(add) && !securityContext?.privileged;
+  if (!uid && !gid && !lacksChown && groups.length === 0 && !readOnlyRootFilesystem) return undefined;
+  return {
+    ...(uid && { uid }),
+    ...(gid && { gid }),
+    groups,
+    ...(readOnlyRootFilesystem && { isReadOnly: true }),
+    ...(lacksChown && { lacksChown }),
+  };
 }

@@ -115,7 +115,8 @@ function keysOf(
   for (const { key, path } of items) {
     const value = data[key];
     if (value !== undefined) files[path] = value;
-    else if (!optional) return `references non-existent ${plural === 'configmaps' ? 'config' : 'secret'} key: ${key}`;
+    else if (!optional)
+      return `${plural === 'configmaps' ? 'configmap references non-existent config' : 'references non-existent secret'} key: ${key}`;
   }
   return files;
 }

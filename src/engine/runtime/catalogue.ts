@@ -29,6 +29,7 @@ const ROWS: Record<string, Row> = {
     cmd: ['curl'],
     versions: '7.88 8.17',
   },
+  'radial/busyboxplus': SHELL_ONLY,
   'nicolaka/netshoot': { ...SHELL_ONLY, mb: 200, cmd: ['zsh'], versions: '0.14' },
   'polinux/stress': { ...SHELL_ONLY, mb: 4, cmd: ['stress'], programs: ['stress'] },
   'vish/stress': {
@@ -219,7 +220,7 @@ const ROWS: Record<string, Row> = {
     http: 'health',
     mib: 90,
     startMs: 2500,
-    versions: '1.15',
+    versions: '0.51 1.15',
     component: 'ingress-nginx',
   },
 };

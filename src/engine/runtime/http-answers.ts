@@ -1,4 +1,5 @@
 import { formatDate } from '../shell/date.ts';
+import { UNTOLD } from '../shell/untold.ts';
 import { Files } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import type { Image } from './images.ts';
@@ -72,6 +73,8 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
 function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
   const { image, program, hostname } = serving;
   const path = request.path.split('?')[0] as string;
+  // Only a script looks for something in an answer.
+  const untold = request.agent === 'Wget' ? UNTOLD : '';
   switch (program.http) {
     case 'files':
     case 'listing':
@@ -81,7 +84,7 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'node-hello':
       return ok('Hello Kubernetes!');
     case 'ok':
-      return ok('OK!');
+      return ok(program.isUnknown ? `OK!${untold}` : 'OK!');
     case 'page':
       return ok(`${option(program.argv, 'text') ?? `<html><head><title>${image.name}</title></head></html>`}\n`);
     case 'health':
@@ -96,7 +99,7 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'echo':
       return echo(serving, request);
     default:
-      return { status: 200, body: '' };
+      return ok(untold);
   }
 }
 
@@ -104,11 +107,9 @@ function ok(body: string): HttpAnswer {
   return { status: 200, body };
 }
 
-function file(
-  { program, files: { read, list }, hostname, ip }: Serving,
-  request: HttpRequest,
-  path: string,
-): HttpAnswer {
+const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
+
+function file({ program, files, hostname, ip }: Serving, request: HttpRequest, path: string): HttpAnswer {
   const { host, port, client = '' } = request;
   const values = {
     uri: path,
@@ -119,7 +120,9 @@ function file(
     server_port: String(port),
     remote_addr: client.split(':')[0] as string,
   };
-  return serveFiles(program, { path, host, port, values, read, list });
+  const read = (name: string): string | undefined =>
+    files.read(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
+  return serveFiles(program, { path, host, port, values, read, list: files.list });
 }
 
 function agnhost({ program, hostname, upMs }: Serving, path: string, client = ''): HttpAnswer {

@@ -1,7 +1,10 @@
+import type { Mount } from '../cri/messages.ts';
+import { isTool } from '../shell/builtins.ts';
 import { matchesPattern } from '../shell/regex.ts';
 import { isShell } from '../shell/shells.ts';
 import { baseName, wordsOf } from '../shell/tools/io.ts';
 import { CONNECT } from '../shell/tools/network.ts';
+import { runnerTools } from '../shell/tools/runners.ts';
 import type { Image } from './image.ts';
 
 const COMMON = `
@@ -37,6 +40,14 @@ export function isOwn({ programs, entrypoint, cmd }: Image, name: string): boole
 /** Whether it is one of the small programs that many images have. */
 export const isUtility = (name: string): boolean =>
   SYSTEMS.busybox.has(name) || SYSTEMS.debian.has(name) || name === 'curl';
+
+/** Whether it is a program of an undescribed image that at most shares its name with a tool, as `/opt/cni/bin/install` does. */
+export const isNamesake = ({ known }: Image, path: string): boolean =>
+  !known &&
+  !isShell(path) &&
+  !Object.hasOwn(runnerTools, baseName(path)) &&
+  isTool(path) &&
+  !/^((\/usr(\/local)?)?\/s?bin\/|\/busybox\/)?[^/]+$/.test(path);
 
 /** Whether the image can have this program. Of many images that is not known, and they may have any. */
 export function canHave(image: Image, path: string): boolean {
@@ -82,4 +93,10 @@ export function treeOf(image: Image): Tree {
   }
   trees.set(image, tree);
   return tree;
+}
+
+/** Whether a mount puts a directory over a file of the image, or a file over a directory: a `subPath` too few, or too many. */
+export function isOfAnotherType({ containerPath, files }: Mount, image: Image): boolean {
+  const covered = files && image.known ? treeOf(image).get(containerPath.replace(/\/$/, '')) : undefined;
+  return covered !== undefined && (typeof covered === 'string') !== (files?.[''] !== undefined);
 }

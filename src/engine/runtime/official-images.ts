@@ -191,6 +191,13 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     versions: '16.20 18.20 20.19 22.21 24.11 25.2',
     mib: 40,
   },
+  // Their prompts end without a terminal, as a shell does.
+  ...Object.fromEntries(
+    ['amazoncorretto', 'buildpack-deps', 'eclipse-temurin', 'gcc', 'openjdk', 'ruby', 'rust'].map((name) => [
+      name,
+      { ...SHELL_ONLY, mb: 250, cmd: ['bash'] },
+    ]),
+  ),
   golang: { ...SHELL_ONLY, mb: 290, cmd: ['bash'], versions: '1.25' },
   perl: { ...SHELL_ONLY, mb: 330, cmd: ['perl'], programs: ['perl'], versions: '5.42', mib: 12 },
 };

@@ -22,6 +22,7 @@ const mount = (name: string, path: string, subPath = ''): string =>
   `volumeMounts: [{name: ${name}, mountPath: ${path}, subPath: "${subPath}"}]`;
 const limit = (what: string): string => `resources: {limits: {${what}}}`;
 const fill = (path: string): string => sh(`dd if=/dev/zero of=${path} bs=1M count=70; sleep 999`);
+const probed = (script: string): string => `readinessProbe: {exec: {command: [sh, -c, ${JSON.stringify(script)}]}}`;
 const OWN = 'image: example/app';
 const CONF = '/etc/nginx/conf.d/default.conf';
 
@@ -33,6 +34,29 @@ const CASES: Record<string, readonly [container: string, state: string, says?: s
   ],
   'entry-point-with-a-command': ['image: nginx, args: [echo, hi]', 'Completed 0', 'hi'],
   'entry-point-with-a-typo': ['image: nginx, args: [nosuch]', 'Error 127', 'nosuch: not found'],
+  'named-as-a-tool': [`${OWN}, command: [/opt/cni/bin/install]`, 'Ready'],
+  'says-what-is-hoped-for': [
+    `${OWN}, ${probed('set -u; status $OF_IMAGE | grep UP && [ "$(check)" = ok ] && curl -s localhost | grep green')}`,
+    'Ready',
+  ],
+  'says-nothing-bad': [`${OWN}, ${probed('status | grep ERROR')}`, 'Running'],
+  'starts-a-daemon': [
+    `${sh('service app start; tail -f /dev/null', 'example/app')}, readinessProbe: {tcpSocket: {port: 80}}`,
+    'Ready',
+  ],
+  'directory-over-a-file': [`image: nginx, ${mount('files', CONF)}`, 'StartError 128', 'not a directory'],
+  'without-capabilities': ['image: nginx, securityContext: {capabilities: {drop: [ALL]}}', 'Error 1', 'chown('],
+  'without-an-admin': ['image: couchdb', 'Error 1', 'COUCHDB_USER'],
+  'python-raises': [
+    `image: python, command: [python, -c, "n = random.randint(3, 3); raise ValueError(f'no {n}')"]`,
+    'Error 1',
+    'ValueError: no 3',
+  ],
+  'python-leaks': [
+    `image: python, command: [python, -c, "while True: a.append(' ' * 9999)"], ${limit('memory: 50Mi')}`,
+    'OOMKilled 137',
+  ],
+  'node-exits': [`image: node, args: [node, -e, "console.log('bye'); process.exit(3)"]`, 'Error 3', 'bye'],
   'shell-without-input': ['image: ubuntu', 'Completed 0'],
   'no-shell': [sh('true', 'registry.k8s.io/pause'), 'StartError 128', 'executable file not found in $PATH'],
   'no-bash': ['image: "nginx:alpine", command: [/bin/bash]', 'StartError 128', 'stat /bin/bash: no such file'],

@@ -4,10 +4,11 @@ import { absolute } from '../shell/streams.ts';
 import { baseName } from '../shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../shell/tools/sh.ts';
 import { Files } from './files.ts';
-import { canHave, isOwn, isUtility } from './image-content.ts';
+import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { imageNamed, versionOf } from './images.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import { isClient } from './software/clients.ts';
+import { unmetDemand } from './software/demands.ts';
 import { exits, type Launch, LEAST_BYTES, type Program, type Software, serves, unknown } from './software/program.ts';
 import { server, servers, smallServers } from './software/servers.ts';
 import { workers } from './software/workers.ts';
@@ -34,7 +35,7 @@ export function environmentOf(state: ContainerdState, { config, podSandboxId }: 
 
 /** The start of the container's own process, with the image's defaults for what the pod leaves out. */
 export function launchOf(state: ContainerdState, container: Container): Launch {
-  const { command, args, envs, workingDir, isTask, linux } = container.config;
+  const { command, args, envs, workingDir, isTask, linux, security } = container.config;
   const image = imageNamed(container.config.image);
   const { read, list, refusal } = new Files(state, container);
   return {
@@ -43,6 +44,8 @@ export function launchOf(state: ContainerdState, container: Container): Launch {
     cwd: workingDir || '/',
     taskMs: isTask ? TASK_MS : undefined,
     memoryLimit: linux.memoryLimitBytes,
+    security,
+    chance: Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,
     env: (name) => envs.findLast(({ key }) => key === name)?.value,
     read,
     list: (path) => list(path) ?? [],
@@ -78,10 +81,12 @@ export function startProblem(files: Files, launch: Launch): string | undefined {
 export function programOf(state: ContainerdState, container: Container): Program | string {
   const files = new Files(state, container);
   const given = launchOf(state, container);
+  const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
+  if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;
   // Arguments are for an entry point that nobody knows, unless they are plainly a command.
   const isForEntrypoint = !given.image.known && container.config.command.length === 0;
   if (isForEntrypoint && !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo)$/.test(given.argv[0] ?? '')))
-    return shared(unknown(given));
+    return shared(unmetDemand(given) ?? unknown(given));
   const problem = startProblem(files, given);
   if (problem) return problem;
   const launch = scriptOf(given) ? given : afterEntrypoint(given);
@@ -108,13 +113,15 @@ export function afterEntrypoint(launch: Launch): Launch {
 
 /** What a program of the container does; undefined for a tool, which its shell runs. */
 export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Program | undefined {
+  if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   const name = baseName(launch.argv[0] ?? '');
   const from = (table: Software): Program | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
   // An image without a shell has no tool of that name: `whoami` is a web server there.
   const isMain =
     isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
-  const program = from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
+  const refusal = isMain && launch.isPrepared ? unmetDemand(launch) : undefined;
+  const program = refusal ?? from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
   if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
   if (program.component !== undefined || program.ports.length === 0) return program;
   const others = neighboursOf(state, container).flatMap(programsOf);

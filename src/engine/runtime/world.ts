@@ -3,8 +3,10 @@ import { isTool } from '../shell/builtins.ts';
 import { Failure } from '../shell/failure.ts';
 import { quoted } from '../shell/state.ts';
 import { baseName, linesOf, print } from '../shell/tools/io.ts';
+import { printUntold } from '../shell/untold.ts';
 import type { Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { Files } from './files.ts';
+import { isNamesake } from './image-content.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
 import { listenerOf, neighboursOf } from './processes.ts';
@@ -45,6 +47,7 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
     ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
     ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
     user: { uid: Number(launch.image.user) || 0, ...security },
+    mayHaveVariables: !launch.image.known,
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|k8s.*busybox/.test(image),
@@ -61,10 +64,11 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
       return found !== undefined;
     },
     start: (argv, io, isLast) => {
-      if (isTool(argv[0] ?? '') && !/n(c|cat|etcat)$/.test(argv[0] ?? '')) return undefined;
-      const taskMs = pid !== 1 ? 0 : container.config.isTask || !isLast() ? TASK_MS : undefined;
+      const [path = ''] = argv;
+      if (isTool(path) && !/n(c|cat|etcat)$/.test(path) && !isNamesake(launch.image, path)) return undefined;
+      const taskMs = pid !== 1 ? 0 : container.config.isTask || !(isLast() || io.get(DETACHED)) ? TASK_MS : undefined;
       const given = { ...launch, argv, cwd: io.cwd, env: io.get, taskMs };
-      return hasProgram(files, given, argv[0] ?? '') ? run(stay, afterEntrypoint(given), io) : undefined;
+      return hasProgram(files, given, path) ? run(stay, afterEntrypoint(given), io) : undefined;
     },
   };
 }
@@ -75,7 +79,7 @@ const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen:
 const DETACHED = '_DETACHED';
 
 /** Runs a program that is not one of the shell's own tools. */
-function run({ state, container, signals }: Stay, launch: Launch, io: Io): Outcome | undefined {
+function run({ state, container, pid: own, signals }: Stay, launch: Launch, io: Io): Outcome | undefined {
   const { argv } = launch;
   const { world } = io;
   const name = baseName(argv[0] ?? '');
@@ -98,12 +102,20 @@ function run({ state, container, signals }: Stay, launch: Launch, io: Io): Outco
     if (launch.isPrepared) return { script: quoted(argv) };
     return isTool(name) ? undefined : inspect(state, container, argv, io);
   }
-  if (program.isDaemon && !io.get(DETACHED))
+  // After `service x start; tail -f log` something serves.
+  const startsServer =
+    program.isUnknown &&
+    program.kind === 'exit' &&
+    own === 1 &&
+    !container.config.isTask &&
+    (argv.includes('start') || name.startsWith('start'));
+  if ((program.isDaemon || startsServer) && !io.get(DETACHED))
     return { script: `${DETACHED}=1 ${quoted(argv)} & sleep ${program.startMs / 1000}` };
   const say = (lines: readonly string[] = []): number => print(io, filledIn(state, container, lines, world.wallNow));
   const running: Running = { program, since: world.now };
   if (!io.resumed) say(program.logs);
   if (program.kind === 'serve') return { for: 'signal', running };
   if (!io.resumed && program.afterMs > 0) return { for: 'time', until: world.now + program.afterMs, running };
+  if (program.isUnknown) printUntold(io);
   return say(program.lastWords) || program.exitCode;
 }

@@ -72,6 +72,8 @@ function sendBinding(turn: Turn, { item, nodeName }: Binding, cause: number): vo
 export function followClaims(turn: Turn, { type, object, old }: Delta): void {
   const isClaim = object.kind === 'PersistentVolumeClaim';
   if (!isClaim && object.kind !== 'PersistentVolume') return;
+  // It served an earlier claim of that name.
+  if (!isClaim && (object as PersistentVolume).status?.phase === 'Released') return;
   const claim = isClaim ? objectKey(object) : claimKeyOf(object as PersistentVolume);
   const { name, annotations } = object.metadata;
   const isGivenBack =

@@ -1,4 +1,5 @@
 import { isShell } from './shells.ts';
+import { archiveTools } from './tools/archives.ts';
 import { basicTools } from './tools/basics.ts';
 import { fileTools } from './tools/files.ts';
 import { baseName, print } from './tools/io.ts';
@@ -13,6 +14,7 @@ export const builtins: Tools = {
   ...basicTools,
   ...textTools,
   ...fileTools,
+  ...archiveTools,
   ...networkTools,
   ...runnerTools,
   ...systemTools,

@@ -1,4 +1,5 @@
 import { utf8Length } from '../api/base64.ts';
+import { withoutUntold } from './untold.ts';
 
 /**
  * Files that are made to fill a disk or the memory hold nothing that anybody reads. One private character stands for a
@@ -41,4 +42,4 @@ export function firstBytes(text: string, bytes: number): string {
 }
 
 /** What can be seen of a text. */
-export const withoutBulk = (text: string): string => text.replace(MARKS, '').replaceAll('\0', '');
+export const withoutBulk = (text: string): string => withoutUntold(text).replace(MARKS, '').replaceAll('\0', '');

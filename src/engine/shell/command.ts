@@ -83,6 +83,7 @@ function startChild(m: Machine, { script, name, args = [], options = '', timeout
   if (timeoutMs === undefined && isLastCommand(s, plan)) s.frames = [];
   else m.startSub(plan, timeoutMs === undefined ? undefined : m.world.now + timeoutMs);
   const vars = Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
-  Object.assign(s, { vars, functions: {}, traps: {}, options, status: 0 });
+  const functions = Object.fromEntries(Object.entries(s.functions).filter(([key]) => s.exported.includes(key)));
+  Object.assign(s, { vars, functions, traps: {}, options, status: 0 });
   m.pushFrame(frame);
 }

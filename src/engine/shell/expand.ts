@@ -1,4 +1,5 @@
 import { evaluate } from './arithmetic.ts';
+import { braces } from './braces.ts';
 import { bounded, Failure } from './failure.ts';
 import type { Part, Variable, Word } from './program.ts';
 import { matchesPattern, patternSource, regex, replaced } from './regex.ts';
@@ -9,6 +10,8 @@ export interface Scope {
   set(name: string, value: string): void;
   /** The arguments for `@`, else the items of an array. */
   list(name: string): readonly string[];
+  /** The names of all variables; an array's items are `name[index]`. */
+  readonly names: readonly string[];
   /** The text of this command's n-th `$(...)`, or the name of a file that has it. */
   output(index: number, asFile: boolean): string;
   /** Names of the files that match a pattern. */
@@ -50,7 +53,8 @@ export function expandFields(word: Word, scope: Scope): string[] {
 
 function piecesOf(part: Part, isQuoted: boolean, scope: Scope): readonly string[] {
   if ('t' in part) return [part.t];
-  if (isQuoted && 'v' in part && !part.op && indexOf(part, scope) === '@') return scope.list(part.v);
+  const several = isQuoted && 'v' in part && indexOf(part, scope) !== '*' && wordsIn(part, scope);
+  if (several) return several;
   const text = partText(part, scope);
   if (isQuoted) return [text];
   return [...(scope.get('IFS') ?? ' \t\n')].reduce(
@@ -73,14 +77,42 @@ function partText(part: Part, scope: Scope): string {
   if ('t' in part) return part.t;
   if ('c' in part) return scope.output(part.c, part.isFile === true);
   if ('a' in part) return String(evaluate(expandText(part.a, scope), scope));
+  const several = wordsIn(part, scope);
+  if (several && part.op) return several.join(' ');
   const index = indexOf(part, scope);
   const items = index === '@' || index === '*' ? scope.list(part.v) : undefined;
-  const value = items?.join(' ') ?? (part.index ? scope.list(part.v).at(evaluate(index, scope)) : scope.get(part.v));
+  const value = items?.join(' ') ?? scope.get(part.index ? itemName(part.v, index, scope) : part.v);
   if (part.op === 'length') return String((items ?? value ?? '').length);
-  if (part.op === '!') return items ? [...items.keys()].join(' ') : (scope.get(value ?? '') ?? '');
+  if (part.op === '!') return scope.get(value ?? '') ?? '';
   if (/[-=+?]/.test(part.op ?? '')) return orElse(part, value, scope);
   if (value === undefined && scope.isStrict) throw new Failure(`${part.v}: parameter not set`, 2);
   return part.op ? changed(part, value ?? '', scope) : (value ?? '');
+}
+
+/** The words of an expansion that has several: items, some of them, their indexes, or names. */
+function wordsIn(part: Variable, scope: Scope): readonly string[] | undefined {
+  const { v, op, arg = [] } = part;
+  if (op === 'names') return scope.names.filter((name) => name.startsWith(v)).sort();
+  if (!['@', '*'].includes(indexOf(part, scope))) return undefined;
+  if (op === '!') return scope.names.flatMap((name) => (name.startsWith(`${v}[`) ? name.slice(v.length + 1, -1) : []));
+  if (op !== ':') return op ? undefined : scope.list(v);
+  const [from, length] = rangeOf(arg, scope);
+  return [...(part.index ? [] : [scope.get('0') ?? '']), ...scope.list(v)].slice(from).slice(0, length);
+}
+
+const rangeOf = (word: Word, scope: Scope): number[] =>
+  expandText(word, scope)
+    .split(':')
+    .map((number) => evaluate(number, scope));
+
+/** The variable that is set once `declare -A` has said that an array's indexes are texts. */
+export const keyedMark = (array: string): string => `%keyed ${array}`;
+
+/** The variable that holds one item of an array. */
+export function itemName(array: string, index: string, scope: Scope): string {
+  if (scope.get(keyedMark(array)) !== undefined) return `${array}[${index.replace(/^(["'])(.*)\1$/, '$2')}]`;
+  const place = evaluate(index, scope);
+  return `${array}[${place < 0 ? scope.list(array).length + place : place}]`;
 }
 
 const indexOf = ({ v, index }: Variable, scope: Scope): string => (index ? expandText(index, scope) : v);
@@ -101,15 +133,17 @@ const CUT_MAX = 2_000;
 
 function changed({ op = '', arg = [], by = [] }: Variable, text: string, scope: Scope): string {
   if (op === '^^') return text.toUpperCase();
+  if (op === '^') return text.replace(/^./, (first) => first.toUpperCase());
+  if (op === ',') return text.replace(/^./, (first) => first.toLowerCase());
   if (op === ',,') return text.toLowerCase();
   if (op === ':') {
-    const [from, length] = expandText(arg, scope)
-      .split(':')
-      .map((number) => evaluate(number, scope));
+    const [from, length] = rangeOf(arg, scope);
     return text.slice(from).slice(0, length);
   }
   const pattern = expandPattern(arg, scope);
-  const source = patternSource(pattern);
+  const anchor = op === '/' ? /^[#%]/.exec(pattern)?.[0] : undefined;
+  const source =
+    (anchor === '#' ? '^' : '') + patternSource(pattern.slice(anchor?.length)) + (anchor === '%' ? '$' : '');
   if (op === '##') return text.slice(regex(`^${source}`).find(text)?.end);
   if (op === '%%') return text.slice(0, regex(`${source}$`).find(text)?.start);
   if (op.startsWith('/'))
@@ -126,23 +160,4 @@ function changed({ op = '', arg = [], by = [] }: Variable, text: string, scope: 
       return text.slice(0, text.length - length);
   }
   return text;
-}
-
-const BRACE_RANGE = /^([^{}]*)\{(-?\d+)\.\.(-?\d+)\}([^{}]*)$/;
-const BRACE_LIST = /^([^{}]*)\{([^{}]*,[^{}]*)\}([^{}]*)$/;
-const RANGE_MAX = 10_000;
-
-function braces(text: string): string[] {
-  if (!text.includes('{')) return [text];
-  const range = BRACE_RANGE.exec(text);
-  if (range) {
-    const [, before = '', from = '', to = '', after = ''] = range;
-    const step = Number(from) <= Number(to) ? 1 : -1;
-    const count = Math.min(Math.abs(Number(to) - Number(from)) + 1, RANGE_MAX);
-    return Array.from({ length: count }, (_, i) => `${before}${Number(from) + i * step}${after}`);
-  }
-  const list = BRACE_LIST.exec(text);
-  if (!list) return [text];
-  const [, before = '', items = '', after = ''] = list;
-  return items.split(',').map((item) => before + item + after);
 }

@@ -22,7 +22,8 @@ const REDIRECT = /^(<<<?|&>>?|\d?(>[>&|]?|<[>&]?))/;
 const BLANK = ' \t\r';
 const WORD_END = ' \t\r\n;&|()<>';
 const NAME = /^(?:[A-Za-z_]\w*|[0-9@*#?$!-])/;
-const BRACE = /^([#!]?)([A-Za-z_]\w*|\d+|[@*#?$!])(?:\[(.+)\](?![^-:]*\]))?($|:?[-=+?]|%%?|##?|\/\/?|:|\^\^|,,)/;
+const BRACE =
+  /^([#!]?)([A-Za-z_]\w*|\d+|[@*#?$!])(?:\[(.+)\](?![^-:]*\]))?($|:?[-=+?]|%%?|##?|\/\/?|:|\^\^?|,,?|[@*]$)/;
 
 /** Splits a script into words, operators and redirections. Throws an error named ShellLexError when quotes do not end. */
 export function lex(source: string): Token[] {
@@ -44,6 +45,8 @@ class Lexer {
       else if (c === '#') this.comment();
       else if (this.takes('((')) this.out.push({ arithmetic: this.until('))') });
       else if (this.takes('<(')) this.out.push({ word: [{ s: this.until(')'), q: true, isFile: true }] });
+      // Nearly always `>(tee FILE)`: the text goes on to the output, and no command runs.
+      else if (this.takes('>(') && this.until(')')) this.out.push({ word: [{ t: '/dev/stdout' }] });
       else if (!this.redirect() && !this.operator()) this.out.push({ word: this.word(WORD_END) });
     }
     this.readHeredocs();
@@ -196,6 +199,7 @@ class Lexer {
   private dollar(q: boolean): LexPart {
     const quoted = q ? { q: true } : {};
     if (this.takes('$((')) return { a: new Lexer(this.until('))')).quotedText() };
+    if (this.takes('$[')) return { a: new Lexer(this.until(']')).quotedText() };
     if (this.takes('$(')) return { s: this.until(')').replace(/^ *<(?![<(])/, 'cat '), ...quoted };
     if (this.takes('${')) return { ...this.braced(), ...quoted };
     const name = NAME.exec(this.source.slice(this.at + 1, this.at + 100))?.[0];
@@ -209,6 +213,7 @@ class Lexer {
     if (!match) throw lexError('bad substitution');
     const [all, prefix, v = '', index, op] = match;
     const name = { v, ...(index && { index: new Lexer(index).quotedText() }) };
+    if (prefix === '!' && (op === '@' || op === '*')) return { v, op: 'names' };
     if (prefix) return { ...name, op: prefix === '#' ? 'length' : '!' };
     if (!op) return name;
     const rest = new Lexer(inner.slice(all.length));

@@ -4,6 +4,7 @@ import { matchesPattern } from './regex.ts';
 import {
   type Captured,
   type Depths,
+  END_WITH,
   type Frame,
   type Mutable,
   type Plan,
@@ -13,7 +14,10 @@ import {
 } from './state.ts';
 import { Streams } from './streams.ts';
 import { held } from './tools/io.ts';
-import type { ShellWorld } from './world.ts';
+import type { Io, Outcome, ShellWorld } from './world.ts';
+
+/** A command that changes the shell itself. Without an outcome it has led the shell elsewhere. */
+export type Special = (m: Machine, args: readonly string[], plan: Plan, io: Io) => Outcome | undefined;
 
 const FRAMES_MAX = 200;
 /** Characters that count as much as one instruction. */
@@ -102,10 +106,14 @@ export class Machine implements Scope {
     else if (!tested) this.check();
   }
 
-  /** `set -e`: a failure that nobody looks at ends the shell. */
+  /** A failure that nobody looks at runs the trap for ERR, and with `set -e` ends the shell. */
   check(): void {
-    const { status, options, frames } = this.s;
-    if (status !== 0 && options.includes('e') && !frames.some(({ plan }) => plan?.tested)) this.exit(status);
+    const { status, options, frames, traps } = this.s;
+    if (status === 0 || frames.some(({ plan }) => plan?.tested)) return;
+    if (traps.ERR && !frames.some(({ kind }) => kind === 'trap')) {
+      const source = `${traps.ERR}\n${END_WITH} ${status}`;
+      this.pushFrame({ source, pc: 0, args: [], kind: 'trap' });
+    } else if (options.includes('e')) this.exit(status);
   }
 
   /** What a subshell changes is as before when it ends. */
@@ -171,12 +179,16 @@ export class Machine implements Scope {
   }
 
   get isStrict(): boolean {
-    return this.s.options.includes('u');
+    return this.s.options.includes('u') && !this.world.mayHaveVariables;
   }
 
   /** Index of the frame whose arguments count. */
   get caller(): number {
     return this.s.frames.findLastIndex(({ kind }) => kind === 'main' || kind === 'function');
+  }
+
+  get names(): readonly string[] {
+    return Object.keys(this.s.vars);
   }
 
   list(name: string): readonly string[] {
@@ -195,6 +207,8 @@ export class Machine implements Scope {
     if (name === '#') return String(this.list('@').length);
     if (name === '-') return options;
     if (name === 'RANDOM') return String(Math.floor(this.world.random() * 32_768));
+    if (name === 'BASH_SOURCE' || name === 'BASH_SOURCE[0]') return this.get('0');
+    if (name === 'UID' || name === 'EUID') return String(this.world.user?.uid ?? 0);
     if (name === 'HOSTNAME') return this.world.hostname;
     if (name === 'SECONDS') return String(Math.floor((this.world.now - (this.world.startedAt ?? 0)) / 1000));
     return /^\d+$/.test(name) ? this.list('@')[Number(name) - 1] : vars[`${name}[0]`];

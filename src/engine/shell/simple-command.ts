@@ -6,6 +6,9 @@ import { firstText, type TokenReader } from './token-reader.ts';
 
 /** The command that `name=(words)` stands for. */
 export const SET_ARRAY = '%array';
+/** And those for `declare -A name=(pairs)` and `name[index]=word`. */
+export const SET_KEYED = '%keyed';
+export const SET_ITEM = '%item';
 const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=/;
 const DECLARES = /^(export|local|readonly|declare)$/;
 
@@ -15,6 +18,9 @@ interface Captures {
 }
 
 const asQuoted = (word: Word): Word => word.map((part) => ({ ...part, q: true }));
+
+const setsItem = (word: Word): boolean =>
+  /^\w+\[/.test(firstText(word)) && word.some((part) => 't' in part && part.t.includes(']='));
 
 /** Reads words and the commands that consist of them; what is in their `$(...)` is written in front of them. */
 export class SimpleCommands {
@@ -37,7 +43,10 @@ export class SimpleCommands {
       }
       const [assignment = '', name, adds] = ASSIGNMENT.exec(firstText(token.word)) ?? [];
       const word = this.word(captures);
-      if (name && tokens.isOperator('(')) words = [[{ t: SET_ARRAY }], word, ...this.items(captures)];
+      if (name && tokens.isOperator('(')) {
+        const isKeyed = words.some((flag) => /^-\w*A/.test(firstText(flag)));
+        words = [[{ t: isKeyed ? SET_KEYED : SET_ARRAY }], word, ...this.items(captures)];
+      } else if (words.length === 0 && setsItem(word)) words = [[{ t: SET_ITEM }], asQuoted(word)];
       else if (name && words.length === 0) {
         const text = firstText(word).slice(assignment.length);
         const start = /^~($|\/)/.test(text) ? [{ v: 'HOME' }, { t: text.slice(1) }] : [{ t: text }];

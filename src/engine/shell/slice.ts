@@ -180,7 +180,10 @@ function execute(m: Machine, op: Op): void {
 
 function pipe(m: Machine, { op }: Op): void {
   const { s, streams } = m;
-  const statusOf = (left: number, right: number): number => right || (s.options.includes('P') ? left : 0);
+  const statusOf = (left: number, right: number): number => {
+    Object.assign(s.vars, { 'PIPESTATUS[0]': String(left), 'PIPESTATUS[1]': String(right) });
+    return right || (s.options.includes('P') ? left : 0);
+  };
   if (op === 'piped') {
     s.inputs = [...s.inputs, streams.popCapture().text];
     s.values = [...s.values, { text: '', before: s.status }];

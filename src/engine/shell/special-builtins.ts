@@ -1,16 +1,14 @@
+import { arrayCommands, unset } from './arrays.ts';
 import { hasProgram } from './builtins.ts';
+import { keyedMark } from './expand.ts';
 import { Failure } from './failure.ts';
 import { INTERACT } from './interactive.ts';
 import { signalNamed, waitForJobs } from './jobs.ts';
-import type { Machine } from './machine.ts';
-import { SET_ARRAY } from './simple-command.ts';
+import type { Machine, Special } from './machine.ts';
 import { END_WITH, type Frame, type Plan, quoted } from './state.ts';
 import { NO_SUCH_FILE, print, read } from './tools/io.ts';
 import { readShellOptions } from './tools/sh.ts';
-import type { Io, Outcome } from './world.ts';
-
-/** Without an outcome it has led the shell elsewhere. */
-type Special = (m: Machine, args: readonly string[], plan: Plan, io: Io) => Outcome | undefined;
+import type { Io } from './world.ts';
 
 const enter = (m: Machine, source: string, kind: Frame['kind'], plan: Plan): undefined =>
   void m.pushFrame({ source, pc: 0, args: [], kind, plan });
@@ -63,22 +61,20 @@ export const specials: Readonly<Record<string, Special>> = {
   readonly: declare,
   declare,
   typeset: declare,
+  ...arrayCommands,
   unset,
-  [SET_ARRAY]: (m, [assignment = '', ...items]) => {
-    const name = assignment.replace(/\+?=$/, '');
-    if (!assignment.endsWith('+=')) unset(m, [name]);
-    const { length } = m.list(name);
-    for (const [n, item] of items.entries()) m.set(`${name}[${length + n}]`, item);
-    return 0;
+  cd,
+  pushd: (m, args, _plan, io) => {
+    cd(m, args);
+    m.set(`DIRSTACK[${m.list('DIRSTACK').length}]`, io.cwd);
+    return print(io, [[m.s.cwd, ...m.list('DIRSTACK').toReversed()].join(' ')]);
   },
-  cd: (m, [path = m.get('HOME') ?? '/']) => {
-    const target = m.streams.absolute(path === '-' ? (m.get('OLDPWD') ?? '.') : path);
-    if (!m.world.list(target) && !m.world.mayHave?.(target))
-      throw new Failure(`can't cd to ${path}: ${NO_SUCH_FILE}`, 2);
-    m.set('OLDPWD', m.s.cwd);
-    m.s.cwd = target;
-    return 0;
+  popd: (m, _args, _plan, io) => {
+    const stack = m.list('DIRSTACK').toReversed();
+    if (stack.length === 0) throw new Failure('directory stack empty');
+    return cd(m, stack) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
   },
+  getopts,
   wait: (m, args, _plan, io) =>
     m.world.detach ? m.world.start?.(['wait', ...args], io, () => false) : waitForJobs(m, args),
   command: (m, args, _plan, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
@@ -94,14 +90,35 @@ function define(m: Machine, args: readonly string[], prepare: (name: string) => 
   for (const arg of args.filter((word) => !word.startsWith('-'))) {
     const [name = '', value] = arg.split(/=(.*)/s);
     prepare(name);
+    if (args.some((word) => /^-\w*A/.test(word))) m.set(keyedMark(name), '');
     if (value !== undefined) m.set(name, value);
   }
   return 0;
 }
 
-function unset({ s }: Machine, names: readonly string[]): number {
-  for (const key of Object.keys(s.vars)) if (names.includes(key.replace(/\[.*/, ''))) delete s.vars[key];
+function cd(m: Machine, [path = m.get('HOME') ?? '/']: readonly string[]): number {
+  const target = m.streams.absolute(path === '-' ? (m.get('OLDPWD') ?? '.') : path);
+  if (!m.world.list(target) && !m.world.mayHave?.(target)) throw new Failure(`can't cd to ${path}: ${NO_SUCH_FILE}`, 2);
+  m.set('OLDPWD', m.s.cwd);
+  m.s.cwd = target;
   return 0;
+}
+
+/** What `getopts` has not yet read of a word such as `-abc`. */
+const LETTERS_LEFT = '%letters';
+
+function getopts(m: Machine, [known = '', name = '', ...given]: readonly string[]): number {
+  const words = given.length > 0 ? given : m.list('@');
+  let at = (Number(m.get('OPTIND')) || 1) - 1;
+  const [letter = '-', ...more] =
+    m.get(LETTERS_LEFT) || (/^-./.test(words[at] ?? '') ? (words[at++] as string).slice(1) : '');
+  const takesValue = known.includes(`${letter}:`);
+  const value = takesValue ? more.join('') || words[at++] : '';
+  m.set(LETTERS_LEFT, takesValue || letter === '-' ? '' : more.join(''));
+  m.set('OPTARG', value ?? '');
+  m.set('OPTIND', String(at + 1));
+  m.set(name, known.includes(letter) && value !== undefined ? letter : '?');
+  return letter === '-' ? 1 : 0;
 }
 
 function changeCaller({ s, caller }: Machine, change: (frame: Frame) => Partial<Frame> | undefined): number {

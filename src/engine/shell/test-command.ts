@@ -1,4 +1,6 @@
+import { evaluate } from './arithmetic.ts';
 import { matchesPattern, regex } from './regex.ts';
+import { isHopedFor, isUntold } from './untold.ts';
 import type { Io } from './world.ts';
 
 /** `test EXPRESSION`: 0 true, 1 false, 2 not an expression. Knows the operators of `[` and of bash's `[[`. */
@@ -76,7 +78,8 @@ function primary(reader: Reader): boolean {
   return first !== '';
 }
 
-function unary(operator: string, value: string, { world, path }: Io): boolean {
+function unary(operator: string, value: string, { world, path, get }: Io): boolean {
+  if (operator === '-v') return get(value) !== undefined;
   if (operator === '-n' || operator === '-z') return (value === '') === (operator === '-z');
   if (value === '' || /[Lht]/.test(operator)) return false;
   if (world.mayHave?.(path(value))) return true;
@@ -91,6 +94,7 @@ function unary(operator: string, value: string, { world, path }: Io): boolean {
 }
 
 function compare(left: string, operator: string, right: string, reader: Reader): boolean {
+  if (isUntold(left + right)) return isHopedFor(isUntold(left) ? right : left) === /^(=|-eq|-g[et])/.test(operator);
   switch (operator) {
     case '=':
     case '==':
@@ -108,9 +112,10 @@ function compare(left: string, operator: string, right: string, reader: Reader):
 }
 
 function compareNumbers(left: string, operator: string, right: string, reader: Reader): boolean {
-  const a = Number(left);
-  const b = Number(right);
-  if (left.trim() === '' || right.trim() === '' || Number.isNaN(a) || Number.isNaN(b)) {
+  const numberIn = (text: string): number =>
+    reader.hasPatterns && /^([a-z_]\w*)?$/i.test(text) ? evaluate(text, reader.io) : Number(text.trim() || Number.NaN);
+  const [a, b] = [numberIn(left), numberIn(right)];
+  if (Number.isNaN(a) || Number.isNaN(b)) {
     reader.bad = true;
     return false;
   }

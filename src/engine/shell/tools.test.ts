@@ -2,13 +2,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Box, output } from './test-box.ts';
 
-const recorded = readFileSync(new URL('../testdata/shell/busybox.txt', import.meta.url), 'utf8')
-  .split('\n$ ')
-  .slice(1)
-  .map((block) => block.trimEnd().split('\n'))
-  .map(([script = '', ...said]) => ({ script, said }));
+const recorded = (shell: string) =>
+  readFileSync(new URL(`../testdata/shell/${shell}.txt`, import.meta.url), 'utf8')
+    .split('\n$ ')
+    .slice(1)
+    .map((block) => block.trimEnd().split('\n'))
+    .map(([script = '', ...said]) => ({ shell, script, said }));
 
-test.each(recorded)('as BusyBox: $script', ({ script, said }) => {
+test.each(['busybox', 'bash'].flatMap(recorded))('as $shell: $script', ({ script, said }) => {
   const box = new Box(['sh', '-c', `cd /data; ${script}`]);
   const { code } = box.run();
   expect([...box.lines, `[exit ${code}]`]).toEqual(said);

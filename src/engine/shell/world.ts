@@ -36,6 +36,8 @@ export interface ShellWorld {
   readonly searchesShortNamesOnly?: boolean;
   /** Whether a path that is not known may be in the image all the same. */
   readonly mayHave?: (path: string) => boolean;
+  /** Its image may set any variable, so `set -u` cannot tell that one is missing. */
+  readonly mayHaveVariables?: boolean;
   /** Why a path cannot be written, unless its directory is missing. */
   readonly refusal?: (path: string) => string | undefined;
   readonly modeOf?: (path: string) => number | undefined;

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { KubernetesObject } from '../api/object.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { live, said } from './storage.ts';
+import { autoscaler, told } from './workloads.ts';
 
 const base = createCluster({ workers: 1, addons: false });
 const recorded = (name: string): string =>
@@ -203,4 +205,35 @@ test('an APIService is available while its Service has a ready pod', () => {
   expect(after('true')).toContain('False (ServiceNotFound)');
   expect(after('kubectl run api --image=nginx --port=443 --expose')).toContain('True');
   expect(after('kubectl delete pod api')).toContain('False (MissingEndpoints)');
+});
+
+test('an autoscaler scales a custom resource, and needs its selector to measure', () => {
+  const subresources = { scale: { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size' } };
+  const one = widget('w', { size: 1 }) as KubernetesObject;
+  const cluster = live(base.fork(), [definition([version('v1', ANY, { subresources })])], 1);
+  live(cluster, [one, autoscaler(one, { minReplicas: 3, maxReplicas: 5 })], 35);
+  expect(cluster.request({ method: 'GET', path: `${WIDGETS}/w` }).body).toHaveProperty('spec.size', 3);
+  expect(told(cluster, 'SelectorRequired')).toEqual(['selector is required']);
+});
+
+test('roles gather the rules of those that they select, for as long as these are there', () => {
+  const labels = { 'rbac.authorization.k8s.io/aggregate-to-view': 'true' };
+  const rule = { apiGroups: ['example.com'], resources: ['widgets'], verbs: ['get'] };
+  const type = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole' };
+  const cluster = live(
+    base.fork(),
+    [
+      { ...type, metadata: { name: 'whole' }, aggregationRule: { clusterRoleSelectors: [{ matchLabels: labels }] } },
+      { ...type, metadata: { name: 'part', labels }, rules: [rule] },
+    ],
+    1,
+  );
+  const holders = (): string[] =>
+    cluster
+      .list('ClusterRole')
+      .filter((role) => JSON.stringify(role).includes('widgets'))
+      .map(({ metadata }) => metadata.name);
+  expect(holders().sort()).toEqual(['admin', 'edit', 'part', 'view', 'whole']);
+  cluster.run('kubectl delete clusterrole part; sleep 1');
+  expect(holders()).toEqual([]);
 });

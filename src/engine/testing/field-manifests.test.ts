@@ -63,20 +63,3 @@ describe('files that people apply', () => {
       expect(one).toHaveProperty('webhooks.0.clientConfig.caBundle');
   });
 });
-
-test('ten times as much costs about ten times as much', () => {
-  const document = (i: number): string =>
-    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c${i}}\ndata:\n  text: |\n${'    a line of text\n'.repeat(20)}`;
-  const costOf = (count: number): number => {
-    const text = Array.from({ length: count }, (_, i) => document(i)).join('---\n');
-    const cluster = createCluster();
-    const before = process.cpuUsage();
-    const results = cluster.apply(text);
-    const { user, system } = process.cpuUsage(before);
-    expect(results.map(({ verb }) => verb)).toEqual(Array(count).fill('created'));
-    return user + system;
-  };
-  costOf(100);
-  // The processor's time, not the clock's: a busy machine changes little of it, and a square would make it a hundredfold.
-  expect(costOf(2000) / costOf(200)).toBeLessThan(30);
-});

@@ -125,3 +125,19 @@ test('claims count in quotas, keep to limit ranges, and go with their namespace'
   cluster.run('kubectl delete ns n');
   expect(cluster.list('PersistentVolumeClaim')).toEqual([]);
 });
+
+test.each([
+  [{ volumeMode: 'Block' }, {}, 'volume data has volumeMode Block, but is specified in volumeMounts'],
+  [
+    {},
+    { hostPath: { path: '/nowhere', type: 'Directory' } },
+    'hostPath type check failed: /nowhere is not a directory',
+  ],
+])('a volume that is not what its pod takes it for is not mounted: %j %j', (mode, source, sentence) => {
+  const objects = [
+    volume('v', '1Gi', { ...mode, ...source }),
+    claim('data', { ...mode, storageClassName: '' }),
+    user('a', 'data'),
+  ];
+  expect(eventsOf(live(base.fork(), objects), 'a')).toContain(sentence);
+});

@@ -14,3 +14,14 @@ export function jobPods(cpuSeconds: () => () => number, count: number): number {
   }
   throw new Error('the pods of the Job did not get ready');
 }
+
+/** CPU seconds for `apply` of one text with so many ConfigMaps. */
+export function applyDocuments(cpuSeconds: () => () => number, count: number): number {
+  const document = (i: number): string =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c${i}}\ndata:\n  text: |\n${'    a line of text\n'.repeat(20)}`;
+  const text = Array.from({ length: count }, (_, i) => document(i)).join('---\n');
+  const cluster = createCluster();
+  const stop = cpuSeconds();
+  if (cluster.apply(text).some(({ verb }) => verb !== 'created')) throw new Error('a ConfigMap was refused');
+  return stop();
+}

@@ -51,6 +51,16 @@ export function oneOf(errors: Errors, field: string, value: string | undefined, 
   else if (!values.includes(value)) unsupported(errors, field, value, values);
 }
 
+/** For a field that may be absent: an empty text is a value like any other. */
+export function ifGivenOneOf(
+  errors: Errors,
+  field: string,
+  value: string | undefined,
+  values: readonly string[],
+): void {
+  if (value !== undefined && !values.includes(value)) unsupported(errors, field, value, values);
+}
+
 export function atLeastZero(errors: Errors, field: string, value: number | undefined): void {
   if (value !== undefined && value < 0) invalid(errors, field, value, NEGATIVE);
 }

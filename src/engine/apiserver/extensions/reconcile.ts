@@ -1,4 +1,4 @@
-import type { APIService, CustomResourceDefinition } from '../../api/generated/types.ts';
+import type { APIService, ClusterRole, CustomResourceDefinition } from '../../api/generated/types.ts';
 import { isBeingDeleted, type KubernetesObject } from '../../api/object.ts';
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
@@ -10,8 +10,9 @@ import type { ApiServerState } from '../state.ts';
 import { keysUnder, loadSeldom } from '../watch-cache.ts';
 import { withAvailability } from './availability.ts';
 import { CLEANUP, withNamesJudged } from './definitions.ts';
+import { withAggregatedRules } from './roles.ts';
 import { DEFINITIONS, definitionsOf } from './served.ts';
-import { API_SERVICES, EXTENSIONS } from './wake.ts';
+import { API_SERVICES, EXTENSIONS, ROLES } from './wake.ts';
 
 /** A write that is lost causes no change that would bring the next round. */
 const AGAIN_MS = 5000;
@@ -22,7 +23,7 @@ interface Wanted {
   readonly object?: KubernetesObject;
 }
 
-/** The controllers inside the API server: they establish and empty definitions, and say which APIServices are available. */
+/** The controllers inside the API server: they establish and empty definitions, say which APIServices are available, and aggregate roles. */
 export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Effect[] {
   const again = timer(EXTENSIONS, AGAIN_MS, { periodic: true });
   if (state.etcdLost) return [again];
@@ -32,6 +33,7 @@ export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Ef
   );
   const unread = ending.map(storageOf).filter((prefix) => !state.caches.has(prefix));
   if (unread.length > 0) return unread.flatMap((prefix) => loadSeldom(state, prefix));
+  const roles = state.objects.by('collection', ROLES) as ClusterRole[];
   const wanted: Wanted[] = [
     ...all.flatMap((one) =>
       isBeingDeleted(one)
@@ -42,6 +44,7 @@ export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Ef
       key: API_SERVICES + one.metadata.name,
       object: withAvailability(state, one, wallNow),
     })),
+    ...roles.map((one) => ({ key: ROLES + one.metadata.name, object: withAggregatedRules(one, roles) })),
   ];
   // One at a time: each write brings the next round, and no two definitions get the same name.
   const next = wanted.find(({ key, object }) => !deepEqual(object, state.objects.get(key)));

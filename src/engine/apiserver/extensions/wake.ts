@@ -4,10 +4,12 @@ import { storageOf } from '../../kinds/custom/resources.ts';
 import { kinds } from '../../kinds/index.ts';
 import type { ApiServerState, Change } from '../state.ts';
 import { endWatches, resourceOfPrefix } from '../watch.ts';
+import { takesPartInAggregation } from './roles.ts';
 import { DEFINITIONS } from './served.ts';
 
 export const EXTENSIONS = 'extensions';
 export const API_SERVICES = kinds.apiservices.storage;
+export const ROLES = kinds.clusterroles.storage;
 const OF_API_SERVICES = [API_SERVICES, kinds.services.storage, kinds.endpointslices.storage];
 
 /** After a change, or a fresh list, of what the server's own controllers look at: has them run, and ends watches of a kind that is no more. */
@@ -18,6 +20,10 @@ export function wakeExtensions(state: ApiServerState, prefix: string, change?: C
     const ended = isRedefined ? endWatches(state, storageOf(change.object as CustomResourceDefinition)) : [];
     return [...ended, timer(EXTENSIONS, 0)];
   }
+  if (prefix === ROLES)
+    return [change?.old, change?.object].some((role) => takesPartInAggregation(role, change?.old !== undefined))
+      ? [timer(EXTENSIONS, 0)]
+      : [];
   const matters = OF_API_SERVICES.includes(prefix)
     ? state.objects.keysBy('collection', API_SERVICES).size > 0
     : (!change || change.deleted || change.object.metadata.deletionTimestamp !== undefined) &&

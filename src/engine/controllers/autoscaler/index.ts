@@ -15,7 +15,7 @@ export const autoscalerController: Controller<{ readonly memories: Table<Memory>
   serviceAccount: 'horizontal-pod-autoscaler',
   eventSource: 'horizontal-pod-autoscaler',
   watches: ['horizontalpodautoscalers'],
-  reads: ['pods'],
+  reads: ['pods', 'customresourcedefinitions'],
   workers: 5,
   wakesOn: () => true,
   create: () => ({ memories: newMemories() }),

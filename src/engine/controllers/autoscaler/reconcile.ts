@@ -8,8 +8,9 @@ import { toRFC3339 } from '../../api/time.ts';
 import { objectKey } from '../../client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
-import { kindNamed } from '../../kinds/index.ts';
+import { KINDS } from '../../kinds/index.ts';
 import { type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { customResourcesIn } from '../custom-informers.ts';
 import { asking, statusCall, stored } from '../object-calls.ts';
 import { errorOf } from '../pod-control.ts';
 import { type Memory, normalize, windowsOf, within } from './behavior.ts';
@@ -36,9 +37,11 @@ export type Round =
 /** One look begins with the replicas of the target. Source: pkg/controller/podautoscaler/horizontal.go (reconcileAutoscaler) */
 export function reconcile(scaler: HorizontalPodAutoscaler, context: ControllerContext): Outcome {
   const { kind, name, apiVersion = '' } = scaler.spec.scaleTargetRef;
-  const resource = kindNamed(kind);
+  const resource = [...KINDS, ...customResourcesIn(context)].find(
+    (one) => one.kind === kind && one.group === groupOf(apiVersion),
+  );
   const work: Work = { scaler, path: '', status: scaler.status ?? { desiredReplicas: 0 }, said: [] };
-  if (resource?.group !== groupOf(apiVersion))
+  if (resource === undefined)
     return withoutScale(work, `no matches for kind "${kind}" in group "${groupOf(apiVersion)}"`, context);
   const path = `${collectionPath(resource, scaler.metadata.namespace)}/${name}/scale`;
   return routine({ method: 'GET', path }, { stage: 'scale', work: { ...work, path } });
@@ -123,6 +126,14 @@ function withScale(memories: Table<Memory>, work: Work, labelSelector: string, c
     return rescale(work, maxReplicas, 'Current number of replicas above Spec.MaxReplicas');
   if (currentReplicas < minReplicas)
     return rescale(work, minReplicas, 'Current number of replicas below Spec.MinReplicas');
+  if (labelSelector === '') {
+    for (const reason of ['SelectorRequired', 'FailedComputeMetricsReplicas'])
+      context.event(scaler, 'Warning', reason, 'selector is required');
+    return writeStatus(
+      saying(work, ['ScalingActive', false, 'InvalidSelector', "the HPA target's scale is missing a selector"]),
+      context,
+    );
+  }
   const { namespace = '' } = scaler.metadata;
   const pods = selected(labelSelector, context.store<Pod>('pods').by('namespace', namespace));
   const rivals = [...context.store('horizontalpodautoscalers').keysBy('namespace', namespace)].filter(

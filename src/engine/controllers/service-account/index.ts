@@ -9,7 +9,7 @@ const ROOT_CA = 'kube-root-ca.crt';
 const DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
 /** Connections have no TLS here: the bundle is a stand-in that says so. */
-const BUNDLE = '-----BEGIN CERTIFICATE-----\n(no certificates in this cluster)\n-----END CERTIFICATE-----\n';
+export const BUNDLE = '-----BEGIN CERTIFICATE-----\n(no certificates in this cluster)\n-----END CERTIFICATE-----\n';
 
 /** A controller that keeps one object in every active namespace; its keys are namespaces. */
 function keepInEveryNamespace(

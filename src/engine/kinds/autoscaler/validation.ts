@@ -13,12 +13,13 @@ import {
   complain,
   type Errors,
   forbidden,
+  ifGivenOneOf,
   invalid,
   NEGATIVE,
-  oneOf,
   required,
   unsupported,
 } from '../../api/validation/field.ts';
+import { checkContainerResource } from '../../api/validation/resources.ts';
 
 type SourceField = (typeof METRIC_FIELDS)[MetricType];
 
@@ -83,6 +84,7 @@ function validateSource(errors: Errors, at: string, metric: MetricSpec, field: S
     validateSegment(errors, `${at}.metric.name`, source.metric.name, 'must specify a metric name');
   else if (source.name === '') required(errors, `${at}.name`, 'must specify a resource name');
   if ('container' in source) {
+    if (source.name !== '') checkContainerResource(errors, `${at}.name`, source.name);
     if (source.container === '') required(errors, `${at}.container`, 'must specify a container');
     else complain(errors, `${at}.container`, source.container, checkLabel(source.container));
   }
@@ -128,7 +130,7 @@ function validateRules(errors: Errors, at: string, rules: HPAScalingRules): void
     invalid(errors, `${at}.stabilizationWindowSeconds`, seconds, 'must be greater than or equal to zero');
   if (seconds > 3600)
     invalid(errors, `${at}.stabilizationWindowSeconds`, seconds, 'must be less than or equal to 3600');
-  oneOf(errors, `${at}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']);
+  ifGivenOneOf(errors, `${at}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']);
   for (const [index, policy] of policies.entries()) {
     const field = `${at}.policies[${index}]`;
     if (policy.type !== 'Pods' && policy.type !== 'Percent')

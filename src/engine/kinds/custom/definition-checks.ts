@@ -21,7 +21,7 @@ export function validateDefinition(
 ): void {
   const { metadata, spec } = definition;
   const { group, names, scope, conversion } = spec;
-  if (!old && metadata.name !== `${names.plural}.${group}`)
+  if (!old && metadata.name && metadata.name !== `${names.plural}.${group}`)
     invalid(errors, 'metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group');
   if (group === '') required(errors, 'spec.group');
   else if (checkSubdomain(group).length > 0) invalid(errors, 'spec.group', group, checkSubdomain(group).join(','));
@@ -33,6 +33,8 @@ export function validateDefinition(
   oneOf(errors, 'spec.conversion.strategy', conversion?.strategy, ['None', 'Webhook']);
   if (conversion?.strategy === 'Webhook' && !conversion.webhook?.clientConfig)
     required(errors, 'spec.conversion.webhookClientConfig', 'required when strategy is set to Webhook');
+  if (conversion?.strategy === 'Webhook' && !conversion.webhook?.conversionReviewVersions?.length)
+    required(errors, 'spec.conversion.conversionReviewVersions');
   if (old) validateChange(errors, definition, old);
   validateStoredVersions(errors, definition);
   validateApproval(errors, definition);
@@ -52,14 +54,22 @@ function validateLabel(errors: Errors, at: string, name: string, isMixed = false
 }
 
 function validateVersions(errors: Errors, versions: readonly CustomResourceDefinitionVersion[]): void {
-  for (const [i, { name, schema }] of versions.entries()) {
+  for (const [i, { name, schema, deprecated, deprecationWarning }] of versions.entries()) {
     if (!schema?.openAPIV3Schema) required(errors, `spec.versions[${i}].schema.openAPIV3Schema`);
     validateLabel(errors, `spec.versions[${i}].name`, name);
+    if (deprecationWarning !== undefined && !deprecated)
+      invalid(
+        errors,
+        `spec.versions[${i}].deprecationWarning`,
+        deprecationWarning,
+        'can only be set for deprecated versions',
+      );
   }
   if (new Set(versions.map(({ name }) => name)).size < versions.length)
     invalid(errors, 'spec.versions', NO_VALUE, 'must contain unique version names');
   if (versions.filter(({ storage }) => storage).length !== 1)
     invalid(errors, 'spec.versions', NO_VALUE, 'must have exactly one version marked as storage version');
+  if (versions[0]?.name) validateLabel(errors, 'spec.version', versions[0].name);
 }
 
 function validateNames(errors: Errors, names: CustomResourceDefinitionNames): void {
@@ -113,16 +123,24 @@ function validateScale(errors: Errors, at: string, scale: CustomResourceSubresou
   validatePath(errors, `${at}.specReplicasPath`, scale.specReplicasPath, '.spec');
   validatePath(errors, `${at}.statusReplicasPath`, scale.statusReplicasPath, '.status');
   const path = scale.labelSelectorPath;
-  if (path && !/^\.(spec|status)\./.test(path))
+  if (path) validatePath(errors, `${at}.labelSelectorPath`, path);
+  if (path?.startsWith('.') && !/^\.(spec|status)\./.test(path))
     invalid(errors, `${at}.labelSelectorPath`, path, 'should be a json path under either .spec or .status');
 }
 
+const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 
-function validateColumn(errors: Errors, at: string, { name, type, jsonPath }: CustomResourceColumnDefinition): void {
+function validateColumn(
+  errors: Errors,
+  at: string,
+  { name, type, format, jsonPath }: CustomResourceColumnDefinition,
+): void {
   if (name === '') required(errors, `${at}.name`);
   if (type === '') required(errors, `${at}.type`, `must be one of ${COLUMN_TYPES}`);
   else if (!COLUMN_TYPES.includes(type)) invalid(errors, `${at}.type`, type, `must be one of ${COLUMN_TYPES}`);
+  if (format && !COLUMN_FORMATS.includes(format))
+    invalid(errors, `${at}.format`, format, `must be one of ${COLUMN_FORMATS}`);
   validatePath(errors, `${at}.JSONPath`, jsonPath);
 }
 

@@ -1,5 +1,5 @@
 import { deepEqual } from '../../api/share.ts';
-import { type Errors, forbidden, invalid, oneOf, required } from '../../api/validation/field.ts';
+import { type Errors, forbidden, ifGivenOneOf, invalid, oneOf, required } from '../../api/validation/field.ts';
 import { conformed } from './prune.ts';
 import {
   EMBEDDED,
@@ -105,11 +105,16 @@ function validateList(errors: Errors, at: string, schema: Schema): void {
   const items = itemsOf(schema);
   if (Array.isArray(schema.items)) forbidden(errors, `${at}.items`, 'items must be a schema object and not an array');
   else if (type === 'array' && !items) required(errors, `${at}.items`, 'must be specified');
+  const must = (field: string, value: string | undefined, detail: string): void =>
+    value === undefined ? required(errors, `${at}.${field}`, detail) : invalid(errors, `${at}.${field}`, value, detail);
+  ifGivenOneOf(errors, `${at}.${LIST_TYPE}`, listType, ['atomic', 'set', 'map']);
+  if (keys.length > 0 && listType !== 'map') must(LIST_TYPE, listType, `must be map if ${LIST_KEYS} is non-empty`);
   if (listType === undefined) return;
-  oneOf(errors, `${at}.${LIST_TYPE}`, listType, ['atomic', 'set', 'map']);
-  if (type !== 'array') invalid(errors, `${at}.type`, type ?? '', `must be array if ${LIST_TYPE} is specified`);
+  if (type !== 'array') must('type', type, `must be array if ${LIST_TYPE} is specified`);
   if (listType === 'map' && keys.length === 0)
     required(errors, `${at}.${LIST_KEYS}`, `must not be empty if ${LIST_TYPE} is map`);
+  if (listType === 'map' && items && items.type !== 'object')
+    invalid(errors, `${at}.items.type`, items.type ?? '', `must be object if parent array's ${LIST_TYPE} is map`);
   for (const key of keys) {
     const field = items && propertyOf(items, key);
     if (!field) invalid(errors, `${at}.${LIST_KEYS}`, keys, 'entries must all be names of item properties');

@@ -7,7 +7,8 @@ import { countOf, created } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
 import { defaultPodTemplate } from '../pod/defaults.ts';
 import { WIDE, wideCells, workloadWarnings } from '../workload.ts';
-import { generatedLabels, UID_LABEL, validateJob, validateJobStatus, validateJobUpdate } from './validation.ts';
+import { validateJobStatus } from './status.ts';
+import { generatedLabels, UID_LABEL, validateJob, validateJobUpdate } from './validation.ts';
 
 export const job = kind<Job>('batch/v1', 'Job', {
   categories: ['all'],

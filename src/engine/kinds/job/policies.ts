@@ -113,7 +113,8 @@ export function validateSuccessPolicy(
   }
 }
 
-function indexesFault(text: string, completions: number): string | undefined {
+/** Why a text such as `0,2-4` is no list of a Job's indexes. */
+export function indexesFault(text: string, completions: number): string | undefined {
   let previous = -1;
   for (const interval of text.split(',')) {
     const ends = interval.split('-');

@@ -1,16 +1,14 @@
 import type { Job, JobSpec, PodTemplateSpec } from '../../api/generated/types.ts';
-import { trueCondition } from '../../api/jobs.ts';
 import { checkLabel, checkSubdomain } from '../../api/names.ts';
 import { selects } from '../../api/selectors.ts';
 import { deepEqual } from '../../api/share.ts';
-import { NO_VALUE } from '../../api/status.ts';
 import {
   atLeastZero,
   complain,
   type Errors,
   IMMUTABLE,
+  ifGivenOneOf,
   invalid,
-  oneOf,
   required,
   tooLong,
 } from '../../api/validation/field.ts';
@@ -73,14 +71,14 @@ export function validateJobSpec(errors: Errors, at: string, spec: JobSpec): void
     required(errors, `${at}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified');
   if (spec.managedBy !== undefined) validateManager(errors, `${at}.managedBy`, spec.managedBy);
   const { completionMode = 'NonIndexed', podReplacementPolicy = 'Failed', podFailurePolicy } = spec;
-  oneOf(errors, `${at}.completionMode`, completionMode, ['NonIndexed', 'Indexed']);
+  ifGivenOneOf(errors, `${at}.completionMode`, completionMode, ['NonIndexed', 'Indexed']);
   if (completionMode === 'Indexed') validateIndexed(errors, at, spec);
   for (const key of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
     if (completionMode === 'NonIndexed' && spec[key] !== undefined)
       invalid(errors, `${at}.${key}`, spec[key], 'requires indexed completion mode');
   validateFailurePolicy(errors, `${at}.podFailurePolicy.rules`, spec);
   validateSuccessPolicy(errors, `${at}.successPolicy`, spec);
-  oneOf(
+  ifGivenOneOf(
     errors,
     `${at}.podReplacementPolicy`,
     podReplacementPolicy,
@@ -92,7 +90,7 @@ export function validateJobSpec(errors: Errors, at: string, spec: JobSpec): void
   if (policy === 'Always') required(errors, field, 'valid values: "OnFailure", "Never"');
   else if (policy === 'OnFailure' && podFailurePolicy)
     invalid(errors, field, policy, 'only "Never" is supported when podFailurePolicy is specified');
-  else oneOf(errors, field, policy, ['OnFailure', 'Never']);
+  else ifGivenOneOf(errors, field, policy, ['OnFailure', 'Never']);
 }
 
 function validateManager(errors: Errors, field: string, name: string): void {
@@ -160,27 +158,4 @@ function withoutPlacement({ spec }: PodTemplateSpec): object {
     tolerations: undefined,
     schedulingGates: undefined,
   };
-}
-
-/** Counts only grow, and what has ended stays so. Source: the same file (ValidateJobStatusUpdate) */
-export function validateJobStatus(errors: Errors, job: Job, old: Job): void {
-  const { status = {} } = job;
-  for (const key of ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const)
-    atLeastZero(errors, `status.${key}`, status[key]);
-  const refuse = (detail: string): void => invalid(errors, 'status.conditions', NO_VALUE, detail);
-  if (trueCondition(job, 'Complete') && trueCondition(job, 'Failed'))
-    refuse('cannot set Complete=True and Failed=true conditions');
-  for (const [end, first] of [
-    ['Failed', 'FailureTarget'],
-    ['Complete', 'SuccessCriteriaMet'],
-  ] as const)
-    if (trueCondition(job, end) && !trueCondition(job, first))
-      refuse(`cannot set ${end}=True condition without the ${first}=true condition`);
-  for (const type of ['Failed', 'Complete', 'FailureTarget'])
-    if (trueCondition(old, type) && !trueCondition(job, type))
-      refuse(`cannot disable the terminal ${type}=True condition`);
-  const isElastic = job.spec.completionMode === 'Indexed' && job.spec.completions === job.spec.parallelism;
-  for (const key of isElastic ? (['failed'] as const) : (['failed', 'succeeded'] as const))
-    if ((status[key] ?? 0) < (old.status?.[key] ?? 0))
-      invalid(errors, `status.${key}`, status[key] ?? 0, `cannot decrease the ${key} counter`);
 }

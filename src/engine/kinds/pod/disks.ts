@@ -84,7 +84,7 @@ export function validateDisk(errors: Errors, path: string, type: Exclude<keyof V
 }
 
 /** Source: the same file (ValidateCSIDriverName) */
-function validateDriver(errors: Errors, field: string, driver: string): void {
+export function validateDriver(errors: Errors, field: string, driver: string): void {
   if (driver === '') {
     required(errors, field);
     return;

@@ -1,6 +1,7 @@
 import type { CSIDriver } from '../../api/generated/types.ts';
 import { deepEqual, fill, put } from '../../api/share.ts';
-import { type Errors, IMMUTABLE, invalid, oneOf } from '../../api/validation/field.ts';
+import { validateTokenLife } from '../../api/tokens.ts';
+import { duplicate, type Errors, IMMUTABLE, ifGivenOneOf, invalid } from '../../api/validation/field.ts';
 import { created } from '../columns.ts';
 import { kind } from '../kind.ts';
 
@@ -39,9 +40,17 @@ const DEFAULTS: CSIDriver['spec'] = {
 
 /** Source: pkg/apis/storage/validation/validation.go (ValidateCSIDriver) */
 function validate(errors: Errors, { spec }: CSIDriver): void {
-  oneOf(errors, 'spec.fsGroupPolicy', spec.fsGroupPolicy, ['File', 'None', 'ReadWriteOnceWithFSType']);
+  ifGivenOneOf(errors, 'spec.fsGroupPolicy', spec.fsGroupPolicy, ['File', 'None', 'ReadWriteOnceWithFSType']);
+  const { nodeAllocatableUpdatePeriodSeconds: period = 10, tokenRequests = [] } = spec;
+  if (period < 10)
+    invalid(errors, 'spec.nodeAllocatableUpdatePeriodSeconds', period, 'must be greater than or equal to 10 seconds');
+  for (const [i, { audience, expirationSeconds }] of tokenRequests.entries()) {
+    const at = `spec.tokenRequests[${i}]`;
+    if (tokenRequests.findIndex((one) => one.audience === audience) < i) duplicate(errors, `${at}.audience`, audience);
+    else if (expirationSeconds !== undefined) validateTokenLife(errors, `${at}.expirationSeconds`, expirationSeconds);
+  }
   for (const mode of spec.volumeLifecycleModes ?? [])
-    oneOf(errors, 'spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']);
+    ifGivenOneOf(errors, 'spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']);
 }
 
 function validateUpdate(errors: Errors, driver: CSIDriver, { spec: old }: CSIDriver): void {

@@ -1,11 +1,19 @@
-import type { PersistentVolume, PersistentVolumeSpec, Volume } from '../../api/generated/types.ts';
+import type {
+  CSIPersistentVolumeSource,
+  PersistentVolume,
+  PersistentVolumeSpec,
+  Volume,
+} from '../../api/generated/types.ts';
+import { checkLabel } from '../../api/names.ts';
 import { quantityNanos } from '../../api/quantity.ts';
 import { deepEqual, fill, mapField, put } from '../../api/share.ts';
 import { unifiedDiff } from '../../api/unified-diff.ts';
 import {
+  complain,
   type Errors,
   forbidden,
   IMMUTABLE,
+  ifGivenOneOf,
   invalid,
   oneOf,
   required,
@@ -15,12 +23,12 @@ import {
   validateReference,
 } from '../../api/validation/field.ts';
 import { accessModesText, classNameOf } from '../../api/volumes.ts';
-import { validateAccessModes } from '../claim.ts';
+import { validateAccessModes, validateSizes } from '../claim.ts';
 import { type Cell, created } from '../columns.ts';
 import { internal, internalForm } from '../internal-form.ts';
 import { kind, subresource } from '../kind.ts';
 import { roundedUp } from '../pod/defaults.ts';
-import { validateDisk } from '../pod/disks.ts';
+import { validateDisk, validateDriver } from '../pod/disks.ts';
 import { validateNodeTerm } from '../pod/scheduling.ts';
 import { HOST_PATH_TYPES } from '../pod/volumes.ts';
 
@@ -74,12 +82,16 @@ function validate(errors: Errors, { spec }: PersistentVolume): void {
   validateNodeAffinity(errors, spec);
   const [source, ...others] = SOURCES.filter((name) => spec[name] !== undefined);
   if (source === undefined) required(errors, 'spec', 'must specify a volume type');
+  else if (source === 'csi' && spec.csi) validateCsi(errors, spec.csi);
   else validateSource(errors, source, spec);
   for (const other of others) forbidden(errors, `spec.${other}`, 'may not specify more than 1 volume type');
   if (spec.hostPath?.path === '/' && policy === 'Recycle')
     forbidden(errors, 'spec.persistentVolumeReclaimPolicy', "may not be 'recycle' for a hostPath mount of '/'");
   validateReference(errors, 'spec.storageClassName', spec.storageClassName);
-  oneOf(errors, 'spec.volumeMode', spec.volumeMode, ['Block', 'Filesystem']);
+  ifGivenOneOf(errors, 'spec.volumeMode', spec.volumeMode, ['Block', 'Filesystem']);
+  if (spec.volumeAttributesClassName === '')
+    required(errors, 'spec.volumeAttributesClassName', 'an empty string is disallowed');
+  else validateReference(errors, 'spec.volumeAttributesClassName', spec.volumeAttributesClassName);
   if (spec.volumeAttributesClassName !== undefined && spec.csi === undefined)
     required(errors, 'spec.csi', 'has to be specified when using volumeAttributesClassName');
 }
@@ -89,6 +101,7 @@ function validateCapacity(errors: Errors, { capacity }: PersistentVolumeSpec): v
   if (sizes.length === 0) required(errors, 'spec.capacity');
   if (capacity?.storage === undefined || sizes.length > 1)
     unsupported(errors, 'spec.capacity', capacity ?? internalForm('ResourceList', undefined), ['storage']);
+  validateSizes(errors, 'spec.capacity', capacity);
   for (const [name, size] of sizes)
     if (quantityNanos(size) <= 0n) invalid(errors, `spec.capacity[${name}]`, size, 'must be greater than zero');
 }
@@ -103,11 +116,22 @@ function validateNodeAffinity(errors: Errors, { nodeAffinity }: PersistentVolume
     validateNodeTerm(errors, `${at}.nodeSelectorTerms[${index}]`, term);
 }
 
+function validateCsi(errors: Errors, csi: CSIPersistentVolumeSource): void {
+  validateDriver(errors, 'spec.csi.driver', csi.driver);
+  requireFields(errors, 'spec.csi', csi, 'volumeHandle');
+  for (const use of ['controllerPublish', 'controllerExpand', 'nodePublish', 'nodeExpand'] as const) {
+    const [at, secret] = [`spec.csi.${use}SecretRef`, csi[`${use}SecretRef`]];
+    if (secret === undefined) continue;
+    validateReference(errors, `${at}.name`, secret.name);
+    requireFields(errors, at, secret, 'name namespace');
+    if (secret.namespace) complain(errors, `${at}.namespace`, secret.namespace, checkLabel(secret.namespace));
+  }
+}
+
 function validateSource(errors: Errors, source: Source, spec: PersistentVolumeSpec): void {
   const at = `spec.${source}`;
   if (source !== 'hostPath' && source !== 'local') {
     validateDisk(errors, at, source, { name: '', [source]: spec[source] });
-    if (source === 'csi') requireFields(errors, at, spec.csi, 'volumeHandle');
     return;
   }
   requireFields(errors, at, spec[source], 'path');
@@ -132,7 +156,14 @@ function validateUpdate(errors: Errors, volume: PersistentVolume, { spec: old }:
   }
   if (spec.volumeMode !== old.volumeMode) invalid(errors, 'volumeMode', spec.volumeMode, IMMUTABLE);
   if (old.nodeAffinity !== undefined && !deepEqual(spec.nodeAffinity, old.nodeAffinity))
-    invalid(errors, 'nodeAffinity', internalForm('VolumeNodeAffinity', spec.nodeAffinity), IMMUTABLE);
+    invalid(
+      errors,
+      'nodeAffinity',
+      internalForm('VolumeNodeAffinity', spec.nodeAffinity),
+      `${IMMUTABLE}, except for updating from beta label to GA`,
+    );
+  if (old.volumeAttributesClassName !== undefined && spec.volumeAttributesClassName === undefined)
+    forbidden(errors, 'spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden');
 }
 
 function sourceLines(spec: PersistentVolumeSpec): string[] {

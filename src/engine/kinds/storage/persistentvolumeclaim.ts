@@ -1,9 +1,9 @@
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from '../../api/generated/types.ts';
-import { compareQuantities, quantityNanos } from '../../api/quantity.ts';
+import { compareQuantities } from '../../api/quantity.ts';
 import { deepEqual, fill, mapField, put } from '../../api/share.ts';
-import { type Errors, forbidden, IMMUTABLE, invalid } from '../../api/validation/field.ts';
+import { type Errors, forbidden, IMMUTABLE, invalid, unsupported } from '../../api/validation/field.ts';
 import { accessModesText, BETA_CLASS, classNameOf, requestOf } from '../../api/volumes.ts';
-import { validateClaimSpec } from '../claim.ts';
+import { sizeWarnings, validateClaimSpec, validateSizes } from '../claim.ts';
 import { type Cell, created } from '../columns.ts';
 import { kind, subresource, type Usage } from '../kind.ts';
 import { roundedUp } from '../pod/defaults.ts';
@@ -16,8 +16,17 @@ export const persistentVolumeClaim = kind<PersistentVolumeClaim>('v1', 'Persiste
   isSeldom: true,
   readsAlso: ['/registry/storageclasses/'],
   defaults: defaultClaim,
-  prepareForCreate: (claim) => ({ ...claim, spec: withBothSources(claim.spec), status: { phase: 'Pending' } }),
-  checks: { create: (errors, { spec }) => validateClaimSpec(errors, 'spec', spec), update: validateUpdate },
+  prepareForCreate: (claim) => ({
+    ...claim,
+    spec: withBothSources(withoutOddSource(claim.spec)),
+    status: { phase: 'Pending' },
+  }),
+  finish: (claim) => mapField(claim, 'spec', withBothSources),
+  checks: {
+    create: (errors, { spec }) => validateClaimSpec(errors, 'spec', spec),
+    update: validateUpdate,
+    status: validateStatus,
+  },
   warnings,
   usage,
   columns: {
@@ -32,6 +41,13 @@ export function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClai
     mapField(mapField(resources, 'requests', roundedUp), 'limits', roundedUp),
   );
   return put(put(claim, 'spec', spec), 'status', fill(claim.status ?? {}, { phase: 'Pending' }));
+}
+
+/** `dataSource` alone is dropped without a word, unless it is a claim or a snapshot. */
+function withoutOddSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
+  const { apiGroup = '', kind } = spec.dataSource ?? {};
+  const isUsual = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(`${apiGroup}/${kind}`);
+  return isUsual || spec.dataSourceRef ? spec : put(spec, 'dataSource', undefined);
 }
 
 /** Source: pkg/api/persistentvolumeclaim/util.go (NormalizeDataSources) */
@@ -61,6 +77,21 @@ function validateUpdate(errors: Errors, claim: PersistentVolumeClaim, old: Persi
   if (claim.spec.volumeMode !== old.spec.volumeMode) invalid(errors, 'volumeMode', claim.spec.volumeMode, IMMUTABLE);
 }
 
+const RESIZE_STATES = [
+  'ControllerResizeInProgress',
+  'ControllerResizeInfeasible',
+  'NodeResizeInProgress',
+  'NodeResizeInfeasible',
+  'NodeResizePending',
+];
+
+function validateStatus(errors: Errors, { status = {} }: PersistentVolumeClaim): void {
+  validateSizes(errors, 'status.capacity', status.capacity);
+  for (const [name, state] of Object.entries(status.allocatedResourceStatuses ?? {}))
+    if (!RESIZE_STATES.includes(state)) unsupported(errors, 'status.allocatedResourceStatuses', name, RESIZE_STATES);
+  validateSizes(errors, 'status.allocatedResources', status.allocatedResources);
+}
+
 /** A claim without a class may get one, and a bound one another size. */
 function withoutAllowedChanges(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): PersistentVolumeClaimSpec {
   let { spec } = claim;
@@ -78,11 +109,7 @@ function withoutAllowedChanges(claim: PersistentVolumeClaim, old: PersistentVolu
 
 /** Source: pkg/api/persistentvolumeclaim/util.go (GetWarningsForPersistentVolumeClaim) */
 function warnings({ metadata, spec }: PersistentVolumeClaim): string[] {
-  const fractions = (['requests', 'limits'] as const).flatMap((which) => {
-    const size = spec.resources?.[which]?.storage;
-    if (quantityNanos(size) % 1_000_000_000n === 0n) return [];
-    return [`spec.resources.${which}[storage]: fractional byte value "${size}" is invalid, must be an integer`];
-  });
+  const fractions = sizeWarnings('spec', spec);
   if (metadata.annotations?.[BETA_CLASS] === undefined) return fractions;
   return [
     `metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`,

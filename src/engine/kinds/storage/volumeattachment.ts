@@ -4,6 +4,7 @@ import { type Errors, forbidden, IMMUTABLE, invalid, required, validateReference
 import { created } from '../columns.ts';
 import { internalForm } from '../internal-form.ts';
 import { kind, subresource } from '../kind.ts';
+import { validateDriver } from '../pod/disks.ts';
 
 export const volumeAttachment = kind<VolumeAttachment>('storage.k8s.io/v1', 'VolumeAttachment', {
   namespaced: false,
@@ -12,8 +13,13 @@ export const volumeAttachment = kind<VolumeAttachment>('storage.k8s.io/v1', 'Vol
   isSeldom: true,
   needsVersion: true,
   checks: {
-    create: validate,
+    create(errors, { spec }) {
+      validate(errors, spec);
+      validateDriver(errors, 'spec.attacher', spec.attacher);
+      validateReference(errors, 'spec.source.persistentVolumeName', spec.source.persistentVolumeName);
+    },
     update(errors, { spec }, old) {
+      validate(errors, spec);
       if (!deepEqual(spec, old.spec)) invalid(errors, 'spec', internalForm('VolumeAttachmentSpec', spec), IMMUTABLE);
     },
   },
@@ -33,7 +39,7 @@ export const volumeAttachment = kind<VolumeAttachment>('storage.k8s.io/v1', 'Vol
 const ONE_SOURCE = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
 
 /** Source: pkg/apis/storage/validation/validation.go (ValidateVolumeAttachment) */
-function validate(errors: Errors, { spec: { attacher, source, nodeName } }: VolumeAttachment): void {
+function validate(errors: Errors, { attacher, source, nodeName }: VolumeAttachment['spec']): void {
   if (attacher === '') required(errors, 'spec.attacher');
   if (!source.inlineVolumeSpec && !source.persistentVolumeName) required(errors, 'spec.source', ONE_SOURCE);
   if (source.inlineVolumeSpec && source.persistentVolumeName) forbidden(errors, 'spec.source', ONE_SOURCE);

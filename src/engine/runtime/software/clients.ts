@@ -1,5 +1,6 @@
 import { connection } from '../../shell/tools/connections.ts';
 import { print } from '../../shell/tools/io.ts';
+import { printUntold, withoutUntold } from '../../shell/untold.ts';
 import type { Io, Outcome } from '../../shell/world.ts';
 import { option, portOf } from './program.ts';
 
@@ -67,7 +68,7 @@ export function runClient(
     down = 'Could not connect to @: Connection refused',
     code = 1,
   } = CLIENTS[name] as Client;
-  const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
+  const argv = words.map((word) => withoutUntold(word).replace(/^-([hP])(?=\w)/, '-$1='));
   const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
   const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
   const host = given?.split(':')[0] || '127.0.0.1';
@@ -77,9 +78,10 @@ export function runClient(
   if (!isHere && io.answer?.for !== 'http') return connection(host, port);
   const isUp = io.answer?.for === 'http' ? io.answer.status !== undefined : listensHere(port);
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
+  const isPing = name === 'pg_isready' || argv.some((word) => /^ping$/i.test(word));
   if (!isUp) io.err(filled(down));
-  else if (up === REDIS.up && !argv.some((word) => /^ping$/i.test(word)))
-    io.err(`${name}: the simulated server answers only PING`);
+  else if (io.isCaptured && !isPing) printUntold(io);
+  else if (up === REDIS.up && !isPing) io.err(`${name}: the simulated server answers only PING`);
   else if (up) print(io, [filled(up)]);
   return isUp ? 0 : code;
 }

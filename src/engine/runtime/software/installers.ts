@@ -73,6 +73,14 @@ const INSTALLERS: Readonly<Record<string, Installer>> = {
     yield { method: 'PUT', path: `${secrets(namespace)}/${secret.metadata.name}`, body: { ...secret, data } };
     yield* inject('validating', 'metallb-webhook-configuration', data['ca.crt']);
   },
+  *'/contour'({ argv }, namespace, key) {
+    if (!argv.includes('certgen')) return;
+    for (const name of ['contour', 'envoy']) yield create(namespace, `${name}cert`, certificates(name, key));
+  },
+  *'kedacore/keda'({ argv }, namespace, key) {
+    if (option(argv, 'enable-cert-rotation') === 'true')
+      yield create(namespace, option(argv, 'cert-secret-name') ?? 'kedaorg-certs', certificates('keda-operator', key));
+  },
   *'/cert-manager-webhook'({ argv }, namespace, key) {
     const name = option(argv, 'dynamic-serving-ca-secret-name');
     if (name)

@@ -46,7 +46,10 @@ function configured(launch: Launch, path: string): Program {
     ]);
   const setting = (wanted: string): string | undefined =>
     config.flatMap((one) => [one, ...one.block]).find(({ name }) => name === wanted)?.args[0];
-  needsToWrite(launch, 'mkdir', setting('client_body_temp_path') ?? '/var/cache/nginx/client_temp');
+  const temporary = setting('client_body_temp_path') ?? '/var/cache/nginx/client_temp';
+  needsToWrite(launch, 'mkdir', temporary);
+  if (launch.security?.lacksChown && !launch.security.uid && !launch.image.user && setting('user') !== 'root')
+    throw new Failure(`chown("${temporary}", 101) failed (1: Operation not permitted)`);
   needsToWrite(launch, 'open', setting('pid') ?? '/run/nginx.pid');
   const open = portsOf(sites, ([address]) => !isLoopback(address));
   const local = portsOf(sites, () => true).filter((port) => !open.includes(port));

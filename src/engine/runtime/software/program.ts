@@ -1,3 +1,4 @@
+import type { ContainerConfig } from '../../cri/messages.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
 
@@ -43,6 +44,9 @@ export interface Launch {
   readonly isPrepared?: boolean;
   /** 0: none. */
   readonly memoryLimit: number;
+  readonly security: ContainerConfig['security'];
+  /** In [0, 1), another for each container. */
+  readonly chance: number;
   env(name: string): string | undefined;
   read(path: string): string | undefined;
   list(path: string): readonly string[];

@@ -4,8 +4,8 @@ import { absolute } from '../../shell/streams.ts';
 import { exits, isLoopback, type Launch, option, type Program, portOf, serves, unknown } from './program.ts';
 
 /**
- * Python's own web server, and scripts as the documentation of Jobs has them: `print`, `time.sleep`, `sys.exit`, and
- * `if` with whole numbers. Any other script is a program that nobody has described.
+ * Python's own web server, and scripts as the documentation of Jobs has them: `print`, `time.sleep`, `sys.exit`, `raise`,
+ * `random`, and `if` with whole numbers. Any other script is a program that nobody has described.
  */
 export function python(launch: Launch): Program {
   const { argv, cwd } = launch;
@@ -20,6 +20,21 @@ export function python(launch: Launch): Program {
     };
   }
   const source = option(argv, 'c') ?? launch.read(absolute(cwd, argv.find((word) => word.endsWith('.py')) ?? ''));
+  return plainScript(source, launch);
+}
+
+/** The same few statements, as `node -e` and `perl -e` spell them. */
+export function oneLiner(source: string | undefined, launch: Launch): Program {
+  const inPython = source
+    ?.replace(/\bconsole\.\w+/g, 'print')
+    .replaceAll('process.exit', 'exit')
+    .replace(/\bthrow new /g, 'raise ')
+    .replace(/\b(exit|sleep|print) ("[^"]*"|\d+)/g, '$1($2)')
+    .replaceAll('\\n"', '"');
+  return plainScript(inPython, launch);
+}
+
+function plainScript(source: string | undefined, launch: Launch): Program {
   try {
     return source ? follow(source, launch) : unknown(launch);
   } catch (error) {
@@ -31,11 +46,37 @@ export function python(launch: Launch): Program {
 const ENVIRONMENT = /os\.(?:environ\.get\(|getenv\(|environ\[)(["'])(\w+)\1(?:, *["']?(\w*)["']?)?[\])]/g;
 const NOT_UNDERSTOOD = new Failure('more than a plain script');
 
+/** An endless loop that begins by keeping one more large text. */
+const LEAK = /while (True|1):\s+\w+(\.append\(| *\+= *)(bytearray|b?["'].["'] *\*)/;
+
+/** An expression with the outcome of each throw of the dice in its place. */
+const drawn = (text: string, chance: number): string =>
+  text
+    .replace(/random\.randint\((\d+), *(\d+)\)/g, (_all, low, high) =>
+      String(Number(low) + Math.floor(chance * (high - low + 1))),
+    )
+    .replace(
+      /random\.choice\(\[([\d, ]+)\]\)/g,
+      (_all, list: string) =>
+        list
+          .split(',')
+          .at(chance * list.split(',').length)
+          ?.trim() ?? '',
+    )
+    .replace(/random\.random\(\) *([<>])=? *([\d.]+)/g, (_all, sign, bound) =>
+      chance < Number(bound) === (sign === '<') ? '1' : '0',
+    );
+
 function follow(source: string, launch: Launch): Program {
+  if (launch.memoryLimit > 0 && LEAK.test(source) && !/\b(break|del|pop|clear)\b/.test(source))
+    return { ...serves(launch), memoryBytes: launch.memoryLimit + 1 };
   const names = new Map<string, string>();
   const value = (text: string): string =>
     valueIn(
-      text.replace(ENVIRONMENT, (_all, _quote, name, other = '') => `"${launch.env(name) ?? other}"`),
+      drawn(text, launch.chance).replace(
+        ENVIRONMENT,
+        (_all, _quote, name, other = '') => `"${launch.env(name) ?? other}"`,
+      ),
       names,
     );
   const logs: string[] = [];
@@ -44,6 +85,12 @@ function follow(source: string, launch: Launch): Program {
   let { memoryBytes } = launch.image;
   let exitCode = 0;
   for (const statement of statementsOf(source, (condition) => value(condition) !== '0')) {
+    const [, error, reason = ''] = /^raise (\w+)(?:\((.*)\))?$/.exec(statement) ?? [];
+    if (error) {
+      lastWords.push(`${error}: ${value(reason || '""')}`);
+      exitCode = 1;
+      break;
+    }
     const [, name, rest = ''] = /^(?:(\w+) *= *)?(.*)$/s.exec(statement) ?? [];
     const [, call, argument = ''] =
       /^(?:sys\.|time\.)?(print|sleep|exit|bytearray)\((.*?)(?:, *flush=True)?\)$/.exec(rest) ?? [];
@@ -76,6 +123,8 @@ function* statementsOf(source: string, holds: (condition: string) => boolean): G
 }
 
 function valueIn(text: string, names: ReadonlyMap<string, string>): string {
+  const template = /^f(["'])(.*)\1$/.exec(text)?.[2];
+  if (template !== undefined) return template.replace(/\{([^{}]*)\}/g, (_all, inner) => valueIn(inner, names));
   const plain = /^ *(?:"([^"]*)"|'([^']*)'|(\d*\.\d+)) *$/.exec(text)?.slice(1).join('') ?? names.get(text);
   if (plain !== undefined) return plain;
   const get = (name: string): string => {

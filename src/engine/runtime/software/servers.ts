@@ -44,10 +44,6 @@ const setting = (text: string | undefined, name: string): string | undefined =>
 const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undefined =>
   path && read(absolute(cwd, path));
 
-/** Whether the entry point finds none of these variables, and no database from before. */
-const lacks = ({ isPrepared, env, list }: Launch, names: readonly string[], data: string): boolean =>
-  isPrepared === true && list(data).length === 0 && !names.some((name) => env(name) || env(`${name}_FILE`));
-
 /** Servers that have settings of their own. Source: the documentation of each image. */
 export const servers: Software = {
   ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, agnhost },
@@ -76,37 +72,12 @@ function redis(launch: Launch): Program {
 }
 
 function postgres(launch: Launch): Program {
-  if (
-    lacks(
-      launch,
-      ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD'],
-      launch.env('PGDATA') ?? '/var/lib/postgresql/data',
-    )
-  )
-    return exits(launch, 1, [
-      'Error: Database is uninitialized and superuser password is not specified.',
-      '       You must specify POSTGRES_PASSWORD to a non-empty value for the superuser.',
-    ]);
   const words = launch.argv.join('\n');
   const all = `${fileOf(launch, setting(words, 'config_file')) ?? ''}\n${words}`;
   return server(launch, option(launch.argv, 'p') ?? setting(all, 'port'), setting(all, 'listen_addresses'));
 }
 
 function mysql(launch: Launch): Program {
-  const own = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'];
-  const maria = [
-    'MARIADB_ROOT_PASSWORD',
-    'MARIADB_ROOT_PASSWORD_HASH',
-    'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
-    'MARIADB_RANDOM_ROOT_PASSWORD',
-  ];
-  const names = launch.image.name === 'mariadb' ? maria : own;
-  if (lacks(launch, [...names, ...own], '/var/lib/mysql'))
-    return exits(launch, 1, [
-      '{iso} [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified',
-      '    You need to specify one of the following as an environment variable:',
-      ...names.map((name) => `    - ${name}`),
-    ]);
   const paths = [
     '/etc/my.cnf',
     '/etc/mysql/my.cnf',

@@ -1,11 +1,14 @@
 import { exits, type Launch, option, type Program, type Software, serves, unknown } from './program.ts';
-import { python } from './python.ts';
+import { oneLiner, python } from './python.ts';
 
 /** Programs that compute or use memory, in whichever image has them. */
 export const workers: Software = {
   ...{ stress, 'stress-ng': stress, perl, python, python3: python },
   top: (launch) => (launch.taskMs === undefined ? { ...serves(launch), onTerm: 143 } : undefined),
-  node: (launch) => (launch.argv.length === 1 && launch.image.name === 'node' ? exits(launch, 0) : undefined),
+  node: (launch) => {
+    if (launch.image.name !== 'node') return undefined;
+    return launch.argv.length === 1 ? exits(launch, 0) : oneLiner(option(launch.argv, 'e', 'eval'), launch);
+  },
   hello: (launch) => (launch.image.name === 'hello-world' ? exits(launch, 0, launch.image.logs) : undefined),
 };
 
@@ -36,9 +39,9 @@ const PI_MS = 6_000;
 function perl(launch: Launch): Program {
   const digits = Number(/bpi\((\d+)\)/.exec(launch.argv.join(' '))?.[1] ?? 0);
   if (digits > 0) return { ...exits(launch, 0, [pi(Math.min(digits, 5000))], PI_MS), cpuMillis: 1000 };
-  return launch.argv.length === 1 || launch.argv.some((word) => /^-\w*e$/i.test(word))
-    ? exits(launch, 0)
-    : unknown(launch);
+  const flag = launch.argv.findIndex((word) => /^-\w*e$/i.test(word));
+  if (flag > 0) return oneLiner(launch.argv[flag + 1], { ...launch, taskMs: launch.taskMs ?? 0 });
+  return launch.argv.length === 1 ? exits(launch, 0) : unknown(launch);
 }
 
 const computed = new Map<number, string>();

@@ -8,8 +8,9 @@ import { amountOf, readOptions } from './options.ts';
 
 /** The tools for files and directories. A link is a copy. */
 export const fileTools: Tools = {
-  ...{ chmod, dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy, install: copy },
+  ...{ chmod, dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
   ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
+  install: (argv, io) => (argv.includes('-d') ? mkdir([...argv, '-p'], io) : copy(argv, io)),
   touch: (argv, io) =>
     each(io, 'touch', readOptions(argv, 'd t r').operands, (path) => {
       if (!isDirectory(io, path)) write(io, path, '', true, io.world.isBusybox ? path : cannot(io, 'touch', path));
@@ -46,7 +47,7 @@ function makeDirectory(io: Io, path: string): void {
 }
 
 function mkdir(argv: readonly string[], io: Io): number {
-  const { operands, has } = readOptions(argv, 'm');
+  const { operands, has } = readOptions(argv, 'm o g');
   return each(io, 'mkdir', operands, (path) => {
     const hasPlace = isDirectory(io, `${path}/..`) || io.world.mayHave?.(io.path(`${path}/..`));
     const why = exists(io, path) ? 'File exists' : hasPlace ? undefined : NO_SUCH_FILE;

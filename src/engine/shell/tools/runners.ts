@@ -17,6 +17,10 @@ export const runnerTools: Tools = {
   stdbuf: before('o e i'),
   gosu: before('', 1),
   'su-exec': before('', 1),
+  flock: (argv) => {
+    const [, ...command] = readOptions(argv, 'w E', true).operands;
+    return { script: command[0] === '-c' ? (command[1] ?? '') : quoted(command) };
+  },
   env,
   xargs,
   timeout: (argv) => {

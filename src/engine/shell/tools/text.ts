@@ -63,10 +63,14 @@ function echo(argv: readonly string[], io: Io): number {
 }
 
 function printf(argv: readonly string[], io: Io): number {
-  const [template = '', ...values] = argv.slice(argv[1] === '--' ? 2 : 1);
+  const variable = argv[1] === '-v' ? argv[2] : undefined;
+  const [template = '', ...values] = argv.slice(variable ? 3 : argv[1] === '--' ? 2 : 1);
   const count = values.length;
-  do io.out(format(unescaped(template), values));
+  let text = '';
+  do text += format(unescaped(template), values);
   while (values.length > 0 && values.length < count);
+  if (variable) io.set(variable, text);
+  else io.out(text);
   return 0;
 }
 

@@ -1,0 +1,17 @@
+import { encodeBase64 } from './base64.ts';
+import { type Errors, invalid } from './validation/field.ts';
+
+const HEADER = { alg: 'RS256', kid: 'service-account-key' };
+
+/** A JSON Web Token. Its claims are all that counts here: nobody checks the signature. */
+export const tokenOf = (claims: object, signature: string): string =>
+  [JSON.stringify(HEADER), JSON.stringify(claims), signature].map(urlSafe).join('.');
+
+const urlSafe = (text: string): string =>
+  encodeBase64(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+
+/** How long a token may be asked to last. */
+export function validateTokenLife(errors: Errors, field: string, seconds: number): void {
+  if (seconds < 600) invalid(errors, field, seconds, 'may not specify a duration less than 10 minutes');
+  if (seconds > 2 ** 32) invalid(errors, field, seconds, 'may not specify a duration larger than 2^32 seconds');
+}

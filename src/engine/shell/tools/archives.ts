@@ -1,0 +1,72 @@
+import { Failure } from '../failure.ts';
+import type { Io, Tools } from '../world.ts';
+import { each, isDirectory, orInput, print, read, tree, write } from './io.ts';
+import { readOptions } from './options.ts';
+
+/** What backups are made with. Nothing gets smaller, and an archive has a form of its own. */
+export const archiveTools: Tools = {
+  tar,
+  gzip,
+  gunzip: (argv, io) => gzip([...argv, '-d'], io),
+  zcat: (argv, io) => gzip([...argv, '-c'], io),
+};
+
+function gzip(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv);
+  return each(io, argv[0] ?? '', orInput(operands), (path) => {
+    const text = read(io, path);
+    if (has('t')) return;
+    if (path === '-' || has('c')) return io.out(text);
+    const to = has('d') ? path.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${path}.gz`;
+    if (to === path) throw new Failure(`${path}: unknown suffix - ignored`);
+    write(io, to, text);
+    if (!has('k')) io.world.remove(io.path(path));
+  });
+}
+
+/** A directory's name ends in a slash. */
+type Entry = readonly [name: string, text: string];
+
+function tar([name = '', first = '', ...rest]: readonly string[], io: Io): number {
+  const { operands, has, value } = readOptions(
+    [name, first.replace(/^(?!-)/, '-'), ...rest],
+    'f C file directory exclude',
+  );
+  const file = value('f', 'file') ?? '-';
+  const inside: Io = {
+    ...io,
+    path: (path) => io.path(path.startsWith('/') ? path : `${value('C', 'directory') ?? '.'}/${path}`),
+  };
+  if (!has('c', 'create', 'x', 'extract', 't', 'list')) throw new Failure('one of -c, -x and -t is needed');
+  const entries = has('c', 'create')
+    ? operands.flatMap((path) => tree(inside, path)).map((path) => entryOf(inside, path))
+    : unpacked(read(io, file));
+  if (has('c', 'create'))
+    write(
+      io,
+      file === '-' ? '/dev/stdout' : file,
+      entries.map(([path, text]) => `entry ${text.length} ${path}\n${text}`).join(''),
+    );
+  else if (entries.length === 0) io.err('tar: what was not packed in this cluster is taken to be empty');
+  for (const [path, text] of has('x', 'extract') ? entries : []) {
+    io.world.makeDirectory(inside.path(path.replace(/[^/]*$/, '')));
+    if (!path.endsWith('/')) write(inside, path, text);
+  }
+  return print(io, has('t', 'list') || (has('v') && file !== '-') ? entries.map(([path]) => path) : []);
+}
+
+function entryOf(io: Io, path: string): Entry {
+  const name = path.replace(/^\/+/, '') || '.';
+  return isDirectory(io, path) ? [name.replace(/\/?$/, '/'), ''] : [name, read(io, path)];
+}
+
+function unpacked(archive: string): Entry[] {
+  const entries: Entry[] = [];
+  const header = /entry (\d+) (.*)\n/y;
+  for (let found = header.exec(archive); found; found = header.exec(archive)) {
+    const start = header.lastIndex;
+    header.lastIndex += Number(found[1]);
+    entries.push([found[2] as string, archive.slice(start, header.lastIndex)]);
+  }
+  return entries;
+}
