@@ -69,7 +69,7 @@ export const TABLES: Tables = {
     usersHaveNobody: ['warten auf deinen ersten Service', 'noch kein Ziel'],
     usersCall: (service) => [`waren noch nicht bei Service ${service}`, `noch nicht bei ${service}`],
     usersWait: (whom) => [`warten auf ${whom}`, 'warten'],
-    usersAsk: (whom, from = 'außen') => [`nutzen ${whom} von ${from.split('/').at(-1)}`, `nutzen ${whom}`],
+    usersAsk: (whom, from = 'außen') => [`fragen ${whom} von ${from.split('/').at(-1)}`, `fragen ${whom}`],
     usersAsked: (whom) => [`waren bei ${whom}`, 'sind weg'],
     letUsersIn: 'Einlassen',
     aSecond: 'Anfragen/s',

@@ -1,5 +1,5 @@
 import type { Tables } from '../../tables.ts';
-import { by, count, decimal, several } from '../words/grammar.ts';
+import { by, count, several } from '../words/grammar.ts';
 
 export const TABLES: Tables = {
   lesson: {
@@ -42,8 +42,8 @@ export const TABLES: Tables = {
     },
     locked: 'Beantworte erst die Frage',
     room: {
-      free: (cpu) => `${decimal(cpu)} CPU frei`,
-      left: (cpu) => `${decimal(cpu)} übrig`,
+      free: (cpu) => `${cpu} CPU frei`,
+      left: (cpu) => `${cpu} übrig`,
       score: (total) => `${total} Punkte`,
       here: 'Hierher',
       none: 'Kein Platz',

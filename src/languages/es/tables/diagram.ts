@@ -86,7 +86,7 @@ export const TABLES: Tables = {
     now: 'ahora',
     entry: ['el tráfico entra aquí', 'la entrada'],
     entryDown: ['entrada caída', 'sin paso'],
-    rulesPick: ['sus reglas eligen pod', 'elige pod'],
+    rulesPick: ['sus reglas eligen pod', 'reglas'],
     meanwhile: ({ requests, unanswered }) =>
       unanswered === 0
         ? `${counted(requests, 'petición', 'peticiones')}, sin fallos`

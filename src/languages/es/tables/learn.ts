@@ -20,7 +20,7 @@ export const TABLES: Tables = {
     onEveryNode: 'En cada nodo',
     users: 'Usuarios',
     minutes: (count) => `${count} min`,
-    startPart: (place) => `Empezar pieza ${place}`,
+    startPart: (place) => `Ver pieza ${place}`,
     goOn: 'Continuar',
     start: 'Empezar',
     done: 'hecho',

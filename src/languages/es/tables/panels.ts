@@ -3,7 +3,11 @@ import type { Tables } from '../../tables.ts';
 import { a, agree, counted, listed, several } from '../words/grammar.ts';
 
 export const TABLES: Tables = {
-  caption: { caption: 'Qué acaba de pasar', skipped: (text) => `salto de ${text}` },
+  caption: {
+    message: (label) => `Mensaje: ${label}`,
+    caption: 'Qué acaba de pasar',
+    skipped: (text) => `salto de ${text}`,
+  },
   editor: {
     manifest: 'Manifiesto',
     placeholder: 'Pega un manifiesto, suelta un archivo o elige un ejemplo.',

@@ -51,8 +51,11 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
   const says = saysOf(users, first);
   const hasFigures = users !== undefined && users.total.sent > 0;
   const isLow = measures.type === 'small';
-  const left = isLow && width < 720 ? 84 : measures.firstColumn + measures.gap + measures.name;
-  const room = hasFigures ? left - (isLow ? 84 : 32) : width - (users === undefined && first !== undefined ? 230 : 140);
+  const named = Math.max(84, 38 + 7 * TEXT.users.length);
+  const left = isLow && width < 720 ? named : measures.firstColumn + measures.gap + measures.name;
+  const room = hasFigures
+    ? left - (isLow ? named : 32)
+    : width - (users === undefined && first !== undefined ? 230 : 140);
   return (
     <>
       <Part

@@ -78,7 +78,7 @@ function Sentence({ caption }: { readonly caption: Caption }) {
       <button
         type="button"
         className={styles.hue}
-        aria-label={`Message: ${text}`}
+        aria-label={TEXT.message(text)}
         onClick={() => selectMessage(caption.messageId)}
       >
         <Hue component={caption.component} />
