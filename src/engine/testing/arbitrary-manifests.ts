@@ -52,16 +52,15 @@ const toleration = optional({
   effect: fc.constant('NoSchedule'),
 });
 
-/** `named`: how lists with a merge key are made; `twice` lets a key occur more than once. */
-function containers(list: typeof distinct): fc.Arbitrary<Shape> {
+function containers(): fc.Arbitrary<Shape> {
   return optional(
     {
       name: fc.constantFrom('main', 'proxy', 'agent', 'log'),
       image: fc.constantFrom('nginx:1.26', 'nginx:1.27'),
       command: fc.shuffledSubarray(['sh', '-c', 'sleep']),
-      env: list(env, 'name', 5),
-      ports: list(port, 'containerPort', 3),
-      volumeMounts: list(mount, 'mountPath', 3),
+      env: distinct(env, 'name', 5),
+      ports: distinct(port, 'containerPort', 3),
+      volumeMounts: distinct(mount, 'mountPath', 3),
       resources: optional({ limits: amounts, requests: amounts }),
       livenessProbe: fc.constantFrom(
         { httpGet: { port: 80 } },
@@ -80,8 +79,8 @@ const strategy = fc.constantFrom<Shape>(
   { rollingUpdate: { maxUnavailable: 0 } },
 );
 
-function deployments(list: typeof distinct): fc.Arbitrary<KubernetesObject> {
-  const container = containers(list);
+function deployments(): fc.Arbitrary<KubernetesObject> {
+  const container = containers();
   const pod = optional(
     {
       containers: distinct(container, 'name').filter((all) => all.length > 0),
@@ -122,10 +121,7 @@ function deployments(list: typeof distinct): fc.Arbitrary<KubernetesObject> {
 }
 
 /** Deployments in which every item of a list has a key of its own. */
-export const deployment = deployments(distinct);
-
-/** The same, with variables, ports and mounts that occur twice. */
-export const untidyDeployment = deployments((item, _key, maxLength) => fc.array(item, { maxLength }));
+export const deployment = deployments();
 
 const servicePort = optional(
   {
