@@ -96,7 +96,7 @@ for (const { what, text, line, says } of REFUSED) {
     await open(page, 'speed=1');
     await apply(page, text);
     await expect(result(page).getByText(says)).toBeVisible();
-    await expect(result(page).getByText('0 applied, 1 refused: the cluster keeps what it had')).toBeVisible();
+    await expect(result(page).getByText('0 applied, 1 refused and left unchanged')).toBeVisible();
     await expect(result(page).getByRole('button', { name: `Go to line ${line}`, exact: true })).toBeVisible();
     await expect.poll(() => keptText(page)).toContain(text);
     await expect(page.getByRole('button', { name: /^Pod (web|<img)/ })).toHaveCount(0);
@@ -107,7 +107,7 @@ for (const { what, text, line, says } of REFUSED) {
 test('one bad object does not stop the good one before it', async ({ page }) => {
   await open(page, 'speed=1');
   await apply(page, `${POD}---\n${POD.replace('name: web', 'name: Web')}`);
-  await expect(result(page).getByText('1 applied, 1 refused: the cluster keeps what it had')).toBeVisible();
+  await expect(result(page).getByText('1 applied, 1 refused and left unchanged')).toBeVisible();
   await expect(page.getByRole('button', { name: /^Pod web,/ })).toBeVisible();
 });
 

@@ -38,7 +38,7 @@ stops:
     do:
       - break: { kind: node-power-off, target: $node }
     until: { objects: Node, where: { status.conditions.Ready.status: Unknown } }
-    say: Nobody told the cluster. It missed the node’s reports, and after 50 seconds the silence counted.
+    say: Nobody told the cluster. It missed the node’s reports, and after 50 seconds it marked the node as lost.
 
   - name: Patience
     intro: The node might come back, so the cluster waits five minutes. Then it looks for a worker that has power.

@@ -20,7 +20,7 @@ stops:
         - text: Run `kubectl describe service shop`. Which pods does it want?
           mark: 'Selector:'
         - text: A Service sends requests to the pods whose labels match its selector, letter for letter. Compare with `kubectl get pods --show-labels`.
-        - text: Give the Service the label that the pods have.
+        - text: Put the pods’ label into the Service’s selector.
       solution:
         - kubectl set selector service shop app=shop
     say: The selector matched no pod. When a Service has no endpoints, compare its selector with the labels first.

@@ -1,7 +1,7 @@
 lesson: 1
 title: Cloud controller
 tagline: Who orders a load balancer?
-description: Kubernetes has no load balancers and no machines of its own. The cloud controller manager orders them from the cloud, and reports back.
+description: Kubernetes has no load balancers and no machines of its own. The cloud controller manager asks the cloud about both, and reports back.
 minutes: 4
 parts: [cloud]
 cluster: { profile: cloud }

@@ -116,4 +116,4 @@ stops:
     do:
       - kubectl delete pod -n kube-system kube-scheduler-kind-control-plane
     until: { pods: component=kube-scheduler, namespace: kube-system, are: new }
-    say: 'It is a static pod: that node’s kubelet runs it from a file on its disk. You only deleted its mirror image in the API.'
+    say: 'It is a static pod: that node’s kubelet runs it from a file on its disk. You only deleted its record in the API.'

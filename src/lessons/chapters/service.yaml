@@ -66,7 +66,7 @@ stops:
       seconds: 8
       figures: [pods, terminal]
     question:
-      ask: A pod that is no part of the Deployment gets the Service’s label. Will it get requests?
+      ask: A pod that is no part of the Deployment gets the label that the Service selects. Will it get requests?
       answers:
         - text: Yes, like the others
           right: true

@@ -44,7 +44,7 @@ export const TEXT = spoken('app', {
   resizeDock: 'Height of this panel',
   resizeInspector: 'Width of the details',
   loading: 'Loading…',
-  stopped: 'The engine stopped: it found itself wrong.',
+  stopped: 'The engine stopped because of an error of its own.',
   fallback:
     'The engine runs in the page itself, because no worker could be started. Everything works, if less smoothly.',
   missing: 'The engine could not be loaded, so nothing moves here. Reload the page to try again.',
@@ -124,7 +124,7 @@ export const TEXT = spoken('app', {
   managedHint: '1 to 7, or 0: the cloud runs it for you',
   nftables: 'kube-proxy writes nftables instead of iptables',
   newClusterNote:
-    'The present run and its branches go. “Orrery” in the bar saves a run first. The same seed and the same acts give the same run.',
+    'The present run and its branches go. To keep it, save it first from the Orrery menu. The same seed and the same acts give the same run.',
   wrong: {
     whole: (least: number, most: number) => `This has to be a whole number from ${least} to ${most}.`,
     atLeast: (least: number) => `At least ${least}.`,

@@ -28,7 +28,7 @@ export const TEXT = spoken('diagram', {
   controller: (name: string) => `${name} controller`,
   controllers: 'Controllers',
   controllerManager: 'Controller manager',
-  controllerManagerIs: ['makes what is match what was asked for', 'makes what was asked for', 'makes it so'],
+  controllerManagerIs: ['keeps things as you asked for them', 'keeps things as asked', 'keeps order'],
   cloud: 'Cloud controller',
   cloudManager: 'Cloud controller manager',
   cloudIs: ['orders load balancers and routes', 'asks the cloud'],

@@ -3,6 +3,6 @@ import type { KindPage } from './kind.ts';
 
 export const ingress: KindPage = {
   about: phrase(
-    'Which Service answers which requests from outside, by host and path. A program in the cluster reads it and does so; without one it does nothing.',
+    'Which Service answers which requests from outside, by host and path. An Ingress controller carries it out; without one it does nothing.',
   ),
 };

@@ -19,7 +19,7 @@ export const TEXT = spoken('requests', {
   byNode: 'On which node',
   slowest: 'Slowest',
   toldStatus: (status: number) => `It gets status ${status}`,
-  perSecond: 'A second',
+  perSecond: 'Per second',
   begin: 'Let them in',
   end: 'Send them away',
   total: 'Since they came',
@@ -77,7 +77,7 @@ function failureText(failure: Failure): string {
     case 'no-address':
       return `Service ${nameOf(failure.name)} has no address that these users can reach.`;
     case 'no-sender':
-      return 'Who was to ask is gone.';
+      return 'Its sender is gone.';
     case 'no-name':
       return `Nobody knows the name ${failure.name}.`;
     case 'too-late':
@@ -101,7 +101,7 @@ function failureText(failure: Failure): string {
     case 'policy': {
       const { direction, policies } = failure;
       const what = direction === 'Ingress' ? 'come to this pod' : 'leave its pod';
-      return `It may not ${what}: NetworkPolicy ${policies.join(', ')} does not allow it. It is lost without a word.`;
+      return `It may not ${what}: NetworkPolicy ${policies.join(', ')} does not allow it. It is dropped silently.`;
     }
     case 'balancer': {
       const why = {
@@ -113,6 +113,6 @@ function failureText(failure: Failure): string {
       return `The load balancer of ${nameOf(failure.service)} ${why[failure.why]}.`;
     }
     case 'dropped':
-      return `A rule of ${failure.machine} loses it without a word.`;
+      return `A rule of ${failure.machine} drops it silently.`;
   }
 }

@@ -33,7 +33,7 @@ export const CLUSTER_BEATS: Words<ClusterFacts, BeatText> = {
     title: `${node} is ${effects.length === 0 ? 'free again' : 'marked'}`,
     lead: `The node controller ${effects.length === 0 ? 'takes the taints away from' : 'taints'} ${node}:`,
     rest: effects.includes('NoExecute')
-      ? 'pods that do not bear that have to leave in time.'
+      ? 'pods leave when their toleration runs out.'
       : effects.length > 0
         ? 'no new pods are placed there.'
         : 'new pods may come.',

@@ -82,7 +82,7 @@ export const GLOSSARY: Glossary = {
   },
   'quality of service': {
     also: ['QoS'],
-    text: 'Who has to go first when a node runs out of memory; it follows from what a pod’s containers reserve and may use.',
+    text: 'A class that follows from what a pod’s containers reserve and may use. It hints at who goes first when memory runs out.',
   },
 
   // What is asked for.

@@ -141,7 +141,7 @@ const TIMERS: Readonly<Record<Timer, string>> = {
   register: 'registers its node',
   'node-': 'reports how its node is',
   runtime: 'asks how the container runtime is',
-  lease: 'lets a lease run: it is renewed or ends',
+  lease: 'renews a lease, or lets it expire',
   eviction: 'looks whether memory is short',
   'pull/': 'has pulled some more of an image',
   'run/': 'runs the command of a container',

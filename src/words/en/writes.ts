@@ -54,7 +54,7 @@ export const WRITES: Words<WriteFacts> = {
   'deployment-scaled': ({ who, deployment, pods, before }) =>
     `${The(who)} wants ${count(pods, 'pod')} of Deployment ${deployment} instead of ${before}.`,
   'deployment-image': ({ who, deployment, images, before }) =>
-    `${The(who)} changes the image of Deployment ${deployment} from ${before} to ${images}: a rolling update begins.`,
+    `${The(who)} changes the image of Deployment ${deployment} from ${before} to ${images}: a rollout begins.`,
   'deployment-changed': ({ who, deployment }) => `${The(who)} changes what Deployment ${deployment} asks for.`,
   'deployment-counted': ({ who, deployment, available, wanted, isDone }) =>
     available > wanted

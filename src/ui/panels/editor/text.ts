@@ -22,7 +22,7 @@ export const TEXT = spoken('editor', {
   unreadable: 'The text cannot be read. Nothing was applied.',
   verbs: { created: 'created', configured: 'configured', unchanged: 'unchanged', failed: 'refused' },
   summary: (done: number, failed: number) =>
-    failed === 0 ? `${done} applied` : `${done} applied, ${failed} refused: the cluster keeps what it had`,
+    failed === 0 ? `${done} applied` : `${done} applied, ${failed} refused and left unchanged`,
   warning: 'Warning',
   tooBig: (name: string) => `${name} is larger than 8 MiB, which is more than one apply may have.`,
   unreadableFile: (name: string, why: Unreadable) => {

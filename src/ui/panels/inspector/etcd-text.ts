@@ -28,7 +28,7 @@ export const ETCD = spoken('inspector/etcd', {
   meter: (inTouch: number, voters: number, needed: number) =>
     `${inTouch} of ${voters} voters in touch; ${needed} needed`,
   majorityNote:
-    'A write counts once a majority has it on disk, the leader included. A read that must be up to date asks a majority whether the leader still leads.',
+    'A write counts once a majority has it on disk; the leader counts as one. A read that must be up to date asks a majority whether the leader still leads.',
   aloneNote:
     'Alone, a member commits each write as soon as it is on its own disk. While it is down nothing can be written, and nothing read that has to be up to date; the API server goes on answering from its watch cache, and what runs on the nodes goes on running.',
   log: 'Log',

@@ -11,7 +11,7 @@ const CONTROLLERS: Readonly<Record<string, AboutController>> = {
   'deployment-controller': {
     name: phrase('Deployment'),
     does: phrase(
-      'Makes a ReplicaSet for each version of an app, and moves pods from the old one to the new one a few at a time. It makes no pods itself.',
+      'Makes a ReplicaSet for each version of an app, and scales the old one down and the new one up, a few pods at a time. It makes no pods itself.',
     ),
   },
   'replicaset-controller': {
