@@ -38,6 +38,8 @@ export interface Work {
   readonly from: Address;
   readonly request: CloudRequest;
   readonly refused?: Refused;
+  /** When an API that is not slow has done it. */
+  readonly doneAt: number;
 }
 
 /** A trouble, and the message that told of it. */

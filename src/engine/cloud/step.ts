@@ -39,9 +39,11 @@ export const step: Step<CloudState, CloudBody> = (state, { body, from, cause }, 
     case 'readDisk':
     case 'writeDisk':
       return accessDisk(state, body, from);
-    case 'faultCloud':
+    case 'faultCloud': {
+      const wasSlow = state.troubles.get(body.id)?.is === 'slow';
       noteTrouble(state, body, cause);
-      return [];
+      return wasSlow ? catchUp(state, env) : [];
+    }
     case 'faultRoute':
       for (const { name } of state.routes.by('machine', body.machine)) state.routes.delete(name);
       return [];
@@ -57,9 +59,16 @@ function begin(state: CloudState, request: CloudRequest, from: Address, env: Env
   const begun = turnedAway(state, env) ?? operationOf(request).begin?.(state, request) ?? 0;
   const isTaken = typeof begun === 'number';
   const key = `${WORK}${env.messageId}`;
-  state.work.set(key, { from, request, ...(!isTaken && { refused: begun }) });
+  const ms = LATENCY_MS * (1 + env.random()) + (isTaken ? begun : 0);
+  state.work.set(key, { from, request, doneAt: env.now + ms, ...(!isTaken && { refused: begun }) });
   const lateMs = Math.max(0, ...troublesOf(state, 'slow').map(({ ms }) => ms));
-  return [timer(key, LATENCY_MS * (1 + env.random()) + lateMs + (isTaken ? begun : 0))];
+  return [timer(key, ms + lateMs)];
+}
+
+/** An API that is slow no longer answers what it has kept waiting. */
+function catchUp(state: CloudState, { now }: Env): Effect[] {
+  if (troublesOf(state, 'slow').length > 0) return [];
+  return [...state.work.entries()].map(([key, { doneAt }]) => timer(key, Math.max(0, doneAt - now)));
 }
 
 function turnedAway(state: CloudState, env: Env): Refused | undefined {

@@ -4,6 +4,7 @@ import app from '../../ui/examples/load-balancer.yaml?raw';
 import type { Pod, Service } from '../api/generated/types.ts';
 import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { health } from '../observing/health.ts';
+import { claim, live, on, podOf, user } from './storage.ts';
 import { typist } from './typist.ts';
 
 const inCloud = (options: ClusterOptions = {}) => createCluster({ seed: 1, profile: 'cloud', workers: 2, ...options });
@@ -66,6 +67,21 @@ describe('a cluster in a cloud', () => {
     for (const one of [cluster, other]) one.advance(60_000);
     expect(addresses(other)).toHaveLength(1);
     expect(other.list('Event')).toEqual(cluster.list('Event'));
+  });
+
+  it('gets the answers that a slow API owes as soon as it is healed', () => {
+    const cluster = inCloud();
+    cluster.inject({ kind: 'cloud-api-slow', ms: 600_000, forMs: 20_000 });
+    cluster.apply(app);
+    cluster.advance(21_000);
+    expect(addresses(cluster)).toHaveLength(1);
+  });
+
+  it('attaches a disk again to a machine that was replaced before anybody noticed', () => {
+    const cluster = live(inCloud(), [claim('data'), user('keeper', 'data', on('kind-worker2'))], 30);
+    cluster.inject({ kind: 'cloud-vm-gone', target: 'kind-worker2', forMs: 500 });
+    cluster.advance(90_000);
+    expect(podOf(cluster, 'keeper').status?.containerStatuses).toMatchObject([{ ready: true, restartCount: 1 }]);
   });
 
   it('refuses faults of what is not there', () => {

@@ -140,6 +140,9 @@ async function follow(users: string, isBad: boolean): Promise<void> {
   else say(TEXT.longGone);
 }
 
+/** Without those that are still on their way. */
+const endedOf = (tally: Tally): number => tally.answered + unansweredOf(tally);
+
 function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { readonly users: UsersView }) {
   const others = TEXT.others(total.lost, total.refused, total.failed);
   return (
@@ -154,7 +157,7 @@ function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { re
       </div>
       <Facts
         rows={[
-          [TEXT.share, TEXT.answered(total.answered, total.sent)],
+          [TEXT.share, TEXT.answered(total.answered, endedOf(total))],
           others !== '' && ['', others],
           latency && [TEXT.latency, TEXT.latencyText(latency.p50, latency.p99)],
           latency && [TEXT.slowest, durationText(latency.max)],
@@ -171,7 +174,7 @@ function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { re
       <Shares
         title={TEXT.byNode}
         rows={Object.entries(nodes)
-          .filter(([, { sent }]) => sent > 0)
+
           .sort(([a], [b]) => a.localeCompare(b))
           .map(([key, tally]) => ({ key, tally, who: <ObjectLink of={`Node//${key}`} /> }))}
       />
@@ -186,7 +189,8 @@ interface Share {
 }
 
 function Shares({ title, rows }: { readonly title: string; readonly rows: readonly Share[] }): ReactNode {
-  if (rows.length === 0) return null;
+  const shown = rows.filter(({ tally }) => endedOf(tally) > 0);
+  if (shown.length === 0) return null;
   return (
     <table className={styles.table}>
       <thead>
@@ -196,11 +200,11 @@ function Shares({ title, rows }: { readonly title: string; readonly rows: readon
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ key, who, tally }) => (
+        {shown.map(({ key, who, tally }) => (
           <tr key={key}>
             <td>{who}</td>
             <td data-bad={unansweredOf(tally) > 0 ? '' : undefined}>
-              {tally.answered} / {tally.sent}
+              {tally.answered} / {endedOf(tally)}
             </td>
           </tr>
         ))}

@@ -11,7 +11,7 @@ export const TEXT = spoken('requests', {
   kicker: 'People and programs',
   lead: 'They send requests to your Services. Each goes by the rules of the nodes that it passes, and is counted here.',
   noService: 'There is no Service of yours yet: nobody could be asked.',
-  ask: 'Requests',
+  ask: 'What they ask for',
   to: 'Service',
   anAddress: 'an address…',
   address: 'Address',

@@ -3,14 +3,16 @@ import { isBeingDeleted } from '../../api/object.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { DISK_DRIVER, diskOf } from '../../api/volumes.ts';
 import { cloudCall } from '../../client/cloud-api.ts';
-import { type Answer, isSuccess } from '../../client/messages.ts';
+import { type Answer, type Call, isSuccess } from '../../client/messages.ts';
 import { replacing } from '../../client/writes.ts';
-import { type Controller, DONE } from '../controller.ts';
+import { type Controller, type ControllerContext, DONE } from '../controller.ts';
 import { protect } from '../volume/protection.ts';
 import { volumesIn } from '../volume/stores.ts';
 import { rpcError, SIDECAR } from './driver.ts';
 
 const FINALIZER = `external-attacher/${DISK_DRIVER.replaceAll('.', '-')}`;
+/** `--reconcile-sync`. */
+const RECONCILE_MS = 60_000;
 
 /** Does in the cloud what a VolumeAttachment asks, and keeps a deleted one until its disk is free. Source: kubernetes-csi/external-attacher */
 export const csiAttacher: Controller = {
@@ -22,16 +24,20 @@ export const csiAttacher: Controller = {
   sync(_state, key, context) {
     const attachment = context.store<VolumeAttachment>('volumeattachments').get(key);
     if (attachment?.spec.attacher !== DISK_DRIVER) return DONE;
-    const { metadata, spec, status } = attachment;
+    const { metadata, status } = attachment;
     if (!metadata.finalizers?.includes(FINALIZER)) return protect(attachment, FINALIZER, () => true);
     const action = isBeingDeleted(attachment) ? 'DetachDisk' : 'AttachDisk';
-    if (action === 'AttachDisk' && status?.attached) return DONE;
-    const { persistentVolumeName = '' } = spec.source;
-    const volume = volumesIn(context).get(persistentVolumeName);
-    return {
-      calls: [cloudCall({ action, name: (volume && diskOf(volume)) ?? persistentVolumeName, machine: spec.nodeName })],
-      progress: action,
-    };
+    if (action === 'DetachDisk' || !status?.attached)
+      return { calls: [order(action, attachment, context)], progress: action };
+    context.setTimer(key, RECONCILE_MS, { periodic: true });
+    return DONE;
+  },
+  // A machine that was replaced under the same name has lost its disks, and no object says so.
+  timer(_state, key, context) {
+    const attachment = context.store<VolumeAttachment>('volumeattachments').get(key);
+    if (!attachment?.status?.attached || isBeingDeleted(attachment)) return;
+    context.call(order('AttachDisk', attachment, context), key);
+    context.setTimer(key, RECONCILE_MS, { periodic: true });
   },
   resume(_state, key, action, answers, context) {
     const attachment = context.store<VolumeAttachment>('volumeattachments').get(key);
@@ -47,3 +53,9 @@ export const csiAttacher: Controller = {
     return { calls: [replacing({ ...attachment, status: { ...attachment.status, [field]: error } }, '/status')] };
   },
 };
+
+function order(action: 'AttachDisk' | 'DetachDisk', { spec }: VolumeAttachment, context: ControllerContext): Call {
+  const { persistentVolumeName = '' } = spec.source;
+  const volume = volumesIn(context).get(persistentVolumeName);
+  return cloudCall({ action, name: (volume && diskOf(volume)) ?? persistentVolumeName, machine: spec.nodeName });
+}

@@ -28,9 +28,10 @@ export function* wrongInCloud(cluster: SimulatedCluster): Generator<string> {
   const wanted = services.filter(({ spec, metadata }) => spec?.type === 'LoadBalancer' || metadata.finalizers?.length);
   yield* unequal(
     'load balancers',
-    balancers.map(({ service, address }) => `${service} ${address}`),
+    balancers.map(({ service, address, ports }) => `${service} ${address}:${ports.map(({ port }) => port)}`),
     wanted.map(
-      ({ metadata, status }) => `${metadata.namespace}/${metadata.name} ${status?.loadBalancer?.ingress?.[0]?.ip}`,
+      ({ metadata, spec, status }) =>
+        `${metadata.namespace}/${metadata.name} ${status?.loadBalancer?.ingress?.[0]?.ip}:${spec?.ports?.map(({ port }) => port)}`,
     ),
   );
   for (const { metadata } of services) if (metadata.deletionTimestamp) yield `Service ${metadata.name} is Terminating`;

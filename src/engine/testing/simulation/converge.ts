@@ -7,7 +7,7 @@ import { unmet, wrongAtRest } from './rest.ts';
 import { giveUpHopeless } from './storage-acts.ts';
 import { wrongInStorage } from './storage-rules.ts';
 import { freeStopped, uncordonAll } from './workload.ts';
-import { resumeHolding } from './workload-acts.ts';
+import { completeAddon, resumeHolding } from './workload-acts.ts';
 import { unmetWorkloads } from './workload-rules.ts';
 
 /** Virtual time in which a healed cluster comes to what its specs ask: the longest back-off is five minutes. */
@@ -40,6 +40,7 @@ export function converge(
           ...freeStopped(cluster),
           ...giveUpHopeless(cluster),
           ...resumeHolding(cluster),
+          ...completeAddon(cluster),
           { do: 'tend' },
         ];
     const isLong = cluster.now - healedAt >= PATIENCE_MS;

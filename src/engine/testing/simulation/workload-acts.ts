@@ -18,6 +18,7 @@ import { merge, quickTolerations, remove, submit } from './workload.ts';
 
 /** In so many runs the seldom kinds of workload are used. */
 const SHARE = 0.2;
+const { objects: ADDON } = readManifests(metricsServer) as { objects: readonly KubernetesObject[] };
 const APPS = '/apis/apps/v1/namespaces/default';
 const BATCH = '/apis/batch/v1/namespaces/default';
 
@@ -29,9 +30,7 @@ export function withWorkloads(acts: readonly Act[], dice: Dice, isCloud: boolean
     // A disk in a zone whose machines are all gone holds its pod for good.
     ...(!isCloud && dice.chance(0.4) && { volumeClaimTemplates: CLAIM_TEMPLATES }),
   };
-  const addon = dice.chance(0.4)
-    ? [submit(...(readManifests(metricsServer) as { objects: readonly KubernetesObject[] }).objects)]
-    : [];
+  const addon = dice.chance(0.4) ? [submit(...ADDON)] : [];
   return [
     ...addon,
     ...acts.flatMap((act) => (act.do === 'wait' && dice.chance(0.5) ? [randomAct(dice, fixed), act] : [act])),
@@ -99,4 +98,10 @@ export function resumeHolding(cluster: SimulatedCluster): Act[] {
       ({ metadata, spec }) => spec.suspend && spec.backoffLimitPerIndex !== undefined && holders.includes(metadata.uid),
     )
     .map(({ metadata }) => merge('PATCH', `${BATCH}/jobs/${metadata.name}`, { spec: { suspend: false } }));
+}
+
+/** Applies the rest of metrics-server when a fault has let only a part of it through. */
+export function completeAddon(cluster: SimulatedCluster): Act[] {
+  const missing = ADDON.filter(({ kind, metadata }) => !cluster.get(kind, metadata.namespace ?? null, metadata.name));
+  return missing.length > 0 && missing.length < ADDON.length ? [submit(...missing)] : [];
 }

@@ -53,6 +53,7 @@ export class TablePrinter {
     }
     const { noHeaders, wide, withNamespace, labelColumns = [], showLabels } = this.options;
     const shown = this.columns.map(({ priority }) => wide || !priority);
+    const nameAt = this.columns.findIndex(({ format }) => format === 'name');
     const lines: string[] = [];
     if (!noHeaders && !this.hasHeaders && rows.length > 0) {
       const names = this.columns.filter((_column, i) => shown[i]).map(({ name }) => name.toUpperCase());
@@ -71,7 +72,7 @@ export class TablePrinter {
     for (const row of rows) {
       const metadata = row.object?.metadata;
       const labels = metadata?.labels ?? {};
-      const cells = row.cells.flatMap((cell, i) => (shown[i] ? [this.cell(cell, this.columns[i] as Column)] : []));
+      const cells = row.cells.flatMap((cell, i) => (shown[i] ? [this.cell(cell, i === nameAt)] : []));
       lines.push(
         [
           ...(event === undefined ? [] : [event]),
@@ -85,10 +86,10 @@ export class TablePrinter {
     return lines.map((line) => `${line}\n`).join('');
   }
 
-  private cell(value: unknown, { format }: Column): string {
+  private cell(value: unknown, isName: boolean): string {
     const text = value === null || value === undefined ? '' : String(value);
     const { kind } = this.options;
-    if (kind !== undefined && format === 'name') return `${kind}/${text}`;
+    if (kind !== undefined && isName) return `${kind}/${text}`;
     const end = text.search(/[\f\n\r]/);
     return end < 0 ? text : `${text.slice(0, end)}...`;
   }
