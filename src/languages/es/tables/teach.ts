@@ -29,6 +29,7 @@ export const TABLES: Tables = {
       lessons: 'Lección',
       notes: 'Notas',
       class: 'Clase',
+      link: 'Enlace',
       fullScreen: 'Maximizar',
       leave: 'Salir',
     },

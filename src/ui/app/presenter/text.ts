@@ -28,6 +28,7 @@ export const TEXT = spoken('app/presenter', {
     lessons: 'Lesson',
     notes: 'Notes',
     class: 'Class',
+    link: 'Link',
     fullScreen: 'Full screen',
     leave: 'Leave',
   },

@@ -37,6 +37,7 @@ export const TOOLS: readonly Tool[] = [
   { id: 'lessons', key: 'L', run: () => view.setState({ dialog: 'lessons' }) },
   { id: 'notes', key: 'N', run: openNotes },
   { id: 'class', key: 'C', run: () => runAct('class') },
+  { id: 'link', key: 'U', icon: 'copy', run: () => runAct('copy-link') },
   { id: 'fullScreen', key: 'F', icon: 'fit', run: fillScreen },
   { id: 'leave', key: 'Esc', icon: 'close', run: leave },
 ];
