@@ -2,7 +2,7 @@
 import { runToPayload } from '../../worker/run-file.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonNamed } from '../lesson/source.ts';
-import { lessonStore, placeOf } from '../lesson/store.ts';
+import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { camera } from '../store/camera.ts';
 import { cluster, runThatStopped } from '../store/cluster.ts';
 import { loadRun } from '../store/load-run.ts';
@@ -46,6 +46,15 @@ export async function openMoment(text: string): Promise<void> {
   if (lesson && source) await openLesson(source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
   select(selection);
   camera.setState({ shown: sight.camera, wanted: sight.camera });
+  showWaitingQuestion();
+}
+
+/** It stands in the guide, which a small screen keeps closed. */
+function showWaitingQuestion(): void {
+  const state = lessonStore.getState();
+  if (state.phase !== 'before' || stopOf(state)?.question === undefined) return;
+  preferences.setState({ leftOpen: true });
+  view.setState({ sheet: 'guide' });
 }
 
 /** A moment is taken no more often than that; a large one less often. */

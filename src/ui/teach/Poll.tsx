@@ -11,6 +11,7 @@ interface PollProps {
   onChoose?(answer: number): void;
 }
 
+export const letterOf = (answer: number): string => String.fromCharCode(65 + answer);
 const plain = (text: string): string => text.replaceAll('`', '');
 
 /** A question for a whole room: its answers by letter and, once they may be seen, their shares and the right one. */
@@ -30,7 +31,7 @@ export function Poll({ question: { ask, answers, right, counts = [] }, chosen, h
             disabled={right !== undefined || onChoose === undefined}
             onClick={() => onChoose?.(i)}
           >
-            <span className={styles.letter}>{i === right ? <Icon name="check" /> : String.fromCharCode(65 + i)}</span>
+            <span className={styles.letter}>{i === right ? <Icon name="check" /> : letterOf(i)}</span>
             <span className={styles.text}>
               {i === right && <span className="visually-hidden">{POLL.right}: </span>}
               {plain(text)}

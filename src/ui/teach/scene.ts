@@ -52,6 +52,8 @@ export function questionNow(): Asked | undefined {
     answers: question.answers.map(({ text }) => text),
   };
   if (state.phase === 'before') return asked;
+  // The teacher has gone on to something of their own.
+  if (isUndirected()) return undefined;
   return { ...asked, right: question.answers.findIndex(({ right }) => right), counts: countsOf(asked) };
 }
 

@@ -28,6 +28,7 @@ export const TABLES: Tables = {
       lessons: 'Lektion',
       notes: 'Notizen',
       class: 'Klasse',
+      link: 'Link',
       fullScreen: 'Vollbild',
       leave: 'Ende',
     },

@@ -1,4 +1,6 @@
+import type { Question } from '../../../lessons/lesson.ts';
 import { beatText } from '../../../words/index.ts';
+import { verdictOf } from '../../lesson/Asking.tsx';
 import { goTo } from '../../lesson/runner.ts';
 import { lessonStore, stopOf } from '../../lesson/store.ts';
 import { store, stored } from '../../shared/stored.ts';
@@ -7,6 +9,7 @@ import { say } from '../../store/said.ts';
 import { story } from '../../store/story.ts';
 import { feedStage } from '../../teach/feed.ts';
 import { type FromNotes, type Notes, openNotesLine, type ToNotes } from '../../teach/notes-line.ts';
+import { letterOf } from '../../teach/Poll.tsx';
 import { room } from '../../teach/room.ts';
 import { countsOf, questionNow } from '../../teach/scene.ts';
 import { NOTES, ROOM } from '../../teach/text.ts';
@@ -63,12 +66,16 @@ function notesNow(): Notes {
   return {
     stops: lesson.lesson?.stops.map((one) => one.name) ?? [],
     index: lesson.index,
-    text: stop?.notes,
+    text: [stop?.notes, ...mistakesIn(stop?.question)].filter(Boolean).join('\n\n') || undefined,
     coming: comingNow()?.replaceAll('`', ''),
     question: question && { ...question, right, counts: countsOf(question) },
     room: name && (state === 'live' ? ROOM.following(students) : ROOM.states[state]),
   };
 }
+
+/** What lies behind each wrong answer, by its letter. */
+const mistakesIn = (question: Question | undefined): string[] =>
+  question?.answers.flatMap(({ right }, i) => (right ? [] : `${letterOf(i)} · ${verdictOf(question, i)[1]}`)) ?? [];
 
 function comingNow(): string | undefined {
   const state = lessonStore.getState();
