@@ -6,6 +6,7 @@ import { interpreterOf, scriptFile } from '../shell/tools/sh.ts';
 import { Files } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { imageNamed, versionOf } from './images.ts';
+import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import { isClient } from './software/clients.ts';
 import { unmetDemand } from './software/demands.ts';
@@ -79,6 +80,20 @@ export function startProblem(files: Files, launch: Launch): string | undefined {
 
 /** What the container's own process does; a string says why it cannot be started. */
 export function programOf(state: ContainerdState, container: Container): Program | string {
+  const { image, command, args, mounts, envs, security, workingDir, isTask, linux } = container.config;
+  // An image that runs as it comes does the same each time: a thousand replicas read its configuration once.
+  const isAsItComes =
+    command.length + args.length === 0 &&
+    mounts.every(({ containerPath }) => containerPath.startsWith('/var/run/secrets/')) &&
+    freeDiskBytes(state) > 0 &&
+    neighboursOf(state, container).length === 0;
+  if (!isAsItComes) return findProgram(state, container);
+  return remembered([image, envs, security, workingDir, isTask, linux.memoryLimitBytes], () =>
+    findProgram(state, container),
+  );
+}
+
+function findProgram(state: ContainerdState, container: Container): Program | string {
   const files = new Files(state, container);
   const given = launchOf(state, container);
   const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
@@ -133,13 +148,16 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
 }
 
-const programs = new Map<string, Program>();
+const programs = new Map<string, Program | string>();
 const PROGRAMS_MAX = 500;
 
 /** Replicas run the same: one object for all of them. */
-function shared(program: Program): Program {
-  const key = JSON.stringify(program);
+const shared = (program: Program): Program | string => remembered(program, () => program);
+
+function remembered(by: object, find: () => Program | string): Program | string {
+  const key = JSON.stringify(by);
+  const found = programs.get(key) ?? find();
   if (programs.size >= PROGRAMS_MAX) programs.clear();
-  if (!programs.has(key)) programs.set(key, program);
-  return programs.get(key) as Program;
+  programs.set(key, found);
+  return found;
 }

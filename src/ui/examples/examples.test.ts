@@ -129,7 +129,8 @@ it('readiness probe: runs, but is in the Service only after its probe succeeds',
 });
 
 it('crash loop: the waits between restarts get longer', () => {
-  const cluster = applied('crash-loop');
+  const cluster = restore(booted);
+  cluster.apply(example('crash-loop').steps[0]?.text ?? '');
   const waits = new Set<string>();
   cluster.runUntil(() => {
     const { reason, message = '' } = pod(cluster, 'crashing').status?.containerStatuses?.[0]?.state?.waiting ?? {};
