@@ -81,7 +81,9 @@ describe('a cluster in a cloud', () => {
     const cluster = live(inCloud(), [claim('data'), user('keeper', 'data', on('kind-worker2'))], 30);
     cluster.inject({ kind: 'cloud-vm-gone', target: 'kind-worker2', forMs: 500 });
     cluster.advance(90_000);
-    expect(podOf(cluster, 'keeper').status?.containerStatuses).toMatchObject([{ ready: true, restartCount: 1 }]);
+    expect(podOf(cluster, 'keeper').status?.containerStatuses).toMatchObject([
+      { ready: true, state: { running: { startedAt: expect.stringContaining('T00:01:') } } },
+    ]);
   });
 
   it('refuses faults of what is not there', () => {
