@@ -4,7 +4,7 @@ description: Put a small web app on a cluster, pull a plug, and see who notices.
 minutes: 3
 stops:
   - name: A cluster is running
-    say: A few computers work as one. The control plane decides, the workers run programs, and all talk through the API server.
+    say: A few computers, the nodes, work as one. The control plane decides, the workers run programs, and all talk through the API server.
 
   - name: Deploy a web app
     intro: You ask for three copies of a web server. You do not say where.

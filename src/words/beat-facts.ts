@@ -35,7 +35,8 @@ export interface WishFacts {
 /** From a wish to a pod that answers, and back. */
 export interface PodFacts {
   /** `had`: pods of the same app that were there before; `placed`: how many of the new ones have a node already. */
-  'pods-made': { pods: number; had: number; isNewVersion: boolean; placed: number };
+  /** `maker`: what their controller is called after. */
+  'pods-made': { maker: string; pods: number; had: number; isNewVersion: boolean; placed: number };
   'pods-placed': { pods: number; nodes: readonly NodeShare[] };
   /** `short`: the resource that there is too little of. */
   'pods-unplaced': { pods: number; short?: string };

@@ -48,7 +48,9 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const others = pods.filter((pod) => !sets.includes(controllerOf(pod)?.name ?? ''));
     const isNewVersion = others.length > 0;
     const placed = scene.placedUntil(list.at(-1)?.at ?? 0, list);
-    return { say: 'pods-made', pods: list.length, had: pods.length - list.length, isNewVersion, placed };
+    const first = list[0]?.object;
+    const maker = (first && controllerOf(first)?.kind.replace(/Controller$/, '')) ?? 'ReplicaSet';
+    return { say: 'pods-made', maker, pods: list.length, had: pods.length - list.length, isNewVersion, placed };
   },
   placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
   unplaced: ({ list }) => {

@@ -187,12 +187,12 @@ export function podLabel(pod: Pod, isLost = false): string {
 }
 
 /** Five letters that tell a pod from its sisters; a pod of the cluster itself is called what it belongs to. */
-export function tagOf(pod: Pod): string {
+export function tagOf(pod: Pod, letters = 5): string {
   const { name = '', namespace = '', labels } = pod.metadata;
   const suffix = name.slice(name.lastIndexOf('-') + 1);
   if (SYSTEM.has(namespace)) return labels?.['k8s-app'] === 'kube-dns' ? 'DNS' : suffix;
   // An ordinal alone would not say whose it is.
   if (/^\d{1,2}$/.test(suffix) && name !== suffix)
     return `${name.slice(0, -suffix.length - 1).slice(0, 4 - suffix.length)}-${suffix}`;
-  return suffix.length > 5 ? suffix.slice(0, 5) : suffix;
+  return suffix.length > Math.max(5, letters) ? `${suffix.slice(0, 4)}…` : suffix;
 }

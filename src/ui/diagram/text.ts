@@ -90,7 +90,7 @@ export const TEXT = spoken('diagram', {
   now: 'now',
   entry: ['requests come in here', 'the way in'],
   entryDown: ['the way in is down', 'no way in'],
-  rulesPick: ['its rules pick a pod', 'rules pick'],
+  rulesPick: ['this node’s rules pick a pod', 'rules pick a pod', 'rules pick'],
   meanwhile: ({ requests, unanswered }: Counted) =>
     unanswered === 0 ? `all ${requests} requests were answered` : `${unanswered} of ${requests} requests failed`,
   followFailed: 'Follow one that failed',
@@ -108,6 +108,7 @@ export const TEXT = spoken('diagram', {
   pullPlug: (name: string) => `Pull the plug of ${name}`,
   plugIn: (name: string) => `Plug ${name} in again`,
   cutWire: 'Cut this wire',
+  tainted: 'Tainted',
   cordoned: 'cordoned',
   zone: (name: string) => `zone ${name}`,
   pods: (count: number) => many(count, 'pod'),
@@ -134,7 +135,7 @@ export const TEXT = spoken('diagram', {
   workersAre: 'run your pods',
   noPods: 'nothing runs here yet',
 
-  idleLead: 'Nothing to do yet.',
+  idleLead: 'A working model of Kubernetes.',
   idleRest: 'Ask for something, and watch who does what.',
   more: (count: number) => `${count} more`,
   moreNodes: (count: number) => `and ${many(count, 'more node')}`,

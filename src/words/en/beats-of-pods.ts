@@ -4,7 +4,7 @@ import { by, listed, number, several, upper } from './numbers.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
   // --- from a wish to a pod that answers ---
-  'pods-made': ({ pods, had, isNewVersion, placed }) => {
+  'pods-made': ({ maker, pods, had, isNewVersion, placed }) => {
     if (isNewVersion)
       return {
         title: `${upper(several(pods, 'new pod'))} on paper`,
@@ -14,7 +14,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
     const lead =
       had > 0
         ? `A controller counts, and makes the ${by(pods, 'pod that is', `${number(pods)} pods that are`)} missing.`
-        : `A controller reads the wish and makes ${several(pods, 'pod')}.`;
+        : `The ${maker} controller reads the wish and makes ${several(pods, 'pod')}.`;
     return {
       title: `${upper(several(pods, 'pod'))} on paper`,
       lead,

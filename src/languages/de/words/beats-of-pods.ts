@@ -4,7 +4,7 @@ import type { BeatText, Words } from '../../../words/language.ts';
 import { beat, by, count, listed, number, several, upper } from './grammar.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
-  'pods-made': ({ pods, had, isNewVersion, placed }) =>
+  'pods-made': ({ maker, pods, had, isNewVersion, placed }) =>
     isNewVersion
       ? beat(
           `${upper(several(pods, 'ein neuer Pod', 'neue Pods'))} auf Papier`,
@@ -15,7 +15,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
           `${upper(several(pods, 'ein Pod', 'Pods'))} auf Papier`,
           had > 0
             ? `Ein Controller zählt nach und erstellt ${by(pods, 'den fehlenden Pod', `die ${number(pods)} fehlenden Pods`)}.`
-            : `Ein Controller liest den Wunsch und erstellt ${several(pods, 'einen Pod', 'Pods')}.`,
+            : `Der ${maker}-Controller liest den Wunsch und erstellt ${several(pods, 'einen Pod', 'Pods')}.`,
           placed > 0
             ? `${upper(several(placed, 'einer hat', 'haben'))} schon einen Platz.`
             : `Noch gibt es ${by(pods, 'ihn', 'sie')} nur auf dem Papier.`,

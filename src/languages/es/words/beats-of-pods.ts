@@ -6,7 +6,7 @@ import { instead, itsPods, resourceName, Some, some } from './common.ts';
 import { a, agree, aKind, listed, number, several } from './grammar.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
-  'pods-made': ({ pods, had, isNewVersion, placed }) =>
+  'pods-made': ({ maker, pods, had, isNewVersion, placed }) =>
     isNewVersion
       ? {
           title: `${upper(several(pods, 'un pod nuevo', 'pods nuevos'))} en papel`,
@@ -18,7 +18,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
           lead:
             had > 0
               ? `Un controlador cuenta y crea ${all(pods)} que ${agree(pods, 'falta')}.`
-              : `Un controlador lee el deseo y crea ${some(pods)}.`,
+              : `El controlador de ${maker} lee el deseo y crea ${some(pods)}.`,
           rest:
             placed > 0
               ? `${upper(number(placed))} ya ${agree(placed, 'tiene')} lugar.`

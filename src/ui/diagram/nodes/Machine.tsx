@@ -70,6 +70,8 @@ interface State {
   readonly status: string;
   /** What is shown: of a machine without power, that. */
   readonly word: string;
+  /** What the cluster believes of such a machine. */
+  readonly belief?: string;
   readonly look: Look;
   readonly icon: IconName;
 }
@@ -79,11 +81,15 @@ export function stateOf(node: Node | undefined, { powered }: MachineView, isGone
   const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   // `kubectl get nodes` prints NotReady for Unknown too.
   const status = node === undefined ? TEXT.noNode : ready === 'True' ? TEXT.ready : TEXT.notReady;
-  if (!powered) return { status, word: isGone ? TEXT.machineGone : TEXT.noPower, look: 'bad', icon: 'power' };
+  const belief = TEXT.apiSays(ready === 'Unknown' ? ready : status);
+  if (!powered) return { status, belief, word: isGone ? TEXT.machineGone : TEXT.noPower, look: 'bad', icon: 'power' };
   if (status !== TEXT.ready) return { status, word: status, look: 'bad', icon: 'warning' };
   const held = node?.spec?.taints?.map(({ key }) => TEXT.heldByCloud[key]).find(Boolean);
   if (held !== undefined) return { status: `${status}, ${held}`, word: held, look: 'warn', icon: 'warning' };
   if (node?.spec?.unschedulable === true) return { status, word: TEXT.cordoned, look: 'warn', icon: 'pause' };
+  // Kubernetes' own taints say what is said already: a role, or a condition.
+  if (node?.spec?.taints?.some(({ key }) => !key.includes('kubernetes.io/')))
+    return { status: `${status}, ${TEXT.tainted}`, word: TEXT.tainted, look: 'warn', icon: 'warning' };
   return { status, word: status, look: 'good', icon: 'check' };
 }
 
@@ -109,7 +115,7 @@ function Head({ box, machine }: { readonly box: MachineBox; readonly machine: Ma
   const pods = usePodsOnNode(box.name);
   const { type } = useDrawn().layout.measures;
   const isGone = useFaults().some(({ fault }) => fault.kind === 'cloud-vm-gone' && fault.target === box.name);
-  const { status, word, look, icon } = stateOf(node, machine, isGone);
+  const { status, word, belief, look, icon } = stateOf(node, machine, isGone);
   const label = [
     `${box.role === 'etcd' ? TEXT.machine : TEXT.node} ${box.name}`,
     box.role === 'etcd' ? TEXT.etcdOnly : machine.powered ? status : `${word}, ${TEXT.apiSays(status)}`,
@@ -122,6 +128,8 @@ function Head({ box, machine }: { readonly box: MachineBox; readonly machine: Ma
   const hasWord = box.look !== 'line' && (!isWellOff || (box.rect.width >= WORDS_FROM && box.look === 'full'));
   const count = box.look === 'line' ? TEXT.pods(pods.filter((key) => !isSystemPodKey(key)).length) : '';
   const shown = headIn(box, type === 'large', hasWord ? word : count);
+  const both = `${word} · ${belief}`;
+  const withBoth = belief !== undefined && node !== undefined ? headIn(box, type === 'large', both) : undefined;
   return (
     <Part
       id={`node/${box.name}`}
@@ -134,7 +142,7 @@ function Head({ box, machine }: { readonly box: MachineBox; readonly machine: Ma
       {(box.role !== 'etcd' || !machine.powered) && (
         <span className={`${styles.state} ${look === 'bad' ? card.bad : styles[look]}`}>
           <Icon name={icon} size={14} />
-          {hasWord && shown.hasWord && word}
+          {hasWord && shown.hasWord && (withBoth?.hasWord && withBoth.name === shown.name ? both : word)}
         </span>
       )}
     </Part>

@@ -61,7 +61,11 @@ export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodP
       <PodGlyph look={shown} size={glyph} fraction={pull === undefined || pull < 0 ? undefined : pull} />
       {mode !== 'glyph' && (
         <span className={styles.words}>
-          <span className={styles.name}>{mode === 'tag' || letters < 8 ? tagOf(pod) : nameIn(pod, letters, mode)}</span>
+          <span className={styles.name}>
+            {mode === 'tag' || letters < 8
+              ? tagOf(pod, mode === 'tag' ? letters : letters + 1)
+              : nameIn(pod, letters, mode)}
+          </span>
           {mode === 'named' && <Note room={width - glyph - 16} look={shown} text={text} address={pod.status?.podIP} />}
         </span>
       )}

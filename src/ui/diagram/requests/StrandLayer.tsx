@@ -40,7 +40,7 @@ export const StrandLayer = memo(function StrandLayer({
   const tab = tabOf(layout, entry);
   const holes = [{ x: 0, y: 0, width, height }, ...inTheWay(layout, entry), ...(words ? [words] : [])];
   return (
-    <div className={styles.layer} data-role={role} aria-hidden="true">
+    <div key={layout.under.y} className={styles.layer} data-role={role} aria-hidden="true">
       <svg width={width} height={height} aria-hidden="true">
         <clipPath id={id}>
           <path
@@ -93,8 +93,8 @@ function OneStrand({ strand: { points, ends, isBad }, clip }: { readonly strand:
       <title>{isBad ? TEXT.followFailed : TEXT.followOne}</title>
       <g clipPath={clip}>
         <path className={styles.reach} d={d} />
-        <path d={d} style={{ d: `path("${d}")` }} />
-        <path ref={glow} className={styles.glow} d={d} style={{ d: `path("${d}")` }} />
+        <path d={d} />
+        <path ref={glow} className={styles.glow} d={d} />
       </g>
       <Tip from={points.at(-2)!} at={points.at(-1)!} isBad={isBad} />
     </g>
