@@ -17,6 +17,7 @@ export default defineConfig({
   reporter: [['list'], ['json', { outputFile: 'node_modules/.cache/results/e2e.json' }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
+    actionTimeout: 30_000,
     launchOptions: launchOptions(),
     // Each test is a first visit, after which all files would be fetched for offline use.
     serviceWorkers: 'block',

@@ -23,6 +23,6 @@ test('a pending address leads to the answer of the cloud', async ({ page }) => {
   await page.getByRole('button', { name: 'Ask for a public address' }).click();
   await expect(page.getByText('Last refusal')).toBeVisible();
   await select('Service/default/web');
-  await page.getByRole('button', { name: 'Why is it still pending?' }).click();
-  await expect(page.getByText(/QuotaExceeded/).first()).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Why is it still pending?' })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Details' })).toContainText(/The cloud refuses .*QuotaExceeded/);
 });

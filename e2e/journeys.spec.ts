@@ -71,7 +71,8 @@ for (const [colorScheme, width, height] of [
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Scheduler,/ }).click();
-    await expect(page.getByRole('heading', { name: 'Scheduler' })).toBeVisible();
+    await page.getByRole('heading', { name: 'Scheduler' }).hover();
+    await expect(page.getByRole('tooltip')).toBeHidden();
     expect(await findings(page)).toEqual([]);
   });
 }

@@ -83,14 +83,14 @@ test('what a button does can be read as a command', async ({ page }) => {
   await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
   await page.keyboard.press('o');
-  await page.getByRole('button', { name: 'Deployment (1)' }).click();
+  await page.getByRole('button', { name: 'Deployment (2)' }).click();
   await page.getByRole('button', { name: 'web', exact: true }).click();
   const details = page.getByRole('complementary', { name: 'Details' });
   await details.getByRole('spinbutton', { name: 'Copies' }).fill('2');
   await expect(details.getByText('kubectl scale deployment/web --replicas=2')).toBeVisible();
-  await details.getByRole('button', { name: 'Scale' }).click();
+  await details.getByRole('button', { name: 'Scale', exact: true }).click();
   await details.getByRole('textbox', { name: 'Image of nginx' }).fill('nginx:1.28');
-  await details.getByRole('button', { name: 'Set image' }).click();
+  await details.getByRole('button', { name: 'Set image', exact: true }).click();
   await expect(details.getByText('kubectl rollout undo deployment/web')).toBeVisible();
   await expect(details.getByText('back to nginx:1.27')).toBeVisible();
 });

@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense, useEffect } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { listenToKeys } from '../acts/shortcuts.ts';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { useIsDrawing } from '../faults/drawing.ts';
@@ -124,6 +124,11 @@ const MOST_WIDTH = 720;
 function Details({ isOver }: { readonly isOver: boolean }) {
   const isShown = useView(({ selection, sheet }) => selection !== null || sheet === 'inspector');
   const width = usePreferences((state) => state.inspectorWidth);
+  const scrolled = useRef<HTMLDivElement>(null);
+  useEffect(
+    () => view.subscribe((now, before) => now.selection === before.selection || scrolled.current?.scrollTo(0, 0)),
+    [],
+  );
   if (!isShown) return null;
   return (
     <aside
@@ -140,7 +145,7 @@ function Details({ isOver }: { readonly isOver: boolean }) {
         onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
       />
       <Button className={styles.closeRight} small look="plain" icon="close" label={TEXT.close} onClick={closeDetails} />
-      <div className={styles.scrolls}>
+      <div ref={scrolled} className={styles.scrolls}>
         <Late>
           <Inspector />
         </Late>

@@ -43,7 +43,7 @@ export function Part({ id, label, title, className, style, children }: PartProps
       type="button"
       data-part={id}
       data-role={role}
-      data-term={title === undefined ? TERMS[id.split(/[@/]/)[0] ?? ''] : undefined}
+      data-term={title === undefined && !isSelected ? TERMS[id.split(/[@/]/)[0] ?? ''] : undefined}
       title={title}
       aria-pressed={isSelected}
       tabIndex={isTabStop ? 0 : -1}

@@ -31,4 +31,4 @@ export type EmbedEvent =
   | { readonly event: 'error'; readonly message: string };
 
 /** The height in which the stage says all, in CSS pixels. Below 600 the sentence stands under the picture. */
-export const heightFor = (width: number): number => (width < 600 ? 580 : 520);
+export const heightFor = (width: number): number => (width < 760 ? 600 : 560);

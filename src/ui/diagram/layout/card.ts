@@ -36,6 +36,7 @@ const PROCESS_WIDTHS = { scheduler: 108, 'controller-manager': 160 } as const;
 const LEAST_PODS = 30;
 /** Two lines. */
 const WORDS_HEIGHT = 36;
+const WORDS_WIDTH = 150;
 const FIGURES_HEIGHT = 34;
 /** With this much room below the marks there are figures too. */
 const ROOM_FOR_FIGURES = 150;
@@ -56,7 +57,11 @@ export function nodeCard(
   const marks = marksIn(rect(card.x + pad, under, inner, 0), agents, widthsFor(AGENT_WIDTHS, measures), mark, between);
   const afterMarks = marks.end + 8;
   const hasMarks = look === 'full' && agents.length > 0 && bottom(card) - afterMarks >= LEAST_PODS;
-  const hasWords = role === 'control-plane' && look === 'full' && bottom(card) - (hasMarks ? afterMarks : under) >= 76;
+  const hasWords =
+    role === 'control-plane' &&
+    look === 'full' &&
+    inner >= WORDS_WIDTH &&
+    bottom(card) - (hasMarks ? afterMarks : under) >= 76;
   const words = hasWords ? rect(card.x + pad, (hasMarks ? afterMarks : under) + 4, inner, WORDS_HEIGHT) : undefined;
   const from = words === undefined ? (hasMarks ? afterMarks : under) : bottom(words) + 8;
   const room = bottom(card) - from - (look === 'full' ? 12 : 8);

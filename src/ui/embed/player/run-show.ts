@@ -4,6 +4,7 @@ import { connectEngine } from '../../store/connect.ts';
 import { loadRun } from '../../store/load-run.ts';
 import { playback } from '../../store/playback.ts';
 import { nextBeat, story } from '../../store/story.ts';
+import { when } from '../../store/when.ts';
 import type { EmbedOptions } from '../options.ts';
 import { TEXT } from '../text.ts';
 import type { Bookmark } from './player.ts';
@@ -34,6 +35,15 @@ function timeIn({ until }: Run, seconds: string | number): number {
 }
 
 const isStory = (): boolean => playback.getState().speed === 'story';
+
+/** A fault's first beat takes no time: it is told as soon as the story is known, and must not be passed. */
+async function tellFirstBeat(): Promise<void> {
+  const heardAll = (): Promise<unknown> => cluster().query({ ask: 'run', isQuick: true });
+  await heardAll();
+  await when(story, ({ told, story: present }) => told === undefined || present !== undefined);
+  await heardAll();
+  if (story.getState().beat === undefined) nextBeat();
+}
 
 class RunShow implements Show {
   readonly title: string;
@@ -71,8 +81,9 @@ class RunShow implements Show {
 
   next(): void {
     if (showing.getState().isOver) return;
-    if (isStory()) nextBeat();
-    else cluster().step();
+    if (!isStory()) cluster().step();
+    else if (story.getState().beat === undefined) void tellFirstBeat();
+    else nextBeat();
   }
 
   previous(): void {
@@ -86,7 +97,7 @@ class RunShow implements Show {
 
   restart(): void {
     cluster().seek(this.#from);
-    if (isStory()) nextBeat();
+    if (isStory()) void tellFirstBeat();
   }
 
   bookmark(): Bookmark {
