@@ -1,3 +1,4 @@
+import { DISK_DRIVER, LOCAL_PATH } from '../api/volumes.ts';
 import type { ClusterOptions, MachineSpec } from '../door.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../kubeadm/manifests.ts';
@@ -173,6 +174,7 @@ function controlPlaneServices(server: string, clusterCIDR: string, serviceCIDR: 
       config: {
         internalIP: HOSTED_ADDRESS,
         serviceSubnet: serviceCIDR,
+        ...(options.addons !== false && { provisioner: options.profile === 'cloud' ? DISK_DRIVER : LOCAL_PATH }),
         ...(options.featureGates && { featureGates: options.featureGates }),
       },
     },

@@ -78,7 +78,11 @@ describe('a cluster in a cloud', () => {
   });
 
   it('attaches a disk again to a machine that was replaced before anybody noticed', () => {
-    const cluster = live(inCloud(), [claim('data'), user('keeper', 'data', on('kind-worker2'))], 30);
+    const cluster = live(
+      inCloud({ controlPlanes: 0 }),
+      [claim('data'), user('keeper', 'data', on('kind-worker2'))],
+      30,
+    );
     cluster.inject({ kind: 'cloud-vm-gone', target: 'kind-worker2', forMs: 500 });
     cluster.advance(90_000);
     expect(podOf(cluster, 'keeper').status?.containerStatuses).toMatchObject([
