@@ -14,9 +14,11 @@ test('a chapter is finished by keys and the live region alone, and asked about a
     await expect(spoken).not.toHaveText(heard.at(-1) ?? '');
     const text = (await spoken.textContent()) ?? '';
     heard.push(text);
-    if (!/^(Done|Watch)/.test(text)) await page.keyboard.press(text.includes('Press 2 for') ? '2' : 'Enter');
+    if (!/^(Done|Watch|$)/.test(text)) await page.keyboard.press(text.includes('Press 2 for') ? '2' : 'Enter');
   }
-  expect(heard.join('\n')).toMatch(/You were right: The wish is written down.*The answer: After half a minute/s);
+  expect(heard.join('\n')).toMatch(
+    /You were right: The wish is written down.*You said: Never. The answer: After half a minute/s,
+  );
   await page.clock.setFixedTime(Date.now() + 2 * 86_400_000);
   await page.getByRole('link', { name: 'Back to Learn' }).click();
   await expect(page.getByRole('link', { name: /Start part 2/ })).toBeVisible();
@@ -38,10 +40,21 @@ test('the scheduler answers a control, which stops short of what is asked', asyn
 
 test('a broken cluster is mended in the terminal, and looking is free', async ({ page }) => {
   await page.goto('learn/no-answer.html#1');
-  await page.getByText('The way').click();
+  await page.getByRole('button', { name: 'The way' }).click();
   const way = await page.getByText(/^kubectl set selector/).textContent();
   await page.getByRole('textbox').pressSequentially(`kubectl get pods\n${way}\n`);
   await expect(page.getByRole('heading', { name: 'Fixed in 1 move.' })).toBeVisible({ timeout: 60_000 });
+});
+
+test('a challenge describes what is clicked, says what its goal lacks, and edits its own app', async ({ page }) => {
+  await page.goto('learn/now-and-then.html#1');
+  await page.getByRole('button', { name: /^Service shop/ }).click();
+  await expect(page.getByRole('log')).toContainText(/Selector: +app=shop/);
+  await page.getByRole('textbox').pressSequentially('kubectl delete pod cache\n');
+  await expect(page.getByRole('alert')).toContainText('the pod cache is not running', { timeout: 30_000 });
+  await page.getByRole('tab', { name: 'YAML' }).click();
+  await page.getByRole('button', { name: 'kubectl edit deployment shop' }).click();
+  await expect(page.getByRole('textbox', { name: 'Manifest' })).toContainText('name: shop');
 });
 
 test('a chapter is read without JavaScript', async ({ browser, baseURL }) => {

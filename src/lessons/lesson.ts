@@ -138,6 +138,7 @@ export interface Goal {
   readonly text: string;
   readonly seconds: number;
   readonly also?: Conditions;
+  readonly unmet?: string;
   readonly hints: readonly { readonly text: string; readonly mark?: string }[];
   readonly solution: readonly Step[];
 }

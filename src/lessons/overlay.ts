@@ -15,6 +15,7 @@ const WORDS = new Set([
   'text',
   'label',
   'unit',
+  'unmet',
 ]);
 const AROUND_WORDS = new Set([
   'stops',

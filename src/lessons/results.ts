@@ -84,7 +84,7 @@ export interface LessonCalls {
   /** Tries a value of its control. */
   attempt(what: { readonly cue: Cue; readonly value: number }): Trial;
   /** For how many seconds its goal has been met. */
-  streak(cue: Cue): number;
+  streak(cue: Cue): Streak;
   /** Since when something holds that did not at `after`; null when it does not. */
   since(what: { readonly conditions: Conditions; readonly after: number }): number | null;
 }
@@ -106,4 +106,11 @@ export class LessonError extends Error {
     );
     this.setback = setback;
   }
+}
+
+/** How near a goal is. */
+export interface Streak {
+  readonly seconds: number;
+  /** Requests are answered, but the goal's `also` does not hold. */
+  readonly lacksRest: boolean;
 }

@@ -254,6 +254,7 @@ const GOAL = fields(
     text: sentence('The goal in a few words.', 100),
     seconds: whole('For how long all requests have to be answered.', 1, 30),
     also: conditions('What has to hold as well.'),
+    unmet: sentence('Said while requests are answered, but "also" does not hold.'),
     hints: list(
       'Where to look, the rule, the way.',
       fields(

@@ -18,6 +18,7 @@ stops:
       text: All answered for 10 s, with a probe
       seconds: 10
       also: { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe: '*' } }
+      unmet: Requests are answered, but the readiness probe is gone. Bring it back, or start again.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Readiness probe failed'

@@ -19,6 +19,7 @@ stops:
       text: All answered for 10 s, within the quota
       seconds: 10
       also: { objects: ResourceQuota/budget }
+      unmet: Requests are answered, but the quota named budget is gone. Bring it back, or start again.
       hints:
         - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets`.
           mark: 'failed quota'

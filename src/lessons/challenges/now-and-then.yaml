@@ -17,6 +17,7 @@ stops:
       text: All answered for 10 s, cache running
       seconds: 10
       also: { pods: cache, are: ready }
+      unmet: Requests are answered, but the pod cache is not running. Bring it back, or start again.
       hints:
         - text: Run `kubectl get pods --show-labels`.
           mark: 'cache'

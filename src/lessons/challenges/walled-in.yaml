@@ -26,6 +26,7 @@ stops:
       text: All answered for 10 s, policy in place
       seconds: 10
       also: { objects: NetworkPolicy/shop }
+      unmet: Requests are answered, but the NetworkPolicy shop is gone. Bring it back, or start again.
       hints:
         - text: Run `kubectl get networkpolicy shop -o yaml`. Who is let in?
           mark: 'access'

@@ -92,7 +92,7 @@ stops:
       - break: { kind: partition, target: scheduler, to: [kind-worker, kind-worker2, kind-worker3] }
       - kubectl run second --image=nginx:1.27
     until: { pods: second, are: ready }
-    say: Those wires were never used. The scheduler writes its choice at the API server, and the kubelet sees it in its own watch.
+    say: Those wires were never used, so the picture has none. The scheduler writes its choice at the API server, and the kubelet sees it in its own watch.
 
   - name: Whoever was away catches up
     prepare:

@@ -24,11 +24,11 @@ stops:
       - kubectl expose deployment web --port=80 --type=LoadBalancer
       - kubectl get service web
     until: { objects: Service/web }
-    say: Pending. Kubernetes has no public addresses to give. Somebody has to go and ask the cloud.
+    say: Pending. Kubernetes has no public addresses to give. One has just been ordered from the cloud, and that takes a while.
 
   - name: The go-between
     intro: The cloud controller manager watches for such Services. It speaks to the API server on one side, and to the cloud on the other.
-    button: Let it order
+    button: Wait for the cloud
     until: { objects: Service/web, where: { status.loadBalancer.ingress: '*' } }
     look: [cloud]
     say: The cloud built a load balancer in front of the nodes. The controller wrote its address into the Service.
@@ -99,4 +99,4 @@ stops:
       - kubectl delete service web --wait=false
       - kubectl get service web
     until: { objects: Service/web, count: 0 }
-    say: 'The controller had put a finalizer on it: “not before I have cleaned up”. The Service went only after its load balancer.'
+    say: 'kubectl still listed it, because the controller had put a finalizer on it: “not before I have cleaned up”. It went seconds later, after its load balancer.'

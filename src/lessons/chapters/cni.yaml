@@ -28,7 +28,7 @@ stops:
     control:
       label: Run
       slider: { from: 1, to: 9, unit: pods }
-      start: 4
+      start: 1
       do:
         - kubectl scale deployment web --replicas=$value
       figures: [pods]

@@ -47,7 +47,7 @@ stops:
     say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
   - name: Between two tries
-    intro: Did you see the pauses grow? kubectl calls such a pause CrashLoopBackOff. A pod also has a phase, which scripts often check.
+    intro: Did you see the pauses grow? During one, kubectl shows Error or CrashLoopBackOff. A pod also has a phase, which scripts often check. Start a second pod that keeps crashing.
     question:
       ask: A pod’s container crashes again and again. What is the pod’s phase?
       answers:

@@ -46,7 +46,7 @@ stops:
     control:
       label: You wish for
       slider: { from: 0, to: 9, unit: copies }
-      start: 4
+      start: 3
       do:
         - kubectl scale deployment web --replicas=$value
       figures: [pods, terminal]
@@ -78,7 +78,7 @@ stops:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=web
       - wait: { objects: Pod, count: 0 }
-    intro: The controller manager has crashed, and all three pods were deleted behind its back. Nobody replaces them.
+    intro: The controller manager has crashed, and all three pods were deleted behind its back. Nobody replaces them. The Deployment still says “3 of 3 ready”, because nobody counts.
     question:
       ask: Pods were deleted while the controller manager was down. What does it do when it is back?
       answers:

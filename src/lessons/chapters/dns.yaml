@@ -68,6 +68,7 @@ stops:
 
   - name: A name that comes later
     prepare:
+      - kubectl delete service,deployment cart -n shop
       - users: { from: Pod/default/client, to: 'http://api', perSecond: 5 }
       - wait: { requests: unanswered, count: 15.. }
     show: [apiserver, workers, services, dns, users]
@@ -83,13 +84,13 @@ stops:
           happens: [{ requests: answered }, { restarts: client, count: 0 }]
     do:
       - kubectl expose deployment web --name=api --port=80
-    until: { requests: answered, count: 15.. }
+    until: { requests: answered, count: 70.. }
     say: CoreDNS watches the API server like everybody else, and soon knows the name. Apps that try again can be started in any order.
 
   - name: It is always DNS
     prepare:
       - kubectl scale deployment coredns -n kube-system --replicas=0
-      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 10.. }]
+      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 60.. }]
     intro: CoreDNS is an ordinary Deployment, and somebody has scaled it to zero. Calls by name fail.
     question:
       ask: CoreDNS is down. Can a pod still reach a Service by its address?
@@ -103,4 +104,4 @@ stops:
     do:
       - kubectl exec client -- curl -sSI $address | head -1
     until: { requests: ended, count: 5.. }
-    say: Only the phone book is gone, not the lines. If the address works and the name does not, look at CoreDNS.
+    say: Calls by name still fail, but curl got “200 OK” from the address. Only the phone book is gone, not the lines. When you see this, look at CoreDNS.

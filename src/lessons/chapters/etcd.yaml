@@ -8,7 +8,7 @@ cluster: { etcdMembers: 3, workers: 2 }
 stops:
   - name: The only memory
     show: [kubectl, apiserver, etcd]
-    intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members.
+    intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members. They are the band across the three machines.
     button: Write something
     do:
       - kubectl create configmap note --from-literal=text=hello
@@ -63,7 +63,7 @@ stops:
       - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
       - apply: web.yaml
     until: { rules: web, count: 3 }
-    say: Only the API server ever talks to etcd. Everybody else asks the API server.
+    say: Only the API server ever talks to etcd. Everybody else asks the API server. So the picture had no such wire to cut.
 
   - name: Without a majority
     prepare:

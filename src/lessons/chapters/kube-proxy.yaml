@@ -64,12 +64,12 @@ stops:
   - name: Catching up
     prepare:
       - kubectl scale deployment web --replicas=2
-      - wait: { requests: unanswered, count: 5.. }
-    intro: One pod is gone, and kind-worker2 still sends a third of the users to it.
+      - wait: { requests: unanswered, count: 20.. }
+    intro: One pod is gone, and kind-worker2 still sends some of the users to it.
     button: Start kube-proxy again
     do:
       - heal: all
-    until: { rules: web, node: kind-worker2, count: 2 }
+    until: [{ rules: web, node: kind-worker2, count: 2 }, { requests: answered, count: 80.. }]
     say: kube-proxy read the present list and wrote its rules anew. It is one more loop that compares and corrects.
 
   - name: Whose turn is it?

@@ -11,16 +11,15 @@ files:
     metadata: { name: wish }
 stops:
   - name: You, and one door
-    show: [kubectl, apiserver]
+    show: [kubectl, apiserver, workers]
     intro: A cluster is a few computers that run programs for you. You talk to it with kubectl, a small program on your own laptop.
     button: Ask what is there
     do:
       - kubectl get nodes
-    say: kubectl asked the API server, and printed its answer. This cluster has four computers, called nodes. One decides, three work.
+    say: kubectl asked the API server, and printed four computers, called nodes. One runs the API server. The three below it work for you.
     notes: kubectl is an HTTP client. Anything that it does, curl can do.
 
   - name: A wish, not an order
-    show: [kubectl, apiserver, workers]
     intro: Programs run in pods. Ask for one with a web server in it.
     question:
       ask: kubectl answers “pod/hello created”. What is true at that moment?
@@ -28,7 +27,7 @@ stops:
         - text: The web server is running
           misconception: applied-runs
           happens: { containers: hello }
-        - text: The wish is written down, no more
+        - text: The wish is written down, but nothing runs
           right: true
           happens: [{ pods: hello }, { containers: hello, count: 0 }]
         - text: kubectl is setting it up on a node
@@ -37,7 +36,7 @@ stops:
     do:
       - kubectl run hello --image=nginx:1.27
     until: { pods: hello }
-    say: “Created” means that the cluster has written your wish down. kubectl has already finished, and nothing runs yet.
+    say: “Created” only means that your wish is written down. A node is picked in the blink of an eye, but nothing runs there yet.
 
   - name: Others do the work
     intro: You could close your laptop now. Other parts of the cluster read the wish and carry it out.

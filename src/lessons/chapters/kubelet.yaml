@@ -26,6 +26,7 @@ stops:
     say: The kubelet had the container started, and reported back. What `kubectl get pods` says of a running pod is that report.
 
   - name: A crash
+    show: [apiserver, controller-manager, workers, kubelet]
     intro: The pod’s container is about to crash. To make it harder, the controller manager is stopped too.
     question:
       ask: A container crashes while the controller manager is down. What happens?
@@ -42,6 +43,7 @@ stops:
     do:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - break: { kind: container-crash, target: default/app }
+      - sleep 10; kubectl get pod app
     until: [{ restarts: app }, { pods: app, are: ready }]
     say: The kubelet restarts containers by itself, on the spot. The pod keeps its name and its address. Only a counter goes up.
 
@@ -49,6 +51,7 @@ stops:
     prepare:
       - heal: all
       - wait: { writes: Lease/kube-controller-manager, namespace: kube-system, count: 3.. }
+    show: [apiserver, workers, kubelet]
     intro: Every two seconds the kubelet asks this app whether it can take requests. That is its readiness probe.
     question:
       ask: An app begins to fail its readiness probe. What does the kubelet do?
@@ -66,7 +69,7 @@ stops:
       - break: { kind: probe-fail, target: default/app, probe: readiness }
       - sleep 15; kubectl get pod app
     until: { pods: app, are: unready }
-    say: 'Running, but 0/1 ready: the pod lives, and is to get no requests. Restarting is what a failed liveness probe does.'
+    say: 'Running, but 0/1 ready: the pod lives, and is to get no requests. Restarting is what a failed liveness probe does. The one restart here is from the crash before.'
 
   - name: Still here
     prepare:

@@ -135,7 +135,7 @@ stops:
     prepare:
       - kubectl delete pods --all
       - kubectl create deployment web --image=nginx:1.27 --replicas=6
-    intro: Six new pods share two nodes, as kind-worker is still closed. Open it again, and give the cluster two minutes.
+    intro: We deleted all the old pods and made six new ones. None went to kind-worker, which is still closed. Open it again, and give the cluster two minutes.
     question:
       ask: Two nodes run three pods each, and an empty node opens. How many does it get?
       answers:

@@ -37,7 +37,7 @@ stops:
           happens: [{ pods: all, are: new, count: 0 }, { messages: containerd to cni, count: 0 }]
     do:
       - kubectl expose deployment web --port=80 --type=NodePort
-      - sleep 1; kubectl get endpointslices -l kubernetes.io/service-name=web
+      - sleep 1; kubectl get endpointslices -l kubernetes.io/service-name=web -o custom-columns='ENDPOINTS:endpoints[*].addresses[0]'
     until: { rules: web, count: 3 }
     say: 'A Service is an address and a list of pods, its endpoints. There is no process that could crash: only rules on every node.'
 
@@ -100,7 +100,7 @@ stops:
   - name: Ready, and wrong
     prepare:
       - heal: all
-      - wait: { rules: web, count: 3 }
+      - wait: [{ rules: web, count: 3 }, { requests: answered, count: 60.. }]
     intro: All three are ready again. Their probe checks that port 80 is open. Now one pod’s home page is overwritten with nonsense.
     question:
       ask: A pod passes its probe, but serves nonsense. What does Kubernetes do?

@@ -9,7 +9,6 @@ import { useIsTelling } from '../diagram/telling.ts';
 import { mainUsers } from '../requests/users.ts';
 import { Button } from '../shared/Button.tsx';
 import { hueOf } from '../shared/hues.ts';
-import { isConnected } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
 import { useMirror, useRevision } from '../store/selectors.ts';
 import styles from './cloud.module.css';
@@ -25,7 +24,7 @@ const CLEAR = 24;
 
 /** The cloud: its API, what it has, and where requests cross it its load balancers. */
 export function CloudBand(): ReactNode {
-  const { layout, structure } = useDrawn();
+  const { layout, structure, hasHands } = useDrawn();
   const cloud = useCloud();
   const asked = useMirror('users', () => mainUsers(mirror.users)?.service);
   const isTelling = useIsTelling();
@@ -41,10 +40,7 @@ export function CloudBand(): ReactNode {
   const balancers = cloud.balancers.toSorted((a, b) => isAsked(b) - isAsked(a));
   const shown = balancers.slice(0, Math.max(1, Math.floor(room / BALANCER_WIDTH)));
   const offers =
-    balancers.length === 0 &&
-    isConnected() &&
-    !structure.services.some(isBalanced) &&
-    (!isTelling || room > 2 * KEY_WIDTH);
+    balancers.length === 0 && hasHands && !structure.services.some(isBalanced) && (!isTelling || room > 2 * KEY_WIDTH);
   const others = fitting(TEXT.routesAndDisks(counts), trunk - CLEAR - has);
   return (
     <>

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react';
+import { lazy, Suspense, useCallback, useEffect, useState } from 'react';
 import type { Goal as Wanted } from '../../lessons/lesson.ts';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { Goal, Hints } from '../lesson/Goal.tsx';
@@ -11,14 +11,16 @@ import { useLesson } from '../lesson/use-lesson.ts';
 import { Tabs } from '../shared/Tabs.tsx';
 import { cluster } from '../store/cluster.ts';
 import { usePlayback } from '../store/selectors.ts';
+import { view } from '../store/view.ts';
 import { Bar } from './Bar.tsx';
 import { type PageData, standingOf } from './catalogue.ts';
+import { commandFor } from './commands.ts';
 import { Ways } from './End.tsx';
 import styles from './playing.module.css';
 import { TEXT } from './text.ts';
 
 const Terminal = lazy(() => import('../panels/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })));
-const Editor = lazy(() => import('../panels/editor/Editor.tsx').then(({ Editor }) => ({ default: Editor })));
+const Manifests = lazy(() => import('./Manifests.tsx').then(({ Manifests }) => ({ default: Manifests })));
 const Events = lazy(() => import('../panels/events/Events.tsx').then(({ Events }) => ({ default: Events })));
 
 const TABS = ['terminal', 'yaml', 'events'] as const;
@@ -37,7 +39,7 @@ export function Challenge({ data, goal, onAgain }: ChallengeProps) {
   return (
     <div className={styles.challenge}>
       <Bar>
-        <span>{standingOf(data).place}</span>
+        <span className={styles.place}>{standingOf(data).place}</span>
         <button type="button" onClick={() => (isPlaying ? cluster().pause() : cluster().play())}>
           {isPlaying ? LESSON.pause : LESSON.play}
         </button>
@@ -69,6 +71,19 @@ function Tools({ data, goal, onAgain }: ChallengeProps) {
   const moves = useLesson((state) => (state.phase === 'reached' ? (state.moves ?? 0) : undefined));
   const say = useLesson(stopOf)?.say;
   const isLast = useLesson(isAtEnd);
+  const run = useCallback((line: string): void => {
+    setTab('terminal');
+    void import('../panels/terminal/run.ts').then(({ runInTerminal }) => runInTerminal(line));
+  }, []);
+  // A click in the picture asks kubectl, which shows the command along with the details.
+  useEffect(
+    () =>
+      view.subscribe(({ selection }, before) => {
+        if (selection === null || selection === before.selection) return;
+        run(selection.type === 'object' ? commandFor('describe', selection.key) : 'kubectl get all');
+      }),
+    [run],
+  );
   return (
     <>
       <Tabs
@@ -81,7 +96,7 @@ function Tools({ data, goal, onAgain }: ChallengeProps) {
           {tab === 'terminal' ? (
             <Terminal marked={mark?.replace(/[^\w :-]/g, '\\$&')} />
           ) : tab === 'yaml' ? (
-            <Editor />
+            <Manifests onRun={run} />
           ) : (
             <Events />
           )}

@@ -22,9 +22,11 @@ import { useFocus } from './use-focus.ts';
 /** One stop at a time: its words and its picture above, its question and what came of it below. */
 export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinish(): void }) {
   const state = useLesson((all) => all);
-  const { index, phase, visits } = state;
-  const stop = stopOf(state);
-  const visit = visits[index];
+  const isPreparing = state.preparing !== undefined;
+  const index = state.preparing ?? state.index;
+  const phase = isPreparing ? 'before' : state.phase;
+  const stop = stopOf(state, index);
+  const visit = isPreparing ? undefined : state.visits[index];
   const printed = visit?.leg?.printed ?? [];
   useFocus(visit ? `${index} ${phase}` : '');
   useEffect(() => listenToKeys(onFinish), [onFinish]);
@@ -47,18 +49,21 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
           <Problems />
         </div>
         <div className={styles.picture}>
-          {stop?.control ? (
+          {visit && stop?.control ? (
             <Control />
           ) : visit ? (
             <Diagram isEmbedded hasWords={false} />
           ) : (
-            state.isBusy && <p className="starting">{TEXT.starting}</p>
+            state.isBusy && <p className="starting">{isPreparing ? LESSON.preparing : TEXT.starting}</p>
           )}
         </div>
         {visit && (
           <div className={styles.band}>
             <div className={styles.outcome}>
               <Question />
+              {phase === 'before' && stop?.control && !stop.question && (
+                <p className={styles.beat}>{LESSON.tryFirst}</p>
+              )}
               {phase !== 'before' && (
                 <Said
                   className={phase === 'playing' ? styles.beat : styles.say}
@@ -121,6 +126,7 @@ function listenToKeys(onFinish: () => void): () => void {
     const { key, target } = event;
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
     const state = lessonStore.getState();
+    if (state.preparing !== undefined) return;
     const question = state.phase === 'before' ? stopOf(state)?.question : undefined;
     if (question && /^\d$/.test(key) && Number(key) <= question.answers.length) void answer(Number(key) - 1);
     else if ((target as Element).closest('input, section[tabindex]')) return;

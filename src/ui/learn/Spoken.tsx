@@ -29,7 +29,7 @@ export function Spoken({ isOver }: { readonly isOver: boolean }) {
 function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
   const { lesson, index, phase, visits, answers, moves = 0 } = state;
   const stop = stopOf(state);
-  if (stop === undefined || visits[index] === undefined) return [];
+  if (stop === undefined || visits[index] === undefined || state.preparing !== undefined) return [];
   if (phase === 'playing') return [beatSentence(state)];
   const { name, intro, question, control, goal, say } = stop;
   const label = onwardLabel(state);
@@ -45,6 +45,6 @@ function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
     return [...opening, question?.ask, ...keys, question && LESSON.spoken.dontKnow, press];
   }
   if (goal) return [LESSON.goal.met(moves), say];
-  const wasOpened = intro !== undefined && visits[index].leg !== undefined;
+  const wasOpened = control !== undefined || (intro !== undefined && visits[index].leg !== undefined);
   return [...(question ? verdictOf(question, answers[index]) : wasOpened ? [] : opening), say, press];
 }

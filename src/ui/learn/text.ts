@@ -43,7 +43,7 @@ export const TEXT = spoken('learn', {
   cannotPlay: 'This lesson cannot be played',
   again: 'Start again',
   present: 'Open on the full stage',
-  panels: { label: 'Tools', terminal: 'Terminal', yaml: 'YAML', events: 'Events' },
+  panels: { label: 'Tools', terminal: 'Terminal', yaml: 'YAML', object: 'Object', events: 'Events' },
   end: {
     title: (title: string) => `Done: ${title}`,
     score: (right: number, all: number) => `You predicted ${right} of ${all}.`,

@@ -16,11 +16,11 @@ export function Asking({ question, onAnswer }: { readonly question: Question; on
       </h2>
       <div className={styles.answers}>
         {question.answers.map(({ text }, i) => (
-          <button key={text} type="button" onClick={() => onAnswer(i)}>
+          <button key={text} type="button" data-digit={i + 1} onClick={() => onAnswer(i)}>
             <Prose text={text} />
           </button>
         ))}
-        <button type="button" className={styles.dontKnow} onClick={() => onAnswer(DONT_KNOW)}>
+        <button type="button" className={styles.dontKnow} data-digit={0} onClick={() => onAnswer(DONT_KNOW)}>
           {TEXT.dontKnow}
         </button>
       </div>
@@ -28,29 +28,34 @@ export function Asking({ question, onAnswer }: { readonly question: Question; on
   );
 }
 
-/** What is said to an answer: the verdict, and of a wrong one what lies behind it. */
-export function verdictOf({ answers }: Question, choice = DONT_KNOW): readonly [lead: string, rest: string] {
+/** What is said to an answer: that it was wrong, which one is right, and what lies behind the mistake. */
+export function verdictOf(
+  { answers }: Question,
+  choice = DONT_KNOW,
+): readonly [wrong: string, right: string, why: string] {
   const given = answers[choice];
-  if (given?.right) return [`${TEXT.right} ${given.text}.`, ''];
+  if (given?.right) return ['', `${TEXT.right} ${given.text}.`, ''];
   const belief = given?.misconception && TEXT.belief(MISCONCEPTIONS[given.misconception] ?? given.misconception);
-  return [TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''), belief ?? ''];
+  return [
+    given ? TEXT.wrong(given.text) : '',
+    TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''),
+    belief ?? '',
+  ];
 }
 
-export function Verdict({
-  question,
-  choice = DONT_KNOW,
-}: {
-  readonly question: Question;
-  readonly choice: number | undefined;
-}) {
-  const [lead, rest] = verdictOf(question, choice);
-  const isRight = question.answers[choice]?.right === true;
+export function Verdict({ question, choice }: { readonly question: Question; readonly choice: number | undefined }) {
+  const [wrong, right, why] = verdictOf(question, choice);
   return (
-    <p className={styles.verdict} data-right={isRight}>
+    <p className={styles.verdict}>
+      {wrong && (
+        <b data-wrong="">
+          <Icon name="close" /> <Prose text={wrong} />
+        </b>
+      )}{' '}
       <b>
-        <Icon name={isRight ? 'check' : 'info'} /> {lead}
+        <Icon name="check" /> <Prose text={right} />
       </b>{' '}
-      {rest}
+      {why}
     </p>
   );
 }

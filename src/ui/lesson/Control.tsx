@@ -83,7 +83,9 @@ interface InputProps {
   readonly locked: number | undefined;
 }
 
-const choose = (value: number): void => lessonStore.setState({ value });
+/** Without a question, trying the control is what the stop waits for. */
+const choose = (value: number): void =>
+  lessonStore.setState((state) => ({ value, phase: stopOf(state)?.question ? state.phase : 'reached' }));
 
 function Ruler({ control, slider, value, locked }: InputProps & { readonly slider: Slider }) {
   const { from, to, step = 1, unit = '', free = startOf(control) } = slider;

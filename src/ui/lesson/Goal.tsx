@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Goal as Wanted } from '../../lessons/lesson.ts';
+import { Button } from '../shared/Button.tsx';
 import { cluster } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
 import { playback } from '../store/playback.ts';
@@ -7,8 +8,8 @@ import { useNow } from '../store/selectors.ts';
 import styles from './lesson.module.css';
 import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';
-import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
+import { Said } from './Said.tsx';
 import { call, cueOf, lessonStore } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
@@ -20,6 +21,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const moves = useLesson((state) => state.moves ?? 0);
   const now = useNow(500);
   const [streak, setStreak] = useState(0);
+  const [lacksRest, setLacksRest] = useState(false);
   useEffect(() => {
     if (since === undefined) return;
     const { speed } = playback.getState();
@@ -30,10 +32,11 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore.getState();
-    call('streak', cueOf(asked, asked.index)).then((seconds) => {
+    call('streak', cueOf(asked, asked.index)).then(({ seconds, lacksRest }) => {
       const { visits, index } = lessonStore.getState();
       if (visits !== asked.visits || index !== asked.index) return;
       setStreak(seconds);
+      setLacksRest(lacksRest);
       lessonStore.setState({
         moves: movesOf(mirror.record, since),
         ...(seconds >= goal.seconds && { phase: 'reached' }),
@@ -59,26 +62,41 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       <span className={styles.moves}>
         <b>{TEXT.goal.moves(moves)}</b> · {TEXT.goal.free}
       </span>
+      {lacksRest && (
+        <p role="alert" className={styles.unmet}>
+          {goal.unmet ?? TEXT.goal.unmet}
+        </p>
+      )}
     </div>
   );
 }
 
-/** Three hints; each opens by a press and stays open. */
+/** Three hints; one is open at a time, so that the terminal keeps its room. */
 export function Hints({ goal, onMark }: { readonly goal: Wanted; onMark?(text: string): void }) {
+  const [open, setOpen] = useState(-1);
   const commands = goal.solution.flatMap((step) => (typeof step === 'string' ? { text: step, isCommand: true } : []));
   return (
     <section className={styles.hints} aria-label={TEXT.goal.hints}>
-      {goal.hints.map(({ text, mark }, i) => (
-        <details key={text} onToggle={() => mark && onMark?.(mark)}>
-          <summary>
-            <i aria-hidden="true">{i + 1}</i> {TEXT.goal.levels[i]} <span aria-hidden="true">{TEXT.goal.show}</span>
-          </summary>
-          <p>
-            <Prose text={text} />
-          </p>
-          {i === goal.hints.length - 1 && <Printed lines={commands} />}
-        </details>
-      ))}
+      <div className={styles.levels}>
+        <b>{TEXT.goal.hints}</b>
+        {goal.hints.map(({ text, mark }, i) => (
+          <Button
+            key={text}
+            small
+            aria-expanded={i === open}
+            onClick={() => {
+              setOpen(i === open ? -1 : i);
+              if (mark) onMark?.(mark);
+            }}
+          >
+            {`${i + 1}. ${TEXT.goal.levels[i]}`}
+          </Button>
+        ))}
+      </div>
+      <div className={styles.hint} aria-live="polite">
+        <Said text={goal.hints[open]?.text} />
+        {open === goal.hints.length - 1 && <Printed lines={commands} />}
+      </div>
     </section>
   );
 }

@@ -10,7 +10,7 @@ export function onwardLabel(state: LessonState): string | undefined {
   const stop = stopOf(state);
   if (state.phase === 'playing') return TEXT.nextBeat;
   if (state.phase === 'reached') return isAtEnd(state) ? TEXT.finish : TEXT.goOn;
-  return (stop?.question ?? stop?.goal) ? undefined : (stop?.button ?? TEXT.showMe);
+  return (stop?.question ?? stop?.goal) ? undefined : (stop?.button ?? (stop?.control ? TEXT.conclude : TEXT.showMe));
 }
 
 /** The button that leads on; while beats are told, also those that hold and skip them. */

@@ -14,7 +14,14 @@ export function Printed({ lines }: { readonly lines: readonly PrintedLine[] }) {
       command && row('command', command),
     ];
   });
-  return createElement('section', { className: styles.printed, 'aria-label': TEXT.printed, tabIndex: 0 }, ...rows);
+  return createElement(
+    'section',
+    { className: styles.printed, 'aria-label': TEXT.printed, tabIndex: 0, key: lines.length, ref: toEnd },
+    ...rows,
+  );
 }
+
+/** Where there is no room for all, the last lines are the result. */
+const toEnd = (element: HTMLElement | null): void => void element?.scrollTo(0, element.scrollHeight);
 
 const row = (kind: string, text: string) => <samp data-kind={kind}>{text}</samp>;

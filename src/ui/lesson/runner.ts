@@ -110,6 +110,7 @@ export function next(): Promise<void> {
     if (phase === 'playing') return telling?.hurry('next');
     if (phase === 'before') return begin();
     if (isAtEnd(state())) return;
+    if (stopOf(state(), index + 1)?.prepare) set({ preparing: index + 1 });
     await enter(index + 1);
     if (state().phase === 'before' && !waits(stopOf(state()))) await begin();
   });
@@ -156,7 +157,8 @@ export async function report(error: unknown, index = state().index): Promise<voi
 }
 
 /** Whether a stop has something to read or to do before it begins. */
-const waits = (stop: Stop | undefined): boolean => Boolean(stop?.intro ?? stop?.question ?? stop?.button ?? stop?.goal);
+const waits = (stop: Stop | undefined): boolean =>
+  Boolean(stop?.intro ?? stop?.question ?? stop?.button ?? stop?.goal ?? stop?.control);
 
 const DROPPED = Symbol('another lesson was opened');
 
@@ -172,7 +174,7 @@ function inTurn(task: () => Promise<void>): Promise<void> {
     } catch (error) {
       if (mine === opened) await report(error);
     } finally {
-      set({ isBusy: false });
+      set({ isBusy: false, preparing: undefined });
     }
     goOnInTime();
   };
@@ -214,8 +216,8 @@ async function enter(index: number): Promise<void> {
     if (error !== DROPPED) set({ index, phase: 'before' });
     throw error;
   }
-  const { do: acts, until, question, goal } = cue.stop;
-  set({ index, phase: (acts ?? until ?? question ?? goal) ? 'before' : 'reached', value: undefined });
+  const { do: acts, until, question, goal, control } = cue.stop;
+  set({ index, phase: (acts ?? until ?? question ?? goal ?? control) ? 'before' : 'reached', value: undefined });
 }
 
 async function begin(isTold = true): Promise<void> {
@@ -250,6 +252,7 @@ async function jump(wanted: number, phase: 'before' | 'reached'): Promise<void> 
   leave();
   forgetOtherFuture();
   const target = Math.max(0, Math.min(wanted, (state().lesson?.stops.length ?? 0) - 1));
+  if (state().visits[target] === undefined) set({ preparing: target });
   for (let index = Math.max(0, Math.min(target, state().visits.length - 1)); index <= target; index++) {
     await enter(index);
     if (index < target || phase === 'reached') await begin(false);

@@ -45,6 +45,8 @@ export interface LessonState extends LessonPlace {
   readonly moves?: number;
   /** The engine is at work for it. */
   readonly isBusy: boolean;
+  /** The stop for which the cluster is being prepared: until then it fits no sentence. */
+  readonly preparing?: number;
   /** Why it cannot be opened, or cannot go on. */
   readonly problems: readonly string[];
 }

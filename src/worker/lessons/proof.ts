@@ -65,7 +65,7 @@ function ofGoal(ground: Ground, cue: Cue, goal: Goal): string[] {
   const performer = new Performer(ground, filled(cue.files, cue.names));
   const isMetWithin = (ms: number): boolean => {
     for (const end = ground.cluster.now + ms; ground.cluster.now < end; performer.pass(1_000))
-      if (streakOf(ground.cluster, cue) >= goal.seconds) return true;
+      if (streakOf(ground.cluster, cue).seconds >= goal.seconds) return true;
     return false;
   };
   if (isMetWithin(LEFT_ALONE_MS)) return ['the goal is met without a move'];

@@ -1,6 +1,6 @@
 import { Look, type SimulatedCluster } from '../../engine/cluster.ts';
 import { type Finding, filled, type Names, type Stop } from '../../lessons/lesson.ts';
-import { type Cue, type Entry, type Leg, LessonError } from '../../lessons/results.ts';
+import { type Cue, type Entry, type Leg, LessonError, type Streak } from '../../lessons/results.ts';
 import { fieldAt, objectsOf, podsOf } from './counting.ts';
 import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
@@ -88,13 +88,14 @@ export function legOf(watch: Watch, { question }: Stop): Leg {
 }
 
 /** For how many whole seconds up to now every request was answered; 0 while the rest of the goal does not hold. */
-export function streakOf(cluster: SimulatedCluster, { stop, names }: Cue): number {
+export function streakOf(cluster: SimulatedCluster, { stop, names }: Cue): Streak {
   const groups = cluster.users();
-  if (groups.length === 0 || !new Watch(cluster).holds(filled(stop.goal?.also, names))) return 0;
   const streaks = groups.map(({ seconds }) => {
     const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
     return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)
       .length;
   });
-  return Math.min(...streaks);
+  const seconds = groups.length === 0 ? 0 : Math.min(...streaks);
+  const lacksRest = seconds > 0 && !new Watch(cluster).holds(filled(stop.goal?.also, names));
+  return { seconds: lacksRest ? 0 : seconds, lacksRest };
 }

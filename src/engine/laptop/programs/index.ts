@@ -9,6 +9,9 @@ import { CLEAR, watch } from './watch.ts';
 const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl get pods -A -o wide
   kubectl create deployment web --image=nginx
+  kubectl describe pods    details and events
+  kubectl logs deploy/web  what the app says
+  kubectl edit deploy/web  change its YAML
   kubectl exec -it deploy/web -- sh
   ls ~/examples     manifests to apply
   vi web.yaml       opens the editor

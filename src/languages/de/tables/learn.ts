@@ -41,7 +41,7 @@ export const TABLES: Tables = {
     cannotPlay: 'Diese Lektion lässt sich nicht abspielen',
     again: 'Von vorn',
     present: 'Auf großer Bühne öffnen',
-    panels: { label: 'Werkzeuge', terminal: 'Terminal', yaml: 'YAML', events: 'Events' },
+    panels: { label: 'Werkzeuge', terminal: 'Terminal', yaml: 'YAML', object: 'Objekt', events: 'Events' },
     end: {
       title: (title) => `Geschafft: ${title}`,
       score: (right, all) => `Du hast ${right} von ${all} richtig vorhergesagt.`,

@@ -34,16 +34,11 @@ export function Pods({ trial: { nodes, pods, listed, made } }: FigureProps) {
   const own = (pods as readonly Pod[]).filter(({ metadata }) => metadata.namespace === 'default');
   const places = [...(nodes as readonly Node[]), ...(own.some(({ spec }) => !spec?.nodeName) ? [undefined] : [])];
   const total = listed ? TEXT.pods.endpoints(listed.length) : TEXT.pods.count(own.length);
-  return places.map((node, i) => {
+  const shelves = places.map((node) => {
     const here = own.filter(({ spec }) => spec?.nodeName === node?.metadata.name);
     const name = node?.metadata.name ?? TEXT.pods.unplaced;
     return (
-      <Row
-        key={name}
-        name={name}
-        note={!listed && node?.spec?.podCIDR}
-        result={i === 0 && <b data-tone={listed?.length === 0 ? 'bad' : 'hue'}>{total}</b>}
-      >
+      <Row key={name} name={name} note={!listed && node?.spec?.podCIDR}>
         <div className={styles.shelf}>
           {here.map((pod) => {
             const { name = '', labels = {} } = pod.metadata;
@@ -66,6 +61,14 @@ export function Pods({ trial: { nodes, pods, listed, made } }: FigureProps) {
       </Row>
     );
   });
+  return (
+    <>
+      <Row>
+        <b data-tone={listed?.length === 0 ? 'bad' : 'hue'}>{total}</b>
+      </Row>
+      {shelves}
+    </>
+  );
 }
 
 /** Where each node's rules lead, held against what the Service lists. */

@@ -2,6 +2,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../shared/colours.ts';
+import { folded } from './fold.ts';
 import { FAINT, painted, RESET, TYPED, themeNow } from './paint.ts';
 import { openStrictly } from './strict-styles.ts';
 import { terminals } from './terminals.ts';
@@ -94,7 +95,7 @@ export class Screen {
     const lineStart = fresh.lastIndexOf('\n') + 1;
     // What is too long for a prompt is not drawn again with every key.
     const end = fresh.length - lineStart > this.xterm.cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
-    const whole = painted(fresh.slice(0, end), this.marked) + (end > lineStart ? '\n' : '');
+    const whole = painted(folded(fresh.slice(0, end), this.xterm.cols), this.marked) + (end > lineStart ? '\n' : '');
     const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');
     this.drawn = { edition, length: from + text.length - (fresh.length - end) };
     this.state = 'drawing';
