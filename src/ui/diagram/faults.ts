@@ -1,6 +1,6 @@
 import type { ActiveFault } from '../../engine/door.ts';
 import { isBetween, LINK_FAULTS, linkOf } from '../faults/sides.ts';
-import { componentOf } from '../store/keys.ts';
+import { componentOf, hostOf } from '../store/keys.ts';
 import { bottom, type Point, pathOf, pointAt, right } from './geometry.ts';
 import type { Edge, Layout } from './layout/types.ts';
 import { partIn, placesOf } from './parts.ts';
@@ -37,7 +37,7 @@ export function brokenLines(
   const seen = new Set<string>();
   for (const edge of layout.edges) {
     const link = linkOf(edge, addresses);
-    if (link === undefined) continue;
+    if (link === undefined || isBorrowed(layout, edge)) continue;
     const broken = faults.filter((fault) => isBetween(fault, link));
     const way = edge.points.map(({ x, y }) => `${x},${y}`).join(' ');
     // What speaks on a node shares its line.
@@ -50,6 +50,13 @@ export function brokenLines(
   }
   return { lines: [...lines.values()], badges };
 }
+
+/** The way to another machine's API server is drawn on the wire to the load balancer, which that machine's cut leaves whole. */
+const isBorrowed = ({ loadBalancer }: Layout, { from, to }: Edge): boolean =>
+  loadBalancer !== undefined &&
+  componentOf(to) === 'apiserver' &&
+  ['scheduler', 'controller-manager'].includes(componentOf(from)) &&
+  hostOf(from) !== hostOf(to);
 
 /** Where a line crosses the gutter, for there is room; else its middle. */
 function inGutter({ gutter }: Layout, points: readonly Point[]): Point {

@@ -190,7 +190,7 @@ export function podLabel(pod: Pod, isLost = false): string {
 export function tagOf(pod: Pod, letters = 5): string {
   const { name = '', namespace = '', labels } = pod.metadata;
   const suffix = name.slice(name.lastIndexOf('-') + 1);
-  if (SYSTEM.has(namespace)) return labels?.['k8s-app'] === 'kube-dns' ? 'DNS' : suffix;
+  if (SYSTEM.has(namespace)) return labels?.['k8s-app'] === 'kube-dns' ? 'DNS' : name.replace(/-.*/, '').slice(0, 7);
   // An ordinal alone would not say whose it is.
   if (/^\d{1,2}$/.test(suffix) && name !== suffix)
     return `${name.slice(0, -suffix.length - 1).slice(0, 4 - suffix.length)}-${suffix}`;

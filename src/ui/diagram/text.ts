@@ -26,7 +26,7 @@ export const TEXT = spoken('diagram', {
       ? `has no place: 0 of ${many(all, 'node')} would do`
       : `went to ${node}: ${possible} of ${all} would do`,
   controller: (name: string) => `${name} controller`,
-  controllers: 'Controllers',
+  controllers: 'Controller',
   controllerManager: 'Controller manager',
   controllerManagerIs: ['keeps things as you asked for them', 'keeps things as asked', 'keeps order'],
   cloud: 'Cloud controller',

@@ -1,6 +1,7 @@
 import type { KindName } from '../../engine/kinds/index.ts';
 import { copies, daemons } from './copies.ts';
 import type { GlanceOfKind } from './glance.ts';
+import { guarded, routes } from './network.ts';
 import { claim, definition, volume } from './storage.ts';
 import { completions, load, ordinals, runs } from './workloads.ts';
 
@@ -14,6 +15,8 @@ export const GLANCES: Readonly<Partial<Record<KindName, GlanceOfKind>>> = {
   DaemonSet: daemons,
   Job: completions,
   CronJob: runs,
+  Ingress: routes,
+  NetworkPolicy: guarded,
   PersistentVolumeClaim: claim,
   PersistentVolume: volume,
   CustomResourceDefinition: definition,

@@ -215,7 +215,7 @@ function Senders({ request }: { readonly request: FollowedRequest }) {
           <b>{TEXT.title}</b>
           <code>{address}</code>
         </span>
-        <span>{request.host !== '' && TEXT.asksFor(request.host + request.path)}</span>
+        <span>{request.host !== '' && TEXT.asksFor(request.host.replace(/^[\d.]+$/, '') + request.path)}</span>
       </p>
     </>
   );

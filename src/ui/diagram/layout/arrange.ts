@@ -20,6 +20,8 @@ export interface Size {
 
 /** In a narrower or lower view, sentences and cards have no room in the larger type. */
 const LEAST_LARGE: Size = { width: 792, height: 720 };
+/** In a lower view the smaller type is taken rather than scrolling. */
+const ALWAYS_LARGE = 840;
 /** A Service needs this much to say its name and address. */
 const SERVICE_WIDTH = 200;
 
@@ -28,8 +30,15 @@ const SERVICE_WIDTH = 200;
  * When room is short, cards say less; type stays as large as it is, and what does not fit is scrolled to.
  */
 export function arrange(structure: Structure, view: Size, wanted: Wanted = {}): Layout {
-  const isRoomy = view.width >= LEAST_LARGE.width && view.height >= LEAST_LARGE.height;
-  return arrangeWith(isRoomy ? LARGE : SMALL, structure, view, wanted);
+  return arrangeWith(isRoomy(structure, view) ? LARGE : SMALL, structure, view, wanted);
+}
+
+/** The same with and without a sentence: type does not change while a story is told. */
+function isRoomy(structure: Structure, view: Size): boolean {
+  if (view.width < LEAST_LARGE.width || view.height < LEAST_LARGE.height) return false;
+  return (
+    view.height >= ALWAYS_LARGE || arrangeWith(LARGE, structure, view, { sentence: 'above' }).height <= view.height
+  );
 }
 
 function arrangeWith(measures: Measures, structure: Structure, view: Size, wanted: Wanted): Layout {
