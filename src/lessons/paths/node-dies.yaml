@@ -28,7 +28,9 @@ stops:
     say: After 50 seconds without a heartbeat the node counted as lost, and its pod left the list. Until then a third of the requests went nowhere.
 
   - name: Dead, or only silent?
-    intro: The cluster says NotReady. You can see more than it does.
+    prepare:
+      - wait: { requests: answered, count: 60.. }
+    intro: The cluster says NotReady. It has no news of the node’s two pods, hence the question marks.
     question:
       ask: A node is cut off and counts as NotReady. What are its containers doing?
       answers:
