@@ -127,7 +127,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
         className={styles.flow}
         data-stage=""
         data-type={layout.measures.type}
-        data-telling={recedes ? (told?.isShown === false ? 'moving' : 'shown') : undefined}
+        data-telling={recedes ? '' : undefined}
         data-moves=""
         inert={request !== null}
         {...events}

@@ -68,6 +68,8 @@ function inGutter({ gutter }: Layout, points: readonly Point[]): Point {
   return pointAt(pathOf(points), 0.5);
 }
 
+const WORD_HEIGHT = 18;
+
 /** Badges of the faults that are on a part and not on a line. */
 export function partBadges(layout: Layout, faults: readonly ActiveFault[]): readonly Badge[] {
   const places = placesOf(layout);
@@ -82,7 +84,12 @@ export function partBadges(layout: Layout, faults: readonly ActiveFault[]): read
   }
   return [...byPart].map(([part, found]) => {
     const rect = places.get(part)!;
-    return { id: part, at: { x: right(rect) - 4, y: rect.y + 1 }, faults: found, isOnLine: false };
+    // A part that is only a word has the badge in the place of its mark.
+    const at =
+      rect.height <= WORD_HEIGHT
+        ? { x: rect.x + 2, y: rect.y + rect.height / 2 }
+        : { x: right(rect) - 4, y: rect.y + 1 };
+    return { id: part, at, faults: found, isOnLine: false };
   });
 }
 

@@ -49,7 +49,7 @@ export const MachineNode = memo(function MachineNode({ data: { key: name } }: No
           {TEXT.partsRunHere}
         </p>
       )}
-      <PodsOf box={box} />
+      <PodsOf box={box} isOn={machine.powered} />
       {box.figures !== undefined && <Figures name={name} place={placeIn(box, box.figures)} />}
     </div>
   );
@@ -195,12 +195,12 @@ function ProcessMark({ address, place }: { readonly address: string; readonly pl
   );
 }
 
-function PodsOf({ box }: { readonly box: MachineBox }) {
+function PodsOf({ box, isOn }: { readonly box: MachineBox; readonly isOn: boolean }) {
   usePodsOnNode(box.name);
   const { measures } = useDrawn().layout;
   if (box.pods.height < 12) return null;
   const seats = seatsOf(box, measures);
-  if (seats.slots.length === 0 && box.look === 'full' && box.role === 'worker') {
+  if (isOn && seats.slots.length === 0 && box.look === 'full' && box.role === 'worker') {
     return (
       <p
         className={styles.said}
