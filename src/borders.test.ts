@@ -73,6 +73,7 @@ describe('imports', () => {
   it.each([
     ['ui/panels/terminal.tsx', "import { createCluster } from '../../engine';", 'types'],
     ['ui/panels/terminal.tsx', "export { createCluster } from '../../engine/index.ts';", 'types'],
+    ['ui/acts/runs.ts', "import { TEXT } from '../app/text.ts';", 'arranges'],
     ['ui/store/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['worker/host.ts', "import { view } from '../ui/store/view';", 'ui'],
     ['worker/host.ts', "import { etcd } from '../engine/etcd/step';", 'engine/cluster'],
@@ -224,7 +225,9 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
       ? undefined
       : 'the only door of the worker into the engine is engine/cluster';
   }
-  // What is left is the page: ui/ and the entries beside it.
+  // What is left is the page: ui/ and the entries beside it. A student's page has the whole page inside it.
+  if (target !== undefined && isIn(target, 'ui/app') && /^ui\/(?!app\/|teach\/StudentPage)/.test(file))
+    return 'parts do not know the page that arranges them';
   if (target === undefined || isIn(target, 'ui') || isIn(target, 'words')) return undefined;
   if (['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'].includes(target)) return undefined;
   if (isIn(target, 'classroom') || target === 'worker/lead') return undefined;

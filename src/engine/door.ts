@@ -31,6 +31,7 @@ export interface MachineSpec {
 
 export interface ClusterOptions {
   readonly seed?: number;
+  // `large` is the same as `kind`; programs that name it keep working.
   readonly profile?: 'kind' | 'ha' | 'cloud' | 'large';
   /** 0: the control plane is hosted outside the cluster's nodes, as managed clusters do; it has no Node. */
   readonly controlPlanes?: number;

@@ -5,6 +5,7 @@ import type { Translated } from '../words/spoken.ts';
 interface English {
   readonly words: Language;
   readonly address: typeof import('../ui/shared/address-text.ts').TEXT;
+  readonly acts: typeof import('../ui/acts/text.ts').TEXT;
   readonly app: typeof import('../ui/app/text.ts').TEXT;
   readonly 'app/presenter': typeof import('../ui/app/presenter/text.ts').TEXT;
   readonly bridge: typeof import('../ui/bridge/text.ts').TEXT;

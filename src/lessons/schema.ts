@@ -170,7 +170,7 @@ const steps = (description: string): Schema =>
 
 const CLUSTER = fields('The cluster to begin with.', {
   seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud', 'large']),
+  profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud']),
   controlPlanes: whole('Control-plane nodes.', 0, 7),
   workers: whole('Worker nodes.', 0, 200),
   etcdMembers: whole('Members of etcd.', 1, 7),

@@ -31,7 +31,7 @@ const isWell = ({ status }: Pod): boolean =>
   status?.phase === 'Succeeded' ||
   status?.containerStatuses?.every(({ ready, restartCount }) => ready && restartCount === 0) === true;
 
-describe('files that people apply', () => {
+describe.runIf(files.length > 0)('files that people apply', () => {
   test.each(files.map((file) => path.basename(file, '.yaml')))('%s is taken, and comes up', (name) => {
     const cluster = createCluster();
     const text = readFileSync(path.join(folder, `${name}.yaml`), 'utf8').replace(

@@ -1,5 +1,4 @@
 import { phrase } from '../../words/spoken.ts';
-import { TEXT } from '../app/text.ts';
 import { drawing, endDrawing } from '../faults/drawing.ts';
 import { cluster, isConnected } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
@@ -12,6 +11,7 @@ import { type DockTab, openBreak, type Selection, view } from '../store/view.ts'
 import { type Act, connected } from './act.ts';
 import { LESSON_ACTS, turnLesson } from './lesson-acts.ts';
 import { copyLink, openRun, saveRun } from './runs.ts';
+import { TEXT } from './text.ts';
 import { FAULT_ACTS, OBJECT_ACTS } from './thing-acts.ts';
 
 export type { Act } from './act.ts';

@@ -2,7 +2,6 @@
 import { dump } from 'js-yaml';
 import { beatText } from '../../words/index.ts';
 import { toPayload } from '../../worker/payload.ts';
-import { startOptions } from '../app/start.ts';
 import { lessonOfRun } from '../lesson/of-run.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonOfAddress } from '../lesson/source.ts';
@@ -10,6 +9,7 @@ import { lessonStore } from '../lesson/store.ts';
 import { TEXT } from '../lesson/text.ts';
 import { openFiles, openText } from '../panels/editor/files.ts';
 import { chooseFile, copyText, saveFile } from '../shared/hand-over.ts';
+import { startOptions } from '../shared/start.ts';
 import { cluster } from '../store/cluster.ts';
 import { mirror } from '../store/mirror.ts';
 import { preferences } from '../store/preferences.ts';

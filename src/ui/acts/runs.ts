@@ -1,11 +1,11 @@
 import { fromPayload } from '../../worker/payload.ts';
-import { TEXT } from '../app/text.ts';
 import type { Moment } from '../moment/read.ts';
 import { decodeText } from '../panels/editor/decode-text.ts';
 import { TEXT as EDITOR_TEXT } from '../panels/editor/text.ts';
 import { chooseFile, copyText, saveFile } from '../shared/hand-over.ts';
 import { past } from '../store/past.ts';
 import { say } from '../store/said.ts';
+import { TEXT } from './text.ts';
 
 /** How the address of a shared run begins. */
 const FRAGMENT = '#run=';

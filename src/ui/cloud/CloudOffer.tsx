@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { lastForm } from '../app/dialogs/new-cluster-form.ts';
 import { Button } from '../shared/Button.tsx';
 import { attempt } from '../store/cluster.ts';
+import { lastForm } from '../store/cluster-form.ts';
 import { view } from '../store/view.ts';
 import manager from './cloud-controller-manager.yaml?raw';
 import { TEXT } from './text.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { LANGUAGES } from '../../words/languages.ts';
-import { Logo } from '../app/Logo.tsx';
+import { Logo } from '../shared/Logo.tsx';
 import { chooseLanguage } from '../shared/language.ts';
 import { TEXT } from './text.ts';
 

@@ -1,5 +1,5 @@
 import { loadRunText } from '../acts/runs.ts';
-import { TEXT } from '../app/text.ts';
+import { TEXT } from '../acts/text.ts';
 import { mirror } from '../store/mirror.ts';
 import { past } from '../store/past.ts';
 import { say } from '../store/said.ts';

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
-import { Logo } from '../app/Logo.tsx';
 import { Button } from '../shared/Button.tsx';
+import { Logo } from '../shared/Logo.tsx';
 import { Explanation } from '../shared/terms/Explanation.tsx';
 import { usePlayback, useView } from '../store/selectors.ts';
 import { select, selectionId } from '../store/view.ts';

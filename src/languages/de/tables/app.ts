@@ -2,6 +2,16 @@ import type { Tables } from '../../tables.ts';
 import { count, ended } from '../words/grammar.ts';
 
 export const TABLES: Tables = {
+  acts: {
+    allTold: 'Das war alles. Wünsch dir etwas oder mach etwas kaputt, dann geht es weiter.',
+    linkCopied: 'Der Link ist in der Zwischenablage: Wer ihn öffnet, bekommt denselben Lauf.',
+    linkInAddress: 'Der Link ist jetzt die Adresse dieser Seite: Kopier ihn von dort.',
+    tooLargeForReload: 'Dieser Lauf ist zu groß, um ein Neuladen zu überstehen. Speichere ihn als Datei.',
+    backAfterReload:
+      'Dein Cluster ist wieder da, wie du ihn verlassen hast. „Neuer Cluster…“ im Menü beginnt von vorn.',
+    beforeReload: 'Cluster vor dem Neuladen',
+    noLink: (why) => `Kein Link: ${why}.`,
+  },
   app: {
     product: 'Orrery',
     title: 'Ein laufendes Modell von Kubernetes',
@@ -17,7 +27,6 @@ export const TABLES: Tables = {
     paces: { calm: 'Ruhig', normal: 'Normal', quick: 'Zügig' },
     fixedSpeed: 'Ohne Erzählung: festes Tempo',
     runsAt: (rate) => `Tempo ${rate}`,
-    allTold: 'Das war alles. Wünsch dir etwas oder mach etwas kaputt, dann geht es weiter.',
     clock: 'Zeit, seit der Cluster bereit ist',
     newCluster: 'Neuer Cluster…',
     theme: 'Design',
@@ -82,13 +91,6 @@ export const TABLES: Tables = {
     withPreStop: (seconds) => (seconds === 0 ? 'Kopie ohne preStop-Hooks' : `Kopie mit ${seconds} s preStop-Pause`),
     withSeed: 'Kopie mit anderem Seed',
     saveRun: 'Als Datei speichern',
-    linkCopied: 'Der Link ist in der Zwischenablage: Wer ihn öffnet, bekommt denselben Lauf.',
-    linkInAddress: 'Der Link ist jetzt die Adresse dieser Seite: Kopier ihn von dort.',
-    tooLargeForReload: 'Dieser Lauf ist zu groß, um ein Neuladen zu überstehen. Speichere ihn als Datei.',
-    backAfterReload:
-      'Dein Cluster ist wieder da, wie du ihn verlassen hast. „Neuer Cluster…“ im Menü beginnt von vorn.',
-    beforeReload: 'Cluster vor dem Neuladen',
-    noLink: (why) => `Kein Link: ${why}.`,
     loadingRun: (percent) => `Lauf wird nachgespielt: ${percent} %`,
     loadedExactly: (name) => `„${name}“ ist geladen und läuft genau wie gespeichert.`,
     loadedDiffers: (name, at) =>

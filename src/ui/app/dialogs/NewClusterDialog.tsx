@@ -3,10 +3,11 @@ import { Button } from '../../shared/Button.tsx';
 import { Dialog } from '../../shared/Dialog.tsx';
 import parts from '../../shared/Form.module.css';
 import { cluster } from '../../store/cluster.ts';
+import { lastForm, type NewClusterForm } from '../../store/cluster-form.ts';
 import { playback } from '../../store/playback.ts';
 import { view } from '../../store/view.ts';
 import { TEXT } from '../text.ts';
-import { type FormErrors, lastForm, MOST_WORKERS, type NewClusterForm, readForm } from './new-cluster-form.ts';
+import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
 
 const close = (): void => view.setState({ dialog: null });
 

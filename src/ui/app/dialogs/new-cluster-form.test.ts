@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_FORM, type NewClusterForm, readForm } from './new-cluster-form.ts';
+import { DEFAULT_FORM, type NewClusterForm } from '../../store/cluster-form.ts';
+import { readForm } from './new-cluster-form.ts';
 
 const errorsOf = (form: Partial<NewClusterForm>) => {
   const read = readForm({ ...DEFAULT_FORM, ...form });

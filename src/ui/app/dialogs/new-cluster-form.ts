@@ -1,43 +1,8 @@
 import type { ClusterOptions } from '../../../engine/door.ts';
+import type { NewClusterForm } from '../../store/cluster-form.ts';
 import { TEXT } from '../text.ts';
 
-/** The form as it is written; each value is text. */
-export interface NewClusterForm {
-  readonly profile: 'kind' | 'ha';
-  /** Empty: as many as the profile has. */
-  readonly controlPlanes: string;
-  readonly workers: string;
-  /** Empty: as many as the profile has. */
-  readonly etcdMembers: string;
-  readonly cpu: string;
-  readonly memory: string;
-  readonly zones: string;
-  readonly seed: string;
-  readonly addons: boolean;
-  readonly cloud: boolean;
-  readonly cloudController: boolean;
-  readonly nftables: boolean;
-}
-
 export type FormErrors = Partial<Record<keyof NewClusterForm, string>>;
-
-export const DEFAULT_FORM: NewClusterForm = {
-  profile: 'kind',
-  controlPlanes: '',
-  workers: '3',
-  etcdMembers: '',
-  cpu: '8',
-  memory: '16Gi',
-  zones: '',
-  seed: '1',
-  addons: true,
-  cloud: false,
-  cloudController: true,
-  nftables: false,
-};
-
-/** As it was last written, for the next cluster. */
-export const lastForm: NewClusterForm = { ...DEFAULT_FORM };
 
 export const MOST_WORKERS = 50;
 const MOST_CONTROL_PLANES = 7;

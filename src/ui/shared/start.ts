@@ -1,8 +1,8 @@
 import type { ClusterOptions } from '../../engine/door.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from '../shared/address.ts';
-import { TEXT } from '../shared/address-text.ts';
+import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from './address.ts';
+import { TEXT } from './address-text.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
 export interface StartOptions {
