@@ -5,7 +5,7 @@ import { digestOf } from './digest.ts';
 import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
-import { Player } from './player.ts';
+import { Player, TICK_MS } from './player.ts';
 import { type Script, scriptOf } from './playhead.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
@@ -14,10 +14,6 @@ import { runOf, wholeRunOf } from './run-of.ts';
 import { SideBySide } from './side-by-side.ts';
 import { Visitors } from './visitors.ts';
 
-/** Real time between ticks: about one per animation frame. */
-const TICK_MS = 16;
-/** The same while nothing moves that the eye could follow. */
-const CALM_TICK_MS = 80;
 /** Real time of one tick that counts at most: a machine that was asleep does not catch up. */
 const MAX_TICK_MS = 100;
 /** Processor time of one tick, so that inputs are heard even while the engine is busy. */
@@ -217,9 +213,8 @@ export class Host {
     this.ticking = true;
     this.lastTick = this.clock.now();
     const isAlone = this.loading === undefined && this.comparison === undefined && this.follower === undefined;
-    this.clock.after(
-      isAlone && this.history !== undefined && this.player.isCalm(this.history) ? CALM_TICK_MS : TICK_MS,
-      () => this.tick(),
+    this.clock.after(isAlone && this.history !== undefined ? this.player.tickMs(this.history) : TICK_MS, () =>
+      this.tick(),
     );
   }
 

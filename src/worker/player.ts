@@ -4,6 +4,11 @@ import { type Skip, skipOf } from './pace.ts';
 import type { Playback, Speed } from './protocol.ts';
 import { type StoryPart, Storyteller } from './storyteller.ts';
 
+/** Real time between ticks: about one per animation frame. */
+export const TICK_MS = 16;
+/** The same at 1×, where a message is over before the eye could follow it; and with only heartbeats and requests. */
+const REAL_TIME_TICK_MS = 48;
+const CALM_TICK_MS = 80;
 /** How far a step looks for the next visible message. */
 const STEP_LIMIT_MS = 600_000;
 /** A command waits so long for the look ahead, and then goes on beside it: a loop has no end to look at. */
@@ -40,10 +45,11 @@ export class Player {
     return cluster.isTypedIn || (this.story.isTold && cluster.isAsked);
   }
 
-  /** Whether time runs as real time does, with nothing but heartbeats and requests in it: none of them is seen on its way. */
-  isCalm({ cluster }: History): boolean {
+  /** Real time until the next tick. */
+  tickMs({ cluster }: History): number {
     const isRealTime = this.speed === 1 || this.speed === 'story';
-    return isRealTime && !this.story.isBusy && !this.isVisited() && cluster.settled && !cluster.isTypedIn;
+    if (!isRealTime || this.story.isBusy || this.isVisited() || cluster.isTypedIn) return TICK_MS;
+    return cluster.settled ? CALM_TICK_MS : REAL_TIME_TICK_MS;
   }
 
   setSpeed(speed: Speed, history: History | undefined): void {

@@ -39,7 +39,7 @@ function parseV4(text: string): Address | undefined {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text);
   const parts = match?.slice(1).map(Number);
   if (parts === undefined || parts.some((part) => part > 255)) return undefined;
-  const bits = parts.reduce((number, part) => (number << 8n) | BigInt(part), 0n);
+  const bits = BigInt(parts.reduce((number, part) => number * 256 + part, 0));
   return { isV6: false, bits, isOdd: parts.join('.') !== text };
 }
 

@@ -45,7 +45,8 @@ export class Painter {
   #words: Rect | undefined;
   #hits: Hit[] = [];
   #hovered: number | undefined;
-  #wasEmpty = false;
+  /** What the canvas shows, while nothing on it moves. */
+  #still: readonly unknown[] | undefined;
 
   constructor(canvas: HTMLCanvasElement, layout: Layout) {
     this.#canvas = canvas;
@@ -59,15 +60,14 @@ export class Painter {
   paint(scene: Scene): boolean {
     const { told } = telling.getState();
     const messages = told === undefined ? shownMessages() : [];
-    const isDark = this.#flights.isEmpty && this.#afterglow.isDark && !isRequestSeen();
-    const isEmpty = told === undefined && messages.length === 0 && isDark;
-    // Nothing to draw where nothing was drawn: an idle cluster costs no painting.
-    if (isEmpty && this.#wasEmpty) return false;
-    this.#wasEmpty = isEmpty;
+    const now = virtualNow(playback.getState(), scene.wallMs);
+    const before = this.#still;
+    this.#still = messages.length > 0 ? undefined : this.#stillPicture(scene, told, now);
+    // An idle cluster, or a beat that waits, costs no painting.
+    if (before !== undefined && this.#still?.every((part, i) => part === before[i])) return false;
     const context = this.#prepare(scene);
     if (context === null) return false;
     this.#hits = [];
-    const now = virtualNow(playback.getState(), scene.wallMs);
     context.save();
     this.#keepOffWords(context, scene);
     const moves =
@@ -119,6 +119,20 @@ export class Painter {
     const isNew = id !== this.#hovered;
     this.#hovered = id;
     return isNew;
+  }
+
+  /** All that the picture depends on; undefined while something in it moves. */
+  #stillPicture(
+    { transform, width, height }: Scene,
+    told: Told | undefined,
+    now: number,
+  ): readonly unknown[] | undefined {
+    if (!this.#flights.isEmpty || !this.#afterglow.isDark || isRequestSeen()) return undefined;
+    if (told === undefined) return [told];
+    const begun = told.beat.messages.filter(({ sentAt }) => sentAt <= now);
+    if (begun.some(({ dueAt }) => now < dueAt) || mirror.inFlight.some(isEcho)) return undefined;
+    const looks = [...transform, width, height, colour('var(--canvas)'), this.#hovered, view.getState().selection];
+    return [told, this.#composition, this.#words, begun.length, ...looks];
   }
 
   #prepare({ width, height }: Scene): CanvasRenderingContext2D | null {

@@ -44,7 +44,7 @@ function Etcd() {
   );
 }
 
-const spaced = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');
+const spaced = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ' ');
 
 function Scheduler() {
   const process = useProcess('scheduler');
