@@ -3,7 +3,7 @@
 //     [--press <button>]... [--see <button>] [--wait ms] [--pause]
 // It presses the buttons one after the other, waits until another one is there (both are regular expressions for what
 // a button is called; the parts of the diagram are buttons too), waits so many milliseconds, and lets time stand still.
-// Without any of them it shows the deployment of the guide's web app, at the moment when its first pod is ready.
+// Without any of them it shows the deployment of the guide's web app, when its first requests are answered.
 // Writes <out>-light.png and <out>-dark.png.
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -18,8 +18,8 @@ const { values } = parseArgs({
     out: { type: 'string', default: 'docs/images/main' },
     size: { type: 'string', default: '1600x1000' },
     press: { type: 'string', multiple: true, default: ['^Deploy a web app$', '^Scheduler'] },
-    see: { type: 'string', default: '^Pod web-.*1 of 1 ready' },
-    wait: { type: 'string', default: '150' },
+    see: { type: 'string', default: 'Requests are answered' },
+    wait: { type: 'string', default: '4000' },
     pause: { type: 'boolean', default: true },
   },
   allowNegative: true,

@@ -61,7 +61,7 @@ export function nodeCard(
     role === 'control-plane' &&
     look === 'full' &&
     inner >= WORDS_WIDTH &&
-    bottom(card) - (hasMarks ? afterMarks : under) >= 76;
+    bottom(card) - (hasMarks ? afterMarks : under) >= 80;
   const words = hasWords ? rect(card.x + pad, (hasMarks ? afterMarks : under) + 4, inner, WORDS_HEIGHT) : undefined;
   const from = words === undefined ? (hasMarks ? afterMarks : under) : bottom(words) + 8;
   const room = bottom(card) - from - (look === 'full' ? 12 : 8);

@@ -70,15 +70,17 @@ interface Decision {
 
 /** The pod that it thought about last, where it put it, and how many nodes would have done. */
 function LastDecision({ decision }: { readonly decision: Decision | undefined }) {
+  const { cards, measures } = useDrawn().layout;
   if (decision === undefined) return null;
   const { pod, node, nodes = [] } = decision;
   const possible = nodes.filter(({ filter }) => filter?.ok === true).length;
+  const went = TEXT.wentTo(node, possible, nodes.length);
   return (
     <>
       <span>
         <code>{pod.slice(pod.indexOf('/') + 1)}</code>
       </span>
-      <span>{TEXT.wentTo(node, possible, nodes.length)}</span>
+      <span>{fitting([went, went.replace(/:.*/, '')], (cards.scheduler?.width ?? 0) - 2 * measures.name)}</span>
     </>
   );
 }
