@@ -7,8 +7,10 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const isInstallOfCheckout =
   ['install', 'ci'].includes(process.env.npm_command) && resolve(process.env.INIT_CWD ?? '') === resolve(root);
+// npm 10 runs this for `pack` although it was told not to.
+const isUnwanted = process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true';
 
-if (!isInstallOfCheckout) {
+if (!isInstallOfCheckout && !isUnwanted) {
   const { status } = spawnSync('npm', ['run', 'build'], {
     cwd: root,
     stdio: 'inherit',

@@ -1,8 +1,13 @@
 const { style, dataset } = document.documentElement;
 
+/** How much ink lines have on such a background, which may be of just their usual colour. */
+const LINES = { '--line': '16%', '--line-strong': '28%' };
+
 /** Light or dark, on the background of the page around where that is known. */
 export function showTheme(theme: string, background: string | undefined): void {
   style.setProperty('--canvas', background === undefined ? null : `#${background}`);
+  for (const [token, ink] of Object.entries(LINES))
+    style.setProperty(token, background === undefined ? null : `color-mix(in srgb, var(--ink) ${ink}, #${background})`);
   if (theme === 'light' || theme === 'dark') dataset.theme = theme;
   else delete dataset.theme;
 }
