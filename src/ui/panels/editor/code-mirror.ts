@@ -1,5 +1,4 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, foldGutter, foldKeymap, indentOnInput } from '@codemirror/language';
 import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { EditorState, type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
@@ -20,6 +19,7 @@ import { colours, theme } from './colours.ts';
 import { editor, type Remark } from './editor-store.ts';
 import { lessonHelp } from './lesson-help.ts';
 import { TEXT } from './text.ts';
+import { yamlSyntax } from './yaml-syntax.ts';
 
 interface Hooks {
   apply(): void;
@@ -94,7 +94,7 @@ function extensions({ apply, changed }: Hooks): Extension {
     bracketMatching(),
     highlightActiveLine(),
     lintGutter(),
-    yaml(),
+    yamlSyntax,
     lessonHelp(),
     colours,
     remarkLines,
