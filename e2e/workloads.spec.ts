@@ -10,7 +10,7 @@ async function applyExamples(page: Page, ...names: string[]): Promise<void> {
   await page.goto('index.html?seed=1&speed=30');
   await button(page, 'YAML').click();
   const editor = page.getByRole('textbox', { name: 'Manifest' });
-  await editor.fill(names.map((name) => readFileSync(`src/ui/examples/${name}.yaml`, 'utf8')).join('---\n'));
+  await editor.fill(names.map((name) => readFileSync(`src/ui/features/examples/${name}.yaml`, 'utf8')).join('---\n'));
   await editor.press('Control+Enter');
 }
 

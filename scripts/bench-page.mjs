@@ -168,7 +168,7 @@ async function usage(page, query) {
 
 /** How much more the page's thread works for the beats of a new version while users ask ten times a second, in percent. */
 async function costOfRequests(page) {
-  const app = readFileSync('src/ui/examples/web.yaml', 'utf8');
+  const app = readFileSync('src/ui/features/examples/web.yaml', 'utf8');
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const used = async () =>

@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { benchScheduling } from '../src/engine/components/scheduler/bench.ts';
 import { type Cluster, type ClusterOptions, createCluster, type SimulatedCluster } from '../src/engine/index';
-import { benchScheduling } from '../src/engine/scheduler/bench';
 import { EtcdGroup } from '../src/engine/testing/etcd-group';
 import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
 import { play, recordedCommands } from '../src/engine/testing/recorded-commands';

@@ -12,9 +12,9 @@ const OTHER_LANGUAGES = Object.keys(LANGUAGES).filter((code) => code !== 'en');
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
-  player: classic('src/ui/embed/player/embed-player.ts'),
+  player: classic('src/ui/pages/embed/player/embed-player.ts'),
   embed: classic('embed.html'),
-  element: classic('src/ui/embed/element.ts', 'kube-orrery.js'),
+  element: classic('src/ui/pages/embed/element.ts', 'kube-orrery.js'),
   boot: classic('src/boot.ts', 'boot.js'),
   ...Object.fromEntries(
     OTHER_LANGUAGES.map((code) => [code, classic(`src/languages/${code}/index.ts`, `languages/${code}.js`)]),

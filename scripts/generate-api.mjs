@@ -1,12 +1,13 @@
-// Writes src/engine/api/generated/{types,schemas}.ts from the recorded OpenAPI document.
-// Run it with `npm run generate` after a kind came to src/engine/kinds, or the record or the tables below changed.
+// Writes the API's types and schemas from the recorded OpenAPI document.
+// Run it with `npm run generate` after a kind came to src/engine/api/kinds, or the record or the tables below changed.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { KINDS } from '../src/engine/kinds/index';
+import { KINDS } from '../src/engine/api/kinds/index.ts';
 import { API_SERVICE_SCHEMAS } from './apiservice-schemas.mjs';
 
 const RECORD = 'src/engine/testdata/golden/openapi-schemas-v1.35.json';
-const OUT = 'src/engine/api/generated';
+const TYPES = 'src/model/api/generated/types.ts';
+const SCHEMAS = 'src/engine/api/generated/schemas.ts';
 
 const schemas = { ...JSON.parse(readFileSync(resolve(RECORD), 'utf8')), ...API_SERVICE_SCHEMAS };
 
@@ -244,7 +245,7 @@ export type IntOrString = number | string;
 export type TemplateMeta = Partial<ObjectMeta>;
 
 ${body.join('\n')}`;
-  writeFileSync(resolve(OUT, 'types.ts'), text);
+  writeFileSync(resolve(TYPES), text);
   return names.size;
 }
 
@@ -325,7 +326,7 @@ export const SCHEMAS: Readonly<Record<string, () => string>> = {
 ${lines.join('\n')}
 };
 `;
-  writeFileSync(resolve(OUT, 'schemas.ts'), text);
+  writeFileSync(resolve(SCHEMAS), text);
   return names.size;
 }
 

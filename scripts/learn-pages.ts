@@ -2,11 +2,11 @@ import { resolve } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
 import { COURSE, type Shelf } from '../src/lessons/course.ts';
 import { LESSON_SCHEMA } from '../src/lessons/schema.ts';
-import type { PageData } from '../src/ui/learn/catalogue.ts';
+import type { PageData } from '../src/ui/pages/learn/catalogue.ts';
 import { lessonAt } from './lesson-files.ts';
 
 const HOME = 'learn/index.html';
-const STATIC = resolve(import.meta.dirname, '../src/ui/learn/static.tsx');
+const STATIC = resolve(import.meta.dirname, '../src/ui/pages/learn/static.tsx');
 const PAGE = /^\/learn\/([\w-]+)\.html/;
 
 /** Makes a page of learn/index.html for each lesson of the course, with its text in the HTML, and the schema beside them. */
@@ -39,7 +39,7 @@ export function learnPages(): Plugin {
 }
 
 async function pagesOf(template: string): Promise<Map<string, string>> {
-  const { module } = await runnerImport<typeof import('../src/ui/learn/static.tsx')>(STATIC, {
+  const { module } = await runnerImport<typeof import('../src/ui/pages/learn/static.tsx')>(STATIC, {
     configFile: false,
     logLevel: 'warn',
     oxc: { jsx: { development: false } },

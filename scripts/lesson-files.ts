@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { readLesson } from '../src/lessons/read.ts';
 
-const EXAMPLES = 'src/ui/examples';
+const EXAMPLES = 'src/ui/features/examples';
 
 /** Reads a lesson file; throws with its mistakes. */
 export function lessonAt(path: string): Lesson {

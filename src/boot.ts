@@ -1,5 +1,5 @@
 /** Starts a page's own script once the reader's language is there: modules take their words when they load. */
-import { loadLanguage, wantedLanguage } from './ui/shared/language.ts';
+import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 

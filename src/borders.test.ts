@@ -71,32 +71,36 @@ describe('imports', () => {
   });
 
   it.each([
-    ['ui/panels/terminal.tsx', "import { createCluster } from '../../engine';", 'types'],
-    ['ui/panels/terminal.tsx', "export { createCluster } from '../../engine/index.ts';", 'types'],
-    ['ui/acts/runs.ts', "import { TEXT } from '../app/text.ts';", 'arranges'],
-    ['ui/store/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
-    ['worker/host.ts', "import { view } from '../ui/store/view';", 'ui'],
-    ['worker/host.ts', "import { etcd } from '../engine/etcd/step';", 'engine/cluster'],
+    ['ui/features/terminal.tsx', "import { createCluster } from '../../engine';", 'types'],
+    ['ui/features/terminal.tsx', "export { createCluster } from '../../engine/index.ts';", 'types'],
+    ['ui/features/acts/runs.ts', "import { TEXT } from '../../pages/full/text.ts';", 'arranges'],
+    ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
+    ['worker/host.ts', "import { view } from '../ui/session/view';", 'ui'],
+    ['worker/host.ts', "import { etcd } from '../engine/components/etcd/step';", 'engine/cluster'],
     ['worker/host.ts', "import { createCluster } from '../engine/index';", 'engine/cluster'],
     ['worker/host.ts', "import { createStore } from 'zustand';", 'zustand'],
     ['engine/kernel/queue.ts', "import { post } from '../../worker/protocol';", 'engine'],
     ['engine/kernel/queue.ts', "import { inflate } from 'fflate';", 'fflate'],
-    ['engine/kubectl/step.ts', "import { load } from 'js-yaml';", 'js-yaml'],
-    ['engine/kubelet/step.ts', "import { start } from '../runtime/step.ts';", 'components'],
-    ['engine/kubelet/step.ts', "type Start = import('../runtime/state').Start;", 'components'],
-    ['engine/kubelet/step.ts', "import '../components';", 'components'],
-    ['engine/apiserver/step.ts', "import { txn } from '../etcd/messages';", 'components'],
-    ['engine/client/informer.ts', "import type { Put } from '../etcd/state';", 'client'],
+    ['engine/components/kubectl/step.ts', "import { load } from 'js-yaml';", 'js-yaml'],
+    ['engine/components/kubelet/step.ts', "import { start } from '../runtime/step.ts';", 'components'],
+    ['engine/components/kubelet/step.ts', "type Start = import('../runtime/state').Start;", 'components'],
+    ['engine/components/kubelet/step.ts', "import '../index';", 'components'],
+    ['engine/components/apiserver/step.ts', "import { txn } from '../etcd/messages';", 'components'],
+    ['engine/api/client/informer.ts', "import type { Put } from '../../components/etcd/state';", 'client'],
     ['engine/kernel/queue.ts', "import type { Pod } from '../api/object';", 'Kubernetes'],
-    ['engine/network/addresses.ts', "import { step } from '../kube-proxy/step';", 'knows none'],
-    ['engine/observing/health.ts', "import { say } from '../../words';", 'itself'],
-    ['engine/observing/health.ts', "import { frame } from '../sentences';", 'facts'],
+    ['engine/components/network/addresses.ts', "import { step } from '../kube-proxy/step';", 'knows none'],
+    ['engine/observe/health.ts', "import { say } from '../../words';", 'itself'],
+    ['engine/observe/health.ts', "import { frame } from '../sentences';", 'facts'],
     ['worker/host.ts', "import { say } from '../words/index.ts';", 'sentences'],
     ['words/en/news.ts', "import type { Message } from '../../engine/kernel/types.ts';", 'words'],
-    ['engine/api/lists.ts', "import { informer } from '../client/informer';", 'api'],
-    ['engine/api/lists.ts', "import { KINDS } from '../kinds';", 'no kind'],
-    ['engine/kinds/job.ts', "import { reconcile } from '../controllers/job/reconcile';", 'functions on objects'],
-    ['engine/kinds/job.ts', "import type { Call } from '../client/messages';", 'functions on objects'],
+    ['engine/api/lists.ts', "import { informer } from './client/informer';", 'api'],
+    ['engine/api/lists.ts', "import { KINDS } from './kinds';", 'no kind'],
+    [
+      'engine/api/kinds/job.ts',
+      "import { reconcile } from '../../components/controllers/job/reconcile';",
+      'functions on objects',
+    ],
+    ['engine/api/kinds/job.ts', "import type { Call } from '../client/messages';", 'functions on objects'],
   ])('a wrong arrow in %s is seen: %s', (file, source, reason) => {
     const found = wrongArrows(file, source);
     expect(found).toHaveLength(1);
@@ -104,18 +108,21 @@ describe('imports', () => {
   });
 
   it.each([
-    ['ui/panels/terminal.tsx', "import type { Frame } from '../../engine';"],
-    ['ui/panels/terminal.tsx', "import { connect } from '../../worker/client';"],
+    ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';"],
+    ['ui/features/terminal.tsx', "import { connect } from '../../worker/client';"],
     ['main.tsx', "import './ui/styles/base.css';"],
-    ['ui/panels/terminal.tsx', "import { commandLineOf } from '../../engine/acts/acts.ts';"],
+    ['ui/features/terminal.tsx', "import { commandLineOf } from '../../engine/inputs/acts/acts.ts';"],
     ['worker/host.ts', "import { createCluster } from '../engine/cluster.ts';"],
-    ['engine/components.ts', "import { step } from './etcd/step';"],
-    ['engine/apiserver/step.ts', "import type { Txn } from '../etcd/messages';"],
+    ['engine/components/index.ts', "import { step } from './etcd/step';"],
+    ['engine/components/apiserver/step.ts', "import type { Txn } from '../etcd/messages';"],
     ['engine/api/yaml.ts', "import { load } from 'js-yaml';"],
-    ['engine/kubelet/sync-pod.ts', "import { produce } from 'immer'; import { key } from '../api/object';"],
-    ['engine/controllers/job/reconcile.ts', "import { owned } from '../owners';"],
-    ['engine/controllers/job/reconcile.ts', "import { KINDS } from '../../kinds';"],
-    ['engine/kinds/job.ts', "import { fill } from '../api/share';"],
+    [
+      'engine/components/kubelet/sync-pod.ts',
+      "import { produce } from 'immer'; import { key } from '../../api/object';",
+    ],
+    ['engine/components/controllers/job/reconcile.ts', "import { owned } from '../owners';"],
+    ['engine/components/controllers/job/reconcile.ts', "import { KINDS } from '../../../api/kinds';"],
+    ['engine/api/kinds/job.ts', "import { fill } from '../share';"],
   ])('a right arrow in %s is let through: %s', (file, source) => {
     expect(wrongArrows(file, source)).toEqual([]);
   });
@@ -196,6 +203,9 @@ function wrongArrows(file: string, source: string): string[] {
 
 function whyWrong(file: string, { specifier, target, isType }: Import): string | undefined {
   const [area = ''] = file.split('/');
+  if (area === 'model') return undefined;
+  if (target !== undefined && isIn(target, 'model') && area !== 'words' && !file.startsWith('engine/kernel/'))
+    return undefined;
   if (area === 'words') return target !== undefined && isIn(target, 'words') ? undefined : 'words know only words';
   if (area === 'engine') return whyWrongInEngine(file, specifier, target, isType);
   if (area === 'languages')
@@ -226,14 +236,18 @@ function whyWrong(file: string, { specifier, target, isType }: Import): string |
       : 'the only door of the worker into the engine is engine/cluster';
   }
   // What is left is the page: ui/ and the entries beside it. A student's page has the whole page inside it.
-  if (target !== undefined && isIn(target, 'ui/app') && /^ui\/(?!app\/|teach\/StudentPage)/.test(file))
+  if (
+    target !== undefined &&
+    isIn(target, 'ui/pages/full') &&
+    /^ui\/(?!pages\/|features\/teach\/StudentPage)/.test(file)
+  )
     return 'parts do not know the page that arranges them';
   if (target === undefined || isIn(target, 'ui') || isIn(target, 'words')) return undefined;
   if (['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'].includes(target)) return undefined;
   if (isIn(target, 'classroom') || target === 'worker/lead') return undefined;
   if (isIn(target, 'worker')) return `the page knows worker/client, worker/protocol and worker/run-file, not ${target}`;
   // A button says which command line it stands for.
-  if (target === 'engine/acts/acts') return undefined;
+  if (target === 'engine/inputs/acts/acts') return undefined;
   if (isIn(target, 'engine'))
     return isType ? undefined : 'the page may import only types from the engine (import type)';
   return 'the page may import ui, worker/client, worker/protocol and worker/run-file';
@@ -247,7 +261,7 @@ function whyWrongInEngine(
 ): string | undefined {
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
-    if (specifier === '@marcbachmann/cel-js' && file === 'engine/kinds/custom/rules.ts') return undefined;
+    if (specifier === '@marcbachmann/cel-js' && file === 'engine/api/kinds/custom/rules.ts') return undefined;
     return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/rules.ts, and no other package: not ${specifier}`;
   }
   // Below the engine lies what can be said. How it is said is not the engine's, but for programs that go by its index.
@@ -255,8 +269,8 @@ function whyWrongInEngine(
   if (isIn(target, 'words') && file === 'engine/sentences.ts') return undefined;
   if (target === 'engine/sentences' && file !== 'engine/index.ts') return 'the engine says facts, no sentences';
   if (!isIn(target, 'engine')) return 'the engine imports only itself';
-  const [, from = ''] = file.split('/');
-  const [, to = ''] = target.split('/');
+  const from = partOf(file);
+  const to = partOf(target);
   const isComponent = COMPONENTS.includes(from);
   // What a component says and hears is its public face: others may know the types of its messages, and nothing else.
   if (isComponent && isType && COMPONENTS.includes(to) && target.endsWith('/messages')) return undefined;
@@ -272,6 +286,13 @@ function whyWrongInEngine(
   if (from === 'api' && (to === 'client' || COMPONENTS.includes(to)))
     return 'api is objects and functions on them; it knows no client and no component';
   return undefined;
+}
+
+/** The folder that a rule is about: `kubelet` for a file in engine/components/kubelet, `api` for a helper in engine/api. */
+function partOf(path: string): string {
+  const [, group = '', inner = '', file] = path.split('/');
+  if (group === 'api') return inner === 'kinds' || inner === 'client' ? inner : group;
+  return (group === 'components' || group === 'programs') && file !== undefined ? inner : group;
 }
 
 const withoutEnding = (file: string): string => file.replace(/\.tsx?$/, '');

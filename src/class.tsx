@@ -1,9 +1,9 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { preferences } from './ui/store/preferences.ts';
-import './ui/styles/fonts.css';
-import './ui/styles/tokens.css';
-import './ui/styles/base.css';
+import { preferences } from './ui/session/preferences.ts';
+import './ui/kit/styles/fonts.css';
+import './ui/kit/styles/tokens.css';
+import './ui/kit/styles/base.css';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
@@ -12,11 +12,11 @@ if (root === null) throw new Error('The page has no element #root.');
 async function pageOf(link: URLSearchParams) {
   const stage = link.get('notes');
   if (stage !== null) {
-    const { listenToStage, NotesPage } = await import('./ui/teach/NotesPage.tsx');
+    const { listenToStage, NotesPage } = await import('./ui/features/teach/NotesPage.tsx');
     listenToStage(stage);
     return <NotesPage />;
   }
-  const { attend, StudentPage } = await import('./ui/teach/StudentPage.tsx');
+  const { attend, StudentPage } = await import('./ui/features/teach/StudentPage.tsx');
   attend(link);
   return <StudentPage />;
 }

@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { embedOptions } from './ui/embed/options.ts';
-import { SCENARIO_NAMES } from './ui/embed/scenario-names.ts';
+import { embedOptions } from './ui/pages/embed/options.ts';
+import { SCENARIO_NAMES } from './ui/pages/embed/scenario-names.ts';
 
 /** What the documents name has to be there: files, folders, scripts of package.json, headings and pictures. */
 
@@ -59,10 +59,9 @@ describe('docs/embedding.md', () => {
 
 describe('the readers of this test', () => {
   it('see paths between backticks, also inside a longer text', () => {
-    expect(pathsIn('`src/ui/app/`: pages; `npx vitest run src/engine/etcd -u`, `ui/app`, src/none.ts')).toEqual([
-      'src/ui/app/',
-      'src/engine/etcd',
-    ]);
+    expect(
+      pathsIn('`src/ui/pages/full/`: pages; `npx vitest run src/engine/components/etcd -u`, `ui/app`, src/none.ts'),
+    ).toEqual(['src/ui/pages/full/', 'src/engine/components/etcd']);
   });
 
   it('see paths in fenced blocks and pictures of code', () => {

@@ -1,6 +1,6 @@
-import './ui/styles/tokens.css';
-import './ui/styles/base.css';
-import { openFrame } from './ui/embed/frame/frame.ts';
-import { embedOptions } from './ui/embed/options.ts';
+import './ui/kit/styles/tokens.css';
+import './ui/kit/styles/base.css';
+import { openFrame } from './ui/pages/embed/frame/frame.ts';
+import { embedOptions } from './ui/pages/embed/options.ts';
 
 void openFrame(embedOptions(location.search, location.hash));

@@ -1,16 +1,16 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { translated } from './lessons/overlay.ts';
-import { type PageData, titleOf } from './ui/learn/catalogue.ts';
-import { Learn } from './ui/learn/Learn.tsx';
-import { keepProgress } from './ui/learn/progress.ts';
-import { keepForOffline } from './ui/shared/offline.ts';
-import { preferences, readPreferences, showTheme } from './ui/store/preferences.ts';
-import './ui/styles/fonts.css';
-import './ui/styles/tokens.css';
-import './ui/styles/base.css';
-import './ui/learn/learn.css';
-import './ui/learn/parts.css';
+import { keepForOffline } from './ui/kit/offline.ts';
+import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
+import { Learn } from './ui/pages/learn/Learn.tsx';
+import { keepProgress } from './ui/pages/learn/progress.ts';
+import { preferences, readPreferences, showTheme } from './ui/session/preferences.ts';
+import './ui/kit/styles/fonts.css';
+import './ui/kit/styles/tokens.css';
+import './ui/kit/styles/base.css';
+import './ui/pages/learn/learn.css';
+import './ui/pages/learn/parts.css';
 
 const root = document.getElementById('root');
 const written = document.getElementById('page-data')?.textContent;

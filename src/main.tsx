@@ -1,19 +1,19 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followLessonOfAddress } from './ui/acts/lesson-acts.ts';
-import { loadRunOfAddress } from './ui/acts/runs.ts';
-import { App } from './ui/app/App.tsx';
-import { keepForReload, momentBeforeReload } from './ui/moment/reload.ts';
-import { offerOf } from './ui/shared/offer.ts';
-import { keepForOffline } from './ui/shared/offline.ts';
-import { startOptions } from './ui/shared/start.ts';
-import { connectEngine } from './ui/store/connect.ts';
-import { keepPreferences, preferences } from './ui/store/preferences.ts';
-import { view } from './ui/store/view.ts';
-import { resumeClass } from './ui/teach/room.ts';
-import './ui/styles/fonts.css';
-import './ui/styles/tokens.css';
-import './ui/styles/base.css';
+import { followLessonOfAddress } from './ui/features/acts/lesson-acts.ts';
+import { loadRunOfAddress } from './ui/features/acts/runs.ts';
+import { keepForReload, momentBeforeReload } from './ui/features/moment/reload.ts';
+import { resumeClass } from './ui/features/teach/room.ts';
+import { offerOf } from './ui/kit/offer.ts';
+import { keepForOffline } from './ui/kit/offline.ts';
+import { startOptions } from './ui/kit/start.ts';
+import { App } from './ui/pages/full/App.tsx';
+import { connectEngine } from './ui/session/connect.ts';
+import { keepPreferences, preferences } from './ui/session/preferences.ts';
+import { view } from './ui/session/view.ts';
+import './ui/kit/styles/fonts.css';
+import './ui/kit/styles/tokens.css';
+import './ui/kit/styles/base.css';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
@@ -28,7 +28,7 @@ if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
   playFixture(location.hash);
 } else {
   connectEngine(start);
-  if (offerOf('bridge')) void import('./ui/bridge/link.ts').then(({ startBridge }) => startBridge());
+  if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge());
   resumeClass();
   const before = momentBeforeReload();
   if (before === undefined) void loadRunOfAddress();

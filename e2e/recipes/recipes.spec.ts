@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { RECIPES, type Site } from '../../src/ui/embed/copy/recipes.ts';
+import { RECIPES, type Site } from '../../src/ui/pages/embed/copy/recipes.ts';
 import { toPayload } from '../../src/worker/payload.ts';
 import { someHost } from '../some-host.ts';
 import { SITES } from './sites.ts';

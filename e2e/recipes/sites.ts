@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Site } from '../../src/ui/embed/copy/recipes.ts';
+import type { Site } from '../../src/ui/pages/embed/copy/recipes.ts';
 
 /** The smallest site of a kind. `PASTE` stands where a recipe's piece goes. */
 interface Skeleton {

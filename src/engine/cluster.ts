@@ -3,21 +3,8 @@
  * programs in Node it is index.ts.
  */
 
-import type { Fact } from '../words/facts.ts';
-import { Refusal, type Stage } from './acts/act.ts';
-import { deletionOf } from './acts/acts.ts';
-import { Course, type Position } from './acts/course.ts';
-import { Deeds } from './acts/deeds.ts';
-import { followGroupChange, submitGroupChange, takeGroupAnswer } from './acts/group-changes.ts';
-import { callOf, type RestRequest, type RestResponse, responseOf } from './acts/rest.ts';
-import { type Crash, SafetyNet } from './acts/safety-net.ts';
-import { lineOf } from './api/line-of.ts';
-import { readManifests, withRemarks } from './api/manifests.ts';
-import type { KubernetesObject } from './api/object.ts';
-import { badRequest } from './api/status.ts';
-import type { YamlDocument } from './api/yaml.ts';
-import { Calls } from './calls/calls.ts';
-import type { Call, WatchEvent } from './client/messages.ts';
+import { Refusal, type Stage } from '../model/act.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
 import type {
   ActiveFault,
   ApplyResult,
@@ -41,57 +28,70 @@ import type {
   Trace,
   UsersSpec,
   UsersView,
-} from './door.ts';
-import type { Store } from './etcd/state.ts';
+} from '../model/cluster.ts';
+import type { Fact } from '../words/facts.ts';
+import type { Call, WatchEvent } from './api/client/messages.ts';
+import { lineOf } from './api/line-of.ts';
+import { readManifests, withRemarks } from './api/manifests.ts';
+import { badRequest } from './api/status.ts';
+import type { YamlDocument } from './api/yaml.ts';
+import type { Store } from './components/etcd/state.ts';
+import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
+import type { Connect } from './components/network/messages.ts';
+import type { SchedulingDecision } from './components/scheduler/index.ts';
+import { deletionOf } from './inputs/acts/acts.ts';
+import { Course, type Position } from './inputs/acts/course.ts';
+import { Deeds } from './inputs/acts/deeds.ts';
+import { followGroupChange, submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
+import { callOf, type RestRequest, type RestResponse, responseOf } from './inputs/acts/rest.ts';
+import { type Crash, SafetyNet } from './inputs/acts/safety-net.ts';
+import { Calls } from './inputs/calls/calls.ts';
+import { LAPTOP, type Plan } from './inputs/setup/machines.ts';
+import { type More, momentParts, newParts } from './inputs/setup/parts.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import type { Body, Message } from './kernel/types.ts';
-import type { Outcome as Applied, KubectlState, RawOutcome } from './kubectl/state.ts';
-import { hasLaptop, laptopPart } from './laptop/part.ts';
-import { isAtWork, viewTerminal } from './laptop/screen.ts';
-import type { Connect } from './network/messages.ts';
-import { FrameBuilder } from './observing/frames.ts';
-import { lightBody } from './observing/light-body.ts';
-import { Reading } from './observing/reading.ts';
-import { networkOf } from './packets/machine-network.ts';
-import { viewRules } from './packets/rules-view.ts';
-import type { Site } from './packets/site.ts';
-import type { SchedulingDecision } from './scheduler/index.ts';
-import { LAPTOP, type Plan } from './setup/machines.ts';
-import { type More, momentParts, newParts } from './setup/parts.ts';
-import { factOfUsers, type UsersAct } from './users/acts.ts';
-import { Asking } from './users/asking.ts';
-import { beginUsers, endUsers } from './users/begin.ts';
-import { newUsersBook } from './users/book.ts';
-import { sumOf } from './users/counting.ts';
-import { followRequest } from './users/following.ts';
-import { isAskingAt } from './users/scripts.ts';
-import { checkUsers } from './users/target.ts';
-import { viewUsers } from './users/viewing.ts';
+import { FrameBuilder } from './observe/frames.ts';
+import { lightBody } from './observe/light-body.ts';
+import { Reading } from './observe/reading.ts';
+import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
+import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
+import { networkOf } from './traffic/packets/machine-network.ts';
+import { viewRules } from './traffic/packets/rules-view.ts';
+import type { Site } from './traffic/packets/site.ts';
+import { factOfUsers, type UsersAct } from './traffic/users/acts.ts';
+import { Asking } from './traffic/users/asking.ts';
+import { beginUsers, endUsers } from './traffic/users/begin.ts';
+import { newUsersBook } from './traffic/users/book.ts';
+import { sumOf } from './traffic/users/counting.ts';
+import { followRequest } from './traffic/users/following.ts';
+import { isAskingAt } from './traffic/users/scripts.ts';
+import { checkUsers } from './traffic/users/target.ts';
+import { viewUsers } from './traffic/users/viewing.ts';
 
-export type { Act, Outcome, Take } from './acts/act.ts';
-export { perform } from './acts/acts.ts';
-export type { Position } from './acts/course.ts';
-export { GroupError } from './acts/group-changes.ts';
-export type { RestRequest, RestResponse } from './acts/rest.ts';
-export type { Crash } from './acts/safety-net.ts';
+export type { Act, Outcome, Take } from '../model/act.ts';
+export type * from '../model/cluster.ts';
+export type { WatchEvent } from './api/client/messages.ts';
 export { lineOfField } from './api/yaml.ts';
-export { Aside } from './calls/aside.ts';
-export { unanswered } from './calls/calls.ts';
-export { isLastPiece, type Piece } from './calls/pieces.ts';
-export type { WatchEvent } from './client/messages.ts';
-export type * from './door.ts';
-export { FAULT_KINDS, FaultError } from './faults/catalogue.ts';
-export { randomFault } from './faults/chaos.ts';
+export type { SchedulingDecision } from './components/scheduler/index.ts';
+export { perform } from './inputs/acts/acts.ts';
+export type { Position } from './inputs/acts/course.ts';
+export { GroupError } from './inputs/acts/group-changes.ts';
+export type { RestRequest, RestResponse } from './inputs/acts/rest.ts';
+export type { Crash } from './inputs/acts/safety-net.ts';
+export { Aside } from './inputs/calls/aside.ts';
+export { unanswered } from './inputs/calls/calls.ts';
+export { isLastPiece, type Piece } from './inputs/calls/pieces.ts';
+export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
+export { randomFault } from './inputs/faults/chaos.ts';
+export { OptionsError } from './inputs/setup/options.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
 export type { Message } from './kernel/types.ts';
-export type { SchedulingDecision } from './scheduler/index.ts';
-export { OptionsError } from './setup/options.ts';
-export { Look } from './story/look.ts';
+export { Look } from './observe/story/look.ts';
 
 const KUBECTL = `kubectl@${LAPTOP}`;
 const USERS = 'users@outside';

@@ -3,10 +3,7 @@
  * each fact.
  */
 
-import type { RestRequest, RestResponse } from './acts/rest.ts';
-import type { KubernetesObject } from './api/object.ts';
-import type { WatchEvent } from './client/messages.ts';
-import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
 import type {
   ApplyResult,
   ClusterOptions,
@@ -18,7 +15,11 @@ import type {
   TerminalView,
   UsersSpec,
   UsersView,
-} from './door.ts';
+} from '../model/cluster.ts';
+import type { WatchEvent } from './api/client/messages.ts';
+import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
+import type { RestRequest, RestResponse } from './inputs/acts/rest.ts';
+import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
 import type { Moment } from './kernel/moment.ts';
 import type { PackedSnapshot } from './kernel/pack.ts';
 import {
@@ -36,7 +37,6 @@ import {
   trace,
   withSentence,
 } from './sentences.ts';
-import { momentParts, newParts, snapshotParts } from './setup/parts.ts';
 import { loadTerminal } from './terminal.ts';
 
 export * from './cluster.ts';

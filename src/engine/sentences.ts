@@ -1,7 +1,7 @@
+import type * as door from '../model/cluster.ts';
 import { ENGLISH } from '../words/en/index.ts';
 import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
 import { sentenceIn } from '../words/say.ts';
-import type * as door from './door.ts';
 
 /**
  * What the engine says in facts, with the English sentence beside each: for programs. A sentence is made when it is read.

@@ -1,16 +1,16 @@
-import { completions } from './kubectl/cli/complete.ts';
-import { kubectl } from './kubectl/cli/index.ts';
-import { adminConfig, SERVER } from './laptop/credentials.ts';
-import { HOME } from './laptop/desk.ts';
-import { examples } from './laptop/examples/index.ts';
-import { install } from './laptop/files.ts';
-import { laptopWith } from './laptop/index.ts';
-import { addLaptop } from './laptop/part.ts';
-import type { Programs } from './laptop/program.ts';
-import { PROGRAMS } from './laptop/programs/index.ts';
-import { nodeTool } from './laptop/programs/ssh.ts';
-import { type Laptop, newLaptop } from './laptop/state.ts';
-import { runErrand, TOOLS } from './node-tools/index.ts';
+import { completions } from './programs/kubectl/complete.ts';
+import { kubectl } from './programs/kubectl/index.ts';
+import { adminConfig, SERVER } from './programs/laptop/credentials.ts';
+import { HOME } from './programs/laptop/desk.ts';
+import { examples } from './programs/laptop/examples/index.ts';
+import { install } from './programs/laptop/files.ts';
+import { laptopWith } from './programs/laptop/index.ts';
+import { addLaptop } from './programs/laptop/part.ts';
+import type { Programs } from './programs/laptop/program.ts';
+import { PROGRAMS } from './programs/laptop/programs/index.ts';
+import { nodeTool } from './programs/laptop/programs/ssh.ts';
+import { type Laptop, newLaptop } from './programs/laptop/state.ts';
+import { runErrand, TOOLS } from './programs/node-tools/index.ts';
 
 const programs: Programs = {
   kubectl: Object.assign(kubectl, { interrupted: 1 }),

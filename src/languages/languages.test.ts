@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { englishKeys, englishPhrases, keysOf, translationOf } from '../../scripts/translations.ts';
 import { createCluster, Look } from '../engine/cluster.ts';
-import { finderFor } from '../ui/shared/terms/find.ts';
+import { finderFor } from '../ui/kit/terms/find.ts';
 import { GLOSSARY } from '../words/en/glossary.ts';
 import { ENGLISH } from '../words/en/index.ts';
 import type { Language } from '../words/language.ts';
@@ -13,7 +13,7 @@ const keys = new Set(await englishKeys());
 const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
-cluster.apply(readFileSync('src/ui/examples/nginx-deployment.yaml', 'utf8'));
+cluster.apply(readFileSync('src/ui/features/examples/nginx-deployment.yaml', 'utf8'));
 const look = new Look(cluster, 'parts', cluster.now + 20_000);
 while (!look.goOn(() => false));
 

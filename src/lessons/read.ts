@@ -1,6 +1,6 @@
 import { lineOfField, parseYaml } from '../engine/api/yaml.ts';
-import { completed, FaultError } from '../engine/faults/catalogue.ts';
-import { checkOptions } from '../engine/setup/options.ts';
+import { completed, FaultError } from '../engine/inputs/faults/catalogue.ts';
+import { checkOptions } from '../engine/inputs/setup/options.ts';
 import { type Complaint, complaintsOf } from './check.ts';
 import { type Control, type Files, filled, type Lesson, MAX_LESSON_BYTES, type Step, type Stop } from './lesson.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';

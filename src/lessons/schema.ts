@@ -1,4 +1,4 @@
-import { FAULT_KINDS } from '../engine/faults/catalogue.ts';
+import { FAULT_KINDS } from '../engine/inputs/faults/catalogue.ts';
 import { FIGURES, MEASURES, POD_STATES } from './lesson.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 

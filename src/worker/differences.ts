@@ -1,6 +1,6 @@
-import type { KubernetesObject } from '../engine/api/object.ts';
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import type { ActiveFault } from '../engine/door.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
+import type { ActiveFault } from '../model/cluster.ts';
 import type { Difference } from './protocol.ts';
 
 /** More differences than these are counted only. */

@@ -1,4 +1,4 @@
-import type { Frame, MessageView } from '../engine/door.ts';
+import type { Frame, MessageView } from '../model/cluster.ts';
 
 /** Real time of one hop: at 1× the hop itself is over within a single frame. */
 const HOP_MS = 450;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadTerminal } from '../engine/terminal.ts';
-import web from '../ui/examples/web.yaml?raw';
+import web from '../ui/features/examples/web.yaml?raw';
 import { TestHost } from './test-host.ts';
 
 loadTerminal();

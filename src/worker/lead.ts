@@ -1,5 +1,5 @@
-import type { ClusterOptions } from '../engine/door.ts';
-import type { Telling } from '../engine/story/beat.ts';
+import type { ClusterOptions } from '../model/cluster.ts';
+import type { Telling } from '../model/story.ts';
 
 /** Real time between two of the virtual times of a `Lead`. */
 export const SAMPLE_MS = 50;

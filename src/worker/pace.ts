@@ -1,4 +1,4 @@
-import type { Beat } from '../engine/story/beat.ts';
+import type { Beat } from '../model/story.ts';
 
 /** Real time in which a flight that is told can be followed. */
 const FLIGHT_MS = 400;

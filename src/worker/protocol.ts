@@ -2,8 +2,9 @@
  * What the page and the worker say to each other: one union per direction, switched exhaustively on both sides.
  */
 
-import type { Act as Input, Outcome } from '../engine/acts/act.ts';
-import type { KubernetesObject } from '../engine/api/object.ts';
+import type { LessonCall, LessonReply } from '../lessons/results.ts';
+import type { Act as Input, Outcome } from '../model/act.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
 import type {
   Caption,
   Cause,
@@ -21,9 +22,8 @@ import type {
   SecondTally,
   TerminalView,
   Trace,
-} from '../engine/door.ts';
-import type { Beat, Telling, Told } from '../engine/story/beat.ts';
-import type { LessonCall, LessonReply } from '../lessons/results.ts';
+} from '../model/cluster.ts';
+import type { Beat, Telling, Told } from '../model/story.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Acts, Lead } from './lead.ts';
 import type { Visit, VisitPiece } from './visit.ts';

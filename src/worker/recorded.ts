@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../engine/door.ts';
+import type { ClusterOptions } from '../model/cluster.ts';
 import type { FromWorker } from './protocol.ts';
 
 type FirstFrame = Extract<FromWorker, { type: 'frame' }>;

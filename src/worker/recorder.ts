@@ -1,5 +1,5 @@
 import type { Caption, Mark, MessageView, SimulatedCluster } from '../engine/cluster.ts';
-import type { SecondTally } from '../engine/door.ts';
+import type { SecondTally } from '../model/cluster.ts';
 import type { RunRecord } from './protocol.ts';
 
 /** As much as the page keeps itself. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import web from '../ui/examples/web.yaml?raw';
+import web from '../ui/features/examples/web.yaml?raw';
 import { readRun } from './run-file.ts';
 import { TestHost } from './test-host.ts';
 

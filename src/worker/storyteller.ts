@@ -1,5 +1,5 @@
 import { Look } from '../engine/cluster.ts';
-import type { Beat, Telling, Told } from '../engine/story/beat.ts';
+import type { Beat, Telling, Told } from '../model/story.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
 import type { FromWorker } from './protocol.ts';

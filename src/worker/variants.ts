@@ -1,5 +1,5 @@
-import type { Container, Deployment } from '../engine/api/generated/types.ts';
 import type { SimulatedCluster } from '../engine/cluster.ts';
+import type { Container, Deployment } from '../model/api/generated/types.ts';
 import type { CompareWith, Input } from './protocol.ts';
 
 type Spec = NonNullable<Deployment['spec']>;

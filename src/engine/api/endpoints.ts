@@ -6,10 +6,10 @@ import type {
   EndpointsPort,
   Pod,
   Service,
-} from './generated/types.ts';
-import { isBeingDeleted } from './object.ts';
-import { matchesAll } from './selectors.ts';
-import { isListed, portsOf } from './service-pods.ts';
+} from '../../model/api/generated/types.ts';
+import { isBeingDeleted } from '../../model/api/object.ts';
+import { matchesAll } from '../../model/api/selectors.ts';
+import { isListed, portsOf } from '../../model/api/service-pods.ts';
 import { uidFrom } from './uid.ts';
 
 export const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';

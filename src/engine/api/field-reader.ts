@@ -1,5 +1,5 @@
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { goPath, goType } from './go-types.ts';
-import type { KubernetesObject } from './object.ts';
 import { DecodeError, describe, isIntOrString, isRecord, readBase64, readQuantity, readTime } from './scalars.ts';
 import { type FieldSchema, type StructSchema, schemaOf, type TypeSchema } from './schema.ts';
 import { extended, without } from './share.ts';

@@ -1,4 +1,4 @@
-import type { Job, JobCondition } from './generated/types.ts';
+import type { Job, JobCondition } from '../../model/api/generated/types.ts';
 
 /** A Job's condition of some type, if it is true. */
 export function trueCondition({ status }: Job, type: string): JobCondition | undefined {

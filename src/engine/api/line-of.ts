@@ -1,4 +1,4 @@
-import type { ApplyResult } from '../door.ts';
+import type { ApplyResult } from '../../model/cluster.ts';
 import { lineOfField, type YamlDocument } from './yaml.ts';
 
 /** As `resource.Quantity` writes it, with the forms that decode. */

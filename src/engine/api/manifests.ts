@@ -1,5 +1,5 @@
-import type { ApplyResult } from '../door.ts';
-import type { KubernetesObject } from './object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { ApplyResult } from '../../model/cluster.ts';
 import { badRequest } from './status.ts';
 import { parseYaml, type YamlDocument } from './yaml.ts';
 

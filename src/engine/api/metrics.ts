@@ -1,4 +1,4 @@
-import type { KubernetesObject } from './object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 
 export const METRICS_VERSION = 'metrics.k8s.io/v1beta1';
 

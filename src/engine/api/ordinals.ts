@@ -1,5 +1,5 @@
-import type { StatefulSet } from './generated/types.ts';
-import type { KubernetesObject } from './object.ts';
+import type { StatefulSet } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 
 /** The label that has the name of a StatefulSet's pod. */
 export const POD_NAME = 'statefulset.kubernetes.io/pod-name';

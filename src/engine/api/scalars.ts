@@ -1,4 +1,4 @@
-import { parseQuantity } from './quantity.ts';
+import { parseQuantity } from '../../model/api/quantity.ts';
 import { fromRFC3339, toRFC3339, toRFC3339Micro } from './time.ts';
 
 /** Thrown where Go's decoder gives up at once instead of reading on. */

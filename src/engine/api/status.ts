@@ -1,7 +1,7 @@
-import type { Status, StatusCause } from './generated/types.ts';
+import type { Status, StatusCause } from '../../model/api/generated/types.ts';
 import { qualifiedKind, qualifiedResource } from './resources.ts';
 
-export type { Status, StatusCause } from './generated/types.ts';
+export type { Status, StatusCause } from '../../model/api/generated/types.ts';
 
 /** What a message names: a resource, and the object in it. */
 export interface ResourceRef {

@@ -1,7 +1,7 @@
-import type { ObjectReference, PersistentVolume, PersistentVolumeClaim, Pod } from './generated/types.ts';
-import type { KubernetesObject } from './object.ts';
-import { compareQuantities } from './quantity.ts';
-import { selects } from './selectors.ts';
+import type { ObjectReference, PersistentVolume, PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { compareQuantities } from '../../model/api/quantity.ts';
+import { selects } from '../../model/api/selectors.ts';
 import { without } from './share.ts';
 import { BIND_COMPLETED, BOUND_BY_CONTROLLER, claimNameOf, classNameOf, requestOf } from './volumes.ts';
 

@@ -1,5 +1,11 @@
-import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from './generated/types.ts';
-import { compareQuantities } from './quantity.ts';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  StorageClass,
+  Volume,
+} from '../../model/api/generated/types.ts';
+import { compareQuantities } from '../../model/api/quantity.ts';
 
 // Source: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';

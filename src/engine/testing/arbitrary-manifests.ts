@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { KubernetesObject } from '../api/object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 
 /** Manifests as people write them, from small pools, so that two of them have much in common and differ in order too. */
 

@@ -1,9 +1,9 @@
-import type { KubernetesObject } from '../api/object.ts';
-import { definition as apiserver } from '../apiserver/index.ts';
-import type { Call } from '../client/messages.ts';
-import { definition as controllerManager } from '../controllers/index.ts';
-import { definition as etcd } from '../etcd/index.ts';
-import type { EtcdState } from '../etcd/state.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Call } from '../api/client/messages.ts';
+import { definition as apiserver } from '../components/apiserver/index.ts';
+import { definition as controllerManager } from '../components/controllers/index.ts';
+import { definition as etcd } from '../components/etcd/index.ts';
+import type { EtcdState } from '../components/etcd/state.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { ComponentDefinition, Definitions } from '../kernel/types.ts';
 import { type AgentConfig, definition as agent, type DoBody, scriptedNode } from './scripted-agent.ts';

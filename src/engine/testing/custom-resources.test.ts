@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { KubernetesObject } from '../api/object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { live, said } from './storage.ts';
 import { autoscaler, told } from './workloads.ts';

@@ -1,6 +1,6 @@
-import { definition as etcd } from '../etcd/index.ts';
-import type { EtcdReply, EtcdRequest, MemberRequest } from '../etcd/messages.ts';
-import type { EtcdState } from '../etcd/state.ts';
+import { definition as etcd } from '../components/etcd/index.ts';
+import type { EtcdReply, EtcdRequest, MemberRequest } from '../components/etcd/messages.ts';
+import type { EtcdState } from '../components/etcd/state.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Address, Body, ComponentDefinition, ConnectionRefusedBody, Definitions } from '../kernel/types.ts';
 

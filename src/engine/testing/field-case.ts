@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../api/object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
 
 /** One thing that a user did, or looked at. Numbers of `apply` point into `given`. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Pod } from '../api/generated/types.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 import { createCluster } from '../index.ts';
 
 /** Install files and demo apps of public projects. They are too large to keep, so they lie beside the project. */

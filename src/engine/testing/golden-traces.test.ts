@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Call } from '../client/messages.ts';
+import type { Call } from '../api/client/messages.ts';
 import death from '../testdata/golden/traces/death.jsonl?raw';
 import jobs from '../testdata/golden/traces/jobs.jsonl?raw';
 import roll from '../testdata/golden/traces/roll.jsonl?raw';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Deployment, Pod } from '../api/generated/types.ts';
-import { objectKey } from '../client/informer.ts';
-import type { ControllerManagerState } from '../controllers/state.ts';
+import type { Deployment, Pod } from '../../model/api/generated/types.ts';
+import { objectKey } from '../api/client/informer.ts';
+import type { ControllerManagerState } from '../components/controllers/state.ts';
 import { createCluster, FaultError, restore, type SimulatedCluster } from '../index.ts';
-import { health } from '../observing/health.ts';
+import { health } from '../observe/health.ts';
 import { healthLine } from '../sentences.ts';
 
 const HOSTS = ['kind-control-plane', 'kind-control-plane2', 'kind-control-plane3'];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { KINDS } from '../api/kinds/index.ts';
 import { continueFrom } from '../index.ts';
-import { KINDS } from '../kinds/index.ts';
 import { fullCluster, perform, writesTo } from './left-out.ts';
 
 const cluster = fullCluster();

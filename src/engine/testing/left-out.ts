@@ -1,10 +1,10 @@
 import fc from 'fast-check';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { encodeBase64 } from '../api/base64.ts';
-import type { KubernetesObject } from '../api/object.ts';
+import { KINDS, kindOf } from '../api/kinds/index.ts';
+import { hasStatus } from '../api/kinds/kind.ts';
 import { collectionPath } from '../api/resources.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
-import { KINDS, kindOf } from '../kinds/index.ts';
-import { hasStatus } from '../kinds/kind.ts';
 import record from '../testdata/golden/defaults-v1.35.json';
 
 /** What clients write who leave out what they may, or send null, nothing or something else in its place. */

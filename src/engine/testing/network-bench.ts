@@ -1,11 +1,11 @@
-import type { EndpointSlice, Service } from '../api/generated/types.ts';
+import type { EndpointSlice, Service } from '../../model/api/generated/types.ts';
+import { createKubeProxy } from '../components/kube-proxy/state.ts';
+import { step } from '../components/kube-proxy/step.ts';
+import type { IptablesRestore } from '../components/machine/messages.ts';
+import { type PacketFilter, restoreRules } from '../components/network/packet-filter.ts';
 import { createCluster } from '../index.ts';
 import type { Body, Env, Message } from '../kernel/types.ts';
-import { createKubeProxy } from '../kube-proxy/state.ts';
-import { step } from '../kube-proxy/step.ts';
-import type { IptablesRestore } from '../machine/messages.ts';
-import { type PacketFilter, restoreRules } from '../network/packet-filter.ts';
-import { type FilterHost, Passage } from '../packets/filter.ts';
+import { type FilterHost, Passage } from '../traffic/packets/filter.ts';
 
 /** Starts a stopwatch; what it gives back says the CPU seconds since. */
 type Watch = () => () => number;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import type { KubernetesObject } from '../api/object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import {
   continueFrom,
   createCluster,

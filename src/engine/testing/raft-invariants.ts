@@ -1,6 +1,6 @@
-import { slice, termAt } from '../etcd/raft/log.ts';
-import type { Entry, Members, Raft } from '../etcd/raft/state.ts';
-import type { EtcdDisk, EtcdState } from '../etcd/state.ts';
+import { slice, termAt } from '../components/etcd/raft/log.ts';
+import type { Entry, Members, Raft } from '../components/etcd/raft/state.ts';
+import type { EtcdDisk, EtcdState } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 

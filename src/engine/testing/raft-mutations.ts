@@ -1,9 +1,9 @@
-import { definition as etcd } from '../etcd/index.ts';
-import type { RaftMessage, RangeRequest } from '../etcd/messages.ts';
-import { range } from '../etcd/mvcc.ts';
-import { termAt } from '../etcd/raft/log.ts';
-import { quorumOf, type Raft } from '../etcd/raft/state.ts';
-import type { EtcdState } from '../etcd/state.ts';
+import { definition as etcd } from '../components/etcd/index.ts';
+import type { RaftMessage, RangeRequest } from '../components/etcd/messages.ts';
+import { range } from '../components/etcd/mvcc.ts';
+import { termAt } from '../components/etcd/raft/log.ts';
+import { quorumOf, type Raft } from '../components/etcd/raft/state.ts';
+import type { EtcdState } from '../components/etcd/state.ts';
 import type { Body, ComponentDefinition, Effect, Env, Message } from '../kernel/types.ts';
 
 /** What a mutation does to a member before a step, or to what comes out of it. */

@@ -1,4 +1,4 @@
-import type { EtcdReply } from '../etcd/messages.ts';
+import type { EtcdReply } from '../components/etcd/messages.ts';
 import { draw, type Stream } from '../kernel/random.ts';
 import type { ComponentDefinition } from '../kernel/types.ts';
 import { type Asked, EtcdGroup } from './etcd-group.ts';

@@ -1,10 +1,10 @@
-import type { Node, Pod } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { type ClientState, call, newClient, receive, startInformers } from '../api/client/index.ts';
+import { objectKey } from '../api/client/informer.ts';
+import type { Call } from '../api/client/messages.ts';
+import type { Delta } from '../api/client/state.ts';
 import { toRFC3339, toRFC3339Micro } from '../api/time.ts';
-import { type ClientState, call, newClient, receive, startInformers } from '../client/index.ts';
-import { objectKey } from '../client/informer.ts';
-import type { Call } from '../client/messages.ts';
-import type { Delta } from '../client/state.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
 import { type Body, type ComponentDefinition, type Effect, type Env, type TimerBody, timer } from '../kernel/types.ts';
 

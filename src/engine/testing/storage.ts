@@ -1,4 +1,4 @@
-import type { Event, PersistentVolume, PersistentVolumeClaim, Pod } from '../api/generated/types.ts';
+import type { Event, PersistentVolume, PersistentVolumeClaim, Pod } from '../../model/api/generated/types.ts';
 import type { SimulatedCluster } from '../index.ts';
 
 /** A claim for one gibibyte. */

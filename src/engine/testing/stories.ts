@@ -1,25 +1,25 @@
-import autoscaler from '../../ui/examples/autoscaler.yaml?raw';
-import cronjob from '../../ui/examples/cronjob.yaml?raw';
-import customDefinition from '../../ui/examples/custom-definition.yaml?raw';
-import customObject from '../../ui/examples/custom-object.yaml?raw';
-import job from '../../ui/examples/job.yaml?raw';
-import balanced from '../../ui/examples/load-balancer.yaml?raw';
-import metricsServer from '../../ui/examples/metrics-server.yaml?raw';
-import preemptionFull from '../../ui/examples/preemption-full.yaml?raw';
-import preemptionUrgent from '../../ui/examples/preemption-urgent.yaml?raw';
-import rolloutBad from '../../ui/examples/rollout-bad.yaml?raw';
-import rolloutGood from '../../ui/examples/rollout-good.yaml?raw';
-import statefulset from '../../ui/examples/statefulset.yaml?raw';
-import tooBig from '../../ui/examples/too-big.yaml?raw';
-import volume from '../../ui/examples/volume.yaml?raw';
-import web from '../../ui/examples/web.yaml?raw';
+import type { Act } from '../../model/act.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import type { Beat, Telling } from '../../model/story.ts';
+import autoscaler from '../../ui/features/examples/autoscaler.yaml?raw';
+import cronjob from '../../ui/features/examples/cronjob.yaml?raw';
+import customDefinition from '../../ui/features/examples/custom-definition.yaml?raw';
+import customObject from '../../ui/features/examples/custom-object.yaml?raw';
+import job from '../../ui/features/examples/job.yaml?raw';
+import balanced from '../../ui/features/examples/load-balancer.yaml?raw';
+import metricsServer from '../../ui/features/examples/metrics-server.yaml?raw';
+import preemptionFull from '../../ui/features/examples/preemption-full.yaml?raw';
+import preemptionUrgent from '../../ui/features/examples/preemption-urgent.yaml?raw';
+import rolloutBad from '../../ui/features/examples/rollout-bad.yaml?raw';
+import rolloutGood from '../../ui/features/examples/rollout-good.yaml?raw';
+import statefulset from '../../ui/features/examples/statefulset.yaml?raw';
+import tooBig from '../../ui/features/examples/too-big.yaml?raw';
+import volume from '../../ui/features/examples/volume.yaml?raw';
+import web from '../../ui/features/examples/web.yaml?raw';
 import { beatText } from '../../words/index.ts';
-import type { Act } from '../acts/act.ts';
-import { perform } from '../acts/acts.ts';
-import type { Pod } from '../api/generated/types.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
-import type { Beat, Telling } from '../story/beat.ts';
-import { Look } from '../story/look.ts';
+import { perform } from '../inputs/acts/acts.ts';
+import { Look } from '../observe/story/look.ts';
 
 /** Something that is done to a cluster, and what was there before. */
 export interface StoryToTell {

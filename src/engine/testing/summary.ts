@@ -1,5 +1,5 @@
-import type { DaemonSet, Deployment, EndpointSlice, Node, Pod, ReplicaSet } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
+import type { DaemonSet, Deployment, EndpointSlice, Node, Pod, ReplicaSet } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 
 /** The facts of an object that a story is about, each as `name=value`; a transcript shows those that changed. */
 function factsOf(object: KubernetesObject): Map<string, string> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Deployment, Pod } from '../api/generated/types.ts';
+import type { Deployment, Pod } from '../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
 
 const MINUTE = 60_000;

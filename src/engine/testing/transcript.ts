@@ -1,9 +1,10 @@
-import type { Lease } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
+import type { Lease } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { ApiRequest, Call } from '../api/client/messages.ts';
+import { kindNamed } from '../api/kinds/index.ts';
 import { collectionPath } from '../api/resources.ts';
-import type { ApiRequest, Call } from '../client/messages.ts';
-import type { EtcdWatchResponse } from '../etcd/messages.ts';
-import type { EtcdState } from '../etcd/state.ts';
+import type { EtcdWatchResponse } from '../components/etcd/messages.ts';
+import type { EtcdState } from '../components/etcd/state.ts';
 import {
   type ClusterOptions,
   createCluster,
@@ -13,9 +14,8 @@ import {
   type UsersSpec,
 } from '../index.ts';
 import { componentOf } from '../kernel/types.ts';
-import { kindNamed } from '../kinds/index.ts';
-import { health } from '../observing/health.ts';
-import { viewMessage } from '../observing/labels.ts';
+import { health } from '../observe/health.ts';
+import { viewMessage } from '../observe/labels.ts';
 import { healthLine } from '../sentences.ts';
 import { askAndTell, tellCloud, tellWay } from './packet-story.ts';
 import { type Act, perform } from './simulation/acts.ts';

@@ -1,4 +1,4 @@
-import type { Job } from '../api/generated/types.ts';
+import type { Job } from '../../model/api/generated/types.ts';
 import { createCluster } from '../index.ts';
 import { job, servers } from './workloads.ts';
 

@@ -1,5 +1,5 @@
-import type { Event, Pod } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
+import type { Event, Pod } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
 
 let booted: SimulatedCluster | undefined;

@@ -5,7 +5,7 @@ import { devNull } from 'node:os';
 import { dirname } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ApiRequest } from '../../engine/client/messages.ts';
+import type { ApiRequest } from '../../engine/api/client/messages.ts';
 import { createCluster, type SimulatedCluster } from '../../engine/index.ts';
 import { agrees, type RecordedCommand } from '../../engine/testing/recorded-commands.ts';
 import { type Api, openApi } from './api.ts';

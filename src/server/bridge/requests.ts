@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
-import { callOf, type RestRequest } from '../../engine/acts/rest.ts';
+import { PROTOBUF } from '../../engine/api/client/messages.ts';
 import { parseJson } from '../../engine/api/json.ts';
-import { PROTOBUF } from '../../engine/client/messages.ts';
+import { callOf, type RestRequest } from '../../engine/inputs/acts/rest.ts';
 import { decodeProtobuf } from './protobuf.ts';
 import { messageOf, Refusal } from './refusal.ts';
 

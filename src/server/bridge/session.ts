@@ -1,8 +1,8 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
-import type { RestRequest, RestResponse } from '../../engine/acts/rest.ts';
 import { isFlagSet } from '../../engine/api/strconv.ts';
-import type { Piece } from '../../engine/calls/pieces.ts';
+import type { RestRequest, RestResponse } from '../../engine/inputs/acts/rest.ts';
+import type { Piece } from '../../engine/inputs/calls/pieces.ts';
 import { type Copying, copyingOf } from './copying.ts';
 import { lineDiscipline } from './line-discipline.ts';
 import { messageOf, Refusal, refusalOf } from './refusal.ts';

@@ -1,4 +1,4 @@
-import { clusterListener } from '../store/cluster.ts';
+import { clusterListener } from '../session/cluster.ts';
 import { fixtureFrame, fixtureMessages } from './fixture.ts';
 
 const FRAME_MS = 16;

@@ -1,4 +1,4 @@
-import type { Structure } from '../diagram/structure.ts';
+import type { Structure } from '../stage/structure.ts';
 
 interface Counts {
   readonly workers?: number;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageView } from '../../engine/door.ts';
 import { createCluster } from '../../engine/index.ts';
+import type { MessageView } from '../../model/cluster.ts';
 import type { MessageFact } from '../facts.ts';
 import { messageLabel } from '../index.ts';
 

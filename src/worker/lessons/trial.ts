@@ -1,5 +1,5 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { EtcdState } from '../../engine/etcd/state.ts';
+import type { EtcdState } from '../../engine/components/etcd/state.ts';
 import { type Control, filled, type Reading } from '../../lessons/lesson.ts';
 import type { Cue, Sample, Trial } from '../../lessons/results.ts';
 import { endpointsOf, hostsOf, isWithin, podsOf, rulesOf } from './counting.ts';

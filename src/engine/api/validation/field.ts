@@ -1,4 +1,4 @@
-import { type Complaints, checkPortName, checkPortNumber, checkSubdomain } from '../names.ts';
+import { type Complaints, checkPortName, checkPortNumber, checkSubdomain } from '../../../model/api/names.ts';
 import type { FieldError } from '../status.ts';
 
 /** Every check adds what it finds; nothing is thrown. */

@@ -1,5 +1,5 @@
-import type { LabelSelector } from '../generated/types.ts';
-import { checkLabelValue, checkQualifiedName } from '../names.ts';
+import type { LabelSelector } from '../../../model/api/generated/types.ts';
+import { checkLabelValue, checkQualifiedName } from '../../../model/api/names.ts';
 import { complain, type Errors, forbidden, invalid, required } from './field.ts';
 
 /** Keys and values of a map of labels. Source: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go */

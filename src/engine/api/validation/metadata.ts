@@ -1,6 +1,6 @@
+import type { ObjectMeta, OwnerReference } from '../../../model/api/generated/types.ts';
+import { type Complaints, checkLabel, checkQualifiedName, checkSubdomain } from '../../../model/api/names.ts';
 import { utf8Length } from '../base64.ts';
-import type { ObjectMeta, OwnerReference } from '../generated/types.ts';
-import { type Complaints, checkLabel, checkQualifiedName, checkSubdomain } from '../names.ts';
 import { deepEqual } from '../share.ts';
 import { complain, type Errors, forbidden, IMMUTABLE, invalid, required, tooLong } from './field.ts';
 import { validateLabels } from './labels.ts';

@@ -1,4 +1,4 @@
-import type { Binding, DeleteOptions, Scale } from '../generated/types.ts';
+import type { Binding, DeleteOptions, Scale } from '../../../model/api/generated/types.ts';
 import type { FieldError } from '../status.ts';
 import { atLeastZero, type Errors, invalid, required, unsupported } from './field.ts';
 

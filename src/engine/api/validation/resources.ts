@@ -1,6 +1,6 @@
-import type { ResourceClaim, ResourceRequirements } from '../generated/types.ts';
-import { checkLabel, checkQualifiedName } from '../names.ts';
-import { compareQuantities, parseQuantity, quantityNanos } from '../quantity.ts';
+import type { ResourceClaim, ResourceRequirements } from '../../../model/api/generated/types.ts';
+import { checkLabel, checkQualifiedName } from '../../../model/api/names.ts';
+import { compareQuantities, parseQuantity, quantityNanos } from '../../../model/api/quantity.ts';
 import { complain, duplicate, type Errors, forbidden, invalid, NEGATIVE, required } from './field.ts';
 
 const CONTAINER_RESOURCES: ReadonlySet<string> = new Set(['cpu', 'memory', 'ephemeral-storage']);

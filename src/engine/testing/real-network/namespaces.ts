@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import type { Node, Pod } from '../../api/generated/types.ts';
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { SimulatedCluster } from '../../index.ts';
 
 /** Where users outside are: the other end of the wires of all nodes. */

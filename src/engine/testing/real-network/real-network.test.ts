@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Node } from '../../api/generated/types.ts';
+import type { Node } from '../../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
 import { whoAnswers } from '../who-answers.ts';
 import { addressOf, linesOf, Namespaces, whyNot } from './namespaces.ts';

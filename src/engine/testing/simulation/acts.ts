@@ -1,7 +1,7 @@
-import type { Pod } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
-import type { Call } from '../../client/messages.ts';
-import type { EtcdCommand } from '../../door.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { EtcdCommand } from '../../../model/cluster.ts';
+import type { Call } from '../../api/client/messages.ts';
 import { type Fault, FaultError, type SimulatedCluster, type UsersSpec } from '../../index.ts';
 import type { Body } from '../../kernel/types.ts';
 import { canLoseDisk, changeGroup, nextCure } from './members.ts';

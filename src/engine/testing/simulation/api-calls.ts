@@ -1,9 +1,9 @@
-import type { KubernetesObject } from '../../api/object.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
+import { kindNamed, storageKeyOf } from '../../api/kinds/index.ts';
 import { storageKey } from '../../api/storage-keys.ts';
-import type { ApiRequest, ApiResponse } from '../../client/messages.ts';
 import type { Message } from '../../kernel/types.ts';
-import { kindNamed, storageKeyOf } from '../../kinds/index.ts';
-import { splitPath } from '../../observing/path.ts';
+import { splitPath } from '../../observe/path.ts';
 import { Acknowledged } from './etcd-calls.ts';
 import type { History } from './history.ts';
 import { fail } from './violation.ts';

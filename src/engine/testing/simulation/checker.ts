@@ -1,4 +1,4 @@
-import type { EtcdState } from '../../etcd/state.ts';
+import type { EtcdState } from '../../components/etcd/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';

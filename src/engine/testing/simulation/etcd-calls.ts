@@ -1,4 +1,4 @@
-import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../../etcd/messages.ts';
+import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../../components/etcd/messages.ts';
 import type { Message } from '../../kernel/types.ts';
 import type { History } from './history.ts';
 import { fail } from './violation.ts';

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../api/generated/types.ts';
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { fail } from './violation.ts';
 
 /** Room for clocks that disagree by what a fault allows is given by the caller; this is for the way of a message. */

@@ -1,5 +1,5 @@
-import type { Fault, FaultOption } from '../../door.ts';
-import { FAULT_KINDS } from '../../faults/catalogue.ts';
+import type { Fault, FaultOption } from '../../../model/cluster.ts';
+import { FAULT_KINDS } from '../../inputs/faults/catalogue.ts';
 import type { Dice } from './dice.ts';
 
 /** What there is to break. */

@@ -1,5 +1,5 @@
-import type { EtcdEvent } from '../../etcd/messages.ts';
-import type { EtcdState, Store } from '../../etcd/state.ts';
+import type { EtcdEvent } from '../../components/etcd/messages.ts';
+import type { EtcdState, Store } from '../../components/etcd/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { fail } from './violation.ts';
 

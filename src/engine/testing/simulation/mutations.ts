@@ -1,10 +1,10 @@
-import type { Deployment, Pod } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
-import type { ApiRequest, ApiResponse, WatchEvents } from '../../client/messages.ts';
-import type { CniState } from '../../cni/state.ts';
-import { definitions } from '../../components.ts';
-import type { Operation, RangeResponse, TxnRequest } from '../../etcd/messages.ts';
-import type { Store } from '../../etcd/state.ts';
+import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
+import type { CniState } from '../../components/cni/state.ts';
+import type { Operation, RangeResponse, TxnRequest } from '../../components/etcd/messages.ts';
+import type { Store } from '../../components/etcd/state.ts';
+import { definitions } from '../../components/index.ts';
 import type { Body, ComponentDefinition, Definitions, Effect, Message } from '../../kernel/types.ts';
 
 /** A rule broken on purpose, and what should be found to hold no longer. */

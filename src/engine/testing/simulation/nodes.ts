@@ -1,6 +1,6 @@
-import type { CniState } from '../../cni/state.ts';
-import type { CniAdd, CniDel, CniResult } from '../../cri/cni.ts';
-import type { RunPodSandbox } from '../../cri/messages.ts';
+import type { CniState } from '../../components/cni/state.ts';
+import type { CniAdd, CniDel, CniResult } from '../../components/cri/cni.ts';
+import type { RunPodSandbox } from '../../components/cri/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import type { Objects } from './objects.ts';

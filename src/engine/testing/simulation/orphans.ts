@@ -1,12 +1,12 @@
-import type { OwnerReference } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
+import type { OwnerReference } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { kindNamed, kindOf } from '../../api/kinds/index.ts';
 import { collectionPath, type Resource } from '../../api/resources.ts';
 import { storageKey } from '../../api/storage-keys.ts';
-import { garbageCollector } from '../../controllers/garbage-collector/index.ts';
-import type { GarbageCollectorState } from '../../controllers/garbage-collector/state.ts';
-import type { ControllerManagerState } from '../../controllers/state.ts';
+import { garbageCollector } from '../../components/controllers/garbage-collector/index.ts';
+import type { GarbageCollectorState } from '../../components/controllers/garbage-collector/state.ts';
+import type { ControllerManagerState } from '../../components/controllers/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { kindNamed, kindOf } from '../../kinds/index.ts';
 import type { Act } from './acts.ts';
 import { remove } from './workload.ts';
 

@@ -1,6 +1,6 @@
+import type { IptablesRestore } from '../../components/machine/messages.ts';
 import type { FollowedRequest, SimulatedCluster } from '../../index.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
-import type { IptablesRestore } from '../../machine/messages.ts';
 import { fail } from './violation.ts';
 
 const LOOK_EVERY_MS = 2_000;

@@ -1,6 +1,6 @@
-import type { EndpointSlice, Pod, Service } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
-import { matchesAll } from '../../api/selectors.ts';
+import type { EndpointSlice, Pod, Service } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { matchesAll } from '../../../model/api/selectors.ts';
 import type { SimulatedCluster, UsersSpec, UsersView } from '../../index.ts';
 import type { Act } from './acts.ts';
 import type { Dice } from './dice.ts';

@@ -7,18 +7,18 @@ import type {
   Pod,
   ReplicaSet,
   Service,
-} from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
-import { matchesAll } from '../../api/selectors.ts';
+} from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { matchesAll } from '../../../model/api/selectors.ts';
+import { objectKey } from '../../api/client/informer.ts';
+import type { ClientState } from '../../api/client/state.ts';
+import { customResources } from '../../api/kinds/custom/resources.ts';
+import { kindOf } from '../../api/kinds/index.ts';
 import { storageKey } from '../../api/storage-keys.ts';
-import type { ApiServerProcess } from '../../apiserver/state.ts';
-import { objectKey } from '../../client/informer.ts';
-import type { ClientState } from '../../client/state.ts';
-import type { EtcdState } from '../../etcd/state.ts';
+import type { ApiServerProcess } from '../../components/apiserver/state.ts';
+import type { EtcdState } from '../../components/etcd/state.ts';
+import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { customResources } from '../../kinds/custom/resources.ts';
-import { kindOf } from '../../kinds/index.ts';
-import type { ContainerdState } from '../../runtime/state.ts';
 import { orphans } from './orphans.ts';
 import { neverReady } from './workload.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KubernetesObject } from '../../api/object.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import { Rollouts } from './rollouts.ts';
 
 /** A Deployment that may have one pod less than its four, in the middle of a rollout. */

@@ -1,7 +1,7 @@
-import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
-import { DESIRED_REPLICAS, numberIn } from '../../controllers/deployment/arithmetic.ts';
-import { isSameTemplate } from '../../controllers/deployment/revisions.ts';
+import type { Deployment, ReplicaSet } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { DESIRED_REPLICAS, numberIn } from '../../components/controllers/deployment/arithmetic.ts';
+import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import { fail } from './violation.ts';
 
 /** What a Deployment allowed, as of a write. */

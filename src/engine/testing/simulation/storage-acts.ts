@@ -1,7 +1,7 @@
-import type { PersistentVolumeClaim, Pod } from '../../api/generated/types.ts';
-import type { KubernetesObject } from '../../api/object.ts';
+import type { PersistentVolumeClaim, Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { deleting } from '../../api/client/writes.ts';
 import { claimKeysOf } from '../../api/volume-matching.ts';
-import { deleting } from '../../client/writes.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import { claim, on, user, volume } from '../storage.ts';
 import type { Act } from './acts.ts';

@@ -5,11 +5,11 @@ import type {
   PersistentVolumeClaim,
   Pod,
   VolumeAttachment,
-} from '../../api/generated/types.ts';
+} from '../../../model/api/generated/types.ts';
+import { isEstablished } from '../../api/kinds/custom/resources.ts';
 import { claimKeyOf, claimKeysOf, volumesFor } from '../../api/volume-matching.ts';
-import type { EtcdEvent } from '../../etcd/messages.ts';
+import type { EtcdEvent } from '../../components/etcd/messages.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { isEstablished } from '../../kinds/custom/resources.ts';
 import { fail } from './violation.ts';
 
 /** What must hold of claims and of preemption after every committed write. */

@@ -1,7 +1,7 @@
-import type { KubernetesObject } from '../../api/object.ts';
-import { matches } from '../../api/selectors.ts';
-import type { ApiServerProcess, Watcher } from '../../apiserver/state.ts';
-import type { ApiRequest, WatchEvent, WatchEvents } from '../../client/messages.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { matches } from '../../../model/api/selectors.ts';
+import type { ApiRequest, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
+import type { ApiServerProcess, Watcher } from '../../components/apiserver/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
 import type { Change, History } from './history.ts';

@@ -1,7 +1,7 @@
-import metricsServer from '../../../ui/examples/metrics-server.yaml?raw';
-import type { Job } from '../../api/generated/types.ts';
+import type { Job } from '../../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
+import metricsServer from '../../../ui/features/examples/metrics-server.yaml?raw';
 import { readManifests } from '../../api/manifests.ts';
-import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../api/object.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import {
   autoscaler,

@@ -1,4 +1,3 @@
-import { endpointsOf, selectsPods } from '../../api/endpoints.ts';
 import type {
   CronJob,
   Endpoints,
@@ -8,15 +7,16 @@ import type {
   ReplicationController,
   Service,
   StatefulSet,
-} from '../../api/generated/types.ts';
+} from '../../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
+import { objectKey } from '../../api/client/informer.ts';
+import { endpointsOf, selectsPods } from '../../api/endpoints.ts';
 import { endOf } from '../../api/jobs.ts';
-import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../api/object.ts';
 import { deepEqual } from '../../api/share.ts';
 import { timeOf } from '../../api/time.ts';
-import { objectKey } from '../../client/informer.ts';
-import { hasSucceeded, isTracked, uidOf } from '../../controllers/job/pods.ts';
+import { hasSucceeded, isTracked, uidOf } from '../../components/controllers/job/pods.ts';
+import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import type { ContainerdState } from '../../runtime/state.ts';
 import { fail } from './violation.ts';
 
 /** What holds of every write of StatefulSets' pods, Jobs and autoscalers. */

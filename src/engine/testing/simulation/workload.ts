@@ -1,7 +1,7 @@
-import type { Deployment, Node, ReplicaSet } from '../../api/generated/types.ts';
-import { isControlledBy, type KubernetesObject } from '../../api/object.ts';
-import { DESIRED_REPLICAS, numberIn } from '../../controllers/deployment/arithmetic.ts';
-import { isSameTemplate } from '../../controllers/deployment/revisions.ts';
+import type { Deployment, Node, ReplicaSet } from '../../../model/api/generated/types.ts';
+import { isControlledBy, type KubernetesObject } from '../../../model/api/object.ts';
+import { DESIRED_REPLICAS, numberIn } from '../../components/controllers/deployment/arithmetic.ts';
+import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import { type Act, cordonAct } from './acts.ts';
 import type { Dice } from './dice.ts';

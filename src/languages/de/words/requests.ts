@@ -1,4 +1,4 @@
-import type { Failure } from '../../../engine/door.ts';
+import type { Failure } from '../../../model/cluster.ts';
 import { duration, serviceName } from './grammar.ts';
 
 export const KEPT = 'Sie nutzt die Verbindung einer früheren Anfrage: Die Regeln wurden damals befragt.';

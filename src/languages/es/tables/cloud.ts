@@ -1,4 +1,4 @@
-import type { BalancerView } from '../../../engine/door.ts';
+import type { BalancerView } from '../../../model/cluster.ts';
 import type { Tables } from '../../tables.ts';
 import { counted } from '../words/grammar.ts';
 

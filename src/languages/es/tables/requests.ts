@@ -1,4 +1,4 @@
-import type { Failure } from '../../../engine/door.ts';
+import type { Failure } from '../../../model/cluster.ts';
 import { by } from '../../../words/en/numbers.ts';
 import { span } from '../../../words/span.ts';
 import type { Tables } from '../../tables.ts';

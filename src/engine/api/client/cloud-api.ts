@@ -1,0 +1,106 @@
+import type { Body } from '../../kernel/types.ts';
+import type { Answer, Call } from './messages.ts';
+
+/** The cloud as a place: the kernel knows it as one machine with one process. */
+export const CLOUD_HOST = 'cloud';
+export const CLOUD = 'cloud@cloud';
+
+/** A virtual machine. */
+export interface Instance {
+  readonly name: string;
+  readonly type: string;
+  readonly region: string;
+  readonly zone: string;
+  readonly privateIP: string;
+  readonly publicIP?: string;
+  readonly state: 'running' | 'stopped' | 'gone';
+}
+
+/** What a load balancer is ordered with. */
+export interface BalancerSpec {
+  readonly ports: readonly { readonly protocol: string; readonly port: number }[];
+  readonly machines: readonly string[];
+  /** Who may ask; empty: everybody. */
+  readonly sourceRanges: readonly string[];
+  /** Where each machine is asked whether it wants traffic. */
+  readonly healthPort: number;
+  /** A client always goes to the same machine. */
+  readonly isSticky: boolean;
+  /** The address that it must have. */
+  readonly wantedAddress?: string;
+}
+
+/** Packets for a range of pods, which is its name, go to that machine. */
+export interface CloudRoute {
+  readonly name: string;
+  readonly machine: string;
+  /** Its machine does not exist any more. */
+  readonly isBlackhole?: true;
+}
+
+/** A block device: it lives in one zone, and is attached to one machine at most. */
+export interface Disk {
+  readonly name: string;
+  readonly zone: string;
+  readonly sizeGiB: number;
+  readonly machine?: string;
+}
+
+/** What the cloud can be asked for. Each is answered when it is done, and may be asked for twice. */
+export type CloudOperation =
+  | { readonly action: 'GetInstance' | 'DeleteRoute' | 'DeleteDisk'; readonly name: string }
+  | { readonly action: 'ListRoutes'; readonly name: string }
+  | { readonly action: 'CreateRoute' | 'AttachDisk' | 'DetachDisk'; readonly name: string; readonly machine: string }
+  | { readonly action: 'CreateDisk'; readonly name: string; readonly zone: string; readonly sizeGiB: number }
+  | { readonly action: 'ResizeDisk'; readonly name: string; readonly sizeGiB: number }
+  /** `service`: `namespace/name` of the Service that it is for. */
+  | { readonly action: 'GetLoadBalancer' | 'DeleteLoadBalancer'; readonly name: string; readonly service: string }
+  | {
+      readonly action: 'EnsureLoadBalancer' | 'UpdateLoadBalancer';
+      readonly name: string;
+      readonly service: string;
+      readonly spec: BalancerSpec;
+    };
+
+export type CloudAction = CloudOperation['action'];
+
+export type CloudRequest = CloudOperation & {
+  readonly type: 'cloudRequest';
+  readonly requestId: number;
+  readonly user: string;
+};
+
+export interface CloudResponse extends Body {
+  readonly type: 'cloudResponse';
+  readonly reply: true;
+  readonly requestId: number;
+  readonly status: number;
+  /** What was asked for; of a refusal `{ message }`. */
+  readonly body: unknown;
+  /** What it answers, and what a reader needs of `body` when the log has dropped that. */
+  readonly action: CloudAction;
+  readonly name: string;
+  readonly user: string;
+  readonly service?: string;
+  readonly machine?: string;
+  readonly error?: string;
+  readonly address?: string;
+  readonly state?: string;
+}
+
+/** An operation as a call: a controller sends it, and gets its answer, like one to the API server. */
+export const cloudCall = (operation: CloudOperation): Call => ({
+  method: 'POST',
+  path: `/${operation.action}`,
+  body: operation,
+  isCloud: true,
+});
+
+/** Why a call failed, for an event. */
+export const errorOf = ({ body, error }: Answer): string =>
+  (body as { message?: string } | undefined)?.message ??
+  (error === 'timeout' ? 'context deadline exceeded' : `connection ${error}`);
+
+/** Taints of a node: the cloud has not been asked about it yet, and its machine is off. */
+export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
+export const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';

@@ -1,0 +1,44 @@
+import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
+import { fill, mapField, mapShared } from '../../share.ts';
+import { CREATED_AT } from '../columns.ts';
+import { kind, subresource } from '../kind.ts';
+import { validateDefinition } from './definition-checks.ts';
+import { decoded } from './schema.ts';
+
+export const customResourceDefinition = kind<CustomResourceDefinition>(
+  'apiextensions.k8s.io/v1',
+  'CustomResourceDefinition',
+  {
+    namespaced: false,
+    folder: 'apiextensions.k8s.io/customresourcedefinitions',
+    shortNames: ['crd', 'crds'],
+    categories: ['api-extensions'],
+    subresources: [subresource('status', 'CustomResourceDefinition')],
+    isSeldom: true,
+    hasGeneration: true,
+    needsVersion: true,
+    defaults,
+    finish: withStoredVersion,
+    checks: { create: validateDefinition, update: validateDefinition },
+    columns: CREATED_AT,
+  },
+);
+
+/** Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/defaults.go */
+function defaults(definition: CustomResourceDefinition): CustomResourceDefinition {
+  const { spec } = definition;
+  const { kind: name } = spec.names;
+  const names = name ? fill(spec.names, { singular: name.toLowerCase(), listKind: `${name}List` }) : spec.names;
+  const versions = mapShared(spec.versions, (version) =>
+    mapField(version, 'schema', (schema) => mapField(schema, 'openAPIV3Schema', decoded)),
+  );
+  return { ...definition, spec: { conversion: { strategy: 'None' }, ...spec, names, versions } };
+}
+
+/** Objects in etcd may be of every version that ever was the one for storage. */
+function withStoredVersion(definition: CustomResourceDefinition): CustomResourceDefinition {
+  const { spec, status } = definition;
+  const present = spec.versions.find(({ storage }) => storage)?.name;
+  if (present === undefined || status?.storedVersions?.includes(present)) return definition;
+  return { ...definition, status: { ...status, storedVersions: [...(status?.storedVersions ?? []), present] } };
+}

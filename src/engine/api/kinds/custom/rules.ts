@@ -1,0 +1,85 @@
+import { Environment } from '@marcbachmann/cel-js';
+import type { ValidationRule } from '../../../../model/api/generated/types.ts';
+import { isRecord } from '../../scalars.ts';
+import { deepEqual } from '../../share.ts';
+import { type FieldErrorType, NO_VALUE } from '../../status.ts';
+import { type Errors, invalid } from '../../validation/field.ts';
+import { fieldOf, itemsOf, propertyOf, RULES, type Schema, valuesOf } from './schema.ts';
+import { type Place, placesIn, ROOT } from './values.ts';
+
+const BLOCKING: readonly FieldErrorType[] = ['NotSupported', 'Required', 'TooLong', 'TooMany', 'TypeInvalid'];
+const NOT_CHECKED =
+  'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation';
+
+let environment: Environment | undefined;
+
+/**
+ * Adds what the schema's CEL rules have against an object, unless `errors` shows that it has not the shape that they expect.
+ * Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
+ */
+export function validateRules(errors: Errors, root: Place): void {
+  if (!errors.some(({ type }) => BLOCKING.includes(type))) checkBelow(errors, root);
+  else if (hasRules(root.schema)) invalid(errors, ROOT, null, NOT_CHECKED);
+}
+
+function hasRules(schema: Schema | undefined): boolean {
+  if (schema === undefined) return false;
+  return (
+    schema[RULES] !== undefined ||
+    [itemsOf(schema), valuesOf(schema), ...Object.values(schema.properties ?? {})].some(hasRules)
+  );
+}
+
+function checkBelow(errors: Errors, place: Place): void {
+  if (place.value === null) return;
+  for (const rule of place.schema[RULES] ?? []) check(errors, rule, place);
+  for (const inner of placesIn(place)) checkBelow(errors, inner);
+}
+
+function check(
+  errors: Errors,
+  { rule, message, messageExpression, reason, fieldPath = '' }: ValidationRule,
+  { at, schema, value, old }: Place,
+): void {
+  // A rule about a change needs an earlier value; any other spares what has not changed.
+  if (/\boldSelf\b/.test(rule) ? old === undefined : deepEqual(value, old)) return;
+  const variables = { self: celValue(value, schema), oldSelf: celValue(old ?? null, schema) };
+  const { result, missing } = evaluate(rule, variables);
+  if (missing)
+    invalid(errors, at || ROOT, schema.type, `no such key: ${missing} evaluating rule: ${(message ?? rule).trim()}`);
+  if (result !== false) return;
+  const made = messageExpression && evaluate(messageExpression, variables).result;
+  errors.push({
+    type: (reason?.replace('FieldValue', '') ?? 'Invalid') as FieldErrorType,
+    field: (at + fieldPath).replace(/^\./, '') || ROOT,
+    value: typeof value === 'object' ? NO_VALUE : value,
+    detail: typeof made === 'string' ? made : (message?.trim() ?? `failed rule: ${rule.trim()}`),
+  });
+}
+
+/** An expression with a function that only Kubernetes' own CEL libraries have comes to nothing, and so refuses nothing. */
+export function evaluate(
+  expression: string,
+  variables: Record<string, unknown>,
+): { result?: unknown; missing?: string } {
+  environment ??= new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true });
+  try {
+    return { result: environment.evaluate(expression, variables) };
+  } catch (error) {
+    return { missing: /^No such key: (\S+)/.exec((error as Error).message)?.[1] };
+  }
+}
+
+/** CEL tells integers from other numbers, and knows fields by names that are identifiers. */
+export function celValue(value: unknown, schema: Schema = {}): unknown {
+  if (Number.isInteger(value) && schema.type !== 'number') return BigInt(value as number);
+  if (Array.isArray(value)) return value.map((item) => celValue(item, itemsOf(schema)));
+  if (!isRecord(value)) return value;
+  const fields = Object.entries(value).flatMap(([name, field]) => {
+    const inner = celValue(field, propertyOf(schema, name));
+    if (!fieldOf(schema.properties, name)) return [[name, inner]];
+    const escaped = name.replaceAll('.', '__dot__').replaceAll('-', '__dash__').replaceAll('/', '__slash__');
+    return [escaped, `__${name}__`].map((alias) => [alias, inner]);
+  });
+  return Object.fromEntries(fields);
+}

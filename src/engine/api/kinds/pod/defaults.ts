@@ -1,0 +1,267 @@
+import type {
+  Container,
+  ContainerPort,
+  EphemeralContainer,
+  HTTPGetAction,
+  LifecycleHandler,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  Probe,
+  ResourceRequirements,
+  Volume,
+  VolumeProjection,
+} from '../../../../model/api/generated/types.ts';
+import { roundUpToMilli } from '../../../../model/api/quantity.ts';
+import { fill, mapField, mapShared, put, without } from '../../share.ts';
+import { defaultPodResources } from './pod-resources.ts';
+
+const FILE_MODE = 420;
+const TOKEN_SECONDS = 3600;
+const FIELD_REF = { apiVersion: 'v1' };
+
+/**
+ * Defaults of a Pod: those of its spec, and requests that follow from limits.
+ * Source: pkg/apis/core/v1/defaults.go (SetDefaults_Pod)
+ */
+export function defaultPod(pod: Pod): Pod {
+  let spec = fill(defaultPodSpec(pod.spec), { enableServiceLinks: true });
+  if (spec.hostNetwork === true) {
+    spec = mapField(spec, 'containers', (list) => mapShared(list, withHostPorts));
+    spec = mapField(spec, 'initContainers', (list) => mapShared(list, withHostPorts));
+  }
+  spec = mapField(spec, 'containers', (list) => mapShared(list, withRequestsFromLimits));
+  spec = mapField(spec, 'initContainers', (list) => mapShared(list, withRequestsFromLimits));
+  spec = defaultPodResources(spec);
+  if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = put(spec, 'terminationGracePeriodSeconds', 1);
+  return put(pod, 'spec', spec);
+}
+
+/** Templates get the defaults of a spec, but not those of a Pod. */
+export function defaultPodTemplate(template: PodTemplateSpec): PodTemplateSpec {
+  return template.spec === undefined ? template : put(template, 'spec', defaultPodSpec(template.spec));
+}
+
+const SPEC_DEFAULTS: Partial<PodSpec> = {
+  restartPolicy: 'Always',
+  dnsPolicy: 'ClusterFirst',
+  schedulerName: 'default-scheduler',
+  terminationGracePeriodSeconds: 30,
+  securityContext: Object.freeze({}),
+};
+
+/** Source: pkg/apis/core/v1/defaults.go (SetDefaults_PodSpec) and the conversion of `serviceAccount` beside it */
+function defaultPodSpec(given: PodSpec): PodSpec {
+  // Behind a gate that is off.
+  let spec = put(fill(given, SPEC_DEFAULTS), 'workloadRef', undefined);
+  const account = spec.serviceAccountName ?? spec.serviceAccount;
+  if (account !== undefined) spec = put(put(spec, 'serviceAccountName', account), 'serviceAccount', account);
+  spec = mapField(spec, 'volumes', (list) => mapShared(list, defaultVolume));
+  spec = mapField(spec, 'initContainers', (list) => mapShared(list, defaultContainer));
+  spec = mapField(spec, 'containers', (list) => mapShared(list, defaultContainer));
+  spec = mapField(spec, 'ephemeralContainers', (list) => mapShared(list, defaultContainer));
+  return mapField(spec, 'overhead', roundedUp);
+}
+
+const TERMINATION_DEFAULTS: Partial<Container> = {
+  terminationMessagePath: '/dev/termination-log',
+  terminationMessagePolicy: 'File',
+};
+
+function defaultContainer<Any extends Container | EphemeralContainer>(given: Any): Any {
+  let container = given;
+  if (container.imagePullPolicy === undefined)
+    container = { ...container, imagePullPolicy: pullPolicyOf(container.image ?? ''), ...missing(container) };
+  else container = fill<Container>(container as Container, TERMINATION_DEFAULTS) as Any;
+  if (container.ports !== undefined)
+    container = put(
+      container,
+      'ports',
+      mapShared(container.ports, (port) => fill(port, { protocol: 'TCP' })) as Any['ports'],
+    );
+  if (container.env !== undefined)
+    container = put(
+      container,
+      'env',
+      mapShared(container.env, (variable) =>
+        variable.valueFrom?.fieldRef === undefined
+          ? variable
+          : mapField(variable, 'valueFrom', (source) =>
+              mapField(source, 'fieldRef', (field) => fill(field, FIELD_REF)),
+            ),
+      ) as Any['env'],
+    );
+  container = mapField(container, 'livenessProbe', defaultProbe as never);
+  container = mapField(container, 'readinessProbe', defaultProbe as never);
+  container = mapField(container, 'startupProbe', defaultProbe as never);
+  // A signal of one's own stands behind a gate that is off; a lifecycle with nothing else goes with it.
+  if (container.lifecycle?.stopSignal !== undefined) {
+    const lifecycle = without(container.lifecycle, 'stopSignal');
+    container = put(
+      container,
+      'lifecycle',
+      (Object.keys(lifecycle).length > 0 ? lifecycle : undefined) as Any['lifecycle'],
+    );
+  }
+  if (container.lifecycle !== undefined)
+    container = put(
+      container,
+      'lifecycle',
+      mapField(
+        mapField(container.lifecycle, 'postStart', defaultHandler),
+        'preStop',
+        defaultHandler,
+      ) as Any['lifecycle'],
+    );
+  const resources = container.resources;
+  if (resources?.limits === undefined && resources?.requests === undefined) return container;
+  return put(
+    container,
+    'resources',
+    mapField(mapField(resources, 'limits', roundedUp), 'requests', roundedUp) as Any['resources'],
+  );
+}
+
+function missing(container: Container | EphemeralContainer): Partial<Container> {
+  return {
+    terminationMessagePath: container.terminationMessagePath ?? '/dev/termination-log',
+    terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
+  };
+}
+
+/** `Always` for images whose tag is latest or missing. A digest fixes the image as well as a tag. */
+const PART = '[a-z0-9]+(?:(?:\\.|__?|-+)[a-z0-9]+)*';
+const TAGGED = new RegExp(`^(?:[A-Za-z0-9.-]+(?::\\d+)?/)?${PART}(?:/${PART})*(?::([\\w.-]{1,128}))?$`);
+const MAX_IMAGE = 255;
+
+/** An image without a tag is the latest; a text that names none is not. */
+function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
+  const [name = '', digest] = image.split('@');
+  const found = name.length > MAX_IMAGE ? null : TAGGED.exec(name);
+  const tag = found?.[1] ?? (digest === undefined ? 'latest' : '');
+  return found !== null && tag === 'latest' ? 'Always' : 'IfNotPresent';
+}
+
+/** On the host's network a port is the host's. */
+function withHostPorts(container: Container): Container {
+  const ofHost = (port: ContainerPort): ContainerPort =>
+    port.containerPort === 0 ? port : fill(port, { hostPort: port.containerPort });
+  return mapField(container, 'ports', (ports) => mapShared(ports, ofHost));
+}
+
+const PROBE_DEFAULTS: Partial<Probe> = {
+  timeoutSeconds: 1,
+  periodSeconds: 10,
+  successThreshold: 1,
+  failureThreshold: 3,
+};
+
+function defaultProbe(probe: Probe): Probe {
+  return mapField(fill(probe, PROBE_DEFAULTS), 'httpGet', defaultHttpGet);
+}
+
+function defaultHandler(handler: LifecycleHandler): LifecycleHandler {
+  return mapField(handler, 'httpGet', defaultHttpGet);
+}
+
+function defaultHttpGet(action: HTTPGetAction): HTTPGetAction {
+  return fill(action, { path: '/', scheme: 'HTTP' });
+}
+
+function defaultVolume(volume: Volume): Volume {
+  let out = volume;
+  for (const key in volume) {
+    switch (key as keyof Volume) {
+      case 'configMap':
+        out = mapField(out, 'configMap', (source) => fill(source, { defaultMode: FILE_MODE }));
+        break;
+      case 'secret':
+        out = mapField(out, 'secret', (source) => fill(source, { defaultMode: FILE_MODE }));
+        break;
+      case 'downwardAPI':
+        out = mapField(out, 'downwardAPI', (source) => fill(withFieldRefs(source), { defaultMode: FILE_MODE }));
+        break;
+      case 'projected':
+        out = mapField(out, 'projected', (source) =>
+          mapField(fill(source, { defaultMode: FILE_MODE }), 'sources', (list) => mapShared(list, defaultProjection)),
+        );
+        break;
+      case 'hostPath':
+        out = mapField(out, 'hostPath', (source) => fill(source, { type: '' }));
+        break;
+      case 'iscsi':
+        out = mapField(out, 'iscsi', (source) => fill(source, { iscsiInterface: 'default' }));
+        break;
+      case 'rbd':
+        out = mapField(out, 'rbd', (source) =>
+          fill(source, { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
+        );
+        break;
+      case 'azureDisk':
+        out = mapField(out, 'azureDisk', (source) =>
+          fill(source, { cachingMode: 'ReadWrite', kind: 'Shared', fsType: 'ext4', readOnly: false }),
+        );
+        break;
+      case 'scaleIO':
+        out = mapField(out, 'scaleIO', (source) => fill(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }));
+        break;
+      case 'image':
+        out = mapField(out, 'image', (source) => fill(source, { pullPolicy: pullPolicyOf(source.reference ?? '') }));
+        break;
+      case 'ephemeral':
+        out = mapField(out, 'ephemeral', (source) =>
+          mapField(source, 'volumeClaimTemplate', (claim) =>
+            put(claim, 'spec', fill(claim.spec, { volumeMode: 'Filesystem' })),
+          ),
+        );
+        break;
+    }
+  }
+  // A volume with a name and nothing else is an empty directory.
+  for (const key in volume) if (key !== 'name') return out;
+  return { ...out, emptyDir: {} };
+}
+
+function defaultProjection(given: VolumeProjection): VolumeProjection {
+  // Behind gates that are off: what is said there is lost.
+  const projection = put(put(given, 'clusterTrustBundle', undefined), 'podCertificate', undefined);
+  const withToken = mapField(projection, 'serviceAccountToken', (token) =>
+    fill(token, { expirationSeconds: TOKEN_SECONDS }),
+  );
+  return mapField(withToken, 'downwardAPI', withFieldRefs);
+}
+
+function withFieldRefs<Source extends { items?: NonNullable<NonNullable<Volume['downwardAPI']>['items']> }>(
+  source: Source,
+): Source {
+  if (source.items === undefined) return source;
+  return put(
+    source,
+    'items',
+    mapShared(source.items, (item) => mapField(item, 'fieldRef', (field) => fill(field, FIELD_REF))),
+  );
+}
+
+function withRequestsFromLimits(container: Container): Container {
+  return mapField(container, 'resources', requestsFromLimits);
+}
+
+function requestsFromLimits(resources: ResourceRequirements): ResourceRequirements {
+  if (resources.limits === undefined) return resources;
+  return put(resources, 'requests', fill(resources.requests ?? NO_REQUESTS, resources.limits));
+}
+
+const NO_REQUESTS: Record<string, string> = {};
+
+/** Amounts below a thousandth are not told apart. Source: SetDefaults_ResourceList */
+export function roundedUp(list: Record<string, string>): Record<string, string> {
+  let out: Record<string, string> | undefined;
+  for (const name in list) {
+    const amount = list[name] as string;
+    const rounded = roundUpToMilli(amount);
+    if (rounded === amount) continue;
+    out ??= { ...list };
+    out[name] = rounded;
+  }
+  return out ?? list;
+}

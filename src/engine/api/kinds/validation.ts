@@ -1,0 +1,43 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { FieldError } from '../status.ts';
+import type { Errors } from '../validation/field.ts';
+import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
+import { kindNamed } from './index.ts';
+import type { Checks, Kind } from './kind.ts';
+
+/**
+ * What is wrong with a new object after defaults, `prepareForCreate` and admission; in upstream's order.
+ * Source: pkg/apis/<group>/validation/validation.go
+ */
+export function validateCreate(
+  object: KubernetesObject,
+  kind: Kind | undefined = kindNamed(object.kind),
+): FieldError[] {
+  const errors: Errors = [];
+  validateMetadata(errors, object.metadata, kind?.namespaced !== false, kind?.checkName);
+  kind?.checks.create?.(errors, object);
+  return errors;
+}
+
+/**
+ * What is wrong with an object that is to replace `old`, after `prepareForUpdate`. What is shared with `old`
+ * is not looked at again. `subresource` is '' for the main resource.
+ * Source: pkg/apis/<group>/validation/validation.go, staging/src/k8s.io/apiserver/pkg/registry/rest/update.go
+ */
+export function validateUpdate(
+  object: KubernetesObject,
+  old: KubernetesObject,
+  subresource = '',
+  kind: Kind | undefined = kindNamed(object.kind),
+): FieldError[] {
+  const errors: Errors = [];
+  if (object === old) return errors;
+  validateMetadataUpdate(errors, object.metadata, old.metadata, kind?.leavesMetadata !== true);
+  const checks: Checks<KubernetesObject> = kind?.checks ?? {};
+  if (subresource === 'status') checks.status?.(errors, object, old);
+  else if (subresource === 'ephemeralcontainers' || subresource === 'finalize' || subresource === 'resize')
+    checks[subresource]?.(errors, object, old);
+  else if (checks.update !== undefined) checks.update(errors, object, old);
+  else checks.create?.(errors, object);
+  return errors;
+}

@@ -1,0 +1,98 @@
+import type { Status } from '../../../../model/api/generated/types.ts';
+import type { ApiRequest } from '../../../api/client/messages.ts';
+import { UNKNOWN_USER } from '../../../api/client/messages.ts';
+import { forbidden } from '../../../api/status.ts';
+import { impersonated, nodeOf, type User } from '../authentication.ts';
+import type { Attributes } from '../request-info.ts';
+import type { ApiServerState } from '../state.ts';
+import { isAllowedForNode } from './node.ts';
+import { isAllowedByRoles, rulesFor } from './rbac.ts';
+
+/** A Status says that nobody allows it. */
+export function authorize(
+  state: ApiServerState,
+  user: User,
+  info: Attributes,
+  request: ApiRequest,
+): Status | undefined {
+  if (user.id === UNKNOWN_USER) return UNAUTHORIZED;
+  if (user.groups.includes(MASTERS)) return undefined;
+  const selector = request.query?.fieldSelector;
+  const asked = selector === undefined ? info : withSelectedName(info, selector);
+  return isAllowed(state, user, asked, selector) ? undefined : refusal(user, asked);
+}
+
+const MASTERS = 'system:masters';
+
+/** Asks the authorizers in turn: masters, Node, RBAC. */
+export function isAllowed(
+  state: ApiServerState,
+  user: User,
+  asked: Attributes,
+  fieldSelector: string | undefined,
+): boolean {
+  if (user.groups.includes(MASTERS)) return true;
+  const node = nodeOf(user);
+  if (node !== undefined && isAllowedForNode(state.objects, node, asked, fieldSelector)) return true;
+  return isAllowedByRoles(state.objects, state.policyVersion, user, asked);
+}
+
+/** What everybody is answered, without a role. */
+const PUBLIC = /^\/(api|apis|healthz|livez|openapi|readyz|version)(\/|$)/;
+
+/** Whether somebody may ask for a path that is none of a resource. */
+export function isPathAllowed(state: ApiServerState, user: User, verb: string, path: string): boolean {
+  if (user.groups.includes(MASTERS) || (verb === 'get' && PUBLIC.test(path))) return true;
+  return rulesFor(state.objects, state.policyVersion, user, '').some(
+    ({ verbs, nonResourceURLs = [] }) =>
+      (verbs.includes('*') || verbs.includes(verb)) &&
+      nonResourceURLs?.some((url) => (url.endsWith('*') ? path.startsWith(url.slice(0, -1)) : path === url)),
+  );
+}
+
+/** Source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation.go */
+export function speakFor(
+  state: ApiServerState,
+  asker: User,
+  { user: name, groups }: NonNullable<ApiRequest['impersonate']>,
+): User | Status {
+  const [, namespace = '', account] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? [];
+  const isAccount = account !== undefined;
+  const who = { resource: isAccount ? ACCOUNTS : USERS, namespace, name: account ?? name };
+  const all = [who, ...(groups ?? []).map((group) => ({ resource: GROUPS, namespace: '', name: group }))];
+  for (const one of all) {
+    const asked = { verb: 'impersonate', subresource: '', ...one };
+    if (!isAllowed(state, asker, asked, undefined)) return refusal(asker, asked);
+  }
+  return impersonated(name, groups);
+}
+
+const USERS = { group: '', plural: 'users' };
+const GROUPS = { group: '', plural: 'groups' };
+const ACCOUNTS = { group: '', plural: 'serviceaccounts' };
+
+const NAME = /(?:^|,)metadata\.name==?([^,]+)/;
+
+/** A list or watch of one object by its name counts as a request for that object. */
+function withSelectedName(info: Attributes, selector: string): Attributes {
+  const name = info.name === '' ? NAME.exec(selector)?.[1] : undefined;
+  return name === undefined ? info : { ...info, name };
+}
+
+/** Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go */
+function refusal(user: User, { verb, resource, subresource, namespace, name }: Attributes): Status {
+  const asked = JSON.stringify(subresource === '' ? resource.plural : `${resource.plural}/${subresource}`);
+  const scope = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`;
+  const sentence = `User ${JSON.stringify(user.name)} cannot ${verb} resource ${asked} in API group "${resource.group}" ${scope}`;
+  return forbidden(resource, name, sentence);
+}
+
+const UNAUTHORIZED: Status = {
+  kind: 'Status',
+  apiVersion: 'v1',
+  metadata: {},
+  status: 'Failure',
+  message: 'Unauthorized',
+  reason: 'Unauthorized',
+  code: 401,
+};

@@ -1,0 +1,60 @@
+import { methodNotAllowed, unknownResource } from '../../api/status.ts';
+import { callAllWebhooks } from './admission/webhooks.ts';
+import { bind } from './binding.ts';
+import { evict } from './eviction.ts';
+import { askKubelet } from './kubelet-proxy.ts';
+import { patch } from './patch-request.ts';
+import { forwardPort, proxy } from './pod-proxy.ts';
+import { get } from './read.ts';
+import type { RequestInfo } from './request-info.ts';
+import { scale } from './scale.ts';
+import { type Handling, type Result, refuse } from './server.ts';
+import { createToken } from './token.ts';
+import { update } from './update.ts';
+
+const CONNECTS = /^(exec|attach|portforward|proxy)$/;
+
+/** A request to a part of an object. */
+export function handleSubresource(handling: Handling): Result {
+  const { info } = handling;
+  const known = info.resource.subresources.find(({ name }) => name === info.subresource);
+  if (known === undefined) return refuse(unknownResource());
+  if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
+  const operation = CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE';
+  const refused = operation && callAllWebhooks(handling, { operation });
+  if (refused) return refuse(refused);
+  switch (info.subresource) {
+    case 'resize':
+    case 'status':
+    case 'approval':
+    case 'finalize':
+    case 'ephemeralcontainers':
+      if (info.verb === 'get') return get(handling);
+      return info.verb === 'update' ? update(handling) : patch(handling);
+    case 'scale':
+      return scale(handling);
+    case 'binding':
+      return bind(handling);
+    case 'eviction':
+      return evict(handling);
+    case 'log':
+      return askKubelet(handling, 'logs');
+    case 'exec':
+      return askKubelet(handling, 'exec');
+    case 'attach':
+      return askKubelet(handling, 'attach');
+    case 'portforward':
+      return forwardPort(handling);
+    case 'proxy':
+      if (info.resource.kind === 'Node') break;
+      return proxy(handling);
+    case 'token':
+      return createToken(handling);
+  }
+  return refuse(methodNotAllowed(notModelled(info)));
+}
+
+/** Of a subresource that a real server has: why there is nothing behind it here. */
+function notModelled({ resource, subresource }: RequestInfo): string {
+  return `${resource.plural}/${subresource} is not modelled: a kubelet here serves logs, exec, attach and ports`;
+}

@@ -1,0 +1,40 @@
+import type { Instance } from '../../api/client/cloud-api.ts';
+import type { Body } from '../../kernel/types.ts';
+
+/** What a quota limits. */
+export type Limited = 'load-balancers' | 'routes' | 'disks';
+
+/** One thing that is wrong in the cloud. */
+export type Trouble =
+  | { readonly is: 'failing'; readonly rate: number }
+  | { readonly is: 'slow'; readonly ms: number }
+  | { readonly is: 'quota'; readonly of?: Limited }
+  | { readonly is: 'stopped' | 'gone'; readonly machine: string }
+  | { readonly is: 'balancer-down'; readonly service?: string };
+
+/** A fault begins, or without `trouble` ends. */
+export interface FaultCloud extends Body {
+  readonly type: 'faultCloud';
+  readonly id: string;
+  readonly trouble?: Trouble;
+}
+
+/** Somebody deletes the routes to a machine behind the cluster's back. */
+export interface FaultRoute extends Body {
+  readonly type: 'faultRoute';
+  readonly machine: string;
+}
+
+/** The cloud to itself: health checks have changed where a load balancer sends traffic. */
+export interface BackendChanged extends Body {
+  readonly type: 'backendChanged';
+  readonly service: string;
+  readonly machine: string;
+  readonly isHealthy: boolean;
+  /** It had not been checked before. */
+  readonly isFirst: boolean;
+}
+
+export interface CloudConfig {
+  readonly instances: readonly Instance[];
+}

@@ -1,0 +1,36 @@
+import type { HorizontalPodAutoscaler } from '../../../../model/api/generated/types.ts';
+import { objectKey } from '../../../api/client/informer.ts';
+import type { Answer } from '../../../api/client/messages.ts';
+import { defineTable, type Table } from '../../../kernel/table.ts';
+import { type Controller, DONE } from '../controller.ts';
+import type { Memory } from './behavior.ts';
+import { PERIOD_MS, proceed, type Round, reconcile } from './reconcile.ts';
+
+const newMemories = defineTable<Memory>('autoscaler/memories');
+const MAX_SHOWN = 100;
+
+/** Looks at each autoscaler every 15 s, and never sooner. Source: pkg/controller/podautoscaler/horizontal.go */
+export const autoscalerController: Controller<{ readonly memories: Table<Memory> }> = {
+  name: 'horizontal-pod-autoscaler-controller',
+  serviceAccount: 'horizontal-pod-autoscaler',
+  eventSource: 'horizontal-pod-autoscaler',
+  watches: ['horizontalpodautoscalers'],
+  reads: ['pods', 'customresourcedefinitions'],
+  workers: 5,
+  wakesOn: () => true,
+  create: () => ({ memories: newMemories() }),
+  observe({ memories }, { type, object, old }, context) {
+    if (type === 'update' && old?.metadata.uid === object.metadata.uid) return;
+    memories.delete(objectKey(object));
+    if (type !== 'delete') context.enqueueAfter(objectKey(object), PERIOD_MS);
+  },
+  sync(_state, key, context) {
+    const scaler = context.store<HorizontalPodAutoscaler>('horizontalpodautoscalers').get(key);
+    return scaler ? reconcile(scaler, context) : DONE;
+  },
+  resume: ({ memories }, key, progress, [answer], context) =>
+    proceed(memories, key, progress as unknown as Round, answer as Answer, context),
+  view: ({ memories }) => ({
+    scalings: Object.fromEntries([...memories.entries()].slice(0, MAX_SHOWN).map(([key, { last }]) => [key, last])),
+  }),
+};

@@ -1,0 +1,100 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type Involved, involvedOf, recordEvent } from '../../api/client/events.ts';
+import { call } from '../../api/client/index.ts';
+import type { Call } from '../../api/client/messages.ts';
+import { add, addAfter, type Queued } from '../../api/client/workqueue.ts';
+import type { Table } from '../../kernel/table.ts';
+import { cancel, type Effect, type Env, timer } from '../../kernel/types.ts';
+import type { Controller, ControllerContext, ControllerManagerConfig, Progress } from './controller.ts';
+import type { InformerName } from './informers.ts';
+import type { ControllerManager, ControllerState } from './state.ts';
+
+/** Where an answer belongs: call number `i` of the round of `key`, or a free call with the controller's own tag. */
+export type Tag =
+  | { readonly c: string; readonly key: string; readonly i: number }
+  | { readonly c: string; readonly own: Progress };
+
+/** What one controller gets to work with, for one key or change. */
+export class Context implements ControllerContext {
+  readonly now: number;
+  readonly wallNow: number;
+  private readonly state: ControllerManager;
+  private readonly controller: Controller;
+  private readonly own: ControllerState;
+  private readonly env: Env;
+  private readonly effects: Effect[];
+  private readonly cause: Queued;
+
+  constructor(
+    state: ControllerManager,
+    controller: Controller,
+    own: ControllerState,
+    env: Env,
+    effects: Effect[],
+    cause: Queued = { cause: env.messageId, periodic: env.periodic },
+  ) {
+    this.now = env.now;
+    this.wallNow = env.wallNow;
+    this.state = state;
+    this.controller = controller;
+    this.own = own;
+    this.env = env;
+    this.effects = effects;
+    this.cause = cause;
+  }
+
+  store<T extends KubernetesObject>(informer: InformerName): Table<T> {
+    return this.state.client.informers[informer]?.objects as unknown as Table<T>;
+  }
+
+  get config(): ControllerManagerConfig {
+    return this.state.config;
+  }
+
+  random(): number {
+    return this.env.random();
+  }
+
+  enqueue(key: string): void {
+    add(this.own.queue, key, this.cause);
+  }
+
+  enqueueAfter(key: string, afterMs: number, options?: { periodic?: boolean }): void {
+    const periodic = options?.periodic ?? this.cause.periodic;
+    this.effects.push(addAfter(this.own.queue, key, afterMs, periodic, this.cause.cause));
+  }
+
+  setTimer(name: string, afterMs: number, options?: { periodic?: boolean }): void {
+    const periodic = options?.periodic ?? this.cause.periodic;
+    this.effects.push(
+      timer(`controller/${this.controller.name}/${name}`, afterMs, { periodic, cause: this.cause.cause }),
+    );
+  }
+
+  cancelTimer(name: string): void {
+    this.effects.push(cancel(`controller/${this.controller.name}/${name}`));
+  }
+
+  event(about: KubernetesObject | Involved, type: 'Normal' | 'Warning', reason: string, message: string): void {
+    const involved = 'metadata' in about ? involvedOf(about) : about;
+    // An event tells of a change, whatever made the controller look.
+    const options = { periodic: false, cause: this.cause.cause };
+    const { recorder } = this.own;
+    this.effects.push(...recordEvent(recorder, this.state.client, this.env, involved, type, reason, message, options));
+  }
+
+  call(what: Call, tag: Progress, options?: { periodic?: boolean; delayMs?: number }): void {
+    const periodic = options?.periodic ?? this.cause.periodic;
+    this.send(what, { c: this.controller.name, own: tag }, periodic, options?.delayMs);
+  }
+
+  /** Each controller has its own service account: its requests carry its name. */
+  send(what: Call, tag: Tag, periodic: boolean, delayMs = 0): void {
+    const { state, controller, own, env } = this;
+    const { cause, also } = this.cause;
+    const account = `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`;
+    const user = state.config.account ?? (controller.asksAsManager ? state.client.user : account);
+    const options = { limiter: own.limiter, periodic, cause, also, delayMs, user };
+    this.effects.push(...call(state.client, env, what, tag, options));
+  }
+}

@@ -1,0 +1,53 @@
+import type { ComponentDefinition } from '../../kernel/types.ts';
+import type { Controller, ControllerManagerConfig } from './controller.ts';
+import { Crew } from './crew.ts';
+import { type ControllerManagerState, createControllerManager } from './state.ts';
+import { stepOf } from './step.ts';
+
+export interface ManagerNames {
+  /** First part of its address. */
+  readonly component: string;
+  /** Of its Lease, and of the user `system:<name>` that it is where it asks for itself and not for a controller. */
+  readonly name: string;
+}
+
+/**
+ * A controller manager: one process and one set of caches for many controllers, each with its own workqueue. Only the
+ * holder of the Lease works. Source: cmd/kube-controller-manager/app/controllermanager.go
+ */
+export function controllerManager(
+  { component, name }: ManagerNames,
+  controllers: readonly Controller[],
+): ComponentDefinition<ControllerManagerState, never, ControllerManagerConfig> {
+  const crew = new Crew(controllers);
+  return {
+    component,
+    inPlace: true,
+    create: (config) => createControllerManager(name, crew, config),
+    step: stepOf(crew),
+    peers: ({ manager }) => [manager.client.server],
+    view: (state) => view(crew, state),
+  };
+}
+
+/** For the inspector: who leads, and per controller the queue, what it works on and its last look at a key. */
+function view(crew: Crew, { manager }: ControllerManagerState): object {
+  return {
+    leading: manager.election.leading,
+    running: manager.running,
+    controllers: crew.controllers.flatMap((controller): object => {
+      const own = manager.controllers[controller.name];
+      if (manager.config.disabled?.includes(controller.name)) return [];
+      if (own === undefined) return { name: controller.name };
+      return {
+        name: controller.name,
+        queued: own.queue.queued.size,
+        working: [...own.queue.processing.keys()].slice(0, 5),
+        failing: own.queue.failures.size,
+        syncs: own.syncs,
+        lastSync: own.lastSync,
+        ...controller.view?.(own.own),
+      };
+    }),
+  };
+}

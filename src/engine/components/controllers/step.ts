@@ -1,0 +1,224 @@
+import { EVENT_TAG } from '../../api/client/events.ts';
+import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
+import {
+  electionAnswer,
+  electionTimer,
+  isElectionAnswer,
+  isElectionTimer,
+  startElection,
+} from '../../api/client/leader-election.ts';
+import { type Answer, isSuccess } from '../../api/client/messages.ts';
+import type { Delta } from '../../api/client/state.ts';
+import {
+  add,
+  addAfter,
+  addRateLimited,
+  done,
+  failuresOf,
+  forget,
+  type Queued,
+  take,
+} from '../../api/client/workqueue.ts';
+import type { Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
+import { Context, type Tag } from './context.ts';
+import type { Controller, Outcome } from './controller.ts';
+import type { Crew } from './crew.ts';
+import { followDefinition, isCustomInformer } from './custom-informers.ts';
+import {
+  type ControllerManager,
+  type ControllerManagerState,
+  type ControllerState,
+  newControllerState,
+  type Round,
+} from './state.ts';
+
+/** What a manager with this crew does with a message. */
+export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
+  return ({ manager: state }, message, env) => {
+    const { body } = message;
+    if (body.type === 'start' && state.config.account) {
+      state.election.leading = true;
+      return startInformers(state.client, env);
+    }
+    if (body.type === 'start') return startElection(state.election, state.client, env);
+    const received = receive(state.client, message, env);
+    if (received) {
+      const turn = new Turn(crew, state, env, received.effects);
+      for (const delta of received.deltas) turn.observe(delta);
+      turn.wake();
+      for (const answer of received.answers) turn.takeAnswer(answer);
+      if (!state.running && state.election.leading && hasSynced(state.client)) turn.run();
+      turn.pump();
+      return turn.effects;
+    }
+    if (body.type !== 'timer') return [];
+    const turn = new Turn(crew, state, env, []);
+    turn.fire((body as unknown as { key: string }).key, message);
+    return turn.effects;
+  };
+}
+
+/** The work that one message brings. */
+class Turn {
+  readonly effects: Effect[];
+  private readonly crew: Crew;
+  private readonly state: ControllerManager;
+  private readonly env: Env;
+  private waking: Set<Controller> | undefined;
+
+  constructor(crew: Crew, state: ControllerManager, env: Env, effects: Effect[]) {
+    this.crew = crew;
+    this.state = state;
+    this.env = env;
+    this.effects = effects;
+  }
+
+  fire(key: string, message: Message): void {
+    const { state, env, effects } = this;
+    if (isElectionTimer(key)) {
+      const outcome = electionTimer(state.election, state.client, env);
+      effects.push(...outcome.effects);
+      // A leader that lost its Lease ends itself; the kubelet starts it anew.
+      if (outcome.change === 'stopped') effects.push({ effect: 'exit', exitCode: 1 });
+      return;
+    }
+    const [kind, name = '', ...rest] = key.split('/');
+    const controller = this.crew.named(name);
+    const own = state.controllers[name];
+    if (!controller || !own) return;
+    if (kind === 'workqueue') add(own.queue, rest.join('/'), { cause: message.id, periodic: message.periodic });
+    else controller.timer?.(own.own, rest.join('/'), this.context(controller, own));
+    this.pump();
+  }
+
+  run(): void {
+    this.state.running = true;
+    for (const controller of this.crew.controllers) {
+      const own = this.state.controllers[controller.name];
+      if (own) controller.start?.(own.own, this.context(controller, own));
+    }
+  }
+
+  observe(delta: Delta): void {
+    if (delta.informer === 'customresourcedefinitions')
+      this.effects.push(...followDefinition(this.state.client, delta, this.env));
+    // Who watches definitions watches their objects too.
+    const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
+    for (const controller of this.crew.observersOf(watched)) {
+      const own = this.state.controllers[controller.name];
+      if (own) controller.observe(own.own, delta, this.context(controller, own));
+      else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
+    }
+  }
+
+  /** After all changes of a message, which the stores have already: nobody hears of one twice. */
+  wake(): void {
+    if (this.waking === undefined) return;
+    for (const controller of this.waking) {
+      if (this.state.config.disabled?.includes(controller.name)) continue;
+      const own = newControllerState(controller);
+      this.state.controllers[controller.name] = own;
+      const context = this.context(controller, own);
+      for (const informer of controller.watches)
+        for (const object of context.store(informer).values())
+          controller.observe(own.own, { informer, type: 'add', object }, context);
+      if (this.state.running) controller.start?.(own.own, context);
+    }
+  }
+
+  takeAnswer(answer: Answer): void {
+    const { state, env, effects } = this;
+    if (answer.tag === EVENT_TAG) return;
+    if (isElectionAnswer(answer)) {
+      const outcome = electionAnswer(state.election, state.client, env, answer);
+      effects.push(...outcome.effects);
+      if (outcome.change === 'started') effects.push(...startInformers(state.client, env));
+      return;
+    }
+    const tag = answer.tag as Tag;
+    const controller = this.crew.named(tag.c) as Controller;
+    const own = state.controllers[tag.c] as ControllerState;
+    if ('own' in tag) {
+      controller.answered?.(own.own, tag.own, answer, this.context(controller, own));
+      return;
+    }
+    const round = own.rounds.get(tag.key);
+    if (round === undefined) return;
+    const answers = [...round.answers];
+    answers[tag.i] = answer;
+    own.rounds.set(tag.key, { ...round, answers, waiting: round.waiting - 1 });
+    // What a controller does after the cloud has answered, it does because of that answer.
+    if (answer.isCloud) own.queue.processing.set(tag.key, { cause: answer.cause, periodic: answer.periodic });
+    if (round.waiting > 1) return;
+    own.rounds.delete(tag.key);
+    this.finishRound(controller, own, tag.key, { ...round, answers });
+  }
+
+  /** Lets every controller with free workers take keys from its queue. */
+  pump(): void {
+    if (!this.state.running) return;
+    for (const controller of this.crew.controllers) {
+      const own = this.state.controllers[controller.name];
+      if (!own) continue;
+      while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {
+        const next = take(own.queue);
+        if (next === undefined) break;
+        const before = this.effects.length;
+        const outcome = controller.sync(own.own, next.key, this.context(controller, own, next.cause));
+        this.settle(controller, own, next.key, outcome, next.cause);
+        own.syncs++;
+        own.lastSync = { key: next.key, at: this.env.now, asked: this.effects.length - before };
+      }
+    }
+  }
+
+  private finishRound(controller: Controller, own: ControllerState, key: string, round: Round): void {
+    const cause = own.queue.processing.get(key) as Queued;
+    const answers = round.answers as Answer[];
+    if (round.progress !== undefined && controller.resume) {
+      const context = this.context(controller, own, cause);
+      this.settle(controller, own, key, controller.resume(own.own, key, round.progress, answers, context), cause);
+      return;
+    }
+    const failed = answers.find(
+      (answer, i) => !isSuccess(answer) && !(answer.status === 404 && round.methods[i] === 'DELETE'),
+    );
+    // What is tried again is caused by the failure, and by way of the failed request by what caused that.
+    const again = failed ? { ...cause, cause: failed.cause } : cause;
+    this.settle(controller, own, key, failed ? { retry: reasonOf(failed) } : {}, again);
+  }
+
+  /** Carries out what a sync asked for, and ends its round when it asked for no call. */
+  private settle(controller: Controller, own: ControllerState, key: string, outcome: Outcome, cause: Queued): void {
+    const { effects } = this;
+    if (outcome.requeueAfterMs !== undefined)
+      effects.push(addAfter(own.queue, key, outcome.requeueAfterMs, cause.periodic, cause.cause));
+    const calls = outcome.calls ?? [];
+    if (calls.length > 0) {
+      const answers = calls.map(() => null);
+      const methods = calls.map((what) => what.method);
+      own.rounds.set(key, { waiting: calls.length, answers, methods, progress: outcome.progress });
+      const context = this.context(controller, own, cause);
+      calls.forEach((what, i) => {
+        context.send(what, { c: controller.name, key, i }, outcome.isRoutine === true && cause.periodic);
+      });
+      return;
+    }
+    if (outcome.retry !== undefined) {
+      const isDropped = controller.maxRetries !== undefined && failuresOf(own.queue, key) >= controller.maxRetries;
+      if (isDropped) forget(own.queue, key);
+      else effects.push(addRateLimited(own.queue, key, cause, controller.backoff));
+    } else {
+      forget(own.queue, key);
+    }
+    done(own.queue, key);
+  }
+
+  private context(controller: Controller, own: ControllerState, cause?: Queued): Context {
+    return new Context(this.state, controller, own, this.env, this.effects, cause);
+  }
+}
+
+function reasonOf(answer: Answer): string {
+  return answer.error ?? (answer.body as { message?: string } | undefined)?.message ?? String(answer.status);
+}

@@ -1,0 +1,55 @@
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
+import { objectKey } from '../../../api/client/informer.ts';
+import { replacing } from '../../../api/client/writes.ts';
+import { CLAIM_PROTECTION, VOLUME_PROTECTION } from '../../../api/volumes.ts';
+import type { Table } from '../../../kernel/table.ts';
+import { type Controller, DONE, type Outcome } from '../controller.ts';
+import { claimsIn, isOfStorage, newUsers, noteUser, volumesIn } from './stores.ts';
+
+/** A deleted claim stays while a pod on some node names it, a finished one too. Source: pkg/controller/volume/pvcprotection */
+export const claimProtectionController: Controller<{ readonly users: Table<Pod> }> = {
+  name: 'pvc-protection-controller',
+  watches: ['pods', 'persistentvolumeclaims'],
+  workers: 1,
+  wakesOn: isOfStorage,
+  create: () => ({ users: newUsers() }),
+  observe({ users }, delta, context) {
+    for (const key of delta.informer === 'pods' ? noteUser(users, delta) : [objectKey(delta.object)])
+      context.enqueue(key);
+  },
+  sync({ users }, key, context) {
+    const claim = claimsIn(context).get(key);
+    if (claim === undefined) return DONE;
+    // A pod that is deleted in the foreground waits for the claims that it owns: they cannot wait for it.
+    const isDoneWith = ({ metadata }: Pod): boolean =>
+      metadata.deletionGracePeriodSeconds === 0 &&
+      claim.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid) === true;
+    return protect(claim, CLAIM_PROTECTION, () =>
+      users.by('claim', key).some((pod) => pod.spec.nodeName && !isDoneWith(pod)),
+    );
+  },
+};
+
+/** A deleted volume stays while it is bound. Source: pkg/controller/volume/pvprotection */
+export const volumeProtectionController: Controller = {
+  name: 'pv-protection-controller',
+  watches: ['persistentvolumes'],
+  workers: 1,
+  wakesOn: isOfStorage,
+  create: () => ({}),
+  observe: (_state, { object }, context) => context.enqueue(object.metadata.name),
+  sync(_state, key, context) {
+    const volume = volumesIn(context).get(key);
+    return volume ? protect(volume, VOLUME_PROTECTION, () => volume.status?.phase === 'Bound') : DONE;
+  },
+};
+
+/** Keeps a finalizer on an object until it is deleted and no longer used. */
+export function protect(object: KubernetesObject, finalizer: string, isUsed: () => boolean): Outcome {
+  const before = object.metadata.finalizers ?? [];
+  const has = before.includes(finalizer);
+  if (isBeingDeleted(object) ? !has || isUsed() : has) return DONE;
+  const finalizers = has ? before.filter((one) => one !== finalizer) : [...before, finalizer];
+  return { calls: [replacing({ ...object, metadata: { ...object.metadata, finalizers } })] };
+}

@@ -1,0 +1,12 @@
+import type { ComponentDefinition } from '../../kernel/types.ts';
+import { type CoreDnsConfig, type CoreDnsState, createCoreDns } from './state.ts';
+import { step, view } from './step.ts';
+
+export const definition: ComponentDefinition<CoreDnsState, never, CoreDnsConfig> = {
+  component: 'coredns',
+  inPlace: true,
+  create: createCoreDns,
+  step: step as never,
+  peers: (state) => [state.client.server],
+  view,
+};

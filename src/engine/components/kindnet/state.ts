@@ -1,0 +1,45 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type ClientState, newClient } from '../../api/client/index.ts';
+import { defineTable, type Table } from '../../kernel/table.ts';
+import type { Address } from '../../kernel/types.ts';
+import type { NodeRoute } from '../network/routes.ts';
+
+export interface KindnetConfig {
+  readonly server: Address;
+  readonly nodeName: string;
+  /** Watches its own node only, and sets no routes: there are too many nodes, or a cloud has them. */
+  readonly ownNodeOnly?: boolean;
+}
+
+/** kindnetd: tells the container runtime which addresses this node's pods get, and the kernel the ways to other nodes' pods. */
+export interface KindnetState {
+  readonly client: ClientState;
+  readonly nodeName: string;
+  readonly ownNodeOnly: boolean;
+  podCIDR: string;
+  /** What is known of other nodes, by their pods' addresses as `10.244.1.`. */
+  readonly routes: Table<NodeRoute>;
+  /** Routes that the kernel is yet to be told. */
+  fresh: NodeRoute[];
+  /** When its loop over all nodes began; null: not yet, or never. */
+  loopsSince: number | null;
+}
+
+const newNodes = defineTable<KubernetesObject>('kindnet/nodes');
+const newRoutes = defineTable<NodeRoute>('kindnet/routes');
+
+export function createKindnet({ server, nodeName, ownNodeOnly = false }: KindnetConfig): KindnetState {
+  const own = ownNodeOnly && { query: { fieldSelector: `metadata.name=${nodeName}` } };
+  const client = newClient(server, 'system:serviceaccount:kube-system:kindnet', 'kindnetd', {
+    nodes: { path: '/api/v1/nodes', ...own, table: newNodes },
+  });
+  return {
+    client,
+    nodeName,
+    ownNodeOnly,
+    podCIDR: '',
+    routes: newRoutes(),
+    fresh: [],
+    loopsSince: null,
+  };
+}

@@ -1,0 +1,103 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
+import { admissionRefusal, release, reserve } from './admission.ts';
+import type { Kubelet } from './kubelet.ts';
+import { allocatableMemory } from './node-content.ts';
+import { isCritical, podRequests, qosClass } from './resources.ts';
+import { NO_SUM, type PodWorker, type Verdict } from './state.ts';
+
+export const PREEMPTED: Verdict = {
+  reason: 'Preempting',
+  message: 'Preempted in order to admit critical pod',
+  disruption: {
+    reason: 'TerminationByKubelet',
+    message: 'Pod was preempted by Kubelet to accommodate a critical pod.',
+  },
+};
+
+/** Of the resources in `NAMES`. */
+type Amounts = readonly [number, number, number];
+const NAMES = ['pods', 'cpu', 'memory'];
+
+/**
+ * Admits a pod, and gives the pods that have to end for it: a critical pod that lacks only room takes that of others.
+ * Source: pkg/kubelet/preemption/preemption.go
+ */
+export function admitOrPreempt(k: Kubelet, pod: Pod): Verdict | PodWorker[] {
+  const refusal = admissionRefusal(k, pod);
+  if (refusal === undefined) return [];
+  if (!isCritical(pod) || !refusal.reason.startsWith('OutOf')) return refusal;
+  const lacking = lackingFor(k, pod);
+  const lower = [...k.state.pods.values()].filter(
+    (other) =>
+      k.state.reserved.has(other.uid) && !other.isStatic && (other.pod.spec.priority ?? 0) < (pod.spec.priority ?? 0),
+  );
+  const left = less(lacking, lower);
+  if (isShort(left)) return noVictims(left);
+  const victims = chooseVictims(lower, lacking);
+  for (const victim of victims) release(k, victim);
+  const other = admissionRefusal(k, pod);
+  if (other) for (const victim of victims) reserve(k, victim.pod);
+  return other ?? victims;
+}
+
+/** A critical pod starts when its victims have ended. */
+export function waitsForVictims({ state }: Kubelet, { pod, sandbox }: PodWorker): boolean {
+  if (sandbox !== null || !isCritical(pod)) return false;
+  return [...state.pods.values()].some(
+    ({ stage, verdict }) => stage === 'terminating' && verdict?.reason === PREEMPTED.reason,
+  );
+}
+
+function lackingFor({ state: { sums, config } }: Kubelet, pod: Pod): Amounts {
+  const used = sums.get('node') ?? NO_SUM;
+  const asked = podRequests(pod);
+  return [
+    used.count + 1 - Number(config.pods),
+    used.cpuMillis + asked.cpuMillis - cpuMillis(config.cpu),
+    used.memoryBytes + asked.memoryBytes - bytes(allocatableMemory(config.memory)),
+  ];
+}
+
+const isShort = (lacking: Amounts): boolean => lacking.some((amount) => amount > 0);
+
+function less(lacking: Amounts, gone: readonly PodWorker[]): Amounts {
+  return gone
+    .map(({ pod }) => podRequests(pod))
+    .reduce<Amounts>(
+      ([pods, cpu, memory], freed) => [pods - 1, cpu - freed.cpuMillis, memory - freed.memoryBytes],
+      lacking,
+    );
+}
+
+/** A better class of service gives only what all pods of the worse ones cannot. */
+function chooseVictims(lower: readonly PodWorker[], lacking: Amounts): PodWorker[] {
+  const victims: PodWorker[] = [];
+  let worse = lower;
+  for (const qos of ['Guaranteed', 'Burstable', 'BestEffort']) {
+    const these = worse.filter(({ pod }) => qosClass(pod) === qos);
+    worse = worse.filter((one) => !these.includes(one));
+    victims.push(...fewest(these, less(lacking, [...worse, ...victims])));
+  }
+  return victims;
+}
+
+/** Each time the pod that leaves the least lacking; of equal ones the smallest. */
+function fewest(pods: readonly PodWorker[], lacking: Amounts): PodWorker[] {
+  if (!isShort(lacking)) return [];
+  const distance = (one: PodWorker): number =>
+    less(lacking, [one]).reduce((sum, left, i) => (left > 0 ? sum + (left / (lacking[i] as number)) ** 2 : sum), 0);
+  const [best, ...others] = pods.toSorted((a, b) => {
+    const [first, second] = [podRequests(a.pod), podRequests(b.pod)];
+    return distance(a) - distance(b) || first.memoryBytes - second.memoryBytes || first.cpuMillis - second.cpuMillis;
+  });
+  return best ? [best, ...fewest(others, less(lacking, [best]))] : [];
+}
+
+function noVictims(lacking: Amounts): Verdict {
+  const amounts = lacking.map((amount, i) => (amount > 0 ? `(res: ${NAMES[i]}, q: ${amount}), ` : '')).join('');
+  return {
+    reason: 'UnexpectedAdmissionError',
+    message: `Unexpected error while attempting to recover from admission failure: preemption: error finding a set of pods to preempt: no set of running pods found to reclaim resources: [${amounts}]`,
+  };
+}

@@ -1,0 +1,134 @@
+import type { Container, Pod, PodSpec } from '../../../model/api/generated/types.ts';
+import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity.ts';
+import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
+import type { ContainerConfig } from '../cri/messages.ts';
+
+export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
+
+/** Hard eviction threshold of memory, which allocatable leaves out. Source: pkg/kubelet/apis/config/v1beta1/defaults.go */
+export const MEMORY_THRESHOLD = '100Mi';
+
+const NO_CONTAINERS: readonly Container[] = [];
+
+export const initContainersOf = (pod: Pod): readonly Container[] => pod.spec?.initContainers ?? NO_CONTAINERS;
+export const containersOf = (pod: Pod): readonly Container[] => pod.spec?.containers ?? NO_CONTAINERS;
+export const debuggersOf = (pod: Pod): readonly Container[] => pod.spec?.ephemeralContainers ?? NO_CONTAINERS;
+
+/** An init container with `restartPolicy: Always` runs beside the regular ones. */
+export const isSidecar = (container: Container): boolean => container.restartPolicy === 'Always';
+
+export function containerOf(pod: Pod, name: string): Container | undefined {
+  for (const container of containersOf(pod)) if (container.name === name) return container;
+  for (const container of initContainersOf(pod)) if (container.name === name) return container;
+  return debuggersOf(pod).find((container) => container.name === name);
+}
+
+/**
+ * QoS class of a pod from the cpu and memory of its containers, or of the pod as a whole.
+ * Source: pkg/apis/core/v1/helper/qos/qos.go
+ */
+export function qosClass(pod: Pod): QosClass {
+  return pod.status?.qosClass ?? (pod.spec ? computeQos(pod.spec) : 'BestEffort');
+}
+
+function computeQos(spec: PodSpec): QosClass {
+  const holders = spec.resources ? [spec] : [...(spec.initContainers ?? []), ...spec.containers];
+  let any = false;
+  let guaranteed = true;
+  for (const { resources } of holders) {
+    for (const name of ['cpu', 'memory']) {
+      const request = resources?.requests?.[name];
+      const limit = resources?.limits?.[name];
+      const asked = (request !== undefined && compareQuantities(request, '0') > 0) || compareQuantities(limit, '0') > 0;
+      any ||= asked;
+      if (limit === undefined || compareQuantities(limit, '0') <= 0) guaranteed = false;
+      else if (request !== undefined && compareQuantities(request, limit) !== 0) guaranteed = false;
+    }
+  }
+  return any ? (guaranteed ? 'Guaranteed' : 'Burstable') : 'BestEffort';
+}
+
+export interface Requests {
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+}
+
+/**
+ * What a pod takes of its node: regular containers and sidecars together, or an init container with the sidecars before
+ * it where that is more, plus overhead. Source: staging/src/k8s.io/component-helpers/resource/helpers.go
+ */
+export function podRequests(pod: Pod): Requests {
+  const { overhead, resources } = pod.spec ?? {};
+  const of = (name: 'cpu' | 'memory', amount: (text: string | undefined) => number): number => {
+    const own = resources?.requests?.[name];
+    if (own !== undefined) return amount(own) + amount(overhead?.[name]);
+    let sidecars = 0;
+    let starting = 0;
+    for (const container of initContainersOf(pod)) {
+      const request = amount(container.resources?.requests?.[name]);
+      if (isSidecar(container)) sidecars += request;
+      starting = Math.max(starting, isSidecar(container) ? sidecars : sidecars + request);
+    }
+    let running = sidecars;
+    for (const container of containersOf(pod)) running += amount(container.resources?.requests?.[name]);
+    return Math.max(running, starting) + amount(overhead?.[name]);
+  };
+  return { cpuMillis: of('cpu', cpuMillis), memoryBytes: of('memory', bytes) };
+}
+
+/** Who is killed first when memory runs out. Source: pkg/kubelet/qos/policy.go */
+export function oomScoreAdj(pod: Pod, container: Container, capacityBytes: number): number {
+  if (isCritical(pod)) return -997;
+  const qos = qosClass(pod);
+  if (qos === 'Guaranteed') return -997;
+  if (qos === 'BestEffort') return 1000;
+  const request = bytes(container.resources?.requests?.memory);
+  const score = 1000 - Math.floor((1000 * request) / Math.max(1, capacityBytes));
+  return Math.min(999, Math.max(3, score));
+}
+
+const CRITICAL_PRIORITY = 2_000_000_000;
+
+/** Node-critical and static pods are not evicted and not refused under pressure. Source: pkg/kubelet/types/pod_update.go */
+export function isCritical(pod: Pod): boolean {
+  return (
+    pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' ||
+    (pod.spec?.priority ?? 0) >= CRITICAL_PRIORITY
+  );
+}
+/** Whether a container that ended with this code is started again. */
+export const restartsAfter = ({ spec }: Pod, container: Container, exitCode: number): boolean =>
+  isStartedAgain(spec, container, exitCode);
+
+/** Whether somebody waits for the container's end: the containers after it, or a Job. */
+export const isTask = (pod: Pod, container: Container): boolean =>
+  !isSidecar(container) &&
+  (initContainersOf(pod).includes(container) ||
+    (pod.metadata.ownerReferences?.[0]?.kind === 'Job' && !servesOthers(pod, container)));
+
+/** A proxy beside a Job's work goes on, and so keeps the Job from completing. */
+const servesOthers = (pod: Pod, { name, image }: Container): boolean =>
+  containersOf(pod).length > 1 && /proxy|sidecar|envoy/.test(`${name} ${image}`);
+
+/** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
+export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
+  const {
+    runAsUser: uid,
+    runAsGroup: gid,
+    fsGroup,
+    supplementalGroups = [],
+    readOnlyRootFilesystem,
+  } = { ...spec.securityContext, ...securityContext };
+  const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
+  const { add, drop } = securityContext?.capabilities ?? {};
+  const hasChown = (names: readonly string[] = []): boolean => names.some((name) => /^(all|chown)$/i.test(name));
+  const lacksChown = hasChown(drop) && !hasChown(add) && !securityContext?.privileged;
+  if (!uid && !gid && !lacksChown && groups.length === 0 && !readOnlyRootFilesystem) return undefined;
+  return {
+    ...(uid && { uid }),
+    ...(gid && { gid }),
+    groups,
+    ...(readOnlyRootFilesystem && { isReadOnly: true }),
+    ...(lacksChown && { lacksChown }),
+  };
+}

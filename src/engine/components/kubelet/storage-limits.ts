@@ -1,0 +1,41 @@
+import type { Container, Pod } from '../../../model/api/generated/types.ts';
+import { bytes, quantityOf } from '../../../model/api/quantity.ts';
+import type { DiskUsage } from '../cri/messages.ts';
+import { containersOf, initContainersOf, isSidecar } from './resources.ts';
+
+const limitOf = ({ resources }: Container): string | undefined => resources?.limits?.['ephemeral-storage'];
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** The lowest limit for anything that a pod writes; undefined if it has none. */
+export function lowestStorageLimit(pod: Pod): number | undefined {
+  const ofVolumes = (pod.spec.volumes ?? []).map(({ emptyDir }) => emptyDir?.sizeLimit);
+  const limits = [...ofVolumes, ...initContainersOf(pod).map(limitOf), ...containersOf(pod).map(limitOf)].filter(
+    Boolean,
+  );
+  return limits.length > 0 ? Math.min(...limits.map((limit) => bytes(limit))) : undefined;
+}
+
+/**
+ * Why a pod is evicted for what it has written.
+ * Source: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
+ */
+export function storageExcess(pod: Pod, { layers, volumes }: DiskUsage): string | undefined {
+  const exceeds = (used: number | undefined, limit: string | undefined): boolean =>
+    bytes(limit) > 0 && (used ?? 0) > bytes(limit);
+  const emptyDirs = (pod.spec.volumes ?? []).filter(({ emptyDir }) => emptyDir);
+  const full = emptyDirs.find(({ name, emptyDir }) => exceeds(volumes[name], emptyDir?.sizeLimit));
+  if (full) return `Usage of EmptyDir volume "${full.name}" exceeds the limit "${full.emptyDir?.sizeLimit}". `;
+  const onDisk = emptyDirs.filter(({ emptyDir }) => !emptyDir?.medium).map(({ name }) => volumes[name] ?? 0);
+  const total = totalLimit(pod);
+  if (exceeds(sum([...onDisk, ...Object.values(layers)]), total))
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${total}. `;
+  const over = containersOf(pod).find((container) => exceeds(layers[container.name], limitOf(container)));
+  return over && `Container ${over.name} exceeded its local ephemeral storage limit "${limitOf(over)}". `;
+}
+
+function totalLimit(pod: Pod): string {
+  const init = initContainersOf(pod);
+  const together = [...containersOf(pod), ...init.filter(isSidecar)].map(limitOf);
+  const most = Math.max(sum(together.map((limit) => bytes(limit))), ...init.map((one) => bytes(limitOf(one))));
+  return quantityOf(most, together.find(Boolean)?.endsWith('i') === false ? 'DecimalSI' : 'BinarySI');
+}

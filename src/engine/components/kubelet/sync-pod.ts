@@ -1,0 +1,198 @@
+import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
+import type {
+  DnsConfig,
+  PodSandboxConfig,
+  PodSandboxStatusRequest,
+  RunPodSandbox,
+  RunPodSandboxResponse,
+} from '../cri/messages.ts';
+import { beginContainer } from './begin-container.ts';
+import { claimsAreKnown } from './claims.ts';
+import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';
+import { disksAreMounted } from './disks.ts';
+import { hashOf } from './hash.ts';
+import { after, callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
+import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
+import { waitsForVictims } from './preemption.ts';
+import { probeResult } from './probe-results.ts';
+import { startProbes } from './probes.ts';
+import { actuate, allocate, restartsForResize } from './resize.ts';
+import { containersOf } from './resources.ts';
+import type { PodWorker } from './state.ts';
+import { ensureMirror } from './static-pods.ts';
+import { refreshStatus } from './status-manager.ts';
+import { beginTermination, killContainers } from './termination.ts';
+import { mountProblem } from './volumes.ts';
+import { endSync, fail, NO_PLAN } from './work.ts';
+
+/** Mounts are tried again after 500 ms, doubling to 2 min 2 s. Source: pkg/util/goroutinemap/exponentialbackoff */
+const MOUNT_RETRY_MS = 500;
+const MAX_MOUNT_RETRY_MS = 122_000;
+
+/**
+ * One sync of a pod: status first, then what brings it closer to its spec. Everything that this sync does is published
+ * by the next one. Source: pkg/kubelet/kubelet.go (SyncPod)
+ */
+export function syncPod(k: Kubelet, synced: PodWorker): void {
+  const { state, env } = k;
+  // A kubelet that finds containers running looks at their probes before it says anything about them.
+  if (synced.syncedAt === 0 && synced.sandbox !== null) startProbes(k, synced);
+  let worker = refreshStatus(k, update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN }));
+  const { pod, status } = worker;
+  if (status.phase === 'Failed' || status.phase === 'Succeeded') {
+    beginTermination(k, worker, undefined);
+    return;
+  }
+  const { node } = k.state;
+  if (worker.sandbox === null && !pod.spec?.hostNetwork && !node.networkReady) {
+    podEvent(k, pod, 'Warning', 'NetworkNotReady', `network is not ready: ${node.networkMessage}`);
+    update(k, worker, { endedAt: env.now });
+    return;
+  }
+  if (worker.isStatic) ensureMirror(k, worker);
+  if (!objectsAreKnown(k, worker)) {
+    state.waiting.set(worker.uid, true);
+    update(k, worker, { task: { at: 'objects' } });
+    return;
+  }
+  if (waitsForVictims(k, worker)) {
+    after(k, `mount/${worker.uid}`, MOUNT_RETRY_MS);
+    return;
+  }
+  if (!claimsAreKnown(k, worker)) return;
+  const problem = mountProblem(k, worker);
+  if (problem !== undefined) {
+    podEvent(k, pod, 'Warning', 'FailedMount', problem);
+    const delay = Math.min(MOUNT_RETRY_MS * 2 ** worker.mountFailures, MAX_MOUNT_RETRY_MS);
+    update(k, worker, { endedAt: env.now, mountFailures: worker.mountFailures + 1 });
+    after(k, `mount/${worker.uid}`, delay);
+    return;
+  }
+  if (!disksAreMounted(k, worker)) return;
+  // A wrong clock makes a new container look older than the kubelet, as if it had been ready all the time.
+  if (startProbes(k, worker)) worker = refreshStatus(k, worker);
+  const actions = computePodActions(observedOf(k, worker));
+  const { createSandbox, attempt, start } = actions;
+  const running = start.filter((name) => worker.runs[name]?.state === 'RUNNING');
+  worker = update(k, worker, { plan: { ...NO_PLAN, createSandbox, attempt, start, running } });
+  carryOut(k, actuate(k, worker), actions);
+}
+
+function observedOf({ state }: Kubelet, worker: PodWorker): Observed {
+  const { pod, sandbox, runs, uid } = worker;
+  return {
+    pod,
+    sandbox,
+    runs,
+    probe: (name, type) => probeResult(state, uid, name, type, runs[name]?.id),
+    hash: hashOf,
+    restartsForResize: (container) => restartsForResize(worker, container),
+  };
+}
+
+function carryOut(k: Kubelet, worker: PodWorker, { killPod, createSandbox, kill }: PodActions): void {
+  if (killPod) {
+    if (createSandbox) {
+      podEvent(k, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+    }
+    killContainers(k, worker, 'all');
+  } else if (kill.length > 0) killContainers(k, worker, kill);
+  else goOn(k, worker);
+}
+
+/** `PodWork.proceed` */
+export function goOn(k: Kubelet, worker: PodWorker): void {
+  const plan = worker.plan ?? NO_PLAN;
+  if (worker.stage !== 'sync') {
+    endSync(k, worker);
+    return;
+  }
+  if (plan.createSandbox) {
+    runSandbox(k, worker);
+    return;
+  }
+  const [next, ...rest] = plan.start;
+  if (next === undefined) {
+    endSync(k, worker);
+    return;
+  }
+  beginContainer(k, update(k, worker, { plan: { ...plan, start: rest } }), next);
+}
+
+function runSandbox(k: Kubelet, worker: PodWorker): void {
+  const { runtimeClassName } = worker.pod.spec;
+  const runtimeHandler = runtimeHandlerOf(k, runtimeClassName);
+  if (runtimeHandler === undefined) {
+    failSandbox(k, worker, `runtimeclass.node.k8s.io "${runtimeClassName}" not found`);
+    return;
+  }
+  update(k, worker, { task: { at: 'sandbox' } });
+  const config = sandboxConfig(worker, k.env.host);
+  const request = { type: 'runPodSandbox', config, ...(runtimeHandler !== '' && { runtimeHandler }) } as const;
+  callRuntime<RunPodSandbox>(k, request, { uid: worker.uid });
+}
+
+function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
+  podEvent(k, worker.pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${why}`);
+  endSync(k, fail(k, worker));
+}
+
+function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxConfig {
+  const { metadata, spec } = pod;
+  const { hostNetwork = false, hostAliases, subdomain, dnsPolicy, dnsConfig } = spec;
+  const namespace = metadata.namespace ?? 'default';
+  const short = (spec.hostname ?? metadata.name).slice(0, 63);
+  const domain = subdomain && `${subdomain}.${namespace}.svc.cluster.local`;
+  const isFull = domain && spec.setHostnameAsFQDN;
+  const portMappings: PodSandboxConfig['portMappings'][number][] = [];
+  for (const { ports } of containersOf(pod)) {
+    for (const { protocol = 'TCP', containerPort, hostPort, hostIP = '' } of ports ?? []) {
+      if (hostPort) portMappings.push({ protocol, containerPort, hostPort, hostIP });
+    }
+  }
+  return {
+    name: metadata.name,
+    namespace,
+    uid,
+    attempt: plan?.attempt ?? 0,
+    hostname: hostNetwork ? node : (spec.hostnameOverride ?? (isFull ? `${short}.${domain}` : short)),
+    hostNetwork,
+    labels: metadata.labels ?? {},
+    annotations: metadata.annotations ?? {},
+    portMappings,
+    ...(domain && !isFull && !spec.hostnameOverride && { domain }),
+    ...(hostAliases && { hosts: hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames].join('\t')) }),
+    ...((dnsPolicy === 'None' || dnsPolicy === 'Default') && { dnsPolicy }),
+    ...(dnsPolicy === 'ClusterFirstWithHostNet' && { dnsPolicy: 'ClusterFirst' }),
+    ...(dnsConfig && { dns: ownDns(dnsConfig) }),
+  };
+}
+
+function ownDns({ nameservers = [], searches = [], options = [] }: PodDNSConfig): DnsConfig {
+  const written = options.map(({ name, value }) => (value === undefined ? `${name}` : `${name}:${value}`));
+  return { servers: nameservers, searches, options: written };
+}
+
+export function sandboxCreated(k: Kubelet, worker: PodWorker, answer: RunPodSandboxResponse): void {
+  if (answer.error !== undefined) {
+    failSandbox(k, worker, grpcError(answer));
+    return;
+  }
+  const plan = worker.plan ?? NO_PLAN;
+  const sandbox = {
+    id: answer.podSandboxId,
+    ip: '',
+    ready: true,
+    attempt: plan.attempt,
+    hostNetwork: worker.pod.spec?.hostNetwork === true,
+  };
+  const oldSandboxes = worker.sandbox ? [...worker.oldSandboxes, worker.sandbox.id] : worker.oldSandboxes;
+  update(k, worker, { sandbox, oldSandboxes, task: { at: 'sandbox-status' } });
+  callRuntime<PodSandboxStatusRequest>(k, { type: 'podSandboxStatus', podSandboxId: sandbox.id }, { uid: worker.uid });
+}
+
+export function sandboxInspected(k: Kubelet, worker: PodWorker, ip: string): void {
+  if (worker.sandbox === null) return;
+  const plan = { ...(worker.plan ?? NO_PLAN), createSandbox: false, started: true };
+  goOn(k, update(k, worker, { sandbox: { ...worker.sandbox, ip }, plan }));
+}

@@ -1,0 +1,159 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { deepEqual } from '../../api/share.ts';
+import { timeOf } from '../../api/time.ts';
+import { reserve } from './admission.ts';
+import { after, EMPTY_STATUS, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
+import { admitOrPreempt, PREEMPTED } from './preemption.ts';
+import { removeWorker } from './remove-worker.ts';
+import { wishAtStart, wishOf } from './resize.ts';
+import { qosClass } from './resources.ts';
+import { EVICTED, type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
+import { observeStored, publish, setStatus } from './status-manager.ts';
+import { goOn, syncPod } from './sync-pod.ts';
+import { beginTermination, syncTerminated, syncTerminating } from './termination.ts';
+import { syncSoon } from './work.ts';
+
+const NOTHING_FOUND: Found = { sandbox: null, oldSandboxes: [], runs: {}, before: {} };
+
+/** A pod shows up on this node: admit it and give it a worker. Source: pkg/kubelet/kubelet.go (HandlePodAdditions) */
+export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
+  const { pod, resize } = wishAtStart(stored);
+  const { state, env } = k;
+  const uid = pod.metadata.uid as string;
+  const known = state.found.delete(uid);
+  const mirror = isStatic
+    ? (state.mirrors.get(`${pod.metadata.namespace}/${pod.metadata.name}`) as Pod | undefined)
+    : pod;
+  const worker: PodWorker = {
+    uid,
+    key: `${pod.metadata.namespace}/${pod.metadata.name}`,
+    pod,
+    objects: objectNames(pod),
+    isStatic,
+    stage: 'sync',
+    gone: false,
+    rejected: false,
+    finished: false,
+    verdict: null,
+    task: null,
+    plan: null,
+    again: false,
+    observedAt: env.now,
+    syncedAt: 0,
+    endedAt: -1,
+    ...(known ?? NOTHING_FOUND),
+    reasons: {},
+    mountFailures: 0,
+    graceSeconds: -1,
+    killedAt: 0,
+    status: mirror?.status ?? EMPTY_STATUS,
+    base: mirror ? (mirror.status ?? EMPTY_STATUS) : null,
+    baseVersion: Number(mirror?.metadata.resourceVersion ?? 0),
+    publishing: false,
+    deleting: false,
+    ...(resize && { resize }),
+  };
+  state.pods.set(uid, worker);
+  const { phase } = worker.status;
+  if (phase === 'Failed' || phase === 'Succeeded') {
+    // It had ended before this kubelet began: make sure that nothing of it runs.
+    if (known || pod.metadata.deletionTimestamp) beginTermination(k, worker, undefined);
+    else update(k, worker, { stage: 'terminated', finished: true });
+    return;
+  }
+  if (pod.metadata.deletionTimestamp === undefined) {
+    const admitted = known ? [] : admitOrPreempt(k, pod);
+    if ('reason' in admitted) {
+      reject(k, worker, admitted);
+      return;
+    }
+    for (const victim of admitted) endByVerdict(k, victim, PREEMPTED, undefined);
+    reserve(k, pod);
+    const { activeDeadlineSeconds } = pod.spec ?? {};
+    if (activeDeadlineSeconds !== undefined) {
+      const startedAt = timeOf(worker.status.startTime) ?? env.wallNow;
+      after(k, `deadline/${uid}`, Math.max(0, startedAt + activeDeadlineSeconds * 1000 - env.wallNow));
+    }
+    syncSoon(k, uid);
+  } else {
+    reserve(k, pod);
+    beginTermination(k, worker, undefined);
+  }
+}
+
+function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): void {
+  podEvent(k, worker.pod, 'Warning', reason, message);
+  const rejected = update(k, worker, { stage: 'terminated', rejected: true, finished: true });
+  const text = `Pod was rejected: ${message}`;
+  setStatus(k, rejected, { ...worker.status, phase: 'Failed', reason, message: text, qosClass: qosClass(worker.pod) });
+}
+
+/** The API server's object has changed. A change of the status alone is no work for the worker. */
+export function updatePod(k: Kubelet, worker: PodWorker, pod: Pod): void {
+  const old = worker.pod;
+  const next = observeStored(k, update(k, worker, wishOf(worker, pod)), pod);
+  const { deletionTimestamp, deletionGracePeriodSeconds, generation, labels, annotations } = pod.metadata;
+  if (deletionTimestamp !== undefined && worker.stage !== 'terminated') {
+    const isNew = old.metadata.deletionTimestamp === undefined;
+    if (isNew || deletionGracePeriodSeconds !== old.metadata.deletionGracePeriodSeconds) {
+      beginTermination(k, next, deletionGracePeriodSeconds);
+      return;
+    }
+  }
+  publish(k, next);
+  const isSame =
+    generation === old.metadata.generation &&
+    deepEqual(labels, old.metadata.labels) &&
+    deepEqual(annotations, old.metadata.annotations) &&
+    (pod.spec?.readinessGates === undefined || deepEqual(pod.status?.conditions, old.status?.conditions));
+  if (!isSame && worker.stage === 'sync') syncSoon(k, worker.uid);
+}
+
+/** The object is gone from the API server: what still runs has to end. */
+export function deletePod(k: Kubelet, worker: PodWorker): void {
+  const gone = update(k, worker, { gone: true });
+  if (worker.stage === 'terminated') removeWorker(k, gone);
+  else beginTermination(k, gone, worker.pod.metadata.deletionGracePeriodSeconds);
+}
+
+function runWorker(k: Kubelet, worker: PodWorker): void {
+  if (worker.stage === 'sync') syncPod(k, worker);
+  else if (worker.stage === 'terminating') syncTerminating(k, worker);
+  else syncTerminated(k, worker);
+}
+
+export const podWork: PodWork = { sync: runWorker, proceed: goOn };
+
+/** A relist: every pod to which something happened is synced. */
+export function relist(k: Kubelet): void {
+  const { due, pods } = k.state;
+  const asked = [...due.entries()];
+  due.clear();
+  for (const [uid, cause] of asked) {
+    const worker = pods.get(uid);
+    if (worker === undefined) continue;
+    k.cause = cause;
+    if (worker.task === null) runWorker(k, worker);
+    else update(k, worker, { again: true });
+  }
+}
+
+/** One of the pod's timers: `retry`, `deadline`, `mount`, `volume`. */
+export function workerTimer(k: Kubelet, name: string, uid: string): void {
+  const worker = k.state.pods.get(uid);
+  if (worker === undefined) return;
+  if (name !== 'deadline') syncSoon(k, uid);
+  else if (worker.stage === 'sync') endByVerdict(k, worker, DEADLINE, undefined);
+}
+
+const DEADLINE: Verdict = {
+  reason: 'DeadlineExceeded',
+  message: 'Pod was active on the node longer than the specified deadline',
+};
+
+/** The kubelet ends a pod by its own decision; the object stays, with phase Failed. */
+export function endByVerdict(k: Kubelet, worker: PodWorker, verdict: Verdict, graceSeconds: number | undefined): void {
+  const type = verdict.disruption || verdict.reason === EVICTED ? 'Warning' : 'Normal';
+  podEvent(k, worker.pod, type, verdict.reason, verdict.message);
+  beginTermination(k, update(k, worker, { verdict }), graceSeconds);
+}

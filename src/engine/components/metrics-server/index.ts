@@ -1,0 +1,12 @@
+import type { ComponentDefinition } from '../../kernel/types.ts';
+import { createMetricsServer, type MetricsServerConfig, type MetricsServerState } from './state.ts';
+import { step } from './step.ts';
+
+export const definition: ComponentDefinition<MetricsServerState, never, MetricsServerConfig> = {
+  component: 'metrics-server',
+  inPlace: true,
+  create: createMetricsServer,
+  step,
+  peers: ({ client }) => [client.server],
+  view: ({ nodes, round }) => ({ nodes: nodes.size, rounds: round }),
+};

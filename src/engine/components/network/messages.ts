@@ -1,0 +1,55 @@
+import type { Body } from '../../kernel/types.ts';
+import type { NodeRoute } from './routes.ts';
+
+/** kindnet tells the node's kernel the ways to the pods of other nodes. */
+export interface ReplaceRoutes extends Body {
+  readonly type: 'replaceRoutes';
+  readonly routes: readonly NodeRoute[];
+}
+
+export type RecordType = 'A' | 'AAAA' | 'SRV' | 'PTR';
+
+/** A program in a container hands its machine a request, which goes on from there as those of users do. */
+export interface Connect extends Body {
+  readonly type: 'connect';
+  readonly requestId: number;
+  /** Key of its pod, and that pod's address. */
+  readonly pod: string;
+  readonly source: string;
+  /** Where it goes, or the name that has to be looked up first. */
+  readonly address?: string;
+  readonly lookUp?: {
+    readonly server: string;
+    readonly name: string;
+    readonly searches: readonly string[];
+    readonly type: RecordType;
+  };
+  /** Absent: the name is all that is asked for. */
+  readonly http?: { readonly host: string; readonly port: number; readonly path: string };
+  readonly patienceMs: number;
+}
+
+export interface ConnectAnswer extends Body {
+  readonly type: 'connectAnswer';
+  readonly reply: true;
+  readonly requestId: number;
+  readonly outcome: 'answered' | 'refused' | 'timeout';
+  /** Where the request went; absent when no address was found for it. */
+  readonly address?: string;
+  readonly status?: number;
+  readonly body?: string;
+  /** What a name server has said; without `name` there is no such name. */
+  readonly lookUp?: { readonly name?: string; readonly records: readonly string[]; readonly ttl: number };
+}
+
+/** A load balancer asks a port of kube-proxy whether its machine wants traffic. It never asks twice: silence is a no. */
+export interface HealthCheck extends Body {
+  readonly type: 'healthCheck';
+  readonly port: number;
+}
+
+export interface HealthChecked extends Body {
+  readonly type: 'healthChecked';
+  readonly port: number;
+  readonly status: number;
+}

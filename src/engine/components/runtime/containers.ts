@@ -1,0 +1,329 @@
+import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { isInteractive, startInteractive } from '../../programs/shell/interactive.ts';
+import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
+import { startShell } from '../../programs/shell/state.ts';
+import type { Answer } from '../../programs/shell/world.ts';
+import type {
+  ContainerEvent,
+  ContainerStatus,
+  CreateContainer,
+  RemoveContainer,
+  StartContainer,
+  StopContainer,
+} from '../cri/messages.ts';
+import { beginChore, hasChore } from './chores.ts';
+import { componentProcess } from './component-config.ts';
+import { withEnvFiles } from './env-files.ts';
+import { Files } from './files.ts';
+import { newId } from './ids.ts';
+import { UNKNOWN_IMAGE } from './image.ts';
+import { canonicalName, parseImageReference } from './image-reference.ts';
+import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
+import { account, outOfMemory } from './memory.ts';
+import { askNetwork } from './network.ts';
+import { layerOf, removeTree } from './node-files.ts';
+import { memoryOf } from './processes.ts';
+import { environmentOf, programOf } from './programs.ts';
+import { runScript, waitTimer } from './scripts.ts';
+import { deliver } from './signals.ts';
+import { exits, type Program } from './software/program.ts';
+import type { Container, ContainerdState, Sandbox } from './state.ts';
+import type { Signal } from './world.ts';
+
+/** Work of the runtime itself, in ms. */
+const CREATE_MS = 15;
+const START_MS = 25;
+/** First instructions of a script after the start of its process. */
+const SCRIPT_START_MS = 10;
+const KILLED = 137;
+
+export function createContainer(
+  state: ContainerdState,
+  request: CreateContainer,
+  message: Message,
+  env: Env,
+): Effect[] {
+  const { requestId, podSandboxId } = request;
+  const answer = (more: object): Effect[] => [
+    send(message.from, { type: 'createContainerResponse', reply: true, requestId, containerId: '', ...more } as Body, {
+      delayMs: CREATE_MS,
+    }),
+  ];
+  const sandbox = state.sandboxes.get(podSandboxId);
+  if (sandbox?.state !== 'READY')
+    return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
+  const config = withEnvFiles(state, request.config);
+  if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
+  const parsed = parseImageReference(config.image);
+  const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
+  const stored = state.images.get(image);
+  if (!parsed.ok || !stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
+  const id = newId(env);
+  state.containers.set(id, {
+    id,
+    podSandboxId,
+    podUid: sandbox.config.uid,
+    config,
+    state: 'CREATED',
+    createdAt: env.wallNow,
+    startedAt: 0,
+    upSince: 0,
+    finishedAt: 0,
+    exitCode: 0,
+    reason: '',
+    message: '',
+    image,
+    imageRef: stored.repoDigests[0] ?? image,
+    program: NO_PROGRAM,
+    waits: 0,
+  });
+  for (const { hostPath, files } of config.mounts) if (files) state.volumes.set(hostPath, files);
+  return answer({ containerId: id });
+}
+
+/** What people install into a cluster, wherever that is. */
+const INSTALLED = new Set(['ingress-nginx', 'local-path-provisioner']);
+
+// Images of the cluster's components in somebody's own pod are just programs.
+function withoutForeignComponent(state: ContainerdState, program: Program, sandbox: Sandbox | undefined): Program {
+  if (program.component === undefined) return program;
+  const namespace = sandbox?.config.namespace;
+  const machine = state.config;
+  const isHere = namespace === 'kube-system' || INSTALLED.has(program.component);
+  const isOurs = isHere && componentProcess(program.component, program.argv, machine, '');
+  return isOurs ? program : { ...program, component: undefined };
+}
+
+const NO_PROGRAM = exits({ image: UNKNOWN_IMAGE, argv: [] }, 128);
+const CANNOT_START =
+  'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
+
+export function startContainer(state: ContainerdState, request: StartContainer, message: Message, env: Env): Effect[] {
+  const { requestId, containerId } = request;
+  const answer = (more: object): Effect =>
+    send(message.from, { type: 'startContainerResponse', reply: true, requestId, startedAt: 0, ...more } as Body, {
+      delayMs: START_MS,
+    });
+  const row = state.containers.get(containerId);
+  if (row?.state !== 'CREATED')
+    return [
+      answer({ code: 'NotFound', error: `an error occurred when try to find container "${containerId}": not found` }),
+    ];
+  const found = programOf(state, row);
+  if (typeof found === 'string') {
+    const error = `${CANNOT_START}: ${found}`;
+    const failed: Container = {
+      ...row,
+      state: 'EXITED',
+      exitCode: 128,
+      reason: 'StartError',
+      message: error,
+      finishedAt: env.wallNow,
+    };
+    state.containers.set(containerId, failed);
+    return [answer({ error })];
+  }
+  const program = withoutForeignComponent(state, found, state.sandboxes.get(row.podSandboxId));
+  const started: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
+  const effects = [answer({ startedAt: env.wallNow }), ...startProcess(state, started)];
+  return [...effects, ...account(state, memoryOf(started))];
+}
+
+function startProcess(state: ContainerdState, row: Container): Effect[] {
+  const { id, program, config } = row;
+  const effects = outOfMemory(row);
+  if (program.kind === 'shell') {
+    const environment = environmentOf(state, row);
+    const isTypedIn = config.stdin !== undefined && isInteractive(program.argv);
+    const shell = isTypedIn ? startInteractive(environment, program.argv[0]) : startShell(program.argv, environment);
+    state.containers.set(id, { ...row, shell: config.workingDir ? { ...shell, cwd: config.workingDir } : shell });
+    effects.push(timer(`run/${id}`, SCRIPT_START_MS, { periodic: false }));
+    return effects;
+  }
+  state.containers.set(id, row);
+  if (hasChore(row)) effects.push(timer(`chore/${id}`, SCRIPT_START_MS, { periodic: false }));
+  else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
+  const component = componentOf(state, row);
+  // CoreDNS is the one that may have two replicas on a node: they share one process here.
+  // Of metrics-server the newest counts, which may have other flags.
+  if (
+    component &&
+    (component.component === 'metrics-server' ||
+      state.containers.keysBy('component', row.program.component as string).size === 1)
+  )
+    effects.push(
+      { effect: 'stopProcess', component: component.component },
+      {
+        effect: 'startProcess',
+        ...component,
+        tag: id,
+      },
+    );
+  return effects;
+}
+
+function componentOf(state: ContainerdState, row: Container) {
+  if (row.program.component === undefined) return undefined;
+  const machine = state.config;
+  return componentProcess(row.program.component, row.program.argv, machine, row.id);
+}
+
+/** Timers of containers: a script goes on, a program ends, memory runs out, grace is over. */
+export function containerTimer(state: ContainerdState, kind: string, id: string, env: Env): Effect[] {
+  const row = state.containers.get(id);
+  if (row?.state !== 'RUNNING') return [];
+  switch (kind) {
+    case 'run':
+      return advance(state, row, env);
+    case 'end':
+      appendLog(state, id, env.wallNow, filledIn(state, row, row.program.lastWords ?? [], env.wallNow));
+      return finish(state, row, row.program.exitCode, env);
+    case 'chore':
+      return beginChore(state, row, env);
+    case 'oom':
+      return finish(state, row, KILLED, env, 'OOMKilled');
+    case 'stop':
+      return finish(state, row, (row.shell ? undefined : row.program.onTerm) ?? killedBy('TERM'), env);
+    default:
+      return finish(state, row, KILLED, env);
+  }
+}
+
+/** Lets the container's script run on, with the answer that it waited for if it did. */
+export function advance(state: ContainerdState, row: Container, env: Env, answer?: Answer): Effect[] {
+  const { id, shell, config } = row;
+  if (!shell) return [];
+  const signals: Signal[] = [];
+  const stay = { state, container: row, pid: 1, hasOpenInput: config.stdin !== undefined, signals };
+  const { state: next, wait, lines, effects } = runScript(stay, '', shell, env, answer);
+  if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
+  const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
+  if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
+  else state.containers.set(id, after);
+  if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
+  if (wait.for === 'lookup' || wait.for === 'http')
+    effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
+}
+
+/** The main process is gone: status, answers to those who stopped it, and the event. */
+export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
+  const { shell: _shell, wait: _wait, processes: _processes, stopping = [], ...rest } = row;
+  const done: Container = {
+    ...rest,
+    state: 'EXITED',
+    finishedAt: env.wallNow,
+    exitCode,
+    reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
+    message: terminationMessage(state, row, exitCode),
+  };
+  const component = row.program.component === undefined ? undefined : row.program.component;
+  state.containers.set(row.id, done);
+  const effects: Effect[] = ['run', 'end', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
+  if (component !== undefined && state.containers.keysBy('component', component).size === 0) {
+    const process = componentOf(state, row);
+    if (process) effects.push({ effect: 'stopProcess', component: process.component });
+  }
+  effects.push(...endExecs(state, row.id));
+  // The event first: who stopped it knows how it ended when the call returns.
+  effects.push(...containerEvent(state, done, 'CONTAINER_STOPPED_EVENT'), ...account(state, -memoryOf(row)));
+  for (const { from, requestId } of stopping)
+    effects.push(send(from, { type: 'stopContainerResponse', reply: true, requestId } as Body, { periodic: false }));
+  return effects;
+}
+
+// Commands beside the main process die with it: they share its process namespace.
+function endExecs(state: ContainerdState, containerId: string): Effect[] {
+  const effects: Effect[] = [];
+  for (const key of [...state.execs.keysBy('container', containerId)]) {
+    const exec = state.execs.delete(key);
+    if (!exec) continue;
+    const { from, requestId, lines } = exec;
+    const stdout = lines.map((line) => `${line}\n`).join('');
+    const body = { type: 'execSyncResponse', reply: true, requestId, exitCode: KILLED, stdout, stderr: '' };
+    effects.push(cancel(`exec/${key}`), cancel(`exec-timeout/${key}`), send(from, body as Body, { periodic: false }));
+  }
+  return effects;
+}
+
+function terminationMessage(state: ContainerdState, row: Container, exitCode: number): string {
+  const written =
+    row.config.terminationMessagePath === '' ? '' : new Files(state, row).read(row.config.terminationMessagePath);
+  if (written) return written.slice(0, MESSAGE_MAX);
+  if (exitCode !== 0 && row.config.terminationMessagePolicy === 'FallbackToLogsOnError') return lastLines(state, row);
+  return '';
+}
+
+/** Bytes of a termination message. Source: kubernetes/pkg/kubelet/kuberuntime (MaxContainerTerminationMessageLength). */
+const MESSAGE_MAX = 4096;
+
+function containerEvent(state: ContainerdState, row: Container, event: ContainerEvent['event']): Effect[] {
+  if (state.subscriber === '') return [];
+  const body: ContainerEvent = {
+    type: 'containerEvent',
+    reply: true,
+    event,
+    podUid: row.podUid,
+    podSandboxId: row.podSandboxId,
+    container: statusOf(row),
+  };
+  // An exit is news, whatever made the process exit.
+  return [send(state.subscriber, body, { periodic: false })];
+}
+
+export function stopContainer(state: ContainerdState, request: StopContainer, message: Message, env: Env): Effect[] {
+  const { requestId, containerId, timeoutSeconds } = request;
+  const row = state.containers.get(containerId);
+  if (row?.state !== 'RUNNING')
+    return [send(message.from, { type: 'stopContainerResponse', reply: true, requestId } as Body)];
+  const stopping: Container = { ...row, stopping: [...(row.stopping ?? []), { from: message.from, requestId }] };
+  state.containers.set(containerId, stopping);
+  if (timeoutSeconds <= 0) return finish(state, stopping, KILLED, env);
+  const kill = timer(`kill/${containerId}`, timeoutSeconds * 1000, { periodic: false });
+  // The cluster's own processes get the signal as a message; the scheduler gives its Lease back.
+  const component = componentOf(state, row)?.component;
+  const signal = component ? [send(`${component}@${env.host}`, { type: 'terminate' } as Body)] : [];
+  return [
+    kill,
+    ...signal,
+    ...deliver(state, { containerId, pid: 1, signal: signalNamed(row.config.stopSignal || 'TERM') }),
+  ];
+}
+
+export function removeContainer(state: ContainerdState, request: RemoveContainer, message: Message): Effect[] {
+  const { requestId, containerId } = request;
+  const row = state.containers.get(containerId);
+  const effects = row && row.state !== 'RUNNING' ? forget(state, row) : [];
+  return [...effects, send(message.from, { type: 'removeContainerResponse', reply: true, requestId } as Body)];
+}
+
+/** Removes a dead container with its log and its own layer. */
+export function forget(state: ContainerdState, row: Container): Effect[] {
+  state.containers.delete(row.id);
+  dropLog(state, row.id);
+  removeTree(state, layerOf(row.id));
+  return [];
+}
+
+export function statusOf(row: Container): ContainerStatus {
+  const { id, podSandboxId, podUid, config, state, createdAt, startedAt, finishedAt, exitCode, reason, message } = row;
+  const { name, attempt, hash } = config;
+  const times = { createdAt, startedAt, finishedAt };
+  const shown = state === 'EXITED' ? message : '';
+  const { image, imageRef } = row;
+  return {
+    id,
+    podSandboxId,
+    podUid,
+    name,
+    attempt,
+    state,
+    ...times,
+    exitCode,
+    reason,
+    message: shown,
+    image,
+    imageRef,
+    hash,
+  };
+}

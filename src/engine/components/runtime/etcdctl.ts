@@ -1,0 +1,32 @@
+import { sendData } from '../../api/client/kubelet-api.ts';
+import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
+import type { ErrandDone, ErrandRequest, ToolResult } from '../../programs/laptop/errands.ts';
+import type { ExecSync, ExecSyncResponse } from '../cri/messages.ts';
+import type { ContainerdState } from './state.ts';
+
+/** etcdctl in etcd's own container is the tool that the node has; undefined for any other command. */
+export function execEtcdctl(
+  state: ContainerdState,
+  { requestId, containerId, command, session }: ExecSync,
+  caller: Address,
+  env: Env,
+): Effect[] | undefined {
+  if (!session || command[0] !== 'etcdctl' || state.containers.get(containerId)?.program.component !== 'etcd')
+    return undefined;
+  const request: ErrandRequest = { type: 'errand', requestId, caller, errand: { kind: 'tool', argv: command } };
+  return [send(`machine@${env.host}`, request)];
+}
+
+/** What it has printed goes to the kubelet, as of any command. */
+export function etcdctlDone({ requestId, caller = '', result }: ErrandDone): Effect[] {
+  const { out = '', err = '', code = 0 } = result as ToolResult;
+  const answer: ExecSyncResponse = {
+    type: 'execSyncResponse',
+    reply: true,
+    requestId,
+    exitCode: code,
+    stdout: '',
+    stderr: '',
+  };
+  return [sendData(caller, requestId, out + err), send(caller, answer)];
+}

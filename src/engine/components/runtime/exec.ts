@@ -1,0 +1,187 @@
+import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
+import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { INTERACT, interruptShell, isInteractive, startInteractive } from '../../programs/shell/interactive.ts';
+import type { ShellResult } from '../../programs/shell/run.ts';
+import { type ShellState, startShell } from '../../programs/shell/state.ts';
+import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
+import type { Answer } from '../../programs/shell/world.ts';
+import type { ExecSync } from '../cri/messages.ts';
+import { finish } from './containers.ts';
+import { Files } from './files.ts';
+import { newId } from './ids.ts';
+import { askNetwork } from './network.ts';
+import { isFaulty } from './probes.ts';
+import { environmentOf, launchOf, startProblem } from './programs.ts';
+import { runScript, setProcesses, waitTimer } from './scripts.ts';
+import { deliver } from './signals.ts';
+import type { Container, ContainerdState, Exec, Session } from './state.ts';
+import { INTERRUPT, promptOf, readTyped, withSize } from './streams.ts';
+import type { Signal } from './world.ts';
+
+/** Starting a process beside the main one, in ms. */
+const EXEC_MS = 20;
+/** Between its process id and the highest one before it. */
+const PID_GAP = 20;
+/** Lines that are kept of a command that nobody watches. */
+const LINES_MAX = 10_000;
+/** Lines of standard error that follow each other. */
+const ERRORS = new RegExp(`((?:${ERROR_MARK}[^\\n]*\\n?)+)`);
+
+/** Source: containerd internal/cri/server/container_execsync.go. */
+export function execSync(state: ContainerdState, request: ExecSync, message: Message, env: Env): Effect[] {
+  const { requestId, containerId, command, timeoutSeconds, probe, session } = request;
+  const answer = (more: object): Effect[] => [
+    send(
+      message.from,
+      { type: 'execSyncResponse', reply: true, requestId, exitCode: 0, stdout: '', stderr: '', ...more } as Body,
+      { delayMs: EXEC_MS },
+    ),
+  ];
+  const row = state.containers.get(containerId);
+  if (row?.state !== 'RUNNING')
+    return answer({ code: 'NotFound', error: `failed to exec in container: container is not running` });
+  if (isFaulty(state, row, probe)) return answer({ exitCode: 1, stdout: 'the application does not answer\n' });
+  const missing = missingProgram(state, row, command, env);
+  if (missing) return answer({ error: missing, exitCode: 126 });
+  const environment = environmentOf(state, row);
+
+  const shell = withSize(shellOf(request, environment), session?.size);
+  const key = String(state.nextId++);
+  const pid = Math.max(row.shell?.lastPid ?? 0, ...(row.processes ?? []).map((one) => one.pid)) + PID_GAP;
+  const outs = session && !session.tty ? [APART] : [];
+  const exec: Exec = {
+    containerId,
+    from: message.from,
+    requestId,
+    shell: { ...shell, outs, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
+    wait: { for: 'time', until: env.now },
+    lines: [],
+    ...(session && { session: { ...session, typed: [], unfinished: '' } }),
+  };
+  const effects = runExec(state, key, exec, row, env, undefined);
+  if (state.execs.has(key) && timeoutSeconds > 0) effects.push(timer(`exec-timeout/${key}`, timeoutSeconds * 1000));
+  return effects;
+}
+
+/** A shell without a script takes its commands from a pipe, or from whoever types. */
+function shellOf({ command, session, input }: ExecSync, environment: Record<string, string>): ShellState {
+  if (isInteractive(command)) {
+    const name = command[0] as string;
+    if (input !== undefined) return startShell([name, '-c', input], environment);
+    if (session) return startInteractive(environment, name);
+  }
+  const shell = startShell(command, environment);
+  return input === undefined ? shell : { ...shell, inputs: [input] };
+}
+
+function missingProgram(state: ContainerdState, row: Container, argv: readonly string[], env: Env): string | undefined {
+  const why = startProblem(new Files(state, row), { ...launchOf(state, row), argv });
+  return (
+    why &&
+    `failed to exec in container: failed to start exec "${newId(env)}": OCI runtime exec failed: exec failed: unable to start container process: ${why}`
+  );
+}
+
+/** Ends a command before its time; its jobs go on. */
+function abort(state: ContainerdState, key: string): Effect[] {
+  const row = state.containers.get(state.execs.delete(key)?.containerId ?? '');
+  const left = row?.processes?.filter(({ owner, isJob }) => owner !== key || isJob);
+  return [cancel(`exec/${key}`), ...(row && left ? setProcesses(state, row, left) : [])];
+}
+
+/** A command goes on: its sleep is over, or what it asked for has come. */
+export function resumeExec(state: ContainerdState, key: string, env: Env, answer?: Answer): Effect[] {
+  const exec = state.execs.get(key);
+  const row = exec && state.containers.get(exec.containerId);
+  return exec && row ? runExec(state, key, exec, row, env, answer) : [];
+}
+
+export function execTimeout(state: ContainerdState, key: string): Effect[] {
+  const exec = state.execs.get(key);
+  if (!exec) return [];
+  return [...abort(state, key), reply(exec, { exitCode: 137, timedOut: true, stdout: text(exec.lines) })];
+}
+
+function runExec(
+  state: ContainerdState,
+  key: string,
+  exec: Exec,
+  row: Container,
+  env: Env,
+  answer: Answer | undefined,
+): Effect[] {
+  const signals: Signal[] = [];
+  const stay = { state, container: row, pid: exec.shell.pid, hasOpenInput: exec.session?.tty === true, signals };
+  const result = runScript(stay, key, exec.shell, env, answer);
+  const { wait, effects } = result;
+  const next = exec.session
+    ? tell(exec, result, effects)
+    : { ...exec, shell: result.state, wait, lines: exec.lines.concat(result.lines).slice(-LINES_MAX) };
+  if (wait.for === 'exit') {
+    state.execs.delete(key);
+    effects.push(reply(next, { exitCode: wait.code, stdout: text(next.lines) }), cancel(`exec-timeout/${key}`));
+  } else {
+    state.execs.set(key, next);
+    if (wait.for === 'time') effects.push(waitTimer(`exec/${key}`, wait, 0, env));
+    if (wait.for === 'lookup' || wait.for === 'http')
+      effects.push(...askNetwork(state, row, wait, { for: 'exec', key }, env));
+    if (wait.for === 'line') {
+      if (next.session?.tty) effects.push(sendData(exec.from, exec.requestId, promptOf(row.config.image, next.shell)));
+      effects.push(...listen(state, key, env));
+    }
+  }
+  const main = state.containers.get(row.id);
+  // The kernel kills all processes of a container together.
+  if (wait.for === 'exit' && wait.isOutOfMemory && main)
+    effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
+  return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
+}
+
+/** What a session says is told at once, and not kept. */
+function tell(exec: Exec, { state: shell, wait, lines }: ShellResult, effects: Effect[]): Exec {
+  const said = text(lines) + shell.partial;
+  for (const piece of said.split(ERRORS).filter(Boolean))
+    effects.push(sendData(exec.from, exec.requestId, piece.replaceAll(ERROR_MARK, ''), piece.startsWith(ERROR_MARK)));
+  return { ...exec, shell: { ...shell, partial: '' }, wait };
+}
+
+/** A shell is ready for a command: perhaps one was typed already. */
+function listen(state: ContainerdState, key: string, env: Env): Effect[] {
+  const exec = state.execs.get(key);
+  if (!exec?.session) return [];
+  const { session, shown, answer } = readTyped(exec.session);
+  state.execs.set(key, { ...exec, session });
+  const effects = shown === '' ? [] : [sendData(exec.from, exec.requestId, shown)];
+  return answer === undefined ? effects : [...effects, ...resumeExec(state, key, env, answer)];
+}
+
+/** Somebody types in the session, or hangs up. */
+export function typeInto(state: ContainerdState, key: string, { text, isOver }: StreamInput, env: Env): Effect[] {
+  const exec = state.execs.get(key);
+  if (!exec?.session) return [];
+  if (isOver) return abort(state, key);
+  if (text === INTERRUPT) return interrupt(state, key, exec, exec.session, env);
+  const line = text === undefined ? {} : { text };
+  state.execs.set(key, { ...exec, session: { ...exec.session, typed: [...exec.session.typed, line] } });
+  return exec.wait.for === 'line' ? listen(state, key, env) : [];
+}
+
+/** Ctrl-C ends the command that a shell runs; a command without a shell is over. */
+function interrupt(state: ContainerdState, key: string, exec: Exec, session: Session, env: Env): Effect[] {
+  const stopped = cancel(`exec/${key}`);
+  if (exec.shell.frames[0]?.source !== INTERACT) {
+    return [...abort(state, key), reply(exec, { exitCode: 130 })];
+  }
+  const shell = interruptShell(exec.shell);
+  state.execs.set(key, { ...exec, shell, session: { ...session, typed: [], unfinished: '' } });
+  return [stopped, ...resumeExec(state, key, env)];
+}
+
+function reply({ from, requestId }: Exec, more: object): Effect {
+  const body = { type: 'execSyncResponse', reply: true, requestId, exitCode: 0, stdout: '', stderr: '', ...more };
+  return send(from, body as Body, { delayMs: EXEC_MS });
+}
+
+function text(lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,151 @@
+import { formatDate } from '../../programs/shell/date.ts';
+import { UNTOLD } from '../../programs/shell/untold.ts';
+import { Files } from './files.ts';
+import { parseImageReference } from './image-reference.ts';
+import type { Image } from './images.ts';
+import { imageNamed, versionOf } from './images.ts';
+import { appendLog } from './logs.ts';
+import { serving } from './processes.ts';
+import { option, type Program } from './software/program.ts';
+import { type HttpAnswer, serveFiles } from './software/web-servers.ts';
+import type { Container, ContainerdState } from './state.ts';
+import { addressOf } from './system-files.ts';
+
+export interface HttpRequest {
+  readonly path: string;
+  readonly method?: string;
+  readonly host: string;
+  readonly port: number;
+  /** The program that asks; only such requests stand in an access log. */
+  readonly agent?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Address and port that the request comes from, as the process sees it. */
+  readonly client?: string;
+}
+
+/** What the answer depends on besides the request. */
+export interface Serving {
+  readonly image: Image;
+  readonly tag: string;
+  readonly program: Program;
+  readonly hostname: string;
+  readonly ip: string;
+  readonly namespace: string;
+  /** How long it has been serving. */
+  readonly upMs: number;
+  readonly files: Files;
+}
+
+export type { HttpAnswer };
+
+/** agnhost's `liveness` answers well for this long, then fails: the documented example. */
+const AGNHOST_HEALTHY_MS = 10_000;
+
+/** One HTTP request to a container that listens. */
+export function answerHttp(state: ContainerdState, row: Container, request: HttpRequest, now: number): HttpAnswer {
+  const found = serving(row, request.port, now, true);
+  const sandbox = state.sandboxes.get(row.podSandboxId);
+  if (!found || !sandbox) return { status: 503, body: '' };
+  const parsed = parseImageReference(row.config.image);
+  const answer = httpAnswer(
+    {
+      image: imageNamed(row.config.image),
+      tag: parsed.ok ? parsed.reference.tag : '',
+      program: found.program,
+      hostname: sandbox.config.hostname,
+      ip: addressOf(state, sandbox),
+      namespace: sandbox.config.namespace,
+      upMs: now - found.since,
+      files: new Files(state, row),
+    },
+    request,
+  );
+  if (request.agent && found.program.docRoot !== '') {
+    const at = row.startedAt + now - row.upSince;
+    const { client = '', method = 'GET', path, agent } = request;
+    const asked = `${client.split(':')[0]} - - [${formatDate(at, '%d/%b/%Y:%T %z')}] "${method} ${path} HTTP/1.1"`;
+    appendLog(state, row.id, at, [`${asked} ${answer.status} ${answer.body.length} "-" "${agent}" "-"`]);
+  }
+  return answer;
+}
+
+/** What a program of the catalogue answers to one HTTP request. */
+function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
+  const { image, program, hostname } = serving;
+  const path = request.path.split('?')[0] as string;
+  // Only a script looks for something in an answer.
+  const untold = request.agent === 'Wget' ? UNTOLD : '';
+  switch (program.http) {
+    case 'files':
+    case 'listing':
+      return file(serving, request, path);
+    case 'hello':
+      return ok(`Hello, world!\nVersion: ${versionOf(image, serving.tag) || '1.0'}.0\nHostname: ${hostname}\n`);
+    case 'node-hello':
+      return ok('Hello Kubernetes!');
+    case 'ok':
+      return ok(program.isUnknown ? `OK!${untold}` : 'OK!');
+    case 'page':
+      return ok(`${option(program.argv, 'text') ?? `<html><head><title>${image.name}</title></head></html>`}\n`);
+    case 'health':
+      if (image.component === 'kube-apiserver' && path.startsWith('/api'))
+        return {
+          status: 501,
+          body: 'In this model scripts in pods cannot use the API: try kubectl --token in the terminal.\n',
+        };
+      return ok('ok');
+    case 'agnhost':
+      return agnhost(serving, path, request.client);
+    case 'echo':
+      return echo(serving, request);
+    default:
+      return ok(untold);
+  }
+}
+
+function ok(body: string): HttpAnswer {
+  return { status: 200, body };
+}
+
+const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
+
+function file({ program, files, hostname, ip }: Serving, request: HttpRequest, path: string): HttpAnswer {
+  const { host, port, client = '' } = request;
+  const values = {
+    uri: path,
+    request_uri: request.path,
+    host,
+    hostname,
+    server_addr: ip,
+    server_port: String(port),
+    remote_addr: client.split(':')[0] as string,
+  };
+  const read = (name: string): string | undefined =>
+    files.read(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
+  return serveFiles(program, { path, host, port, values, read, list: files.list });
+}
+
+function agnhost({ program, hostname, upMs }: Serving, path: string, client = ''): HttpAnswer {
+  const mode = program.argv[1];
+  if (mode === 'liveness' || program.argv[0]?.endsWith('server')) {
+    const healthy = upMs < AGNHOST_HEALTHY_MS;
+    if (path === '/healthz') return healthy ? ok('ok') : { status: 500, body: `error: ${upMs / 1000}` };
+    return ok(String(Math.floor(upMs / 1000)));
+  }
+  if (mode === 'netexec') {
+    if (path === '/hostname' || path === '/hostName') return ok(hostname);
+    if (path === '/clientip') return ok(client);
+    if (path === '/' || path === '/healthz') return ok('NOW: up');
+    return { status: 404, body: '404 page not found\n' };
+  }
+  return ok(hostname);
+}
+
+function echo({ hostname, ip, namespace, program }: Serving, request: HttpRequest): HttpAnswer {
+  const headers = Object.entries({ host: request.host, ...request.headers }).map(
+    ([name, value]) => `\t${name}=${value}`,
+  );
+  return ok(
+    `\n\nHostname: ${hostname}\n\nPod Information:\n\tpod name:\t${hostname}\n\tpod namespace:\t${namespace}\n\tpod IP:\t${ip}\n\nRequest Information:\n\tmethod=${request.method ?? 'GET'}\n\treal path=${request.path}\n\trequest_port=${program.ports[0] ?? 80}\n\nRequest Headers:\n${headers.join('\n')}\n\n`,
+  );
+}

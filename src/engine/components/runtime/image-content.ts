@@ -1,0 +1,102 @@
+import { isTool } from '../../programs/shell/builtins.ts';
+import { matchesPattern } from '../../programs/shell/regex.ts';
+import { isShell } from '../../programs/shell/shells.ts';
+import { baseName, wordsOf } from '../../programs/shell/tools/io.ts';
+import { CONNECT } from '../../programs/shell/tools/network.ts';
+import { runnerTools } from '../../programs/shell/tools/runners.ts';
+import type { Mount } from '../cri/messages.ts';
+import type { Image } from './image.ts';
+
+const COMMON = `
+[ [[ : sh awk base64 basename break cat chgrp chmod chown chroot clear cksum cmp comm continue cp cut date dd df
+diff dirname disown dmesg du echo egrep env expand expr factor fallocate false fgrep find flock fold getopt grep
+groups gunzip gzip hash head hostname id install kill let link ln logger ls md5sum mkdir mkfifo mknod mktemp more
+mount mountpoint mv nice nl nohup nproc nsenter od paste pidof printenv printf pwd read readlink realpath renice rev
+rm rmdir sed seq setsid sha1sum sha256sum sha512sum shopt shred shuf sleep sort split stat stty su sync tac tail tar
+tee test time timeout touch tr true truncate tty ulimit umask umount uname uniq unlink unshare wc which whoami xargs
+yes zcat`;
+const BUSYBOX = `${COMMON}
+addgroup adduser arp arping ash bc bunzip2 busybox bzip2 cal crond crontab dc dos2unix free fuser hexdump ifconfig
+inotifyd ip killall less lsmod lsof modprobe nc netstat nslookup pgrep ping pkill ps pstree route strings sysctl top
+traceroute tree unzip uptime usleep vi watch wget xxd xz`;
+
+/** The programs of the systems that images are built on. */
+const SYSTEMS = {
+  busybox: new Set(wordsOf(`${BUSYBOX} httpd telnet`)),
+  alpine: new Set(wordsOf(`${BUSYBOX} apk getent`)),
+  debian: new Set(
+    wordsOf(`${COMMON} ${CONNECT} apt apt-get bash dash dpkg getent groupadd perl runuser stdbuf useradd usermod`),
+  ),
+};
+
+/** Whether it is the program that the image is for. */
+export function isOwn({ programs, entrypoint, cmd }: Image, name: string): boolean {
+  return (
+    !isShell(name) &&
+    (programs.includes(name) || [entrypoint[0], cmd[0]].some((path) => path && baseName(path) === name))
+  );
+}
+
+/** Whether it is one of the small programs that many images have. */
+export const isUtility = (name: string): boolean =>
+  SYSTEMS.busybox.has(name) || SYSTEMS.debian.has(name) || name === 'curl';
+
+/** Whether it is a program of an undescribed image that at most shares its name with a tool, as `/opt/cni/bin/install` does. */
+export const isNamesake = ({ known }: Image, path: string): boolean =>
+  !known &&
+  !isShell(path) &&
+  !Object.hasOwn(runnerTools, baseName(path)) &&
+  isTool(path) &&
+  !/^((\/usr(\/local)?)?\/s?bin\/|\/busybox\/)?[^/]+$/.test(path);
+
+/** Whether the image can have this program. Of many images that is not known, and they may have any. */
+export function canHave(image: Image, path: string): boolean {
+  const name = baseName(path);
+  if (name === '' || /^-|\s/.test(path)) return false;
+  if (isOwn(image, name) || image.tools.some((pattern) => matchesPattern(name, pattern))) return true;
+  if (!image.hasShell) return !image.known && !isUtility(name);
+  return image.system === undefined || (SYSTEMS[image.system].has(name) && /^((\/usr)?\/s?bin\/)?[^/]+$/.test(path));
+}
+
+const DIRECTORIES = 'bin dev/shm etc home lib lib64 proc root sys tmp usr/bin usr/sbin var/www';
+const MORE_DIRECTORIES = 'media mnt opt run sbin srv usr/local/bin usr/share var/lib var/log var/tmp';
+
+/** The files of an image by their paths, and its directories with the names in them. */
+export type Tree = ReadonlyMap<string, string | readonly string[]>;
+const trees = new WeakMap<Image, Tree>();
+
+/** What is known of an image's files. */
+export function treeOf(image: Image): Tree {
+  const known = trees.get(image);
+  if (known) return known;
+  const { system = 'debian', files } = image;
+  const directories = `${DIRECTORIES} ${system === 'busybox' ? '' : MORE_DIRECTORIES} ${system === 'debian' ? 'boot' : ''}`;
+  const all = {
+    ...Object.fromEntries(wordsOf(directories).map((path) => [`/${path}/`, ''])),
+    ...{
+      '/etc/hostname': '',
+      '/etc/hosts': '',
+      '/etc/resolv.conf': '',
+      '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
+    },
+    ...(system !== 'busybox' && { '/etc/os-release': `ID=${image.name === 'ubuntu' ? image.name : system}\n` }),
+    ...files,
+  };
+  const tree = new Map<string, string | readonly string[]>();
+  for (const [path, text] of Object.entries(all)) {
+    const names = path.split('/');
+    for (let depth = 1; depth < names.length; depth++) {
+      const directory = names.slice(0, depth).join('/') || '/';
+      tree.set(directory, [...new Set([...(tree.get(directory) ?? []), names[depth] as string])].filter(Boolean));
+    }
+    if (!path.endsWith('/')) tree.set(path, text);
+  }
+  trees.set(image, tree);
+  return tree;
+}
+
+/** Whether a mount puts a directory over a file of the image, or a file over a directory: a `subPath` too few, or too many. */
+export function isOfAnotherType({ containerPath, files }: Mount, image: Image): boolean {
+  const covered = files && image.known ? treeOf(image).get(containerPath.replace(/\/$/, '')) : undefined;
+  return covered !== undefined && (typeof covered === 'string') !== (files?.[''] !== undefined);
+}

@@ -1,0 +1,114 @@
+import { sha256Hex } from '../../kernel/sha256.ts';
+import { catalogueImage } from './catalogue.ts';
+import { clusterImage } from './cluster-images.ts';
+import { type Image, UNKNOWN_IMAGE } from './image.ts';
+import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
+import { canBeRepository, canBeTag } from './registry.ts';
+
+export type { HttpKind, Image } from './image.ts';
+
+const built = new Map<string, Image>();
+const BUILT_MAX = 1000;
+/** Repositories and tags outside the catalogue that are known to have no shell. */
+const DISTROLESS =
+  /distroless(?!.*debug)|^(grafana\/mimir|otel\/opentelemetry-collector|quay\.io\/jetstack\/|kubernetesui\/|registry\.k8s\.io\/(kube-state-metrics|autoscaling|external-dns|ingress-nginx\/kube-webhook))/;
+
+/** The catalogue's entry for a reference; a plain long-running default (`known: false`) for any other image. */
+export function imageOf(reference: ImageReference): Image {
+  const name = familiarName(reference);
+  const { tag } = reference;
+  return remembered(`${name} ${tag}`, () => {
+    const image = clusterImage(name) ?? catalogueImage(name);
+    if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
+    return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;
+  });
+}
+
+function remembered(key: string, find: () => Image): Image {
+  const known = built.get(key);
+  if (known) return known;
+  const image = find();
+  if (built.size >= BUILT_MAX) built.clear();
+  built.set(key, image);
+  return image;
+}
+
+/** Why a registry does not have an image, as containerd words it; undefined if it has. */
+export function pullError(reference: ImageReference): PullError | undefined {
+  const { domain, tag, digest } = reference;
+  const full = canonicalName(reference);
+  if (!canBeRepository(familiarName(reference))) {
+    if (domain !== 'docker.io') return unresolved('NotFound', full, `${full}: not found`);
+    return unresolved(
+      'Unknown',
+      full,
+      'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
+    );
+  }
+  if (digest !== '' || canBeTag(imageOf(reference), tag)) return undefined;
+  return unresolved('NotFound', full, `${full}: not found`);
+}
+
+/** The error of a registry that cannot be reached. */
+export function registryDown(reference: ImageReference): PullError {
+  const host = reference.domain === 'docker.io' ? 'registry-1.docker.io' : reference.domain;
+  const url = `https://${host}/v2/${reference.path}/manifests/${reference.digest || reference.tag}`;
+  return unresolved(
+    'Unavailable',
+    canonicalName(reference),
+    `failed to do request: Head "${url}": dial tcp: lookup ${host}: i/o timeout`,
+  );
+}
+
+/** A failed call: the status code of gRPC and the text behind it. */
+export interface PullError {
+  readonly code: string;
+  readonly message: string;
+}
+
+function unresolved(code: string, full: string, why: string): PullError {
+  return {
+    code,
+    message: `failed to pull and unpack image "${full}": failed to resolve image: ${why}`,
+  };
+}
+
+/** The digest under which a registry serves an image: made from its name, as there is no content to hash. */
+export function imageDigest(reference: ImageReference): string {
+  if (reference.digest !== '') return reference.digest;
+  const full = canonicalName(reference);
+  let digest = digests.get(full);
+  if (!digest) {
+    digest = `sha256:${sha256Hex(full)}`;
+    digests.set(full, digest);
+  }
+  return digest;
+}
+
+/** `nginx` for docker.io/library/nginx; old and mirrored registries count as the one that they copy. */
+function familiarName({ domain, path }: ImageReference): string {
+  if (domain === 'docker.io') return path.startsWith('library/') ? path.slice(8) : path;
+  if (domain === 'mirror.gcr.io') return path.replace(/^library\//, '');
+  if (domain === 'k8s.gcr.io') return `registry.k8s.io/${path}`;
+  if (domain === 'gcr.io' && /^google[-_]containers\//.test(path)) return `registry.k8s.io/${path.slice(18)}`;
+  if (domain === 'public.ecr.aws' && path.startsWith('docker/library/')) return path.slice(15);
+  return `${domain}/${path}`;
+}
+
+/** Shorthand for callers that hold the text of a valid reference. */
+export function imageNamed(text: string): Image {
+  return remembered(text, () => {
+    const parsed = parseImageReference(text);
+    return parsed.ok ? imageOf(parsed.reference) : UNKNOWN_IMAGE;
+  });
+}
+
+/** `1.27` of a tag `v1.27-alpine`, the newest known version for `latest`. */
+export function versionOf(image: Image, tag: string): string {
+  const version = /^v?(\d[\d.]*)/.exec(tag);
+  const known = image.versions.split(' ');
+  if (version) return known.find((one) => one.startsWith(`${version[1]}.`)) ?? (version[1] as string);
+  return known.reduce((a, b) => (Number.parseInt(b, 10) > Number.parseInt(a, 10) ? b : a));
+}
+
+const digests = new Map<string, string>();

@@ -1,0 +1,21 @@
+import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
+import type { PortForward, PortForwardResponse } from '../cri/messages.ts';
+import { answerHttp } from './http-answers.ts';
+import { listenerOf } from './processes.ts';
+import type { ContainerdState } from './state.ts';
+
+/** Asks a pod from inside: no rule and no policy is in the way. Source: containerd internal/cri/server/sandbox_portforward_linux.go */
+export function portForward(
+  state: ContainerdState,
+  { requestId, podSandboxId, http }: PortForward,
+  from: Address,
+  env: Env,
+): Effect[] {
+  const { port } = http;
+  const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, true);
+  const outcome = row
+    ? { page: answerHttp(state, row, { ...http, client: '127.0.0.1', agent: 'curl' }, env.now) }
+    : { error: `dial tcp4 127.0.0.1:${port}: connect: connection refused` };
+  const answer: PortForwardResponse = { type: 'portForwardResponse', reply: true, requestId, ...outcome };
+  return [send(from, answer)];
+}

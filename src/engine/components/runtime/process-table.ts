@@ -1,0 +1,29 @@
+import type { Process } from '../../programs/shell/world.ts';
+import type { Container, ContainerdState } from './state.ts';
+
+/** A process as one container sees it, with the container that it is in and the id that it has there. */
+export interface SeenProcess extends Process {
+  readonly containerId: string;
+  readonly ownPid: number;
+}
+
+/** Between the ids of containers that see each other. */
+const PIDS_A_CONTAINER = 1000;
+const PAUSE: SeenProcess = { pid: 1, uid: 65_535, argv: ['/pause'], containerId: '', ownPid: 1 };
+
+/** The processes that a container sees: its own, and those of the pod or of the container that it debugs. */
+export function processTable(state: ContainerdState, container: Container): SeenProcess[] {
+  const { seesProcessesOf } = container.config;
+  if (seesProcessesOf === undefined) return processesIn(container, 0);
+  const running = state.containers.by('sandbox', container.podSandboxId).filter((one) => one.state === 'RUNNING');
+  if (seesProcessesOf === '*')
+    return [PAUSE, ...running.sort((a, b) => a.upSince - b.upSince).flatMap((one, n) => processesIn(one, n + 1))];
+  return [...running.filter(({ config }) => config.name === seesProcessesOf), container].flatMap(processesIn);
+}
+
+function processesIn({ id, program, processes = [], config }: Container, place: number): SeenProcess[] {
+  const own = { pid: 1, argv: program.isUnknown && config.command.length === 0 ? [] : program.argv };
+  const all = processes.some(({ pid }) => pid === 1) ? processes : [own, ...processes];
+  const uid = config.security?.uid ?? 0;
+  return all.map(({ pid, argv }) => ({ pid: place * PIDS_A_CONTAINER + pid, argv, uid, containerId: id, ownPid: pid }));
+}

@@ -1,0 +1,69 @@
+import { isRunning } from '../../programs/shell/jobs.ts';
+import { isLastCommand, type ShellState } from '../../programs/shell/state.ts';
+import type { Container, ContainerdState, Running, ScriptProcess } from './state.ts';
+
+const ONE_CORE = 1000;
+
+/** The container's own program, and those that its scripts have started. */
+export function programsOf({ program, upSince, processes = [] }: Container): Running[] {
+  const own = { program, since: upSince };
+  return processes.length === 0 ? [own] : [own, ...processes.flatMap(({ running }) => running ?? [])];
+}
+
+/** The program of the container that listens on the port by now; from outside the pod, unless `isLoopback`. */
+export function serving(container: Container, port: number, now: number, isLoopback = false): Running | undefined {
+  if (container.state !== 'RUNNING') return undefined;
+  return programsOf(container).find(({ program, since }) => {
+    if (program.kind !== 'serve' || now < since + program.startMs) return false;
+    return program.isUnknown || (program.ports.includes(port) && (isLoopback || !program.local?.includes(port)));
+  });
+}
+
+/** Which of the containers that share an address has the port: a program that is known before one that may have any. */
+export function listenerOf(
+  containers: readonly Container[],
+  port: number,
+  now: number,
+  isLoopback = false,
+): Container | undefined {
+  const all = containers.filter((one) => serving(one, port, now, isLoopback));
+  return all.length > 1
+    ? (all.find((one) => !serving(one, port, now, isLoopback)?.program.isUnknown) ?? all[0])
+    : all[0];
+}
+
+/** The running containers that have the same ports as this one: those of its pod, or all on the host's network. */
+export function neighboursOf(state: ContainerdState, container: Container): Container[] {
+  const isOnHost = ({ podSandboxId }: Container): boolean =>
+    state.sandboxes.get(podSandboxId)?.config.hostNetwork === true;
+  const all = isOnHost(container)
+    ? state.containers.by('running', 'yes').filter(isOnHost)
+    : state.containers.by('sandbox', container.podSandboxId);
+  return all.map((one) => (one.id === container.id ? container : one)).filter((one) => one.state === 'RUNNING');
+}
+
+/** Bytes that the container's processes use. */
+export const memoryOf = (container: Container): number =>
+  programsOf(container).reduce((sum, { program }) => sum + program.memoryBytes, 0);
+
+/** Thousandths of a core that its processes would use without a limit. */
+export function cpuOf(container: Container): number {
+  const busy = container.processes?.filter(({ isBusy }) => isBusy).length ?? 0;
+  return programsOf(container).reduce((sum, { program }) => sum + program.cpuMillis, busy * ONE_CORE);
+}
+
+/** What a script and its jobs are running now. `owner` is the key of its exec, or '' for the container's own. */
+export function processesOf(shell: ShellState, owner: string): ScriptProcess[] {
+  const threads = [
+    ...(shell.exitCode === undefined ? [shell] : []),
+    ...shell.jobs.filter(isRunning).map(({ state }) => state),
+  ];
+  return threads.flatMap((thread) => {
+    const { wait, argv = ['sh'] } = thread.pending ?? {};
+    const running = wait && 'running' in wait ? (wait.running as Running) : undefined;
+    const isBusy = thread.busy > 0 || (wait?.for === 'signal' && wait.isBusy === true);
+    if (!isBusy && !running && (owner !== '' || !/^(?!wait$)[^%]/.test(argv[0] ?? ''))) return [];
+    const pid = thread === shell && !isLastCommand(shell) ? shell.lastPid + 1 : thread.pid;
+    return [{ owner, pid, argv, isJob: thread !== shell, isBusy, ...(running && { running }) }];
+  });
+}

@@ -1,0 +1,163 @@
+import { isTool } from '../../programs/shell/builtins.ts';
+import { DEFAULT_PATH } from '../../programs/shell/state.ts';
+import { absolute } from '../../programs/shell/streams.ts';
+import { baseName } from '../../programs/shell/tools/io.ts';
+import { interpreterOf, scriptFile } from '../../programs/shell/tools/sh.ts';
+import { Files } from './files.ts';
+import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
+import { imageNamed, versionOf } from './images.ts';
+import { freeDiskBytes } from './node-files.ts';
+import { neighboursOf, programsOf } from './processes.ts';
+import { isClient } from './software/clients.ts';
+import { unmetDemand } from './software/demands.ts';
+import { exits, type Launch, LEAST_BYTES, type Program, type Software, serves, unknown } from './software/program.ts';
+import { server, servers, smallServers } from './software/servers.ts';
+import { workers } from './software/workers.ts';
+import type { Container, ContainerdState } from './state.ts';
+
+/** How long an init container or a Job works whose program nobody has described. */
+export const TASK_MS = 2_000;
+/** A package manager has been here: from now on any program may be. */
+export const INSTALLED_MARK = '/tmp/.installed';
+
+/** The variables that a process of the container begins with. */
+export function environmentOf(state: ContainerdState, { config, podSandboxId }: Container): Record<string, string> {
+  const image = imageNamed(config.image);
+  const all: Record<string, string> = {
+    PATH: DEFAULT_PATH,
+    HOSTNAME: state.sandboxes.get(podSandboxId)?.config.hostname ?? '',
+  };
+  for (const [key, value] of Object.entries(image.env))
+    all[key] = value.replace('{version}', versionOf(image, config.image.split(':')[1] ?? ''));
+  for (const { key, value } of config.envs) all[key] = value;
+  all.HOME ??= config.security?.uid ? '/' : '/root';
+  return all;
+}
+
+/** The start of the container's own process, with the image's defaults for what the pod leaves out. */
+export function launchOf(state: ContainerdState, container: Container): Launch {
+  const { command, args, envs, workingDir, isTask, linux, security } = container.config;
+  const image = imageNamed(container.config.image);
+  const { read, list, refusal } = new Files(state, container);
+  return {
+    image,
+    argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
+    cwd: workingDir || '/',
+    taskMs: isTask ? TASK_MS : undefined,
+    memoryLimit: linux.memoryLimitBytes,
+    security,
+    chance: Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,
+    env: (name) => envs.findLast(({ key }) => key === name)?.value,
+    read,
+    list: (path) => list(path) ?? [],
+    refusal,
+  };
+}
+
+/** Whether the container has a program of this name: from its image, a package manager or a volume. */
+export function hasProgram(files: Files, { image, cwd }: Launch, name: string): boolean {
+  if (canHave(image, name) || files.read(INSTALLED_MARK) !== undefined) return true;
+  const path = absolute(cwd, name);
+  if (!/^\S*\/\S+$/.test(name)) return false;
+  return files.read(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
+}
+
+const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
+  const found = scriptFile(argv[0] ?? '', env('PATH') ?? '/usr/local/bin:/usr/bin:/bin', (path) =>
+    read(absolute(cwd, path)),
+  );
+  return found && absolute(cwd, found);
+};
+
+/** Why runc cannot start a process. Source: opencontainers/runc libcontainer/init_linux.go. */
+export function startProblem(files: Files, launch: Launch): string | undefined {
+  const [name = ''] = launch.argv;
+  const script = scriptOf(launch);
+  if (script) return (files.modeOf(script) ?? 0) & 0o111 ? undefined : `exec: "${name}": permission denied`;
+  if (hasProgram(files, launch, name)) return undefined;
+  return `exec: "${name}": ${name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH'}`;
+}
+
+/** What the container's own process does; a string says why it cannot be started. */
+export function programOf(state: ContainerdState, container: Container): Program | string {
+  const { image, command, args, mounts, envs, security, workingDir, isTask, linux } = container.config;
+  // An image that runs as it comes does the same each time: a thousand replicas read its configuration once.
+  const isAsItComes =
+    command.length + args.length === 0 &&
+    mounts.every(({ containerPath }) => containerPath.startsWith('/var/run/secrets/')) &&
+    freeDiskBytes(state) > 0 &&
+    neighboursOf(state, container).length === 0;
+  if (!isAsItComes) return findProgram(state, container);
+  return remembered([image, envs, security, workingDir, isTask, linux.memoryLimitBytes], () =>
+    findProgram(state, container),
+  );
+}
+
+function findProgram(state: ContainerdState, container: Container): Program | string {
+  const files = new Files(state, container);
+  const given = launchOf(state, container);
+  const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
+  if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;
+  // Arguments are for an entry point that nobody knows, unless they are plainly a command.
+  const isForEntrypoint = !given.image.known && container.config.command.length === 0;
+  if (isForEntrypoint && !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo)$/.test(given.argv[0] ?? '')))
+    return shared(unmetDemand(given) ?? unknown(given));
+  const problem = startProblem(files, given);
+  if (problem) return problem;
+  const launch = scriptOf(given) ? given : afterEntrypoint(given);
+  const script = scriptOf(launch);
+  const [interpreter] = (script && interpreterOf(launch.read(script) ?? '')) || [];
+  if (script && launch === given && !(interpreter && hasProgram(files, launch, interpreter)))
+    return exits(launch, 255, [`exec ${script}: ${interpreter ? 'no such file or directory' : 'exec format error'}`]);
+  const program =
+    script || !hasProgram(files, launch, launch.argv[0] ?? '') ? undefined : softwareOf(state, container, launch);
+  if (program?.isDaemon) return exits(launch, 0, program.logs);
+  return shared(program ?? { ...serves(launch), kind: 'shell', startMs: 0, memoryBytes: LEAST_BYTES });
+}
+
+/** An entry point script runs what it is given, or the image's program with these options. */
+export function afterEntrypoint(launch: Launch): Launch {
+  const {
+    image,
+    argv: [first = '', ...rest],
+  } = launch;
+  if (!first.includes('entrypoint') || baseName(image.entrypoint[0] ?? '') !== baseName(first)) return launch;
+  const isOption = /^-|\.conf$|:\/\//.test(rest[0] ?? '-');
+  return { ...launch, argv: isOption ? [...image.cmd.slice(0, 1), ...rest] : rest, isPrepared: true };
+}
+
+/** What a program of the container does; undefined for a tool, which its shell runs. */
+export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Program | undefined {
+  if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
+  const name = baseName(launch.argv[0] ?? '');
+  const from = (table: Software): Program | undefined =>
+    Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
+  // An image without a shell has no tool of that name: `whoami` is a web server there.
+  const isMain =
+    isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
+  const refusal = isMain && launch.isPrepared ? unmetDemand(launch) : undefined;
+  const program = refusal ?? from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
+  if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);
+  if (program.component !== undefined || program.ports.length === 0) return program;
+  const others = neighboursOf(state, container).flatMap(programsOf);
+  const taken = program.ports.find((port) => others.some((other) => other.program.ports.includes(port)));
+  if (taken === undefined) return program;
+  // nginx tries five times, half a second apart.
+  const tries = Array<string>(5).fill(`nginx: [emerg] bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
+  if (name.startsWith('nginx')) return exits(launch, 1, [...tries, 'nginx: [emerg] still could not bind()'], 2500);
+  return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
+}
+
+const programs = new Map<string, Program | string>();
+const PROGRAMS_MAX = 500;
+
+/** Replicas run the same: one object for all of them. */
+const shared = (program: Program): Program | string => remembered(program, () => program);
+
+function remembered(by: object, find: () => Program | string): Program | string {
+  const key = JSON.stringify(by);
+  const found = programs.get(key) ?? find();
+  if (programs.size >= PROGRAMS_MAX) programs.clear();
+  programs.set(key, found);
+  return found;
+}

@@ -1,0 +1,22 @@
+import { type Address, type Effect, send } from '../../kernel/types.ts';
+import type { CriResponse, UpdateContainerResources } from '../cri/messages.ts';
+import { memoryOf } from './processes.ts';
+import type { ContainerdState } from './state.ts';
+
+/** Gives a running container other limits, unless it uses more memory than it would be allowed. */
+export function updateResources(
+  state: ContainerdState,
+  { requestId, containerId, linux }: UpdateContainerResources,
+  from: Address,
+): Effect[] {
+  const row = state.containers.get(containerId);
+  const limit = linux.memoryLimitBytes ?? 0;
+  const answer: CriResponse = { type: 'updateContainerResourcesResponse', reply: true, requestId };
+  if (row !== undefined && limit > 0 && limit < memoryOf(row)) {
+    const error = `cannot decrease memory limits: attempting to set container "${row.config.name}" memory limit (${limit}) below current usage (${memoryOf(row)})`;
+    return [send(from, { ...answer, error } as CriResponse)];
+  }
+  if (row !== undefined)
+    state.containers.set(containerId, { ...row, config: { ...row.config, linux: { ...row.config.linux, ...linux } } });
+  return [send(from, answer)];
+}

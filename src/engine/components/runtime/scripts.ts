@@ -1,0 +1,46 @@
+import { deepEqual } from '../../api/share.ts';
+import { type Effect, type Env, timer } from '../../kernel/types.ts';
+import { runShell, type ShellResult } from '../../programs/shell/run.ts';
+import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
+import type { Answer } from '../../programs/shell/world.ts';
+import { account, outOfMemory } from './memory.ts';
+import { measureLater } from './node-files.ts';
+import { memoryOf, processesOf } from './processes.ts';
+import type { Container, ContainerdState, ScriptProcess } from './state.ts';
+import { type Stay, worldOf } from './world.ts';
+
+/** Waits of a script that count as something happening; a loop that goes on longer counts as background. */
+const WAITS_THAT_MATTER = 20;
+const LONG_WAIT_MS = 600_000;
+
+/** Timer for a script that sleeps: the first waits may lead to something, endless loops only to more of the same. */
+export function waitTimer(key: string, wait: ShellWait & { for: 'time' }, waits: number, env: Env): Effect {
+  const afterMs = Math.max(0, wait.until - env.now);
+  return timer(key, afterMs, { periodic: waits > WAITS_THAT_MATTER || afterMs > LONG_WAIT_MS });
+}
+
+/** Runs a script until it waits or ends, and accounts for the memory and the disk that it takes. */
+export function runScript(
+  stay: Stay,
+  owner: string,
+  shell: ShellState,
+  env: Env,
+  answer?: Answer,
+): ShellResult & { effects: Effect[] } {
+  const { state, container } = stay;
+  const usedBefore = state.diskUsedBytes;
+  const result = runShell(shell, worldOf(stay, env), answer);
+  const others = (container.processes ?? []).filter((one) => one.owner !== owner);
+  const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);
+  if (state.diskUsedBytes > usedBefore) effects.push(...measureLater(state, container));
+  return { ...result, effects };
+}
+
+/** Stores what the scripts of a container are running. */
+export function setProcesses(state: ContainerdState, before: Container, processes: readonly ScriptProcess[]): Effect[] {
+  if (deepEqual(before.processes ?? [], processes)) return [];
+  const row = { ...before, processes };
+  state.containers.set(row.id, row);
+  const grown = memoryOf(row) - memoryOf(before);
+  return grown === 0 ? [] : [...account(state, grown), ...outOfMemory(row)];
+}

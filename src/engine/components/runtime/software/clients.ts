@@ -1,0 +1,87 @@
+import { connection } from '../../../programs/shell/tools/connections.ts';
+import { print } from '../../../programs/shell/tools/io.ts';
+import { printUntold, withoutUntold } from '../../../programs/shell/untold.ts';
+import type { Io, Outcome } from '../../../programs/shell/world.ts';
+import { option, portOf } from './program.ts';
+
+/** A client of a database, as probes and init containers use it: it works when its server is there. */
+interface Client {
+  readonly port: number;
+  readonly portFlag?: string;
+  /** Beginning of the names of its variables for host and port. */
+  readonly variables?: string;
+  /** What it says, with `@` for the address. */
+  readonly up?: string;
+  readonly down?: string;
+  readonly code?: number;
+}
+
+const POSTGRES: Client = {
+  port: 5432,
+  portFlag: 'p',
+  variables: 'PG',
+  code: 2,
+  down: 'psql: error: connection to server at @ failed',
+};
+const MYSQL: Client = {
+  port: 3306,
+  portFlag: 'P',
+  variables: 'MYSQL_',
+  down: "ERROR 2003 (HY000): Can't connect to MySQL server on '@' (111)",
+};
+const MYSQL_ADMIN: Client = { ...MYSQL, up: 'mysqld is alive' };
+const MONGO: Client = { port: 27_017, up: '{ ok: 1 }', down: 'MongoNetworkError: connect ECONNREFUSED @' };
+const REDIS: Client = {
+  port: 6379,
+  portFlag: 'p',
+  up: 'PONG',
+  down: 'Could not connect to Redis at @: Connection refused',
+};
+
+const CLIENTS: Readonly<Record<string, Client>> = {
+  ...{ 'redis-cli': REDIS, 'valkey-cli': REDIS, psql: POSTGRES, pg_dump: POSTGRES, mongosh: MONGO, mongo: MONGO },
+  ...{ mysql: MYSQL, mariadb: MYSQL, mysqldump: MYSQL, mysqladmin: MYSQL_ADMIN, 'mariadb-admin': MYSQL_ADMIN },
+  pg_isready: { ...POSTGRES, up: '@ - accepting connections', down: '@ - no response' },
+  'healthcheck.sh': { port: 3306 },
+  cqlsh: { port: 9042 },
+  nodetool: { port: 9042, up: 'UN  127.0.0.1' },
+  'rabbitmq-diagnostics': { port: 5672, up: 'Ping succeeded', code: 69 },
+  rabbitmqctl: { port: 5672, code: 69 },
+  'zookeeper-ready': { port: 2181 },
+  etcdctl: { port: 2379, up: '@ is healthy' },
+};
+
+export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
+
+/** Runs a client; `listensHere` says whether a process of its own pod has a port. */
+export function runClient(
+  name: string,
+  words: readonly string[],
+  io: Io,
+  listensHere: (port: number) => boolean,
+): Outcome {
+  const {
+    port: usual,
+    portFlag = 'port',
+    variables,
+    up,
+    down = 'Could not connect to @: Connection refused',
+    code = 1,
+  } = CLIENTS[name] as Client;
+  const argv = words.map((word) => withoutUntold(word).replace(/^-([hP])(?=\w)/, '-$1='));
+  const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
+  const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
+  const host = given?.split(':')[0] || '127.0.0.1';
+  const port =
+    portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
+  const isHere = /^(127\.|localhost$|\/)/.test(host);
+  if (!isHere && io.answer?.for !== 'http') return connection(host, port);
+  const isUp = io.answer?.for === 'http' ? io.answer.status !== undefined : listensHere(port);
+  const filled = (text: string): string => text.replace('@', `${host}:${port}`);
+  const isPing = name === 'pg_isready' || argv.some((word) => /^ping$/i.test(word));
+  if (!isUp) io.err(filled(down));
+  else if (io.isCaptured && !isPing) printUntold(io);
+  else if (up === REDIS.up && !isPing) io.err(`${name}: the simulated server answers only PING`);
+  else if (up) print(io, [filled(up)]);
+  return isUp ? 0 : code;
+}

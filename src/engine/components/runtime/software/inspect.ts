@@ -1,0 +1,99 @@
+import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
+import { format } from '../../../programs/shell/tools/format.ts';
+import { baseName, print } from '../../../programs/shell/tools/io.ts';
+import { forHumans } from '../../../programs/shell/tools/listing.ts';
+import { type Options, readOptions } from '../../../programs/shell/tools/options.ts';
+import type { Io } from '../../../programs/shell/world.ts';
+import { bytesBelow } from '../node-files.ts';
+import { neighboursOf, programsOf } from '../processes.ts';
+import type { Container, ContainerdState } from '../state.ts';
+import { addressOf } from '../system-files.ts';
+
+type Report = (state: ContainerdState, container: Container, options: Options) => readonly (string | number)[];
+
+const size = (count: number, { has }: Options): string | number =>
+  has('h') ? forHumans(count) : Math.ceil(count / 1024 ** (has('m') ? 2 : 1));
+
+function addressIn(state: ContainerdState, { podSandboxId }: Container): string {
+  const sandbox = state.sandboxes.get(podSandboxId);
+  return sandbox ? addressOf(state, sandbox) : '';
+}
+
+/** The tools with which people look around in a container. Like the real ones they see the whole node. */
+const REPORTS: Readonly<Record<string, Report>> = {
+  clear: () => [],
+  nproc: ({ config }) => [Math.ceil(cpuMillis(config.cpu) / 1000)],
+  free: ({ config, memoryUsedBytes: used }, _container, options) => {
+    const figures = [bytes(config.memory), used, bytes(config.memory) - used].map((count) => size(count, options));
+    return [format('%19s%12s%12s', ['total', 'used', 'free']), format('Mem:%15s%12s%12s', figures)];
+  },
+  df: (state, { config }, options) => {
+    const columns = '%-14s %10s %10s %10s %4s %s';
+    const row = (
+      device: string,
+      path: string,
+      all = bytes(state.config.ephemeralStorage),
+      used = state.diskUsedBytes,
+    ): string =>
+      format(columns, [
+        device,
+        ...[all, used, all - used].map((count) => size(count, options)),
+        `${Math.ceil((100 * used) / all)}%`,
+        path,
+      ]);
+    const [wanted] = options.operands;
+    const mounts = config.mounts
+      .filter(({ containerPath }) => wanted?.startsWith(containerPath) ?? true)
+      .map(({ containerPath, hostPath, memoryBytes }) =>
+        memoryBytes
+          ? row('tmpfs', containerPath, memoryBytes, bytesBelow(state, hostPath))
+          : row('/dev/vda1', containerPath),
+      );
+    const title = format(columns, [
+      'Filesystem',
+      options.has('h', 'm') ? 'Size' : '1K-blocks',
+      'Used',
+      'Available',
+      'Use%',
+      'Mounted on',
+    ]);
+    return [title, ...(wanted && mounts.length > 0 ? [] : [row('overlay', '/')]), ...mounts];
+  },
+  mount: (_state, { config }, { operands }) =>
+    (operands.length > 0 ? [] : config.mounts).map(
+      ({ containerPath, memoryBytes, readonly, files }) =>
+        `${memoryBytes ? 'tmpfs' : '/dev/vda1'} on ${containerPath} type ${memoryBytes ? 'tmpfs' : 'ext4'} (${readonly || files ? 'ro' : 'rw'},relatime)`,
+    ),
+  netstat: (state, container) => {
+    const columns = '%-5s %6s %6s %-23s %-23s %s';
+    const addresses = neighboursOf(state, container)
+      .flatMap(programsOf)
+      .flatMap(({ program: { ports, local } }) =>
+        ports.map((port) => `${local?.includes(port) ? '127.0.0.1' : '0.0.0.0'}:${port}`),
+      );
+    const title = format(columns, ['Proto', 'Recv-Q', 'Send-Q', 'Local Address', 'Foreign Address', 'State']);
+    return [title, ...addresses.map((address) => format(columns, ['tcp', 0, 0, address, '0.0.0.0:*', 'LISTEN']))];
+  },
+  ip: (state, container, { operands: [what = ''] }) => {
+    const address = addressIn(state, container);
+    if (what.startsWith('r')) return [`default via ${address.replace(/\d+$/, '1')} dev eth0`];
+    const eth0 = ['2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500', `    inet ${address}/24 scope global eth0`];
+    return what.startsWith('a')
+      ? ['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    inet 127.0.0.1/8 scope host lo', ...eth0]
+      : [];
+  },
+  ifconfig: (state, container) => [
+    'eth0      Link encap:Ethernet',
+    `          inet addr:${addressIn(state, container)}  Mask:255.255.255.0`,
+  ],
+  sysctl: (_state, _container, { operands }) =>
+    operands.filter((word) => word.includes('=')).map((word) => word.replace('=', ' = ')),
+};
+
+/** Runs a small program of the image that is no tool of the shell. One that is not modelled says so, and ends well. */
+export function inspect(state: ContainerdState, container: Container, argv: readonly string[], io: Io): number {
+  const name = baseName(argv[0] ?? '');
+  const lines = REPORTS[name]?.(state, container, readOptions(argv));
+  if (lines === undefined) io.err(`${name}: not simulated; taken to have worked`);
+  return print(io, lines ?? []);
+}

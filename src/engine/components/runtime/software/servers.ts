@@ -1,0 +1,152 @@
+import { absolute } from '../../../programs/shell/streams.ts';
+import { nginx } from './nginx.ts';
+import {
+  exits,
+  isLoopback,
+  type Launch,
+  LEAST_BYTES,
+  main,
+  option,
+  type Program,
+  portOf,
+  type Software,
+  serves,
+} from './program.ts';
+
+/** The usual names of the option that moves a server. */
+const PORT_OPTIONS = [
+  'secure-port',
+  'port',
+  'http-port',
+  'listen',
+  'listen-address',
+  'web.listen-address',
+  'address',
+  'addr',
+];
+
+/** The image's own server, where its options or its variable for that say; else at `address`, or where it always is. */
+export function server(launch: Launch, address?: string, bind?: string): Program {
+  const { image, argv, env } = launch;
+  const program = main(launch);
+  const [usual, ...others] = image.ports;
+  const given = option(argv, ...PORT_OPTIONS) ?? address ?? env(image.portVariable);
+  const port = portOf(given) ?? usual;
+  if (port === undefined || (image.component && !image.tls.includes(usual ?? 0))) return program;
+  const tls = image.tls.map((one) => (one === usual ? port : one));
+  return { ...program, ports: [port, ...others], tls, ...(isLoopback(bind ?? given) && { local: [port] }) };
+}
+
+/** The last value of a setting in a file with `name value`, `name = value` or `name: value` on each line. */
+const setting = (text: string | undefined, name: string): string | undefined =>
+  [...(text ?? '').matchAll(new RegExp(`^[ \\t]*${name}[ \\t=:]+['"]?([^'"#\\n]*)`, 'gm'))].at(-1)?.[1]?.trim();
+
+const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undefined =>
+  path && read(absolute(cwd, path));
+
+/** Servers that have settings of their own. Source: the documentation of each image. */
+export const servers: Software = {
+  ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, agnhost },
+  ...{ 'redis-server': redis, 'redis-sentinel': redis, 'httpd-foreground': apache, httpd: apache },
+  memcached: (launch) => server(launch, option(launch.argv, 'p'), option(launch.argv, 'l')),
+  mongod: (launch) => {
+    const file = fileOf(launch, option(launch.argv, 'config', 'f'));
+    const isOpen = launch.isPrepared || launch.argv.includes('--bind_ip_all') || setting(file, 'bindIpAll') === 'true';
+    return server(
+      launch,
+      setting(file, 'port'),
+      option(launch.argv, 'bind_ip') ?? setting(file, 'bindIp') ?? (isOpen ? '*' : 'localhost'),
+    );
+  },
+};
+
+function redis(launch: Launch): Program {
+  const { argv } = launch;
+  const path = argv[1]?.startsWith('-') ? undefined : argv[1];
+  const file = fileOf(launch, path);
+  if (path && file === undefined)
+    return exits(launch, 1, [`1:C {time} # Fatal error, can't open config file '${path}': No such file or directory`]);
+  const usual = argv.some((word) => word.endsWith('-sentinel')) ? '26379' : undefined;
+  const isDaemon = (option(argv, 'daemonize') ?? setting(file, 'daemonize')) === 'yes';
+  return { ...server(launch, setting(file, 'port') ?? usual, option(argv, 'bind') ?? setting(file, 'bind')), isDaemon };
+}
+
+function postgres(launch: Launch): Program {
+  const words = launch.argv.join('\n');
+  const all = `${fileOf(launch, setting(words, 'config_file')) ?? ''}\n${words}`;
+  return server(launch, option(launch.argv, 'p') ?? setting(all, 'port'), setting(all, 'listen_addresses'));
+}
+
+function mysql(launch: Launch): Program {
+  const paths = [
+    '/etc/my.cnf',
+    '/etc/mysql/my.cnf',
+    ...launch.list('/etc/mysql/conf.d').map((name) => `/etc/mysql/conf.d/${name}`),
+  ];
+  const all = paths.map((path) => launch.read(path)).join('\n');
+  return server(launch, setting(all, 'port'), option(launch.argv, 'bind-address') ?? setting(all, 'bind-address'));
+}
+
+function apache(launch: Launch): Program {
+  const file = fileOf(launch, option(launch.argv, 'f') ?? '/usr/local/apache2/conf/httpd.conf');
+  return {
+    ...server(launch, setting(file, 'Listen')),
+    docRoot: setting(file, 'DocumentRoot') ?? launch.image.docRoot,
+    http: 'listing',
+  };
+}
+
+function agnhost(launch: Launch): Program {
+  const port = (fallback: number, name = 'http-port'): number => portOf(option(launch.argv, name)) ?? fallback;
+  switch (launch.argv[1]) {
+    case 'liveness':
+      return serves(launch, [8080], 'agnhost');
+    case 'netexec':
+      return serves(launch, [port(8080), port(8081, 'udp-port')], 'agnhost');
+    case 'serve-hostname':
+      return serves(launch, [port(9376, 'port')], 'agnhost');
+    case 'test-webserver':
+      return serves(launch, [port(80, 'port')], 'page');
+    case 'guestbook':
+      return serves(launch, [port(3000)], 'page');
+    case 'webhook':
+      return { ...serves(launch, [port(443, 'port')], 'ok'), tls: [port(443, 'port')] };
+    case 'grpc-health-checking':
+      return { ...serves(launch, [port(5000, 'port'), port(8080)], 'agnhost'), grpc: [port(5000, 'port')] };
+    default:
+      return launch.taskMs === undefined || launch.argv[1] === 'pause' ? serves(launch) : exits(launch, 0);
+  }
+}
+
+/** A small tool that listens. */
+function listener(launch: Launch, address: string | undefined): Program {
+  const ports = [portOf(address) ?? 80];
+  return {
+    ...serves(launch, ports),
+    local: isLoopback(address) ? ports : [],
+    startMs: 20,
+    memoryBytes: LEAST_BYTES,
+    onTerm: undefined,
+  };
+}
+
+const netcat = (launch: Launch): Program | undefined =>
+  launch.argv.some((word) => /^-\w*l|^--listen$/.test(word))
+    ? listener(launch, option(launch.argv, 'p') ?? launch.argv.findLast((word) => /^\d+$/.test(word)))
+    : undefined;
+
+/** The servers of BusyBox, which many images have. */
+export const smallServers: Software = {
+  ...{ nc: netcat, ncat: netcat, netcat },
+  httpd: (launch) => {
+    const argv = launch.argv.flatMap((word) =>
+      /^-[fv]+\w$/.test(word) ? [...word.slice(1)].map((letter) => `-${letter}`) : word,
+    );
+    return {
+      ...listener(launch, option(argv, 'p')),
+      http: 'files',
+      docRoot: absolute(launch.cwd, option(argv, 'h') ?? '.'),
+      isDaemon: !argv.includes('-f'),
+    };
+  },
+};

@@ -1,0 +1,91 @@
+import { Failure } from '../../../programs/shell/failure.ts';
+import { regex } from '../../../programs/shell/regex.ts';
+import { absolute } from '../../../programs/shell/streams.ts';
+import { statusText } from '../../../programs/shell/tools/connections.ts';
+import type { Location, Site } from './nginx-config.ts';
+import { type Program, portOf } from './program.ts';
+
+export interface HttpAnswer {
+  readonly status: number;
+  readonly body: string;
+}
+
+/** A request as a web server sees it, with the files that it may serve. */
+export interface Visit {
+  readonly path: string;
+  readonly host: string;
+  readonly port: number;
+  /** The variables of nginx. */
+  readonly values: Readonly<Record<string, string>>;
+  read(path: string): string | undefined;
+  list(path: string): readonly string[] | undefined;
+}
+
+const errorPage = (status: number): HttpAnswer => ({
+  status,
+  body: `<html>\n<head><title>${statusText(status)}</title></head>\n<body>\n<center><h1>${statusText(status)}</h1></center>\n</body>\n</html>\n`,
+});
+
+/** What a server of files answers: nginx by its configuration, the others from their directory. */
+export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): HttpAnswer {
+  if (sites === undefined)
+    return fileAt(`${docRoot}/${visit.path}`, ['index.html'], http === 'listing' ? 200 : 404, visit);
+  const { settings = {} } = locationOf(sites, visit) ?? {};
+  const { root = ['/etc/nginx/html'], alias, index = ['index.html'], try_files: tries, autoindex } = settings;
+  const filled = (text: string): string =>
+    text.replace(/\$\{?([a-z_]+)\}?/g, (_all, name: string) => visit.values[name] ?? '');
+  if (settings.return) {
+    const [status, text] = settings.return;
+    return text === undefined && status !== '200'
+      ? errorPage(Number(status) || 302)
+      : { status: Number(status) || 302, body: filled(text ?? '') };
+  }
+  if (settings.stub_status) return { status: 200, body: 'Active connections: 1\n' };
+  if (settings.pass)
+    return { status: 200, body: `The simulated nginx does not pass requests on to ${settings.pass[0]}.\n` };
+  const prefix = alias ? (locationOf(sites, visit)?.match.at(-1) ?? '') : '';
+  const answers = (tries?.map(filled) ?? [visit.path]).map((path) =>
+    path.startsWith('=')
+      ? errorPage(Number(path.slice(1)) || 404)
+      : fileAt((alias ?? root)[0] + path.slice(prefix.length), index, autoindex?.[0] === 'on' ? 200 : 403, visit),
+  );
+  return answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
+}
+
+/** `withoutIndex`: the status for a directory that has no index; with 200 its names are listed. */
+function fileAt(given: string, index: readonly string[], withoutIndex: number, { read, list }: Visit): HttpAnswer {
+  const path = absolute('/', given);
+  for (const name of given.endsWith('/') ? index : ['', ...index]) {
+    const body = read(absolute(path, name));
+    if (body !== undefined) return { status: 200, body };
+  }
+  const names = list(path);
+  if (names === undefined || withoutIndex !== 200) return errorPage(names ? withoutIndex : 404);
+  const items = names.toSorted().map((name) => `<li><a href="${name}">${name}</a></li>\n`);
+  return { status: 200, body: `<h1>Directory listing</h1>\n<ul>\n${items.join('')}</ul>\n` };
+}
+
+/** An exact match, else the first expression, else the longest prefix. Source: nginx.org/en/docs/http/request_processing.html */
+function locationOf(sites: readonly Site[], { path, host, port }: Visit): Location | undefined {
+  const here = sites.filter(({ listens }) => listens.some(([address]) => (portOf(address) ?? 80) === port));
+  const { locations = [] } =
+    here.find(({ names }) => names.includes(host)) ??
+    here.find(({ listens }) => listens.some((words) => words.includes('default_server'))) ??
+    here[0] ??
+    {};
+  const lengthOf = ({ match }: Location): number => match.at(-1)?.length ?? 0;
+  const [longest] = locations
+    .filter(({ match }) => (match.length === 1 || match[0] === '^~') && path.startsWith(match.at(-1) ?? ''))
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
+  const exact = locations.find(({ match }) => match.join('') === `=${path}`);
+  return exact ?? (longest?.match[0] === '^~' ? longest : (locations.find((one) => matches(one, path)) ?? longest));
+}
+
+function matches({ match: [sign, source = ''] }: Location, path: string): boolean {
+  try {
+    return sign?.startsWith('~') === true && regex(source.replaceAll('(?:', '('), 'extended', sign === '~*').test(path);
+  } catch (error) {
+    if (error instanceof Failure) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,40 @@
+import type { StreamInput } from '../../api/client/kubelet-api.ts';
+import { isUnfinished } from '../../programs/shell/interactive.ts';
+import type { ShellState } from '../../programs/shell/state.ts';
+import type { Answer } from '../../programs/shell/world.ts';
+import { imageNamed } from './images.ts';
+import type { Line, Session } from './state.ts';
+
+/** Ctrl-C, as a terminal sends it. */
+export const INTERRUPT = '\x03';
+
+/** `/ # ` in busybox and alpine, `# ` where sh is dash, `root@web-0:/# ` in bash. */
+export function promptOf(image: string, { vars, cwd, frames }: ShellState): string {
+  const name = (frames[0]?.name ?? 'sh').replace(/.*\//, '');
+  if (name === 'bash') return `root@${vars.HOSTNAME ?? ''}:${cwd}# `;
+  return /busybox|alpine/.test(`${image} ${imageNamed(image).name}`) ? `${cwd} # ` : '# ';
+}
+
+const MORE = '> ';
+
+/** What a shell does with what was typed: it takes a complete command, or waits for more of it. */
+export function readTyped(session: Session): { session: Session; shown: string; answer?: Answer } {
+  let { unfinished } = session;
+  let shown = '';
+  for (const [i, { text }] of session.typed.entries()) {
+    const typed: readonly Line[] = session.typed.slice(i + 1);
+    const isEnd = text === undefined && unfinished === '';
+    const whole = unfinished + (text ?? '');
+    if (isEnd || text === undefined || !isUnfinished(whole)) {
+      const answer: Answer = isEnd ? { for: 'line' } : { for: 'line', text: whole };
+      return { session: { ...session, typed, unfinished: '' }, shown, answer };
+    }
+    unfinished = `${whole}\n`;
+    if (session.tty) shown += MORE;
+  }
+  return { session: { ...session, typed: [], unfinished }, shown };
+}
+
+/** A shell that knows how large its window is. */
+export const withSize = (shell: ShellState, size: StreamInput['size']): ShellState =>
+  size ? { ...shell, vars: { ...shell.vars, COLUMNS: String(size.columns), LINES: String(size.rows) } } : shell;

@@ -1,0 +1,57 @@
+import { cpuMillis } from '../../../model/api/quantity.ts';
+import { defineTable } from '../../kernel/table.ts';
+import { type Effect, type Env, type Message, send } from '../../kernel/types.ts';
+import type { ContainerUsage, ListUsageResponse } from '../cri/usage.ts';
+import { cpuOf, memoryOf } from './processes.ts';
+import type { Container, ContainerdState, Meter } from './state.ts';
+
+/** CPU time for one answer. The documentation's example for autoscalers is made to calculate. */
+const ANSWER_MS = 1;
+const HEAVY_ANSWER_MS = 8;
+/** What the kubelet and containerd use. */
+const SYSTEM_MILLIS = 25;
+/** Who asks again sooner gets the same figures. */
+const MIN_WINDOW_MS = 5000;
+
+const newMeters = defineTable<Meter>('containerd/meters');
+
+/** A container has answered a request. Nothing is counted on a node that nobody has asked for its usage. */
+export function countAnswer({ meters }: ContainerdState, id: string): void {
+  const meter = meters?.get(id);
+  if (meter) meters?.set(id, { ...meter, answers: meter.answers + 1 });
+}
+
+/**
+ * What each container has used since the last question: what its program needs and its answers have cost, within its limit
+ * and its share of the node. A container that is new has no figure yet.
+ */
+export function listUsage(state: ContainerdState, { from, body: { requestId = 0 } }: Message, env: Env): Effect[] {
+  const meters = newMeters();
+  const wanted: ContainerUsage[] = [];
+  for (const row of state.containers.by('running', 'yes')) {
+    const meter = read(state, row, env.now);
+    meters.set(row.id, meter);
+    const { windowMs, millis } = meter;
+    wanted.push({ podUid: row.podUid, name: row.config.name, windowMs, millis, bytes: memoryOf(row) });
+  }
+  state.meters = meters;
+  const all = wanted.reduce((sum, { millis }) => sum + millis, SYSTEM_MILLIS);
+  const share = Math.min(1, cpuMillis(state.config.cpu) / all);
+  const containers = wanted.map((one) => ({ ...one, millis: Math.round(one.millis * share) }));
+  const body: ListUsageResponse = {
+    type: 'listUsageResponse',
+    reply: true,
+    requestId,
+    usage: { at: env.wallNow, millis: Math.round(all * share), bytes: state.memoryUsedBytes, containers },
+  };
+  return [send(from, body)];
+}
+
+function read(state: ContainerdState, row: Container, now: number): Meter {
+  const before = state.meters?.get(row.id);
+  const windowMs = now - (before?.at ?? now);
+  if (before && windowMs < MIN_WINDOW_MS) return before;
+  const costMs = row.image.includes('hpa-example') ? HEAVY_ANSWER_MS : ANSWER_MS;
+  const millis = cpuOf(row) + (before ? (before.answers * costMs * 1000) / windowMs : 0);
+  return { at: now, answers: 0, windowMs, millis: Math.min(millis, row.config.linux.cpuLimitMillis || millis) };
+}

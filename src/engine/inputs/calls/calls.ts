@@ -1,0 +1,166 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Mark, MessageView } from '../../../model/cluster.ts';
+import type { StreamData } from '../../api/client/kubelet-api.ts';
+import type { Answer, ApiResponse, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
+import { isFlagSet } from '../../api/strconv.ts';
+import { connectionStatus } from '../../components/kubectl/step.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { Body, Message } from '../../kernel/types.ts';
+import { viewMessage } from '../../observe/labels.ts';
+import { callOf, type RestRequest, responseOf } from '../acts/rest.ts';
+import { LAPTOP } from '../setup/machines.ts';
+import { type Hear, isLastPiece, type Piece } from './pieces.ts';
+
+const KUBECTL = `kubectl@${LAPTOP}`;
+/** Above every id that the laptop's own kubectl gives out, and below what a load balancer adds. */
+const FIRST_ID = 2 ** 31;
+/** The API server does not confirm a request that lasts: one that it has not refused by then counts as open. */
+const OPEN_AFTER_MS = 150;
+/** A little longer than the API server itself waits for anything. */
+export const GIVE_UP_MS = 65_000;
+
+interface Listener {
+  readonly hear: Hear;
+  readonly lasts: boolean;
+  dueAt: number;
+  /** The newest message that carried the request or its answer. */
+  last?: Message;
+}
+
+/**
+ * Requests of programs on the user's computer. They travel like all others; who listens for the answers is no part of
+ * the cluster's value, so a replay or a copy runs the same without anybody listening.
+ */
+export class Calls {
+  private readonly kernel: Kernel;
+  private readonly mark: (mark: Mark) => void;
+  private readonly listeners = new Map<number, Listener>();
+
+  constructor(kernel: Kernel, mark: (mark: Mark) => void) {
+    this.kernel = kernel;
+    this.mark = mark;
+  }
+
+  /** Sends a request without moving time, and gives the id of the call. */
+  open(request: RestRequest, hear?: Hear): number {
+    const id = this.nextId;
+    const call = callOf(request);
+    if ('kind' in call) {
+      hear?.({ is: 'answer', response: responseOf({ status: call.code as number, body: call }) });
+      return 0;
+    }
+    if (hear !== undefined) this.expect(request, hear);
+    const command = `${call.agent ?? 'kubectl'}: ${call.method} ${call.path}`;
+    const asker = { user: 'kubernetes-admin', agent: 'kubectl', close: true };
+    const messageId = this.relay({ type: 'apiRequest', requestId: id, ...asker, ...call }, command);
+    if (call.method !== 'GET')
+      this.mark({ at: this.kernel.now, kind: 'act', fact: { say: 'command', command }, messageId });
+    return id;
+  }
+
+  /** Listens to the call that is opened next, and gives its id. */
+  expect(request: RestRequest, hear: Hear): number {
+    const { query = {} } = callOf(request) as Partial<Call>;
+    const lasts = [query.watch, query.follow, query.stdout].some(isFlagSet);
+    this.listeners.set(this.nextId, { hear, lasts, dueAt: this.kernel.now + (lasts ? OPEN_AFTER_MS : GIVE_UP_MS) });
+    return this.nextId;
+  }
+
+  /** A line for a session in a container; without text, the end of its input. */
+  type(id: number, text?: string): void {
+    this.relay({ type: 'streamInput', streamId: id, ...(text !== undefined && { text }) }, text ?? 'Ctrl-D');
+  }
+
+  /** Hangs up. */
+  close(id: number): void {
+    this.listeners.delete(id);
+    this.relay({ type: 'stopWatch', watchId: id }, 'Ctrl-C');
+  }
+
+  /** Opens a watch; what comes back stops it. A refusal or a lost connection is an event of type ERROR. */
+  watch(request: RestRequest, onEvent: (event: WatchEvent) => void, onEnd?: () => void): () => void {
+    let isOver = false;
+    const id = this.open({ ...request, query: { ...request.query, watch: 'true' } }, (piece) => {
+      if (piece.is === 'events') for (const event of piece.events) if (!isOver) onEvent(event);
+      if (isOver || !isLastPiece(piece)) return;
+      isOver = true;
+      if (piece.is === 'answer') onEvent({ type: 'ERROR', object: piece.response.body as KubernetesObject });
+      onEnd?.();
+    });
+    return () => {
+      if (!isOver) this.close(id);
+      isOver = true;
+    };
+  }
+
+  /** The messages that have carried a call so far, oldest first; known while somebody listens to it. */
+  wayOf(id: number): MessageView[] {
+    const find = (cause: number): Message | undefined => this.kernel.message(cause);
+    const way: MessageView[] = [];
+    for (let one = this.listeners.get(id)?.last; one !== undefined && one.id > id - FIRST_ID; one = find(one.cause))
+      if (one.from !== one.to) way.unshift(viewMessage(one, find));
+    return way;
+  }
+
+  /** Takes note of a delivered message. */
+  delivered(message: Message): void {
+    if (this.listeners.size === 0 || (message.to !== KUBECTL && message.from !== KUBECTL)) return;
+    const { body, to } = message;
+    if (body.type === 'connectionLost' && to === KUBECTL)
+      for (const id of [...this.listeners.keys()]) this.tell(id, unanswered('lost'));
+    const id = (body as Partial<WatchEvents>).watchId ?? body.requestId ?? 0;
+    const listener = this.listeners.get(id);
+    if (listener === undefined) return;
+    listener.last = message;
+    for (const piece of piecesOf(body)) this.tell(id, piece);
+  }
+
+  /** Tells what follows from time having passed. */
+  timePassed(): void {
+    for (const [id, { dueAt, lasts }] of this.listeners)
+      if (dueAt <= this.kernel.now) this.tell(id, lasts ? { is: 'open' } : unanswered('timeout'));
+  }
+
+  private get nextId(): number {
+    return FIRST_ID + this.kernel.nextMessageId;
+  }
+
+  private tell(id: number, piece: Piece): void {
+    const listener = this.listeners.get(id);
+    if (listener === undefined) return;
+    listener.dueAt = Number.POSITIVE_INFINITY;
+    listener.hear(piece);
+    if (isLastPiece(piece)) this.listeners.delete(id);
+  }
+
+  private relay(relay: object, text: string): number {
+    return this.kernel.submit(KUBECTL, { type: 'raw', relay, text } as Body).id;
+  }
+}
+
+/** What a message of the API server means to whoever asked. */
+export function piecesOf(body: Body): Piece[] {
+  switch (body.type) {
+    case 'apiResponse':
+      return [{ is: 'answer', response: responseOf(body as ApiResponse) }];
+    case 'watchEvents': {
+      const piece = { is: 'events', events: (body as WatchEvents).events } as const;
+      return piece.events.at(-1)?.type === 'ERROR' ? [piece, { is: 'end' }] : [piece];
+    }
+    case 'streamData':
+      return [{ is: 'data', text: (body as StreamData).text, ...('isError' in body && { isError: true }) }];
+    case 'watchClosed':
+    case 'readLogsResponse':
+      return [{ is: 'end' }];
+    case 'connectionRefused':
+      return [unanswered('refused')];
+    default:
+      return [];
+  }
+}
+
+/** The end of a call to which no answer has come. */
+export const unanswered = (error: Answer['error']): Piece => ({
+  is: 'answer',
+  response: responseOf({ status: 0, body: connectionStatus({ error }) }),
+});

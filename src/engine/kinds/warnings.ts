@@ -1,6 +1,0 @@
-import type { KubernetesObject } from '../api/object.ts';
-import { kindOf } from './index.ts';
-
-/** What the server warns of when it stores an object. Source: WarningsOnCreate and WarningsOnUpdate of each strategy */
-export const warningsOn = (object: KubernetesObject, old?: KubernetesObject): string[] =>
-  kindOf(object)?.warnings?.(object, old) ?? [];

@@ -1,0 +1,26 @@
+import type { ConnectAnswer } from '../../components/network/messages.ts';
+import { calls } from './call.ts';
+import { always, type MessageTypes, messageType } from './type.ts';
+
+const OUTCOMES = { answered: 'done', refused: 'refused', timeout: 'no-answer' } as const;
+
+/** To a machine's packet filter and routes, and over the network of pods. */
+export const NETWORK: MessageTypes = {
+  ...calls(['iptablesRestore'], {
+    traffic: 'packet-filter',
+    label: ({ body }) => ('isNft' in body ? 'nft -f' : 'iptables-restore'),
+    carries: always,
+  }),
+  iptablesRestored: { traffic: 'packet-filter', label: () => 'ok' },
+  ...calls(['replaceRoutes'], { traffic: 'packet-filter', label: () => 'ip route replace' }),
+  ...calls(['connect'], { traffic: 'packet-filter' }),
+  connectAnswer: messageType<ConnectAnswer>({
+    traffic: 'packet-filter',
+    means: ({ body }, who, whom) => ({
+      say: 'replied',
+      who,
+      whom,
+      outcome: body.lookUp?.records.length === 0 ? 'no-name' : OUTCOMES[body.outcome],
+    }),
+  }),
+};

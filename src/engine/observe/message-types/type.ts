@@ -1,0 +1,46 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { MessageView, Traffic } from '../../../model/cluster.ts';
+import type { MessageFact, Speaker } from '../../../words/facts.ts';
+import { distinctKindOf } from '../../api/kinds/index.ts';
+import type { Body, Message } from '../../kernel/types.ts';
+
+/** Looks up a message that is still remembered. */
+export type Find = (id: number) => Message | undefined;
+
+export type Label = Pick<MessageView, 'label' | 'objects' | 'actor' | 'failed'>;
+
+/** All that observers know of one type of message. What it leaves out is found from its name and its two ends. */
+export interface MessageType<B extends Body = Body> {
+  /** The wire that it takes on the diagram. */
+  readonly traffic?: Traffic;
+  /** What engineers call it, and what it is about. */
+  label?(message: Message<B>, find: Find): Label | string;
+  /** What it says to anybody. */
+  means?(message: Message<B>, who: Speaker, whom: Speaker): MessageFact;
+  /** What is kept of an old one. Literals, not spreads: every message of a long run comes by. */
+  light?(body: B): object;
+  /** Whether it carries a story on, as writes and calls on nodes do; answers and reads do not. */
+  carries?(body: B): boolean;
+}
+
+export type MessageTypes = Readonly<Record<string, MessageType>>;
+
+/** A row of the table, written for its own body. */
+export const messageType = <B extends Body>(type: MessageType<B>): MessageType => type;
+
+export const always = (): boolean => true;
+
+/** For what is kept as it is. */
+export const whole = (body: Body): Body => body;
+
+/** Of a batch of events so many are named. */
+export const MOST_NAMED = 20;
+
+export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
+
+/** What is left of an object in a light body. */
+export function nameOf(object: unknown): object | undefined {
+  const { kind, metadata } = (object ?? {}) as Partial<KubernetesObject>;
+  return metadata && { kind, metadata: { name: metadata.name, namespace: metadata.namespace } };
+}

@@ -1,0 +1,109 @@
+import type { Fact, MemberChange } from '../../../words/facts.ts';
+import type {
+  EtcdError,
+  EtcdWatchResponse,
+  MemberRequest,
+  MemberResponse,
+  RaftMessage,
+} from '../../components/etcd/messages.ts';
+import { type Body, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+
+/** Finds a message of the kept past by its id. */
+export interface Past {
+  message(id: number): Message | undefined;
+}
+
+export interface Told {
+  readonly component: string;
+  readonly fact: Fact;
+  readonly objects: readonly string[];
+}
+
+/** How far apart the ids of messages are that one step has sent to all members. */
+const SIBLINGS = 8;
+
+const told = (fact: Fact | undefined): Told[] => (fact === undefined ? [] : [{ component: 'etcd', fact, objects: [] }]);
+
+/** What etcd's members say to each other and to clients when it is more than the beat of a group at rest. */
+export function tellEtcd(message: Message, past: Past): Told[] {
+  const fact = factOf(message);
+  return fact === undefined || isToldAlready(message, fact, past) ? [] : told(fact);
+}
+
+/** How many messages may lie between the answer to a change of the group and its request. */
+const HOPS = 16;
+
+/** A person's change of who is in the group: when it is asked for, and when a majority has it. */
+export function tellMembership({ cause, to, body }: Message, past: Past): Told[] {
+  const wish = changeIn(body);
+  if (wish !== undefined) return told({ say: 'member-wanted', host: hostOf(to), ...wish });
+  const { error } = body as MemberResponse;
+  if (error !== undefined) return told({ say: 'member-change-refused', error });
+  let request = past.message(cause);
+  for (let hops = 0; hops < HOPS && request !== undefined && changeIn(request.body) === undefined; hops++)
+    request = past.message(request.cause);
+  const change = request && changeIn(request.body);
+  return told(change && { say: 'member-changed', ...change });
+}
+
+function changeIn(body: Body): { member: string; change: MemberChange } | undefined {
+  const request = body as MemberRequest;
+  switch (request.type) {
+    case 'memberAdd':
+      return { member: request.name, change: request.learner === true ? 'add-learner' : 'add' };
+    case 'memberPromote':
+      return { member: request.member, change: 'promote' };
+    case 'memberRemove':
+      return { member: request.member, change: 'remove' };
+    default:
+      return undefined;
+  }
+}
+
+/** The same goes to several at once, and is told with the first that arrives. */
+function isToldAlready({ id, cause, from, dueAt }: Message, fact: Fact, past: Past): boolean {
+  const text = JSON.stringify(fact);
+  for (let other = id - SIBLINGS; other <= id + SIBLINGS; other++) {
+    const sibling = other === id ? undefined : past.message(other);
+    if (sibling?.cause !== cause || sibling.from !== from || JSON.stringify(factOf(sibling)) !== text) continue;
+    if (sibling.dueAt < dueAt || (sibling.dueAt === dueAt && other < id)) return true;
+  }
+  return false;
+}
+
+function factOf({ from, to, body }: Message): Fact | undefined {
+  switch (body.type) {
+    case 'watchResponse':
+      return (body as EtcdWatchResponse).canceled === undefined ? undefined : { say: 'watches-ended', who: from };
+    case 'etcdError':
+      if (componentOf(from) !== 'etcd') return undefined;
+      return { say: 'etcd-refuses', who: from, error: (body as EtcdError).error };
+    case 'raft':
+      return factOfRaft(body as RaftMessage, from, to);
+    default:
+      return undefined;
+  }
+}
+
+function factOfRaft(message: RaftMessage, who: string, whom: string): Fact | undefined {
+  const { kind, term, reject, first, force, index, entries = [] } = message;
+  switch (kind) {
+    case 'preVote':
+      return first ? { say: 'votes-sounded', who, term } : undefined;
+    case 'vote':
+      return { say: 'election-begun', who, term, isTold: force === true };
+    case 'voteResponse':
+      return { say: reject ? 'vote-refused' : 'vote-given', who, whom, term };
+    case 'append':
+      if (entries.length !== 1 || entries[0]?.command.type !== 'empty' || entries[0].term !== term) return undefined;
+      return { say: 'leader-elected', who, term };
+    case 'appendResponse':
+      return index === undefined ? { say: 'leader-deposed', who: whom, term } : undefined;
+    case 'snapshot':
+      return { say: 'snapshot-sent', who, whom };
+    case 'timeoutNow':
+      return { say: 'leadership-handed-over', who, whom };
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,88 @@
+import type { Fact, Speaker, Timer } from '../../../words/facts.ts';
+import { type FaultAct, factOfAct } from '../../inputs/faults/acts.ts';
+import type { Body, Message, TimerBody } from '../../kernel/types.ts';
+import { factOfUsers, type UsersAct } from '../../traffic/users/acts.ts';
+import { meaningOf, typeOf } from '../message-types/index.ts';
+import { speakerAt } from './speakers.ts';
+
+/** What any message at all means, also one to oneself: for the links of a chain of causes that no caption tells of. */
+export function explain(message: Message): Fact {
+  const { body, from, to } = message;
+  switch (body.type) {
+    case 'plan':
+    case 'fault':
+    case 'heal':
+      return factOfAct(body as FaultAct);
+    case 'usersAsk':
+    case 'usersStop':
+      return factOfUsers(body as UsersAct);
+    case 'timer':
+      return timed(body, speakerAt(from));
+    default:
+      return from === to && typeOf(body).means === undefined
+        ? { say: 'work-continues', who: speakerAt(from) }
+        : meaningOf(message);
+  }
+}
+
+/** The first that a key begins with. */
+const TIMERS: readonly Timer[] = [
+  'client/timeouts',
+  'informer/',
+  'election/',
+  'probe/',
+  'operation/',
+  'backends',
+  'retry',
+  'relist',
+  'status-batch',
+  'pre-stop/',
+  'post-start/',
+  'deadline/',
+  'mount/',
+  'volume/',
+  'register',
+  'node-',
+  'runtime',
+  'lease',
+  'eviction',
+  'pull/',
+  'run/',
+  'end/',
+  'oom/',
+  'kill/',
+  'stop/',
+  'net/',
+  'exec-timeout/',
+  'boot',
+  'start/',
+  'cycle',
+  'flush',
+  'leftover',
+  'full',
+  'sync',
+  'close/',
+  'bookmarks',
+  'reconnect',
+  'rewatch',
+  'deadlines',
+  'health',
+  'check',
+  'compact',
+  'endpoints',
+  'reload',
+  'tick',
+  'wal',
+  'timeout',
+  'readRetry',
+  'noLeader',
+  'stop',
+];
+
+function timed(body: Body, who: Speaker): Fact {
+  const { key } = body as TimerBody;
+  const [kind, name = '', ...rest] = key.split('/');
+  if (kind === 'workqueue') return { say: 'key-due', who: name, key: rest.join('/') };
+  if (kind === 'controller') return { say: 'controller-due', who: name };
+  return { say: 'timer-rang', who, timer: TIMERS.find((beginning) => key.startsWith(beginning)) };
+}

@@ -1,0 +1,214 @@
+import type { CustomResourceDefinition, EndpointSlice, Pod, Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Cause, Consequences, MessageView, ObjectRef, Trace } from '../../model/cluster.ts';
+import type { Fact } from '../../words/facts.ts';
+import { endpointsSoFar } from '../api/endpoints.ts';
+import { customResources } from '../api/kinds/custom/resources.ts';
+import { kindNamed } from '../api/kinds/index.ts';
+import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
+import { storageKey } from '../api/storage-keys.ts';
+import { timeOf } from '../api/time.ts';
+import type { KeyValue } from '../components/etcd/messages.ts';
+import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
+import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
+import type { MachineState } from '../components/machine/state.ts';
+import { podLog } from '../components/runtime/logs.ts';
+import type { ContainerdState } from '../components/runtime/state.ts';
+import { type SchedulingDecision, schedulingDecision } from '../components/scheduler/index.ts';
+import type { SchedulerState } from '../components/scheduler/state.ts';
+import { FaultError } from '../inputs/faults/catalogue.ts';
+import type { Plan } from '../inputs/setup/machines.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Message } from '../kernel/types.ts';
+import { cniChains } from '../traffic/packets/cni-rules.ts';
+import { networkOf } from '../traffic/packets/machine-network.ts';
+import { objectOf } from './frames.ts';
+import { viewMessage } from './labels.ts';
+import { pendingAddress } from './pending-address.ts';
+import { traceOf } from './trace.ts';
+import { causesOf, consequencesOf, factFor, lastWriteOf, writesOf } from './why.ts';
+
+/** Looks into the parts of a cluster: costs no virtual time, and nobody notices. */
+export class Reading {
+  private readonly kernel: Kernel;
+  private readonly plan: Plan;
+  /** Where etcd's members are, as the membership had it that this was taken from. */
+  private etcdHosts: readonly string[] = [];
+  private etcdMembers: object | undefined;
+  /** Lists as last asked for: whoever asks after each message finds most of them unchanged. */
+  private readonly listed = new Map<string, { store: Store; revision: number; objects: KubernetesObject[] }>();
+
+  constructor(kernel: Kernel, plan: Plan) {
+    this.kernel = kernel;
+    this.plan = plan;
+  }
+
+  get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
+    if (kind === 'Endpoints')
+      return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
+    const resource = this.resourceNamed(kind);
+    const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
+    return kv && objectOf(kv);
+  }
+
+  list(kind: string, namespace?: string): KubernetesObject[] {
+    const resource = this.resourceNamed(kind);
+    const store = this.store();
+    if (resource === undefined || store === undefined) return [];
+    if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
+      return this.unwrittenEndpoints(namespace);
+    const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
+    const known = this.listed.get(prefix);
+    if (known?.store === store && known.revision === store.revision) return known.objects.slice();
+    const objects = keysBelow(store.keys, prefix)
+      .sort()
+      .map((key) => objectOf(store.keys.get(key) as KeyValue));
+    this.listed.set(prefix, { store, revision: store.revision, objects });
+    return objects.slice();
+  }
+
+  /** What the API server would write if it were asked for Endpoints now. */
+  private unwrittenEndpoints(namespace: string | undefined): KubernetesObject[] {
+    const servers = this.get('EndpointSlice', 'default', 'kubernetes') as EndpointSlice | undefined;
+    const all = servers
+      ? endpointsSoFar(servers, this.list('Service', namespace) as Service[], (of) => this.list('Pod', of) as Pod[])
+      : [];
+    return all.filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace);
+  }
+
+  /** etcd's data: of the member that has applied most, on its disk if it does not run. */
+  store(): Store | undefined {
+    let newest: EtcdState | undefined;
+    let store: Store | undefined;
+    for (const host of this.etcdHosts) {
+      const running = this.kernel.state<EtcdState>(`etcd@${host}`);
+      const data = running?.store ?? (this.kernel.machines.get(host)?.disks.etcd as EtcdDisk | undefined)?.store;
+      if (data === undefined || (store !== undefined && data.revision <= store.revision)) continue;
+      store = data;
+      newest = running ?? newest;
+    }
+    if (newest?.raft && newest.raft.members === this.etcdMembers) return store;
+    return this.findStore();
+  }
+
+  /** Looks for etcd's members anew: the group has changed, or none of those that were known runs. */
+  private findStore(): Store | undefined {
+    let newest: EtcdState | undefined;
+    let store: Store | undefined;
+    for (const { name, ran, disks } of this.kernel.machines.values()) {
+      if (!ran.has('etcd')) continue;
+      const running = this.kernel.state<EtcdState>(`etcd@${name}`);
+      if (running !== undefined && !(newest && running.store.revision <= newest.store.revision)) newest = running;
+      const data = running?.store ?? (disks.etcd as EtcdDisk | undefined)?.store;
+      if (data !== undefined && !(store && data.revision <= store.revision)) store = data;
+    }
+    this.etcdMembers = newest?.raft?.members;
+    this.etcdHosts = Object.values(this.etcdMembers ?? {}).map(({ host }) => host);
+    return store;
+  }
+
+  schedulingDecision(namespace: string, pod: string): SchedulingDecision | undefined {
+    let latest: SchedulingDecision | undefined;
+    // A scheduler that leads no more still knows what it decided last.
+    for (const host of this.plan.controlPlaneHosts) {
+      const state = this.kernel.state<SchedulerState>(`scheduler@${host}`);
+      const decision = state && schedulingDecision(state, namespace, pod);
+      if (decision !== undefined && decision.attemptedAt >= (latest?.attemptedAt ?? decision.attemptedAt))
+        latest = decision;
+    }
+    return latest;
+  }
+
+  /** The node's packet filter as `iptables-save` prints it; throws a `FaultError` for a machine that does not exist. */
+  iptablesSave(node: string): string {
+    if (!this.kernel.machines.has(node)) throw new FaultError(`there is no machine named ${node}`);
+    const state = this.kernel.state<MachineState>(`machine@${node}`);
+    const machine = networkOf(this.kernel, node);
+    const cni = cniChains(machine.runtime, machine.podSubnet);
+    return iptablesSave(state?.packetFilter ?? null, this.kernel.now, true, cni);
+  }
+
+  /** Events about an object, oldest first. */
+  eventsOf({ kind, namespace, name }: ObjectRef): KubernetesObject[] {
+    const about = (event: KubernetesObject): boolean => {
+      const { involvedObject: involved } = event as unknown as { involvedObject: ObjectRef };
+      return involved.kind === kind && involved.name === name && (involved.namespace ?? '') === (namespace ?? '');
+    };
+    return this.list('Event', namespace || 'default')
+      .filter(about)
+      .sort((a, b) => lastSeen(a) - lastSeen(b) || revisionOf(a) - revisionOf(b));
+  }
+
+  /** What a container has written so far, as its node's log file has it; empty when there is none. */
+  logs(namespace: string, pod: string, container?: string): string {
+    const { spec } = (this.get('Pod', namespace, pod) ?? {}) as Pod;
+    const runtime = spec && this.kernel.state<ContainerdState>(`containerd@${spec.nodeName}`);
+    const name = container ?? spec?.containers[0]?.name;
+    return runtime && name ? podLog(runtime, namespace, pod, name) : '';
+  }
+
+  /** `Pod`, `Backup`, or `Backup.example.com`. */
+  private resourceNamed(name: string): Resource | undefined {
+    const isIt = ({ group, kind }: Resource): boolean => kind === name || qualifiedKind(group, kind) === name;
+    return (
+      kindNamed(name) ?? customResources(this.list('CustomResourceDefinition') as CustomResourceDefinition[]).find(isIt)
+    );
+  }
+
+  /** Where etcd has an object; undefined for a kind that is not served. */
+  private keyOf({ kind, namespace, name }: ObjectRef): string | undefined {
+    const resource = this.resourceNamed(kind);
+    return resource && storageKey(resource, namespace ?? 'default', name);
+  }
+
+  /** REST path of an object; undefined for a kind that is not served. */
+  pathOf({ kind, namespace, name }: ObjectRef): string | undefined {
+    const resource = this.resourceNamed(kind);
+    return resource && `${collectionPath(resource, namespace ?? 'default')}/${name}`;
+  }
+
+  /** The complete chain of causes of a message, or of the last write of an object: nearest first. */
+  why(target: ObjectRef | number): Cause[] {
+    const { id, event } = this.lastWrite(target);
+    return causesOf(this.kernel, id, event);
+  }
+
+  /** What a message, an act, or the writes of an object led to, oldest first. */
+  effects(target: ObjectRef | number): Consequences {
+    const key = typeof target === 'number' ? undefined : this.keyOf(target);
+    const from = typeof target === 'number' ? [target] : key === undefined ? [] : writesOf(this.kernel, key);
+    return consequencesOf(this.kernel, from);
+  }
+
+  trace(target: ObjectRef | number): Trace | undefined {
+    return traceOf(this.kernel, this.lastWrite(target).id);
+  }
+
+  private lastWrite(target: ObjectRef | number): ReturnType<typeof lastWriteOf> {
+    if (typeof target === 'number') return { id: target };
+    const service = target.kind === 'Service' ? this.get('Service', target.namespace ?? null, target.name) : undefined;
+    const pending = pendingAddress(this.kernel, service as Service | undefined);
+    if (pending !== undefined) return { id: pending };
+    const key = this.keyOf(target);
+    return key === undefined ? { id: 0 } : lastWriteOf(this.kernel, this.store(), key);
+  }
+
+  /** A message of the kept past or on its way. */
+  message(id: number): { message: MessageView; body: unknown; fact: Fact } | undefined {
+    const message = this.kernel.message(id);
+    return message && { message: this.view(message), body: message.body, fact: factFor(this.kernel, message) };
+  }
+
+  view(message: Message): MessageView {
+    return viewMessage(message, (id) => this.kernel.message(id));
+  }
+}
+
+const revisionOf = ({ metadata }: KubernetesObject): number => Number(metadata.resourceVersion);
+
+function lastSeen(event: KubernetesObject): number {
+  const { lastTimestamp, eventTime } = event as unknown as { lastTimestamp?: string; eventTime?: string };
+  const at = timeOf(lastTimestamp ?? eventTime ?? event.metadata.creationTimestamp) ?? 0;
+  // Most events know the second only; within it the order of writing decides.
+  return Math.floor(at / 1000);
+}

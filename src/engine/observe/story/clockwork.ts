@@ -1,0 +1,42 @@
+import { isHoldingBack } from '../../../model/api/autoscalers.ts';
+import type { CronJob, HorizontalPodAutoscaler } from '../../../model/api/generated/types.ts';
+import { nextTime, parseSchedule, type Schedule } from '../../api/cron.ts';
+import type { Happening } from './happening.ts';
+import type { Scene } from './scene.ts';
+
+/** A change of load has been measured and acted on by then. */
+const MEASURED_MS = 60_000;
+/** A little more than the five minutes for which an autoscaler holds back, and a dead node keeps its pods. */
+const LONGEST_WAIT_MS = 370_000;
+
+/** CronJobs and autoscalers act by the clock, for ever: how long a story waits for them, and when it leaves them to it. */
+export class Clockwork {
+  private readonly scene: Scene;
+  private hasDeeds = false;
+  /** The next run of a CronJob that this story's person has written, if that is soon. */
+  private runAt = Number.NEGATIVE_INFINITY;
+
+  constructor(scene: Scene) {
+    this.scene = scene;
+  }
+
+  note({ what, object, at }: Happening): void {
+    this.hasDeeds ||= what === 'wish-kept' || what === 'users';
+    if (what !== 'wish-kept' || object?.kind !== 'CronJob') return;
+    const { schedule, timeZone, suspend } = (object as CronJob).spec;
+    const next = suspend ? undefined : nextTime(parseSchedule(schedule) as Schedule, at, timeZone);
+    if (next !== undefined && next - at < LONGEST_WAIT_MS) this.runAt = next;
+  }
+
+  /** Whether one of them has still to answer what was done, after so long without news. */
+  isAwaited(now: number, quietMs: number): boolean {
+    if (now < this.runAt + 1000) return true;
+    const scalers = this.hasDeeds ? (this.scene.all('HorizontalPodAutoscaler') as HorizontalPodAutoscaler[]) : [];
+    return scalers.some((scaler) => quietMs < (isHoldingBack(scaler) ? LONGEST_WAIT_MS : MEASURED_MS));
+  }
+
+  /** Runs that overlap leave no moment at which nothing is under way. */
+  isAllThatIsLeft(quietMs: number): boolean {
+    return quietMs > LONGEST_WAIT_MS && this.scene.all('CronJob').length > 0;
+  }
+}

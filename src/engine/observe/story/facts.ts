@@ -1,0 +1,366 @@
+import type {
+  ContainerStatus,
+  DaemonSet,
+  Deployment,
+  Event,
+  Lease,
+  Node,
+  Pod,
+  Service,
+} from '../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
+import { type FaultAct, factOfAct } from '../../inputs/faults/acts.ts';
+import { componentOf, hostOf, type ProcessExitedBody } from '../../kernel/types.ts';
+import { factOfUsers, type UsersAct } from '../../traffic/users/acts.ts';
+import type { Group } from './group.ts';
+import type { Happening, What } from './happening.ts';
+import { type App, type Scene, SERVICE_NAME } from './scene.ts';
+import type { CommonTopic, Topic } from './topic.ts';
+import { imagesOf, statusesOf } from './written.ts';
+
+type Say = (group: Group<Topic>, scene: Scene) => BeatFact | undefined;
+
+/** What is said of a group; undefined when it comes to nothing. */
+export function factOf(group: Group<Topic>, scene: Scene): BeatFact | undefined {
+  const { topic, list } = group;
+  return typeof topic === 'string' ? FACTS[topic](group, scene) : topic.fact(list as [Happening], scene);
+}
+
+const FACTS: Readonly<Record<CommonTopic, Say>> = {
+  // --- wishes ---
+  wish: ({ list }, scene) => wished(list, scene),
+  service: ({ list }) => {
+    const wishes = of(list, 'wish-kept');
+    const made = wishes.filter(({ before }) => before === undefined);
+    if (made.length < wishes.length) return kept(wishes);
+    const ip = made.length === 1 ? addressOf(made[0]?.object as Service) : undefined;
+    const ready = list.reduce((most, happening) => Math.max(most, happening.ready ?? 0), 0);
+    return { say: 'services-wanted', services: made.map(nameIn), ready, ...(ip && { ip }) };
+  },
+  objects: ({ list }, scene) => closedOrOpened(list, scene) ?? kept(list),
+
+  // --- from a wish to a pod that answers ---
+  made: ({ list }, scene) => {
+    const app = appOf(list, scene);
+    const sets = setsOf(list);
+    const pods = scene.podsOf(app);
+    const others = pods.filter((pod) => !sets.includes(controllerOf(pod)?.name ?? ''));
+    const isNewVersion = others.length > 0;
+    const placed = scene.placedUntil(list.at(-1)?.at ?? 0, list);
+    const first = list[0]?.object;
+    const maker = (first && controllerOf(first)?.kind.replace(/Controller$/, '')) ?? 'ReplicaSet';
+    return { say: 'pods-made', maker, pods: list.length, had: pods.length - list.length, isNewVersion, placed };
+  },
+  placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
+  unplaced: ({ list }) => {
+    const short = /Insufficient ([\w/-]+)/.exec(list.at(-1)?.detail ?? '')?.[1];
+    return { say: 'pods-unplaced', pods: distinct(list, ({ key }) => key).length, short };
+  },
+  containers: ({ list }, scene) => {
+    const started = of(list, 'container-started');
+    const asked = of(list, 'image-asked');
+    const isAddressed = of(list, 'address-given').length > 0;
+    if (started.length === 0 && asked.length === 0) return undefined;
+    const images = distinct(asked, ({ detail }) => detail);
+    const nodes = distinct(started.length > 0 ? started : asked, ({ host }) => host);
+    if (started.length === 0)
+      return {
+        say: 'images-fetched',
+        nodes,
+        images,
+        why: whyFetched(asked, scene) ?? (isAddressed ? 'new' : undefined),
+      };
+    const pods = distinct(started, ({ key }) => key).length;
+    return { say: 'containers-started', pods, nodes, isAddressed, wasFetched: asked.length > 0 };
+  },
+  ready: ({ list }, scene) => {
+    const pods = distinct(of(list, 'pod-ready'), ({ key }) => key);
+    if (pods.length === 0) return undefined;
+    const app = appOf(of(list, 'pod-ready'), scene);
+    const services = servicesOf(list);
+    const sets = setsOf(of(list, 'pod-ready'));
+    const all = scene.readyPodsOf(app);
+    const updated = all.filter((pod) => sets.includes(controllerOf(pod)?.name ?? '')).length;
+    return {
+      say: 'pods-ready',
+      pods: pods.length,
+      app: app.name,
+      ready: all.length,
+      wanted: app.wanted,
+      services,
+      ...(sets.length > 0 && updated < all.length && { updated }),
+    };
+  },
+  rules: ({ list }, scene) => {
+    const last = list.at(-1) as Happening;
+    if (last.key === undefined) return { say: 'rules-renewed', nodes: distinct(list, ({ host }) => host) };
+    const isEverywhere = distinct(list, ({ host }) => host).length >= scene.nodes;
+    const ip = addressOf(last.object as Service | undefined);
+    return { say: 'rules-written', isEverywhere, service: nameIn(last), ip, ready: last.ready ?? 0 };
+  },
+
+  // --- pods that end ---
+  leaving: ({ list }, scene) => {
+    const ending = of(list, 'pod-ending');
+    if (ending.length === 0) return undefined;
+    const app = appOf(ending, scene);
+    const gone = of(list, 'pod-gone').length;
+    const stay = scene.readyPodsOf(app);
+    const sets = setsOf(ending);
+    return {
+      say: 'pods-leaving',
+      pods: ending.length,
+      app: app.name,
+      left: stay.length,
+      isOld: scene.podsOf(app).some((pod) => !sets.includes(controllerOf(pod)?.name ?? '')),
+      isGone: gone >= ending.length,
+      services: servicesOf(list),
+    };
+  },
+  unready: ({ list }) => {
+    const pods = distinct(of(list, 'pod-unready'), ({ key }) => key);
+    const [node, ...others] = distinct(of(list, 'pod-unready'), nodeOf);
+    const isSilent = list.some(({ actor }) => actor === 'node-controller');
+    const services = servicesOf(list);
+    if (pods.length === 0) return undefined;
+    return { say: 'pods-unready', pods: pods.length, services, ...(isSilent && others.length === 0 && { node }) };
+  },
+  'given-up': ({ list }) => {
+    const ending = of(list, 'pod-ending');
+    const [node, ...others] = distinct(ending, nodeOf);
+    const made = of(list, 'pod-made').length;
+    return { say: 'pods-given-up', pods: ending.length, made, ...(others.length === 0 && { node }) };
+  },
+  gone: ({ list }) => ({ say: 'pods-gone', pods: list.length }),
+  done: ({ list }) => {
+    const hasFailed = list.some(({ object }) => (object as Pod).status?.phase === 'Failed');
+    const reason = (list[0]?.object as Pod | undefined)?.status?.reason;
+    return { say: 'pods-done', pods: list.length, hasFailed, reason };
+  },
+
+  // --- what goes wrong with them ---
+  image: ({ list }) => {
+    const images = list.flatMap(({ object }) => waitingIn(object as Pod).map(({ image }) => image));
+    return { say: 'image-missing', image: images[0] ?? '', pods: distinct(list, ({ key }) => key).length };
+  },
+  probe: ({ list }, scene) => {
+    const { object, detail = '' } = list[0] as Happening;
+    const { kind, namespace, name } = (object as Event).involvedObject;
+    return {
+      say: 'probe-failed',
+      app: scene.appOf(`${kind}/${namespace}/${name}`).name,
+      probe: detail.split(' ', 1)[0]?.toLowerCase() ?? '',
+    };
+  },
+  crashed: ({ list }, scene) => {
+    const app = appOf(list, scene).name;
+    const isRestarted = of(list, 'container-restarted').length > 0;
+    const pods = distinct(list, ({ key }) => (isPod(key) ? key : undefined));
+    const ended = pods.flatMap((key) => endedIn(scene.find(key) as Pod | undefined)).at(-1);
+    // Who was away when it ended does not know how.
+    if (ended === undefined || ended.reason === 'Unknown') return { say: 'containers-restarted', pods: pods.length };
+    const isProbed = pods.some((key) => scene.hasFailedProbe(key));
+    const why = ended.reason === 'OOMKilled' ? 'memory' : isProbed ? 'probe' : undefined;
+    return { say: 'container-crashed', app, exitCode: ended.exitCode, why, isRestarted };
+  },
+  crashing: ({ list }, scene) => {
+    return { say: 'starts-delayed', app: appOf(list, scene).name, reason: list[0]?.detail ?? '' };
+  },
+  refused: ({ list }) => {
+    const { key = '', detail = '' } = list[0] as Happening;
+    const [kind = ''] = key.split('/');
+    const quota = /exceeded quota: ([\w.-]+)/.exec(detail)?.[1];
+    return { say: 'refused', kind, quota, why: detail };
+  },
+
+  // --- nodes, and the parts that run the cluster ---
+  silent: ({ list }) => ({ say: 'nodes-silent', nodes: list.map(nameIn) }),
+  back: ({ list }) => ({ say: 'nodes-back', nodes: list.map(nameIn) }),
+  joined: ({ list }) => ({ say: 'nodes-joined', nodes: list.map(nameIn) }),
+  unwell: ({ list }) => ({ say: 'node-unwell', node: nameIn(list[0] as Happening), why: list[0]?.detail }),
+  leader: ({ list }) => {
+    const holderOf = (lease: KubernetesObject | undefined): string =>
+      (lease as Lease | undefined)?.spec?.holderIdentity?.split('_')[0] ?? '';
+    const isAgain = list.every(({ before, object }) => holderOf(before) === holderOf(object));
+    return { say: 'leaders-chosen', who: distinct(list, ({ by }) => by), isAgain };
+  },
+  'etcd-led': ({ list }) => ({ say: 'etcd-led', node: list.at(-1)?.host ?? '' }),
+  ended: ({ list }) => {
+    const isLeader = ({ by, message }: Happening): boolean =>
+      LEASED.has(componentOf(by)) && (message.body as unknown as ProcessExitedBody).exitCode === 1;
+    return { say: 'parts-ended', who: distinct(list, ({ by }) => by), hasLostLease: list.every(isLeader) };
+  },
+  started: ({ list }) => ({ say: 'parts-started', who: distinct(list, ({ by }) => by) }),
+  'cut-off': ({ list }) => {
+    const clients = distinct(list, ({ by }) => by).length;
+    // One that finds the door closed and knocks again is no story.
+    return clients < 2 ? undefined : { say: 'cut-off', whom: distinct(list, ({ detail }) => detail), clients };
+  },
+  outside: ({ list }, scene) => {
+    const { message, by, what } = list[0] as Happening;
+    if (what === 'users') return { say: 'outside-told', fact: factOfUsers(message.body as UsersAct) };
+    const act = message.body as FaultAct;
+    if (act.type !== 'fault') return { say: 'outside-told', fact: factOfAct(act) };
+    const etcd = scene.quorum();
+    const isOfEtcd = etcd !== undefined && etcd.left < etcd.members;
+    const pods = scene.podsOn(hostOf(by)).length;
+    return { say: 'broken', fault: act.fault, pods, ...(isOfEtcd && { etcd }) };
+  },
+
+  // --- every part ---
+  sets: ({ list }, scene) => {
+    const { before, object } = list.at(-1) as Happening;
+    const app = appOf(list, scene).name;
+    const copies = copiesOf(object) ?? 0;
+    return before === undefined
+      ? { say: 'set-made', app, copies }
+      : { say: 'set-scaled', app, before: copiesOf(before) ?? 0, now: copies };
+  },
+  counted: ({ list }, scene) => {
+    const { spec, status } = (list.at(-1) as Happening).object as Deployment;
+    const app = appOf(list, scene).name;
+    return { say: 'copies-counted', app, available: status?.availableReplicas ?? 0, wanted: spec?.replicas ?? 1 };
+  },
+  addressed: ({ list }) => ({ say: 'addresses-given', addresses: distinct(list, ({ detail }) => detail) }),
+  fetching: ({ list }, scene) => {
+    const images = distinct(list, ({ detail }) => detail);
+    const nodes = distinct(list, ({ host }) => host);
+    return { say: 'images-fetched', nodes, images, why: whyFetched(list, scene) ?? 'new' };
+  },
+  listed: ({ list }) => {
+    const { ready = 0 } = list.at(-1) as Happening;
+    return { say: 'endpoints-listed', services: servicesOf(list), ready, before: list[0]?.wasReady ?? 0 };
+  },
+  tainted: ({ list }) => {
+    const taints = distinct(list.slice(-1), ({ object }) => (object as Node).spec?.taints).flat();
+    return { say: 'node-tainted', node: nameIn(list[0] as Happening), effects: taints.map(({ effect }) => effect) };
+  },
+  others: ({ list }) => {
+    const { verb, kinds, names } = kept(list);
+    return { say: 'objects-written', who: list[0]?.actor ?? list[0]?.by ?? '', verb, kinds, names };
+  },
+};
+
+const whyFetched = (asked: readonly Happening[], scene: Scene): 'again' | undefined =>
+  asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : undefined;
+
+// --- wishes ----------------------------------------------------------------------------------------------------------
+
+function wished(list: readonly Happening[], scene: Scene): BeatFact {
+  const [first] = list as [Happening];
+  const { before, object, key = '' } = first;
+  if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);
+  if (object === undefined || object.metadata.deletionTimestamp !== undefined)
+    return isPod(key)
+      ? {
+          say: 'pods-deleted',
+          pods: list.length,
+          app: appOf(list, scene).name,
+          owner: appOf(list, scene).key.split('/')[0] ?? '',
+          isEviction: first.detail === 'eviction',
+        }
+      : kept(list);
+  if (before === undefined) {
+    if (list.every((one) => one.object?.kind === 'Pod'))
+      return { say: 'pods-wanted', pods: list.map(nameIn), isGated: list.every(isGated) };
+    if (list.length === 1 && object.kind === 'DaemonSet') return { say: 'everywhere-wanted', app: nameIn(first) };
+    const copies = list.reduce((sum, one) => sum + (copiesOf(one.object) ?? 1), 0);
+    if (list.length > 1) return { say: 'apps-wanted', apps: list.length, copies };
+    return { say: 'copies-wanted', app: nameIn(first), copies };
+  }
+  const [was, is] = [before as Deployment | DaemonSet, object as Deployment | DaemonSet];
+  const [had, wants] = [copiesOf(was), copiesOf(is)];
+  if (list.length > 1) return kept(list);
+  const app = scene.appOf(key).name;
+  if (had !== undefined && wants !== undefined && had !== wants)
+    return { say: 'copies-changed', app, before: had, now: wants };
+  const [old, image] = [was, is].map(({ spec }) => imagesOf(spec?.template?.spec?.containers)) as [string, string];
+  return old === image ? kept(list) : { say: 'version-changed', app, image };
+}
+
+const isPod = (key: string | undefined): boolean => key?.startsWith('Pod/') === true;
+
+const isGated = ({ object }: Happening): boolean => ((object as Pod).spec?.schedulingGates ?? []).length > 0;
+
+const copiesOf = (object: KubernetesObject | undefined): number | undefined =>
+  object !== undefined && COPIED.test(object.kind) ? ((object as Deployment).spec?.replicas ?? 1) : undefined;
+
+const COPIED = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet)$/;
+
+/** Any other writes of a person. */
+function kept(list: readonly Happening[]): Extract<BeatFact, { say: 'objects-kept' }> {
+  const verbs = distinct(list, ({ before, object }) => {
+    if (object === undefined || object.metadata.deletionTimestamp !== undefined) return 'delete';
+    return before === undefined ? 'create' : 'change';
+  });
+  const kinds = distinct(list, ({ key }) => key?.split('/')[0]);
+  return {
+    say: 'objects-kept',
+    verb: verbs.length === 1 || !verbs.includes('delete') ? (verbs[0] ?? 'change') : 'change',
+    kinds,
+    names: list.map(nameIn),
+  };
+}
+
+/** Cordon and uncordon. */
+function closedOrOpened(list: readonly Happening[], scene: Scene): BeatFact | undefined {
+  const [{ before, object } = {}] = list;
+  if (list.length !== 1 || object?.kind !== 'Node' || before === undefined) return undefined;
+  const [was, is] = [before as Node, object as Node].map(({ spec }) => spec?.unschedulable === true);
+  if (was === is) return undefined;
+  const node = object.metadata.name ?? '';
+  return is ? { say: 'node-closed', node, pods: scene.podsOn(node).length } : { say: 'node-opened', node };
+}
+
+// --- what a group has in common --------------------------------------------------------------------------------------
+
+const of = (list: readonly Happening[], what: What): readonly Happening[] => list.filter((one) => one.what === what);
+
+export function distinct<T, V>(list: readonly T[], read: (item: T) => V | undefined): V[] {
+  return [...new Set(list.map(read))].filter((value): value is V & {} => value !== undefined);
+}
+
+const nameIn = ({ key = '' }: Happening): string => key.slice(key.lastIndexOf('/') + 1);
+
+const nodeOf = ({ object, before }: Happening): string | undefined =>
+  ((object ?? before) as Pod | undefined)?.spec?.nodeName;
+
+/** The app that most of it is about: the first one. */
+const appOf = (list: readonly Happening[], scene: Scene): App =>
+  scene.appOf(list[0]?.key ?? '', list[0]?.object ?? list[0]?.before);
+
+/** Names of the sets that own these pods. */
+const setsOf = (list: readonly Happening[]): readonly string[] =>
+  distinct(list, ({ object }) => (object === undefined ? undefined : controllerOf(object)?.name));
+
+function sharesOf(list: readonly Happening[]): readonly NodeShare[] {
+  const shares = new Map<string, number>();
+  for (const happening of list) {
+    const node = nodeOf(happening) ?? '';
+    shares.set(node, (shares.get(node) ?? 0) + 1);
+  }
+  return [...shares].map(([node, pods]) => ({ node, pods })).sort((a, b) => (a.node < b.node ? -1 : 1));
+}
+
+/** Services whose lists of addresses have changed. */
+const servicesOf = (list: readonly Happening[]): readonly string[] =>
+  distinct(list, ({ what, object, before }) =>
+    what === 'endpoints-listed' ? (object ?? before)?.metadata.labels?.[SERVICE_NAME] : undefined,
+  );
+
+function addressOf(service: Service | undefined): string | undefined {
+  const ip = service?.spec?.clusterIP;
+  return ip === 'None' || ip === '' ? undefined : ip;
+}
+
+/** They may act only as long as they hold a lease. */
+const LEASED: ReadonlySet<string> = new Set(['scheduler', 'controller-manager']);
+
+const waitingIn = (pod: Pod): readonly ContainerStatus[] =>
+  statusesOf(pod).filter(({ state }) => state?.waiting !== undefined);
+
+const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; readonly reason?: string }[] =>
+  (pod === undefined ? [] : statusesOf(pod)).flatMap(
+    ({ state, lastState }) => state?.terminated ?? lastState?.terminated ?? [],
+  );

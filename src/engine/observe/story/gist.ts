@@ -1,0 +1,106 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { componentOf } from '../../kernel/types.ts';
+import type { Gathering } from './group.ts';
+import type { Happening, What } from './happening.ts';
+import { isSystem, type Scene } from './scene.ts';
+import type { Topic } from './topic.ts';
+import { statusesOf } from './written.ts';
+
+/** By what happened; what is missing here is part of what is told anyway. */
+const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
+  'pod-made': 'made',
+  'pod-placed': 'placed',
+  'pod-waits': 'unplaced',
+  'pod-ready': 'ready',
+  'pod-unready': 'unready',
+  'pod-done': 'done',
+  'pod-ending': 'leaving',
+  'pod-gone': 'gone',
+  'image-asked': 'containers',
+  'image-fails': 'image',
+  'address-given': 'containers',
+  'container-started': 'containers',
+  'probe-fails': 'probe',
+  'container-restarted': 'crashed',
+  'container-ended': 'crashed',
+  'container-waits': 'crashing',
+  'node-joined': 'joined',
+  'node-silent': 'silent',
+  'node-ready': 'back',
+  'node-unready': 'unwell',
+  'etcd-led': 'etcd-led',
+  'cut-off': 'cut-off',
+  refused: 'refused',
+  fault: 'outside',
+  healed: 'outside',
+  planned: 'outside',
+  users: 'outside',
+};
+
+/** What the story of a public address leaves out of how its pods come to answer. */
+const ON_THE_WAY: ReadonlySet<What> = new Set(['image-asked', 'address-given', 'container-started', 'rules-written']);
+
+/** Parts whose end everybody feels. */
+const LEADING: ReadonlySet<string> = new Set(['apiserver', 'etcd', 'scheduler', 'controller-manager']);
+
+/** What of the gist something belongs to; undefined when it is not worth a word there. */
+export function gistTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
+  const { what, key = '', actor, by } = happening;
+  if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
+  switch (what) {
+    case 'wish-kept':
+      return key.startsWith('Service/') ? 'service' : WORKLOADS.test(key) ? 'wish' : 'objects';
+    case 'endpoints-listed':
+    case 'rules-written':
+      return listTopic(happening, scene, gathering);
+    case 'leader-chosen':
+      return 'leader';
+    case 'process-ended':
+      // What a fault has ended is said with the fault.
+      return LEADING.has(componentOf(by)) && !scene.isBroken(by) ? 'ended' : undefined;
+    case 'process-started':
+      // A machine that boots is told with its power.
+      if (componentOf(by) === 'machine') return undefined;
+      return LEADING.has(componentOf(by)) || scene.isBroken(by) ? 'started' : undefined;
+  }
+  if (isSystem(key.split('/')[1])) return undefined;
+  switch (what) {
+    case 'pod-made':
+      return gathering.isOpen('given-up') ? 'given-up' : 'made';
+    case 'pod-ending':
+      return actor === 'node-controller' ? 'given-up' : 'leaving';
+    case 'pod-gone':
+      return gathering.isOpen('leaving') ? 'leaving' : 'gone';
+    case 'pod-unready':
+      // What was told to end is ready no more: that is no news.
+      if (happening.object?.metadata.deletionTimestamp !== undefined) return 'leaving';
+      return hasEnded(happening) ? 'crashed' : 'unready';
+    case 'pod-done':
+      return happening.object?.metadata.deletionTimestamp === undefined ? 'done' : undefined;
+    default:
+      return TOPICS[what];
+  }
+}
+
+/** Whether a pod is not ready because a container of it has ended. */
+const hasEnded = ({ object }: Happening): boolean =>
+  statusesOf(object as Pod).some(({ state, ready }) => !ready && (state?.terminated ?? state?.waiting) !== undefined);
+
+const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//;
+
+/** What leaves a Service with fewer pods. */
+const FEWER: readonly Topic[] = ['leaving', 'unready', 'crashed'];
+
+/** Lists and rules follow from what becomes of pods, and are told with that; but a new address is a thing of its own. */
+function listTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
+  const { what, ready = 0, wasReady = 0 } = happening;
+  const isNew = scene.isNewService(happening);
+  if (isNew && what === 'endpoints-listed' && happening.before === undefined && gathering.isOpen('service'))
+    return 'service';
+  // That a rule turns everybody away until then follows from a list with nobody on it.
+  if (isNew && ready === 0 && wasReady === 0) return undefined;
+  if (isNew && what === 'rules-written' && ready > 0) return 'rules';
+  const isMore = ready > wasReady;
+  if (what === 'rules-written' && happening.wasReady === undefined) return gathering.latestOf(['ready', ...FEWER]);
+  return isMore ? 'ready' : (gathering.latestOf(FEWER) ?? 'unready');
+}

@@ -1,0 +1,203 @@
+import type { ActiveFault } from '../../../model/cluster.ts';
+import type { Beat, Telling } from '../../../model/story.ts';
+import type { BeatFact } from '../../../words/beat-facts.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { Message } from '../../kernel/types.ts';
+import { Clockwork } from './clockwork.ts';
+import { isFlight } from './flights.ts';
+import { gistTopic } from './gist.ts';
+import { Gathering, type Group } from './group.ts';
+import type { Happening } from './happening.ts';
+import { partsTopic } from './parts.ts';
+import { type Asked, RequestWatch } from './requests.ts';
+import { Scene, type Store } from './scene.ts';
+import { Teller } from './teller.ts';
+import { THREADS } from './threads/index.ts';
+import { gapMsOf, type Topic } from './topic.ts';
+import { Witness } from './witness.ts';
+
+/** While something is broken, what nobody is told of is found within so long: a node's silence, a lost connection. */
+const SILENCE_MS = 75_000;
+/** After something was done to the machines: what looks around now and then has seen it by then. */
+const ROUND_MS = 10_000;
+
+/** What is left to happen after the last beat belongs to it unless it takes longer. */
+const TAIL_MS = 5_000;
+/** So long it is waited for what the users make of it. */
+const REQUESTS_MS = 20_000;
+/** A message that takes so long is one that is sent again and again to a machine that says nothing. */
+const DIAL_AGAIN_MS = 1_000;
+/** Whatever is still on its way, a story ends after so long without news. */
+const LONGEST_QUIET_MS = 7_200_000;
+const ASK_AGAIN_MS = 1_000;
+
+/** Why a story has no more beats: nothing is left to happen, or only what has been tried in vain is tried again. */
+export type End = 'settled' | 'retries';
+
+/** What a look needs of the cluster that it runs. */
+interface Cluster extends Store, Asked {
+  readonly kernel: Kernel;
+  readonly now: number;
+  readonly settled: boolean;
+  readonly isTypedIn: boolean;
+  readonly faults: readonly ActiveFault[];
+  readonly nextDeedAt: number | undefined;
+  store(): { readonly revision: number } | undefined;
+  advanceTo(target: number, stop: (message: Message) => boolean): boolean;
+}
+
+/** Goes ahead in a copy of a cluster, and makes a story of what will happen. */
+export class Look {
+  private readonly cluster: Cluster;
+  private readonly telling: Telling;
+  private readonly witness: Witness;
+  private readonly gathering = new Gathering<Topic>();
+  private readonly scene: Scene;
+  private readonly clockwork: Clockwork;
+  private readonly teller: Teller;
+  private readonly requests: RequestWatch;
+  private readonly limit: number;
+  /** When something happened that had not happened before. */
+  private newsAt: number;
+  private hasDeeds = false;
+  private askAgainAt = 0;
+  /** Timers that have rung since: they ring again and again. */
+  private readonly rung = new Set<string>();
+  end: End | undefined;
+  /** Since when nothing was left to happen, but for heartbeats. */
+  private settledAt: number | undefined;
+
+  /** Takes the copy over; `limit`: the story ends there, for something else is done to the cluster then. */
+  constructor(copy: Cluster, telling: Telling, limit = Number.POSITIVE_INFINITY) {
+    this.cluster = copy;
+    this.telling = telling;
+    this.limit = limit;
+    this.newsAt = copy.now;
+    this.witness = new Witness(copy.kernel, copy.store()?.revision ?? 0);
+    this.scene = new Scene(copy, copy.kernel);
+    this.requests = new RequestWatch(copy);
+    this.teller = new Teller(copy.kernel, this.scene, this.requests, telling !== 'gist');
+    this.clockwork = new Clockwork(this.scene);
+    for (const act of this.witness.acts()) this.take(act);
+  }
+
+  /** When the last of it has happened, also of what is not told. */
+  get endsAt(): number {
+    const told = this.beats.at(-1)?.to ?? this.newsAt;
+    const { settledAt = told } = this;
+    return settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
+  }
+
+  /** What is known so far; beats are only added. */
+  get beats(): readonly Beat[] {
+    return this.teller.beats;
+  }
+
+  /** Looks on until it is asked to stop; true when the story is whole. */
+  goOn(stop: () => boolean): boolean {
+    if (this.end !== undefined) return true;
+    this.cluster.advanceTo(this.limit, (message) => this.see(message) || stop());
+    if (this.end === undefined && this.cluster.now >= this.limit) this.finish('settled');
+    return this.end !== undefined;
+  }
+
+  /** Whether the story ends with this message. */
+  private see(message: Message): boolean {
+    for (const act of this.witness.acts()) this.take(act);
+    for (const happening of this.witness.of(message)) this.take(happening);
+    if (this.telling === 'messages' && isFlight(message)) {
+      this.teller.tellMessage(message);
+      this.hasNews();
+    }
+    if (!message.periodic && message.from === message.to) this.rung.add(timerOf(message));
+    const { now } = this.cluster;
+    const fact = this.requests.see();
+    if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
+    if (now >= this.gathering.nextAt) for (const group of this.gathering.complete(now)) this.tell(group);
+    if (!this.cluster.settled) this.settledAt = undefined;
+    else this.settledAt ??= now;
+    const end = this.endAt(now);
+    if (end !== undefined) this.finish(end);
+    return end !== undefined;
+  }
+
+  private take(happening: Happening): void {
+    const { what } = happening;
+    if (what === 'fault' || what === 'healed') this.hasDeeds = true;
+    if (what === 'probe-fails') this.newsAt = happening.at;
+    this.scene.note(happening);
+    this.clockwork.note(happening);
+    if (this.telling === 'messages') return;
+    const topicOf = this.telling === 'gist' ? gistTopic : partsTopic;
+    const thread = THREADS.find((one) => one.takes(happening, this.scene));
+    if (thread?.isDetail && this.telling === 'gist') return;
+    const topic = thread ?? topicOf(happening, this.scene, this.gathering);
+    if (topic !== undefined) this.gathering.add(topic, happening, gapMsOf(happening, topic));
+  }
+
+  private tell(group: Group<Topic>): void {
+    if (this.teller.tell(group)) this.hasNews();
+  }
+
+  private hasNews(): void {
+    this.newsAt = this.cluster.now;
+    this.rung.clear();
+  }
+
+  private endAt(now: number): End | undefined {
+    const { cluster } = this;
+    if (cluster.nextDeedAt !== undefined) return undefined;
+    if (now < this.askAgainAt) return undefined;
+    const quietMs = now - this.newsAt;
+    if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
+    if (this.clockwork.isAllThatIsLeft(quietMs)) return 'settled';
+    if (this.clockwork.isAwaited(now, quietMs)) {
+      this.askAgainAt = now + ASK_AGAIN_MS;
+      return undefined;
+    }
+    if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasDeeds ? ROUND_MS : 0)) {
+      if (!this.scene.isWaiting()) return 'settled';
+    }
+    // Only that somebody hears nothing, or a probe that fails, can still lead to something.
+    if (quietMs < SILENCE_MS) {
+      this.askAgainAt = now + ASK_AGAIN_MS;
+      return undefined;
+    }
+    this.askAgainAt = now + ASK_AGAIN_MS;
+    // A loop at a terminal may ask for ever.
+    if (cluster.settled || cluster.isTypedIn) return 'settled';
+    if (quietMs < LONGEST_QUIET_MS && !this.isOnlyTryingAgain()) return undefined;
+    return this.teller.hasFailures ? 'retries' : 'settled';
+  }
+
+  /** Whether all that will still happen has happened before, and came to nothing new. */
+  private isOnlyTryingAgain(): boolean {
+    for (const message of this.cluster.kernel.agenda.pendingNews()) {
+      const isAgain =
+        message.from === message.to ? this.rung.has(timerOf(message)) : message.dueAt - message.sentAt >= DIAL_AGAIN_MS;
+      if (!isAgain) return false;
+    }
+    return true;
+  }
+
+  /** Whoever types sees in the terminal that nothing has changed. */
+  private get isTyped(): boolean {
+    return this.cluster.kernel.log.acts.at(-1)?.body.type === 'typed';
+  }
+
+  private finish(end: End): void {
+    this.end = end;
+    const now = this.settledAt ?? this.cluster.now;
+    for (const group of this.gathering.complete(Number.POSITIVE_INFINITY)) this.tell(group);
+    const last: BeatFact | undefined =
+      end === 'retries'
+        ? { say: 'only-retries' }
+        : this.beats.length === 0 && !this.isTyped
+          ? { say: 'nothing-changed' }
+          : undefined;
+    // What is only tried again takes no time to tell.
+    this.teller.end(last, end === 'retries' ? undefined : now);
+  }
+}
+
+const timerOf = ({ to, body }: Message): string => `${to} ${(body as { key?: string }).key ?? body.type}`;

@@ -1,0 +1,126 @@
+import type { FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
+import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
+
+/** What has to be asked of a cluster to tell how its users fare. */
+export interface Asked {
+  readonly now: number;
+  readonly isAsked: boolean;
+  users(): readonly UsersView[];
+  usersTotal(): Tally;
+  follow(which: { readonly isBad: boolean }): FollowedRequest | undefined;
+}
+
+/** All requests that had ended by a moment. */
+interface Sample extends Counted {
+  readonly at: number;
+}
+
+/** So long and for so many requests a change is watched before it is told, and so long at most. */
+const WATCH = { leastMs: 2_500, requests: 12, mostMs: 10_000 } as const;
+/** Failures are over when so many of them would have come meanwhile at their rate: chance does that once in 100,000 times. */
+const MISSED_FAILURES = 11.5;
+/** Of more pods than these some may not have been asked lately, so that their number is not known. */
+const FEW_PODS = 6;
+
+const between = (from: Counted, to: Counted): Counted => ({
+  requests: to.requests - from.requests,
+  unanswered: Math.max(0, to.unanswered - from.unanswered),
+});
+
+/** Watches the counts of users while a story is found, and says when they begin to be answered, to fail, or to be well again. */
+export class RequestWatch {
+  private readonly cluster: Asked;
+  private readonly samples: Sample[];
+  private state: 'new' | 'well' | 'failing';
+  /** Just before what is being watched began, and just after the last failure. */
+  private since: Sample | undefined;
+  private failed: Sample;
+  private hasTold = false;
+
+  constructor(cluster: Asked) {
+    this.cluster = cluster;
+    const first = this.sample();
+    const lately = cluster.users().flatMap(({ seconds, isAsking }) => (isAsking ? seconds.slice(-3) : []));
+    const fails = lately.some(({ lost, refused, failed }) => lost + refused + failed > 0);
+    this.samples = [first];
+    this.failed = first;
+    this.state = fails ? 'failing' : lately.some(({ answered }) => answered > 0) ? 'well' : 'new';
+    this.since = fails ? first : undefined;
+  }
+
+  /** Whether a little more time may bring something to tell. */
+  get isUndecided(): boolean {
+    return this.since !== undefined || (this.state === 'new' && this.cluster.isAsked);
+  }
+
+  /** Looks at the counts; what there is to tell now, if anything. */
+  see(): BeatFact | undefined {
+    const before = this.samples.at(-1) as Sample;
+    const now = this.sample();
+    if (now.requests !== before.requests) this.samples.push(now);
+    const hasFailed = now.unanswered > before.unanswered;
+    if (hasFailed) this.failed = now;
+    if (hasFailed || (this.state === 'new' && now.requests > before.requests)) this.since ??= { ...before, at: now.at };
+    if (this.since === undefined) return undefined;
+    const fact = this.state === 'failing' ? this.healed(this.since, now) : this.changed(this.since, now);
+    this.hasTold ||= fact !== undefined;
+    return fact;
+  }
+
+  /** What became of the requests between two moments; undefined when there were none. */
+  during(from: number, to: number): Counted | undefined {
+    const by = (time: number): Sample => this.samples.findLast(({ at }) => at <= time) ?? (this.samples[0] as Sample);
+    const counted = between(by(from), by(to));
+    return counted.requests > 0 ? counted : undefined;
+  }
+
+  /** What all of a story has cost the users, unless that has been told on the way. */
+  sum(until: number): BeatFact | undefined {
+    const counted = this.hasTold ? undefined : this.during(0, until);
+    return counted && counted.requests >= WATCH.requests ? { say: 'requests-counted', ...counted } : undefined;
+  }
+
+  private sample(): Sample {
+    const { answered, lost, refused, failed } = this.cluster.usersTotal();
+    const unanswered = lost + refused + failed;
+    return { at: this.cluster.now, requests: answered + unanswered, unanswered };
+  }
+
+  private changed(since: Sample, now: Sample): BeatFact | undefined {
+    const counted = between(since, now);
+    const ms = now.at - since.at;
+    const isFew = counted.unanswered > 0 && counted.requests < WATCH.requests && this.cluster.isAsked;
+    if (ms < (isFew ? WATCH.mostMs : WATCH.leastMs)) return undefined;
+    // A few that were lost a while ago are counted at the end.
+    if (counted.unanswered > 0 && between(this.failed, now).requests * 2 < counted.requests) {
+      this.state = 'failing';
+      return this.failure(counted);
+    }
+    const isFirst = this.state === 'new';
+    this.state = 'well';
+    this.since = undefined;
+    if (!isFirst) return undefined;
+    const { endpoints = [] } = this.cluster.users().at(-1) ?? {};
+    return { say: 'requests-answered', pods: endpoints.filter(({ answered }) => answered > 0).length };
+  }
+
+  private healed(since: Sample, now: Sample): BeatFact | undefined {
+    const { requests, unanswered } = between(since, this.failed);
+    // Until their rate is known, that of one pod among a few.
+    const rate = requests < WATCH.requests ? 1 / FEW_PODS : Math.max(1, unanswered) / requests;
+    if (between(this.failed, now).requests * rate < MISSED_FAILURES || now.at - this.failed.at < WATCH.leastMs)
+      return undefined;
+    this.state = 'well';
+    this.since = undefined;
+    return { say: 'requests-healed', unanswered: since === this.samples[0] ? 0 : unanswered };
+  }
+
+  private failure(counted: Counted): BeatFact {
+    const { failure, endpoint, status } = this.cluster.follow({ isBad: true }) ?? {};
+    const pods = this.cluster.users().flatMap(({ endpoints }) => endpoints.filter(({ lately }) => lately.sent > 0));
+    const node = pods.find(({ address }) => address === endpoint)?.node;
+    const oneIn = pods.length / pods.filter(({ lately }) => lately.lost > 0).length;
+    const isShare = failure?.because === 'no-power' && pods.length <= FEW_PODS && Number.isInteger(oneIn) && oneIn > 1;
+    return { say: 'requests-fail', ...counted, because: failure?.because, node, status, ...(isShare && { oneIn }) };
+  }
+}

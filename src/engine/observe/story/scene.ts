@@ -1,0 +1,193 @@
+import type { Deployment, Event, Pod, Service } from '../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { UsersView } from '../../../model/views/users.ts';
+import type { Quorum } from '../../../words/beat-facts.ts';
+import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
+import { distinctKindOf } from '../../api/kinds/index.ts';
+import type { EtcdState } from '../../components/etcd/state.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { Address } from '../../kernel/types.ts';
+import type { Happening } from './happening.ts';
+import { condition } from './written.ts';
+
+/** What a cluster can be asked while a story is made of it. */
+export interface Store {
+  get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
+  list(kind: string, namespace?: string): readonly KubernetesObject[];
+  /** Who asks the apps, and by whom they were answered. */
+  users(): readonly UsersView[];
+}
+
+/** What a person calls an app: whatever at the top makes its pods. */
+export interface App {
+  readonly name: string;
+  /** `Kind/namespace/name`. */
+  readonly key: string;
+  /** Undefined for a pod that nobody else asked for, or where every node gets one. */
+  readonly wanted?: number;
+}
+
+/** The cluster as sentences need to know it: whose a pod is, and how many there are. */
+export class Scene {
+  private readonly store: Store;
+  /** By pod or set: pods are asked for after they are gone. */
+  private readonly apps = new Map<string, App>();
+
+  /** Services that a person has asked for in this story. */
+  private readonly services = new Set<string>();
+  /** What faults have hit. */
+  private readonly hit = new Set<Address>();
+
+  private readonly kernel: Kernel;
+  private readonly unanswering = new Set<string>();
+  /** When each pod was given a node. */
+  private readonly placedAt = new Map<string, number>();
+  /** When an image was first asked for, by node and image. */
+  private readonly askedAt = new Map<string, number>();
+
+  constructor(store: Store, kernel: Kernel) {
+    this.store = store;
+    this.kernel = kernel;
+    // Whose a set is will be asked when its owner is gone.
+    for (const set of store.list('ReplicaSet')) this.appOf(keyOf(set), set);
+  }
+
+  /** Whose pod that is: the Deployment behind its ReplicaSet, or whatever else made it; the pod itself if nobody did. */
+  appOf(key: string, object = this.find(key)): App {
+    const known = this.apps.get(key);
+    if (known !== undefined && object === undefined) return known;
+    const owner = object && controllerOf(object);
+    const [, namespace = ''] = key.split('/');
+    const app =
+      owner === undefined
+        ? { ...nameOf(key), ...(hasCopies(object) && { wanted: object.spec?.replicas ?? 1 }) }
+        : this.appOf(`${owner.kind}/${owner.kind === 'Node' ? '' : namespace}/${owner.name}`);
+    this.apps.set(key, app);
+    return app;
+  }
+
+  /** Pods of an app that are not told to end. */
+  podsOf(app: App): readonly Pod[] {
+    const [, namespace = ''] = app.key.split('/');
+    const pods = this.store.list('Pod', namespace) as readonly Pod[];
+    return pods.filter(
+      (pod) => pod.metadata.deletionTimestamp === undefined && this.appOf(keyOf(pod), pod).key === app.key,
+    );
+  }
+
+  readyPodsOf(app: App): readonly Pod[] {
+    return this.podsOf(app).filter((pod) => condition(pod, 'Ready')?.status === 'True');
+  }
+
+  /** Whether a pod runs and is not ready, or the other way round: a probe may still have its say. */
+  isWaiting(): boolean {
+    const pods = this.store.list('Pod') as readonly Pod[];
+    return pods.some((pod) => pod.status?.phase === 'Running' && condition(pod, 'Ready')?.status !== 'True');
+  }
+
+  get nodes(): number {
+    return this.store.list('Node').length;
+  }
+
+  /** Pods that people have asked for, on a node. */
+  podsOn(node: string): readonly Pod[] {
+    const pods = this.store.list('Pod') as readonly Pod[];
+    return pods.filter(({ spec, metadata }) => spec?.nodeName === node && !isSystem(metadata.namespace));
+  }
+
+  /** Keys of the Services that users ask, and of the nodes that their requests come to. */
+  askedByUsers(): readonly string[] {
+    const keys = this.store.users().flatMap(({ service, entry, endpoints }) => {
+      const nodes = [entry, ...endpoints.filter(({ lately }) => lately.sent > 0).map(({ node }) => node)];
+      return [service ?? [], ...nodes.map((node) => (node === undefined ? [] : `Node//${node}`))].flat();
+    });
+    return [...new Set(keys)];
+  }
+
+  /** Takes note of what later sentences depend on. */
+  note({ what, key = '', at, before, by, host, object, detail = '' }: Happening): void {
+    if (what === 'pod-placed') this.placedAt.set(key, at);
+    const asked = `${host} ${detail}`;
+    if (what === 'image-asked' && !this.askedAt.has(asked)) this.askedAt.set(asked, at);
+    if (what === 'wish-kept' && key.startsWith('Service/') && before === undefined) this.services.add(key);
+    if (what === 'fault') this.hit.add(by);
+    if (what === 'probe-fails' && /^(Liveness|Startup)/.test(detail)) {
+      const { namespace, name } = (object as Event).involvedObject;
+      this.unanswering.add(`Pod/${namespace}/${name}`);
+    }
+  }
+
+  /** Whether a probe has failed after which the kubelet ends a container. */
+  hasFailedProbe(key: string): boolean {
+    return this.unanswering.has(key);
+  }
+
+  /** Whether a node has asked for that image before, in vain: a pod there still waits for it. */
+  hasAskedBefore({ host, detail = '', at }: Happening): boolean {
+    const isWaiting = ({ status, spec }: Pod): boolean =>
+      spec?.nodeName === host &&
+      (status?.containerStatuses ?? []).some(({ image, state }) => image === detail && state?.waiting !== undefined);
+    return (this.askedAt.get(`${host} ${detail}`) ?? at) < at && (this.store.list('Pod') as Pod[]).some(isWaiting);
+  }
+
+  /** How many of these pods had a node by then. */
+  placedUntil(at: number, pods: readonly Happening[]): number {
+    return pods.filter(({ key = '' }) => (this.placedAt.get(key) ?? Number.POSITIVE_INFINITY) <= at).length;
+  }
+
+  /** How much of etcd's group runs; undefined when one member is all there is. */
+  quorum(): Quorum | undefined {
+    const running = [...this.kernel.processes.values()].filter(({ component }) => component === 'etcd');
+    const members = Object.values((running[0]?.state as EtcdState | undefined)?.raft?.members ?? {});
+    const voters = members.filter(({ learner }) => !learner);
+    const left = voters.filter(({ host }) => running.some((process) => process.host === host)).length;
+    return voters.length > 1 ? { left, members: voters.length } : undefined;
+  }
+
+  /** Whether a list or rule is of a Service that is new in this story. */
+  isNewService({ key = '', object, before }: Happening): boolean {
+    const labels = (object ?? before)?.metadata.labels;
+    const [kind, namespace] = key.split('/');
+    return this.services.has(kind === 'Service' ? key : `Service/${namespace}/${labels?.[SERVICE_NAME]}`);
+  }
+
+  get hasCloud(): boolean {
+    return this.kernel.machines.has(CLOUD_HOST);
+  }
+
+  /** Whether this is the story of a public address: a Service that is new in it is to get one. */
+  get isOfAddress(): boolean {
+    return (
+      this.hasCloud &&
+      [...this.services].some((key) => (this.find(key) as Service | undefined)?.spec?.type === 'LoadBalancer')
+    );
+  }
+
+  /** Whether a fault has hit that process itself. */
+  isBroken(address: Address): boolean {
+    return this.hit.has(address);
+  }
+
+  all(kind: string, namespace?: string): readonly KubernetesObject[] {
+    return this.store.list(kind, namespace);
+  }
+
+  find(key: string): KubernetesObject | undefined {
+    const [kind = '', namespace = '', name = ''] = key.split('/');
+    return this.store.get(kind, namespace === '' ? null : namespace, name);
+  }
+}
+
+/** Label of an EndpointSlice: the Service that it belongs to. */
+export const SERVICE_NAME = 'kubernetes.io/service-name';
+
+export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
+
+const nameOf = (key: string): App => ({ key, name: key.slice(key.lastIndexOf('/') + 1) });
+
+const hasCopies = (object: KubernetesObject | undefined): object is Deployment =>
+  object !== undefined && ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(object.kind);
+
+/** The cluster's own parts live there. */
+export const isSystem = (namespace: string | undefined): boolean => namespace === 'kube-system';

@@ -1,0 +1,126 @@
+import type { Node, Pod, Service } from '../../../../model/api/generated/types.ts';
+import type { BeatFact } from '../../../../words/beat-facts.ts';
+import { type CloudResponse, SHUTDOWN, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
+import type { BackendChanged } from '../../../components/cloud/messages.ts';
+import { wantsBalancer } from '../../../components/controllers/cloud/balancer-spec.ts';
+import type { Happening } from '../happening.ts';
+import { isSystem, type Scene } from '../scene.ts';
+import type { Thread } from './thread.ts';
+
+const NO_NETWORK = 'node.kubernetes.io/network-unavailable';
+
+const nameIn = ({ key = '' }: Happening): string => key.slice(key.lastIndexOf('/') + 1);
+const bodyOf = ({ message }: Happening): CloudResponse => message.body as CloudResponse;
+const addressOf = (service: unknown): string | undefined =>
+  (service as Service | undefined)?.status?.loadBalancer?.ingress?.[0]?.ip;
+const nodeOf = ({ object, before }: Happening): string | undefined =>
+  ((object ?? before) as Pod | undefined)?.spec?.nodeName;
+const isBalanced = (service: unknown): boolean => service !== undefined && wantsBalancer(service as Service);
+
+function hasTaint(node: unknown, taint: string): boolean {
+  return (node as Node | undefined)?.spec?.taints?.some(({ key }) => key === taint) ?? false;
+}
+
+/** A node gets a taint, or with `false` loses it. */
+const taints =
+  (taint: string, has = true) =>
+  ({ what, object, before }: Happening): boolean =>
+    what.startsWith('node-') && hasTaint(object, taint) === has && hasTaint(before, taint) !== has;
+
+/** The cloud is asked for that, or has done it. */
+const calls =
+  (type: 'cloudRequest' | 'cloudResponse', action: CloudResponse['action']) =>
+  (happening: Happening): boolean =>
+    happening.what === 'cloud' &&
+    happening.message.body.type === type &&
+    bodyOf(happening).action === action &&
+    bodyOf(happening).error === undefined;
+
+const isOfHealth = ({ what, message }: Happening): boolean =>
+  what === 'cloud' && message.body.type === 'backendChanged';
+
+/** What was refused in a story: the route controller asks again every ten seconds, for ever. */
+const refusals = new WeakMap<Scene, Set<string>>();
+
+function refused([first]: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined {
+  const { action, error = '' } = bodyOf(first);
+  const known = refusals.get(scene) ?? new Set();
+  if (known.has(`${action} ${error}`)) return undefined;
+  refusals.set(scene, known.add(`${action} ${error}`));
+  return { say: 'cloud-says-no', action, error };
+}
+
+/** The address is written while the first health checks come back. */
+function checked(list: readonly [Happening, ...Happening[]]): BeatFact {
+  const news = list.filter(isOfHealth).map(({ message }) => message.body as BackendChanged);
+  const nodes = (is: boolean): string[] => [
+    ...new Set(news.filter(({ isHealthy }) => isHealthy === is).map(({ machine }) => machine)),
+  ];
+  const address = list.map(({ object }) => addressOf(object)).find(Boolean);
+  if (address !== undefined)
+    return { say: 'address-published', address, healthy: nodes(true).length, unhealthy: nodes(false).length };
+  return { say: 'backends-checked', passing: nodes(true), failing: nodes(false) };
+}
+
+/** What the cloud and its controllers have to tell. */
+export const CLOUD: readonly Thread[] = [
+  {
+    takes: ({ what, object, before }) =>
+      what === 'wish-kept' && object?.kind === 'Service' && isBalanced(object) && !isBalanced(before),
+    fact: ([first], scene) => ({ say: 'address-wanted', service: nameIn(first), hasCloud: scene.hasCloud }),
+  },
+  {
+    takes: calls('cloudRequest', 'EnsureLoadBalancer'),
+    fact: ([first], scene) => ({
+      say: 'balancer-ordered',
+      service: nameIn(first),
+      isChange: addressOf(scene.find(first.key ?? '')) !== undefined,
+    }),
+  },
+  {
+    takes: calls('cloudResponse', 'EnsureLoadBalancer'),
+    fact: ([first]) => ({ say: 'balancer-built', address: bodyOf(first).address ?? '' }),
+  },
+  {
+    takes: calls('cloudResponse', 'UpdateLoadBalancer'),
+    fact: ([first]) => ({ say: 'balancer-updated', service: nameIn(first) }),
+  },
+  {
+    takes: calls('cloudRequest', 'DeleteLoadBalancer'),
+    fact: ([first]) => ({ say: 'balancer-cancelled', service: nameIn(first) }),
+  },
+  {
+    takes: (one) =>
+      one.actor === 'service-controller' && addressOf(one.before) !== undefined && addressOf(one.object) === undefined,
+    fact: ([first]) => ({ say: 'balancer-deleted', service: nameIn(first), isGone: first.object === undefined }),
+  },
+  {
+    takes: (one) =>
+      isOfHealth(one) || (one.actor === 'service-controller' && addressOf(one.object) !== addressOf(one.before)),
+    fact: checked,
+  },
+  {
+    takes: (one) => one.what === 'cloud' && bodyOf(one).error !== undefined && bodyOf(one).status !== 404,
+    fact: refused,
+  },
+  {
+    takes: ({ what, actor }) => what === 'object-gone' && actor === 'cloud-node-lifecycle-controller',
+    fact: (list) => ({ say: 'machines-gone', nodes: list.map(nameIn) }),
+  },
+  {
+    takes: (one, scene) =>
+      one.actor === 'pod-garbage-collector' && nodeOf(one) !== undefined && !scene.find(`Node//${nodeOf(one)}`),
+    // It is told when they count as failed: from then on they are replaced.
+    fact: ([first]) =>
+      first.what === 'pod-done' && !isSystem(first.object?.metadata.namespace)
+        ? { say: 'pods-collected', node: nodeOf(first) ?? '' }
+        : undefined,
+    gapMs: 0,
+  },
+  { takes: taints(SHUTDOWN), fact: (list) => ({ say: 'machines-off', nodes: list.map(nameIn) }) },
+  { takes: taints(UNINITIALIZED), fact: (list) => ({ say: 'nodes-uninitialized', nodes: list.map(nameIn) }) },
+  { takes: taints(UNINITIALIZED, false), fact: (list) => ({ say: 'nodes-initialized', nodes: list.map(nameIn) }) },
+  { takes: taints(NO_NETWORK), fact: (list) => ({ say: 'routes-missing', nodes: list.map(nameIn) }) },
+  { takes: calls('cloudResponse', 'CreateRoute'), fact: (list) => ({ say: 'routes-made', nodes: list.map(nameIn) }) },
+  { takes: ({ what, actor }) => what === 'cloud' || actor === 'service-controller', fact: () => undefined },
+];

@@ -1,0 +1,117 @@
+import { KINDS } from '../../api/kinds/index.ts';
+import { parseYaml } from '../../api/yaml.ts';
+import type { Site } from '../../traffic/packets/site.ts';
+import { HOME } from '../laptop/desk.ts';
+import { isDirectory, listDirectory, pathOn, readFile } from '../laptop/files.ts';
+import { absolute } from '../laptop/paths.ts';
+import type { Programs } from '../laptop/program.ts';
+import type { Laptop } from '../laptop/state.ts';
+import { builtins } from '../shell/builtins.ts';
+import { commandOf, commandsUnder } from './commands.ts';
+import { listAt } from './describe/at.ts';
+import { WITHOUT_VALUE } from './flag-table.ts';
+import { flagsOf } from './flags.ts';
+import type { Kubeconfig } from './kubeconfig.ts';
+
+/** Where somebody presses Tab. Completion only looks: it is no act, and sends no request. */
+interface Seat {
+  readonly laptop: Laptop;
+  readonly terminal: string;
+  readonly programs: Programs;
+  readonly list: Site['list'];
+}
+
+const VALUES: Readonly<Record<string, string>> = {
+  output: 'custom-columns= go-template= json jsonpath= kyaml name wide yaml',
+  'dry-run': 'client none server',
+  restart: 'Always Never OnFailure',
+  cascade: 'background foreground orphan',
+};
+
+/** What the last word of a line may become: a program, a file, or for kubectl a verb, kind, name, namespace or flag. */
+export function completions(seat: Seat, line: string): readonly string[] {
+  const words = (line.split(/[|;&(`]/).at(-1) ?? '')
+    .trimStart()
+    .replace(/^((sudo|watch|do|then) +)+/, '')
+    .split(/ +/);
+  const word = words.pop() ?? '';
+  const before = line.slice(line.lastIndexOf(' ') + 1, line.length - word.length);
+  const found = new Set(candidates(seat, words, word).filter((one) => one.startsWith(word)));
+  return [...found].sort().map((one) => before + one);
+}
+
+function candidates(seat: Seat, [program, ...args]: readonly string[], word: string): readonly string[] {
+  const { laptop, terminal, programs } = seat;
+  // What runs in a container is not known here.
+  if (laptop.terminals.get(terminal)?.waitsFor === 'nothing') return [];
+  const isOnNode = laptop.shells.get(terminal)?.host !== undefined;
+  if (program === undefined)
+    return [
+      ...Object.keys(builtins),
+      ...Object.keys(programs).filter((name) => name !== 'kubeadm' && (isOnNode || !programs[name]?.isOnNodes)),
+    ];
+  if (program === 'ssh') return namesOf(seat, 'node', '');
+  return program === 'kubectl' || program === 'k' ? forKubectl(seat, args, word) : filesFor(seat, word);
+}
+
+function forKubectl(seat: Seat, words: readonly string[], word: string): readonly string[] {
+  const { command, rest } = commandOf(words);
+  if (rest.includes('--')) return [];
+  const flags = flagsOf(command);
+  const flagOf = (text = '') =>
+    flags.find(({ name, short, type }) => type !== 'b' && [`--${name}`, `-${short}`].includes(text))?.name;
+  const awaited = (text?: string) => ((flagOf(text) ?? '') in WITHOUT_VALUE ? undefined : flagOf(text));
+  const args = rest.filter((one, i) => !one.startsWith('-') && awaited(rest[i - 1]) === undefined);
+  const config = (parseYaml(readFile(seat.laptop.files, `${HOME}/.kube/config`) ?? '').documents[0]?.value ??
+    {}) as Kubeconfig;
+  const contexts = Array.isArray(config.contexts) ? config.contexts.filter((one) => typeof one?.name === 'string') : [];
+  const current = contexts.find(({ name }) => name === config['current-context'])?.context?.namespace;
+  const namespace = / (?:-n|--namespace)[ =]?(\S+)/.exec(` ${rest.join(' ')}`)?.[1] ?? String(current ?? 'default');
+  const valuesOf = (flag: string, start: string): readonly string[] => {
+    if (flag === 'namespace') return namesOf(seat, 'namespace', '');
+    if (flag === 'context') return contexts.map(({ name }) => name);
+    if (flag !== 'container')
+      return VALUES[flag]?.split(' ') ?? (/file|kustomize|kubeconfig/.test(flag) ? filesFor(seat, start) : []);
+    const pod = seat.list('Pod', namespace).find(({ metadata }) => metadata.name === args[0]);
+    return listAt<{ name: string }>(pod, 'spec.containers').map(({ name }) => name);
+  };
+  const [, joined, start = ''] = /^(-[\w-]+)=(.*)/.exec(word) ?? [];
+  if (joined !== undefined) return valuesOf(flagOf(joined) ?? '', start).map((value) => `${joined}=${value}`);
+  if (word.startsWith('-')) return flags.map(({ name, type }) => `--${name}${type === 'b' ? '' : '='}`);
+  const flag = awaited(rest.at(-1)) ?? (command.endsWith('-context') ? 'context' : undefined);
+  return flag === undefined ? argumentsOf(seat, command, args, word, namespace) : valuesOf(flag, word);
+}
+
+function argumentsOf(
+  seat: Seat,
+  command: string,
+  [first]: readonly string[],
+  word: string,
+  namespace: string,
+): readonly string[] {
+  const under = commandsUnder(command);
+  if (under.length > 0 || /^(create|config|run)\b/.test(command)) return under;
+  if (command === 'cp' || command === 'kustomize') return filesFor(seat, word);
+  const [kind = '', name] = word.split('/');
+  if (name !== undefined) return namesOf(seat, kind, namespace).map((one) => `${kind}/${one}`);
+  if (/^(logs|exec|attach|port-forward|debug|top pod)$/.test(command)) return namesOf(seat, 'pod', namespace);
+  if (/cordon|drain|top node/.test(command)) return namesOf(seat, 'node', '');
+  return first === undefined ? KINDS.map(({ plural }) => plural) : namesOf(seat, first, namespace);
+}
+
+function namesOf({ list }: Seat, called: string, namespace: string): string[] {
+  const found = KINDS.find(({ plural, singular, shortNames }) =>
+    [plural, singular, ...shortNames].includes(called.replace(/\..*/, '')),
+  );
+  return found ? list(found.kind, found.namespaced ? namespace : undefined).map(({ metadata }) => metadata.name) : [];
+}
+
+function filesFor({ laptop, terminal }: Seat, word: string): string[] {
+  const { state, host } = laptop.shells.get(terminal) ?? {};
+  const place = (path: string): string =>
+    pathOn(host, absolute({ cwd: state?.cwd ?? HOME, env: state?.vars ?? { HOME } }, path));
+  const folder = word.slice(0, word.lastIndexOf('/') + 1);
+  return (listDirectory(laptop.files, place(folder)) ?? [])
+    .filter((name) => word !== folder || !name.startsWith('.'))
+    .map((name) => folder + name + (isDirectory(laptop.files, place(folder + name)) ? '/' : ''));
+}

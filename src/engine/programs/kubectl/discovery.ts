@@ -1,0 +1,125 @@
+import { type Run, recall, remember } from '../laptop/program.ts';
+import { wrong } from './failure.ts';
+import type { Kubectl } from './kubectl.ts';
+
+/** A resource as the server tells of it. */
+export interface Resource {
+  readonly group: string;
+  readonly version: string;
+  readonly kind: string;
+  readonly plural: string;
+  readonly singular: string;
+  readonly shortNames: readonly string[];
+  readonly categories: readonly string[];
+  readonly namespaced: boolean;
+  readonly verbs: readonly string[];
+  readonly subresources: readonly Subresource[];
+}
+
+export interface Subresource {
+  readonly subresource: string;
+  readonly verbs: readonly string[];
+}
+
+interface Known {
+  readonly at: number;
+  readonly resources: readonly Resource[];
+}
+
+interface DiscoveryList {
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string };
+    readonly versions: readonly {
+      readonly version: string;
+      readonly resources: readonly {
+        readonly resource: string;
+        readonly responseKind: { readonly kind: string };
+        readonly scope: string;
+        readonly singularResource: string;
+        readonly verbs: readonly string[];
+        readonly shortNames?: readonly string[];
+        readonly categories?: readonly string[];
+        readonly subresources?: readonly Subresource[];
+      }[];
+    }[];
+  }[];
+}
+
+const ACCEPT = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
+/** kubectl keeps what it has learnt for six hours, on disk. */
+const KEPT_MS = 6 * 3_600_000;
+
+/** All resources of the server, in its order. Source: staging/src/k8s.io/client-go/discovery/cached/disk */
+export function* resources(kubectl: Kubectl, isFresh = false): Run<readonly Resource[]> {
+  const note = `discovery ${(yield* kubectl.context()).server}`;
+  const known = (yield* recall(note)) as Known | undefined;
+  if (!isFresh && known !== undefined && kubectl.invocation.now() - known.at < KEPT_MS) return known.resources;
+  const found: Resource[] = [];
+  for (const path of ['/api', '/apis'])
+    found.push(...readList(yield* kubectl.get<DiscoveryList>(path, undefined, ACCEPT)));
+  yield* remember(note, { at: kubectl.invocation.now(), resources: found } satisfies Known);
+  return found;
+}
+
+function readList({ items }: DiscoveryList): Resource[] {
+  return items.flatMap(({ metadata: { name: group = '' }, versions }) =>
+    versions.flatMap(({ version, resources: list }) =>
+      list.map((entry) => ({
+        group,
+        version,
+        kind: entry.responseKind.kind,
+        plural: entry.resource,
+        singular: entry.singularResource,
+        shortNames: entry.shortNames ?? [],
+        categories: entry.categories ?? [],
+        namespaced: entry.scope === 'Namespaced',
+        verbs: entry.verbs,
+        subresources: entry.subresources ?? [],
+      })),
+    ),
+  );
+}
+
+/** What `po`, `pods`, `Pod`, `deployments.apps` or `deployments.v1.apps` means; ends the command for anything else. */
+export function* resourceNamed(kubectl: Kubectl, text: string): Run<Resource> {
+  const found = find(yield* resources(kubectl), text) ?? find(yield* resources(kubectl, true), text);
+  if (found === undefined) throw wrong(`the server doesn't have a resource type ${JSON.stringify(text.split('.')[0])}`);
+  return found;
+}
+
+export function find(all: readonly Resource[], text: string): Resource | undefined {
+  const [name = '', ...rest] = text.split('.');
+  const lower = name.toLowerCase();
+  const isCalled = ({ plural, singular, shortNames, kind }: Resource): boolean =>
+    plural === lower || singular === lower || shortNames.includes(lower) || kind.toLowerCase() === lower;
+  const named = all.filter(isCalled);
+  if (rest.length === 0) return named[0];
+  const [version, ...group] = rest;
+  return (
+    named.find((entry) => entry.version === version && entry.group === group.join('.')) ??
+    named.find((entry) => entry.group === rest.join('.') || entry.group.startsWith(`${rest.join('.')}.`))
+  );
+}
+
+/** The resource of an object in a file; ends the command when the server has none. */
+export function* resourceOf(kubectl: Kubectl, apiVersion: string, kind: string): Run<Resource | undefined> {
+  const isIt = (entry: Resource): boolean => entry.kind === kind && groupVersion(entry) === apiVersion;
+  return (yield* resources(kubectl)).find(isIt) ?? (yield* resources(kubectl, true)).find(isIt);
+}
+
+export const groupVersion = ({ group, version }: Pick<Resource, 'group' | 'version'>): string =>
+  group === '' ? version : `${group}/${version}`;
+
+/** `deployments.apps`, `pods`. */
+export const fullName = ({ plural, group }: Resource): string => (group === '' ? plural : `${plural}.${group}`);
+
+/** `deployment.apps`, `pod`: how kubectl names one when it says what it did. */
+export const singularName = ({ kind, group }: Pick<Resource, 'kind' | 'group'>): string =>
+  group === '' ? kind.toLowerCase() : `${kind.toLowerCase()}.${group}`;
+
+/** Path of a collection; over all namespaces without one. */
+export function collectionOf(resource: Resource, namespace: string): string {
+  const { group, version, plural, namespaced } = resource;
+  const root = group === '' ? `/api/${version}` : `/apis/${group}/${version}`;
+  return namespaced && namespace !== '' ? `${root}/namespaces/${namespace}/${plural}` : `${root}/${plural}`;
+}

@@ -1,0 +1,187 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { parseYaml, type YamlError } from '../../api/yaml.ts';
+import { NOT_FETCHED, statusLine } from '../laptop/http.ts';
+import { absolute } from '../laptop/paths.ts';
+import { listDirectory, nextOrLine, type Run, readFile } from '../laptop/program.ts';
+import { transfer, urlOf } from '../laptop/programs/transfer.ts';
+import { type Resource, resourceOf } from './discovery.ts';
+import { Failure, wrong } from './failure.ts';
+import type { Kubectl } from './kubectl.ts';
+import { kustomize } from './kustomize/build.ts';
+
+/** An object of a file, with where it belongs. */
+export interface Manifest {
+  readonly object: KubernetesObject;
+  /** As the file has it, without the namespace that was filled in. */
+  readonly written: KubernetesObject;
+  readonly resource: Resource;
+  /** '' for what belongs to no namespace. */
+  readonly namespace: string;
+  /** As messages name it: `web.yaml`, `STDIN`. */
+  readonly source: string;
+}
+
+const ENDINGS = /\.(json|yaml|yml)$/;
+
+/** Every object that `-f`, `-R` and `-k` name. Source: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go */
+export function* manifestsOf(kubectl: Kubectl, skipped?: Failure[]): Run<readonly Manifest[]> {
+  const manifests: Manifest[] = [];
+  for (const { object, source } of yield* objectsOf(kubectl)) {
+    try {
+      manifests.push(yield* placed(kubectl, object, source));
+    } catch (error) {
+      // Who collects them goes on with the other objects, unless the server cannot be reached.
+      if (!(error instanceof Failure && error.message.startsWith('error: ')) || skipped === undefined) throw error;
+      skipped.push(error);
+    }
+  }
+  return manifests;
+}
+
+/** The same for a command that looks them up by their names. */
+export function* namedManifestsOf(kubectl: Kubectl): Run<readonly Manifest[]> {
+  const manifests = yield* manifestsOf(kubectl);
+  if (manifests.some(({ object }) => !object.metadata.name)) throw wrong('resource name may not be empty');
+  return manifests;
+}
+
+interface Sourced {
+  readonly object: KubernetesObject;
+  readonly source: string;
+}
+
+/** The same without a word with the server. */
+export function* objectsOf(kubectl: Kubectl): Run<readonly Sourced[]> {
+  const { flags, invocation } = kubectl;
+  const folder = flags.text('kustomize');
+  const names = flags.list('filename');
+  if (names.length > 0 && folder !== '') throw wrong('only one of -f or -k can be specified');
+  if (folder !== '') return (yield* kustomize(invocation, folder)).map((object) => ({ object, source: folder }));
+  const found: Sourced[] = [];
+  for (const { text, source } of yield* textsOf(kubectl, names))
+    found.push(...readObjects(text, source).map((object) => ({ object, source })));
+  if (found.length === 0) throw wrong(`no objects passed to ${kubectl.command}`);
+  return found;
+}
+
+interface Text {
+  readonly text: string;
+  readonly source: string;
+}
+
+function* textsOf(kubectl: Kubectl, names: readonly string[]): Run<readonly Text[]> {
+  const { invocation, flags } = kubectl;
+  const texts: Text[] = [];
+  for (const name of names) {
+    if (name === '-') {
+      texts.push({ text: invocation.input ?? (yield* typedText()), source: 'STDIN' });
+      continue;
+    }
+    if (/^https?:\/\//.test(name)) {
+      texts.push({ text: yield* textAt(kubectl, name), source: name });
+      continue;
+    }
+    const path = absolute(invocation, name);
+    const text = yield* readFile(path);
+    if (text !== undefined) {
+      texts.push({ text, source: name });
+      continue;
+    }
+    const inside = yield* filesIn(path, name, flags.isOn('recursive'));
+    if (inside === undefined) throw wrong(`the path ${JSON.stringify(name)} does not exist`);
+    if (inside.length === 0) throw wrong(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
+    texts.push(...inside);
+  }
+  return texts;
+}
+
+/** All lines until Ctrl-D. */
+function* typedText(): Run<string> {
+  for (let text = ''; ; ) {
+    const line = yield* nextOrLine();
+    if (line.type !== 'line' || line.text === undefined) return text;
+    text += `${line.text}\n`;
+  }
+}
+
+/** The manifests in a folder, by name; undefined when there is none. */
+function* filesIn(path: string, name: string, isDeep: boolean): Run<Text[] | undefined> {
+  const names = yield* listDirectory(path);
+  if (names === undefined) return undefined;
+  const texts: Text[] = [];
+  for (const inner of [...names].sort()) {
+    const source = `${name.replace(/\/$/, '')}/${inner}`;
+    const text = yield* readFile(`${path}/${inner}`);
+    if (text === undefined) {
+      if (isDeep) texts.push(...((yield* filesIn(`${path}/${inner}`, source, isDeep)) ?? []));
+    } else if (ENDINGS.test(inner)) texts.push({ text, source });
+  }
+  return texts;
+}
+
+function* textAt({ invocation }: Kubectl, url: string): Run<string> {
+  const address = urlOf(url);
+  if (address === undefined) throw wrong(`the URL passed to filename ${JSON.stringify(url)} is not valid`);
+  const reply = yield* transfer(invocation, address, { method: 'GET', path: address.path, headers: {} });
+  if (!('status' in reply)) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
+  const { status, text } = reply;
+  if (status !== 200)
+    throw wrong(
+      `unable to read URL ${JSON.stringify(url)}, server reported ${statusLine(status)}, status code=${status}`,
+    );
+  return text;
+}
+
+/** The objects of a text; lists are their items. */
+export function readObjects(text: string, source: string): KubernetesObject[] {
+  const { documents, error } = parseYaml(text);
+  if (error !== undefined)
+    throw wrong(`error parsing ${source}: error converting YAML to JSON: yaml: ${inGoWords(text, error)}`);
+  return documents.flatMap(({ value }) => objectsIn(value, source));
+}
+
+/** The commonest slips of indentation, in the words that people search for. */
+function inGoWords(text: string, { message, line, column }: YamlError): string {
+  if (/\d: tab characters[^(]*$/.test(message)) return `line ${line}: found character that cannot start any token`;
+  if (!/\d: bad indentation of a \w+ entry$/.test(message)) return message;
+  if (text.split('\n')[line - 1]?.[column - 1] === ':')
+    return `line ${line}: mapping values are not allowed in this context`;
+  // Go's parser, unlike its scanner, counts lines from 0.
+  return `line ${line - 1}: did not find expected key`;
+}
+
+function objectsIn(value: unknown, source: string): KubernetesObject[] {
+  const object = (value ?? {}) as KubernetesObject & { readonly items?: unknown };
+  const faults = (['apiVersion', 'kind'] as const).flatMap((field) => {
+    if (!object[field]) return `${field} not set`;
+    return typeof object[field] === 'string' ? [] : `${field} isn't string type`;
+  });
+  if (faults.length > 0) {
+    const what = faults.length === 1 ? faults[0] : `[${faults.join(', ')}]`;
+    throw wrong(
+      `error validating ${JSON.stringify(source)}: error validating data: ${what}; if you choose to ignore these errors, turn validation off with --validate=false`,
+    );
+  }
+  const { apiVersion, kind, items, metadata } = object;
+  if (!kind.endsWith('List') || !Array.isArray(items)) return [{ ...object, metadata: metadata ?? {} }];
+  return items.flatMap((item) => objectsIn({ apiVersion, kind: kind.slice(0, -'List'.length), ...item }, source));
+}
+
+/** Finds the resource and the namespace of an object; ends the command when there is none, or when two are named. */
+export function* placed(kubectl: Kubectl, object: KubernetesObject, source: string): Run<Manifest> {
+  const { apiVersion, kind, metadata } = object;
+  const resource = yield* resourceOf(kubectl, apiVersion, kind);
+  if (resource === undefined)
+    throw wrong(
+      `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}" from ${JSON.stringify(source)}: no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`,
+    );
+  if (!resource.namespaced) return { object, written: object, resource, namespace: '', source };
+  const wanted = yield* kubectl.namespace();
+  const own = metadata?.namespace;
+  if (own && own !== wanted && kubectl.flags.has('namespace'))
+    throw wrong(
+      `the namespace from the provided object ${JSON.stringify(own)} does not match the namespace ${JSON.stringify(wanted)}. You must pass '--namespace=${own}' to perform this operation.`,
+    );
+  const namespace = own || wanted;
+  return { object: { ...object, metadata: { ...metadata, namespace } }, written: object, resource, namespace, source };
+}

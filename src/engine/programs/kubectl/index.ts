@@ -1,0 +1,48 @@
+import { JsonPathError } from '../../api/jsonpath.ts';
+import { JsonPatchError } from '../../api/patch/json-patch.ts';
+import { StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
+import { PatchError } from '../../components/kubectl/patch-type.ts';
+import type { Invocation, Run } from '../laptop/program.ts';
+import { Failure as BadPattern } from '../shell/failure.ts';
+import { commandOf } from './commands.ts';
+import { Failure, wrong } from './failure.ts';
+import { parseFlags } from './flags.ts';
+import { globalHelp, helpOf, unknownCommand } from './help.ts';
+import { Kubectl } from './kubectl.ts';
+import { VERBS } from './verbs.ts';
+
+/** What the libraries throw at a user's template or patch. */
+const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError, BadPattern];
+
+/** kubectl, the program: reads a command line, asks the API server, prints. Source: staging/src/k8s.io/kubectl/pkg/cmd */
+export function* kubectl(invocation: Invocation): Run {
+  try {
+    const { command, rest } = commandOf(invocation.argv.slice(1));
+    if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? '')) throw unknownCommand(rest[0] as string);
+    const flags = parseFlags(command, rest);
+    for (const remark of flags.remarks) invocation.err(`${remark}\n`);
+    const act = (!flags.isOn('help') && VERBS[command]) || help;
+    const result = act(new Kubectl(invocation, command, flags));
+    return typeof result === 'number' ? result : yield* result;
+  } catch (thrown) {
+    const error = MISTAKES.some((kind) => thrown instanceof kind) ? wrong((thrown as Error).message) : thrown;
+    if (!(error instanceof Failure)) throw error;
+    if (error.message !== '')
+      invocation.err(
+        error.message.endsWith('\n') && error.status?.reason !== 'Invalid' ? error.message : `${error.message}\n`,
+      );
+    return error.code;
+  }
+}
+
+/** For `--help`, and for a command that only has others under it. */
+function help(kubectl: Kubectl): number {
+  const { command, args, flags } = kubectl;
+  const [word, ...rest] = args;
+  if (word === undefined || (command !== '' && flags.isOn('help'))) kubectl.out(helpOf(command));
+  else if (command !== '') throw kubectl.usage(`unknown command ${JSON.stringify(args.join(' '))}`);
+  else if (word === 'help') kubectl.out(helpOf(commandOf(rest).command));
+  else if (word === 'options') kubectl.out(globalHelp());
+  else throw unknownCommand(word);
+  return command === '' || flags.isOn('help') ? 0 : 1;
+}

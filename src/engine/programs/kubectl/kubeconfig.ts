@@ -1,0 +1,122 @@
+import { decodeBase64 } from '../../api/base64.ts';
+import { parseYaml } from '../../api/yaml.ts';
+import { userIn } from '../laptop/credentials.ts';
+import { absolute } from '../laptop/paths.ts';
+import { type Identity, type Invocation, type Run, readFile } from '../laptop/program.ts';
+import { Failure, wrong } from './failure.ts';
+import type { Flags } from './flags.ts';
+
+interface Named {
+  readonly name: string;
+}
+
+export interface ClusterEntry extends Named {
+  readonly cluster?: { readonly server?: string; readonly [field: string]: unknown };
+}
+
+export interface ContextEntry extends Named {
+  readonly context?: { readonly cluster?: string; readonly user?: string; readonly namespace?: string };
+}
+
+export interface UserEntry extends Named {
+  readonly user?: {
+    readonly token?: string;
+    readonly 'client-certificate-data'?: string;
+    readonly [field: string]: unknown;
+  };
+}
+
+export interface Kubeconfig {
+  readonly clusters?: readonly ClusterEntry[];
+  readonly contexts?: readonly ContextEntry[];
+  readonly users?: readonly UserEntry[];
+  readonly 'current-context'?: string;
+  readonly [field: string]: unknown;
+}
+
+/** Where a command finds the API server, and as whom it speaks. */
+export interface Access {
+  readonly server: string;
+  readonly namespace: string;
+  readonly identity: Identity;
+}
+
+export function pathOf(invocation: Invocation, flags: Flags): string {
+  const { env } = invocation;
+  return absolute(
+    invocation,
+    flags.text('kubeconfig') || env.KUBECONFIG?.split(':').find(Boolean) || `${env.HOME ?? ''}/.kube/config`,
+  );
+}
+
+/** Where a file is that the configuration names: its paths begin in its own folder. */
+export const namedFile = (invocation: Invocation, flags: Flags, path: string): string =>
+  absolute(invocation, path.startsWith('/') ? path : `${pathOf(invocation, flags)}/../${path}`);
+
+/** Of several files in `KUBECONFIG` the first one that says something counts. */
+export function* readKubeconfig(invocation: Invocation, flags: Flags): Run<Kubeconfig> {
+  let config = yield* readOne(pathOf(invocation, flags));
+  const others = flags.has('kubeconfig') ? [] : (invocation.env.KUBECONFIG ?? '').split(':').filter(Boolean).slice(1);
+  for (const path of others) {
+    const more = yield* readOne(absolute(invocation, path));
+    config = {
+      ...config,
+      'current-context': config['current-context'] || more['current-context'],
+      clusters: joinedByName(config.clusters, more.clusters),
+      contexts: joinedByName(config.contexts, more.contexts),
+      users: joinedByName(config.users, more.users),
+    };
+  }
+  return config;
+}
+
+const joinedByName = <Entry extends Named>(first?: readonly Entry[], second?: readonly Entry[]): Entry[] =>
+  [...(first ?? []), ...(second ?? [])].filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
+
+function* readOne(path: string): Run<Kubeconfig> {
+  const text = yield* readFile(path);
+  if (text === undefined) return {};
+  const { documents, error } = parseYaml(text);
+  if (error !== undefined) throw wrong(`error loading config file "${path}": yaml: ${error.message}`);
+  return (documents[0]?.value ?? {}) as Kubeconfig;
+}
+
+/** The context that a command uses, after its flags. */
+export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
+  if (flags.has('kubeconfig') && (yield* readFile(pathOf(invocation, flags))) === undefined)
+    throw wrong(`stat ${flags.text('kubeconfig')}: no such file or directory`);
+  const config = yield* readKubeconfig(invocation, flags);
+  const name = flags.text('context') || config['current-context'] || '';
+  const entry = config.contexts?.find((context) => context.name === name);
+  if (entry === undefined && flags.has('context'))
+    throw new Failure(`Error in configuration: context was not found for specified context: ${name}`);
+  const context = entry?.context ?? {};
+  const clusterName = flags.everywhere('cluster') || context.cluster;
+  const cluster = config.clusters?.find((candidate) => candidate.name === clusterName)?.cluster;
+  const userName = flags.everywhere('user') || context.user;
+  const user = config.users?.find((candidate) => candidate.name === userName)?.user;
+  const file = flags.everywhere('client-certificate') || (user?.['client-certificate'] as string | undefined);
+  const certificate = file
+    ? yield* readFile(
+        flags.everywhere('client-certificate') ? absolute(invocation, file) : namedFile(invocation, flags, file),
+      )
+    : decodeBase64(user?.['client-certificate-data'] ?? '');
+  if (certificate === undefined)
+    throw wrong(`unable to read client-cert ${file} for ${userName} due to open ${file}: no such file or directory`);
+  return {
+    server: flags.everywhere('server') || cluster?.server || 'http://localhost:8080',
+    namespace: flags.text('namespace') || context.namespace || 'default',
+    identity: {
+      user: userIn(flags.everywhere('token') || user?.token, certificate),
+      ...asOf(flags),
+    },
+  };
+}
+
+function asOf(flags: Flags): Pick<Identity, 'impersonate'> {
+  const user = flags.text('as');
+  const groups = flags.texts('as-group');
+  if (user === '' && groups.length > 0)
+    throw wrong('requesting groups or user-extra for impersonation without impersonating a user');
+  return user === '' ? {} : { impersonate: { user, ...(groups.length > 0 && { groups }) } };
+}

@@ -1,0 +1,97 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { goValue } from '../../api/go-value.ts';
+import { findAll, parseJsonPath } from '../../api/jsonpath.ts';
+import { type Run, sleep } from '../laptop/program.ts';
+import { Failure, wrong } from './failure.ts';
+import { type Found, objectName, objectsFound } from './found.ts';
+import type { Kubectl } from './kubectl.ts';
+import { nameOf, printerOf, relaxed } from './print/printer.ts';
+import { follow } from './waiting.ts';
+
+const WEEK_MS = 168 * 3_600_000;
+const TIMED_OUT = 'timed out waiting for the condition';
+const POLL_MS = 500;
+
+type IsMet = (object: KubernetesObject) => boolean;
+
+/** Source: staging/src/k8s.io/kubectl/pkg/cmd/wait/wait.go */
+export function* wait(kubectl: Kubectl): Run {
+  const { flags, invocation } = kubectl;
+  const print = yield* printerOf(kubectl);
+  const wanted = flags.text('for');
+  const isMet = conditionOf(wanted);
+  const given = flags.duration('timeout') ?? 30_000;
+  const end = invocation.now() + (given < 0 ? WEEK_MS : given);
+  const isForDelete = wanted.toLowerCase() === 'delete';
+  const found = yield* lookFor(kubectl, wanted.toLowerCase() === 'create' ? end : undefined);
+  if (found.failure !== undefined && !(isForDelete && found.failure.isNotFound)) throw found.failure;
+  for (const one of found.list) {
+    const object = yield* until(kubectl, one, isForDelete ? undefined : isMet, Math.max(0, end - invocation.now()));
+    kubectl.out(print === undefined ? `${nameOf(object)} condition met\n` : print(object));
+  }
+  if (found.list.length === 0 && !isForDelete) throw wrong('no matching resources found');
+  return 0;
+}
+
+/** What the command names; with a time, it may still have to be created. */
+function* lookFor(kubectl: Kubectl, until: number | undefined) {
+  for (;;) {
+    const found = yield* objectsFound(kubectl, kubectl.args, { allowsAll: false });
+    const isThere = found.list.length > 0 && found.failure === undefined;
+    if (until === undefined || isThere || (found.failure && !found.failure.isNotFound)) return found;
+    if (kubectl.invocation.now() >= until) throw wrong(TIMED_OUT);
+    yield* sleep(kubectl.invocation, POLL_MS);
+  }
+}
+
+function* until(kubectl: Kubectl, one: Found, isMet: IsMet | undefined, timeoutMs: number): Run<KubernetesObject> {
+  const { uid } = one.object.metadata;
+  const result = yield* follow<KubernetesObject | Failure>(
+    kubectl,
+    one,
+    (object) => {
+      if (isMet === undefined) return object === undefined || object.metadata.uid !== uid ? one.object : undefined;
+      if (object !== undefined) return isMet(object) ? object : undefined;
+      const message = `${one.resource.plural} ${JSON.stringify(one.name)} not found`;
+      return new Failure(`Error from server (NotFound): ${message}`);
+    },
+    timeoutMs,
+  );
+  if (result === undefined) throw wrong(`${TIMED_OUT} on ${objectName(one)}`);
+  if (result instanceof Failure) throw result;
+  return result;
+}
+
+interface Conditions {
+  readonly status?: {
+    readonly observedGeneration?: number;
+    readonly conditions?: readonly { type: string; status: string; observedGeneration?: number }[];
+  };
+}
+
+function conditionOf(text: string): IsMet {
+  if (/^(delete|create)$/i.test(text)) return () => true;
+  if (text.startsWith('condition=')) {
+    const [, name = '', value = 'true'] = text.split('=');
+    return (object) => {
+      const { status } = object as KubernetesObject & Conditions;
+      const found = status?.conditions?.find(({ type }) => type.toLowerCase() === name.toLowerCase());
+      const observed = found?.observedGeneration ?? status?.observedGeneration;
+      if (observed !== undefined && observed < (object.metadata.generation ?? 0)) return false;
+      return found?.status.toLowerCase() === value.toLowerCase();
+    };
+  }
+  if (!text.startsWith('jsonpath=')) throw wrong(`unrecognized condition: ${JSON.stringify(text)}`);
+  const [, path = '', value] = /^((?:==|[^=])*)(?:=(?!=)([\s\S]*))?$/.exec(text.slice('jsonpath='.length)) ?? [];
+  if (path === '') throw wrong('jsonpath expression cannot be empty');
+  const wanted = value?.replace(/^['"]+|['"]+$/g, '').trim();
+  if (wanted === '')
+    throw wrong("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3");
+  const parsed = parseJsonPath(relaxed(path));
+  return (object) => {
+    const [first] = findAll(parsed, object)[0] ?? [];
+    if (first === undefined) return false;
+    if (typeof first === 'object') throw wrong('jsonpath leads to a nested object or list which is not supported');
+    return wanted === undefined || goValue(first).trim() === wanted;
+  };
+}

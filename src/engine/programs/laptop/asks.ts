@@ -1,0 +1,162 @@
+import { call } from '../../api/client/client.ts';
+import { newRequestId, requestOf } from '../../api/client/connection.ts';
+import { sendInput } from '../../api/client/kubelet-api.ts';
+import { cancel, send, timer } from '../../kernel/types.ts';
+import { type Desk, PROCESS_TIMER } from './desk.ts';
+import type { ErrandRequest } from './errands.ts';
+import { install, listDirectory, pathOn, readFile, writeFile } from './files.ts';
+import { foregroundOf } from './foreground.ts';
+import { logIn, runFor } from './logins.ts';
+import { hangUp, listenerAt, respond } from './ports.ts';
+import type { Ask, Happening } from './program.ts';
+import type { Process } from './state.ts';
+import { takeLine } from './typing.ts';
+
+/** A person waits for minutes, not for ten seconds. */
+const TIMEOUT_MS = 60_000;
+
+/** Tags of the calls that a process waits for. */
+export interface ProcessTag {
+  readonly process: string;
+}
+
+export interface Reply {
+  readonly reply: unknown;
+}
+
+/** Does what a process asks for; undefined when the answer comes later. */
+export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
+  const { laptop, client, env, effects } = desk;
+  const process = laptop.processes.get(id) as Process;
+  switch (ask.ask) {
+    case 'request': {
+      const { timeoutMs = TIMEOUT_MS, as: { user, impersonate } = {} } = ask;
+      const tag: ProcessTag = { process: id };
+      const what = impersonate === undefined ? ask.call : { ...ask.call, impersonate };
+      effects.push(...call(client, env, what, tag, { timeoutMs, ...(user !== undefined && { user }) }));
+      return undefined;
+    }
+    case 'open': {
+      const requestId = newRequestId(client, env);
+      laptop.streams.set(String(requestId), { process: id });
+      const { user = client.user, impersonate } = ask.as ?? {};
+      const what = impersonate === undefined ? ask.call : { ...ask.call, impersonate };
+      const request = requestOf(client, requestId, user, what);
+      effects.push(send(client.server, request));
+      return { reply: requestId };
+    }
+    case 'errand': {
+      const requestId = newRequestId(client, env);
+      const request: ErrandRequest = { type: 'errand', requestId, errand: ask.errand };
+      laptop.streams.set(String(requestId), { process: id });
+      effects.push(send(ask.host === undefined ? env.self : `machine@${ask.host}`, request));
+      return { reply: requestId };
+    }
+    case 'send': {
+      const size = laptop.terminals.get(process.shell)?.size;
+      effects.push(sendInput(client.server, ask.stream, { ...ask.data, size }));
+      return { reply: undefined };
+    }
+    case 'close':
+      closeStream(desk, String(ask.stream));
+      return { reply: undefined };
+    case 'next': {
+      const happening = happened(desk, id, ask);
+      if (happening !== undefined) return { reply: happening };
+      if (ask.until !== undefined)
+        effects.push(timer(PROCESS_TIMER + id, Math.max(0, ask.until - env.wallNow), { periodic: true }));
+      return undefined;
+    }
+    default:
+      return answerHere(desk, id, process, ask);
+  }
+}
+
+/** What needs no message. */
+function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply | undefined {
+  const { laptop, env } = desk;
+  const { host } = process;
+  switch (ask.ask) {
+    case 'read':
+      return { reply: readFile(laptop.files, pathOn(host, ask.path)) };
+    case 'write':
+      return { reply: ask.path === '/dev/null' || writeFile(laptop.files, pathOn(host, ask.path), ask.text, false) };
+    case 'list':
+      return { reply: listDirectory(laptop.files, pathOn(host, ask.path)) };
+    case 'install':
+      return { reply: install(laptop.files, ask.host, ask.files) };
+    case 'run':
+      runFor(desk, id, ask.source, ask.host);
+      return undefined;
+    case 'login':
+      if (foregroundOf(laptop, process.shell) !== id || !laptop.terminals.has(process.shell)) return { reply: 0 };
+      logIn(desk, process.shell, ask.host);
+      return undefined;
+    case 'listen':
+      if (listenerAt(laptop, host, ask.port) !== undefined) return { reply: false };
+      laptop.processes.set(id, { ...process, ports: [...(process.ports ?? []), ask.port] });
+      return { reply: true };
+    case 'dial': {
+      const [listener] = listenerAt(laptop, host, ask.port) ?? [];
+      if (listener === undefined) return { reply: undefined };
+      notify(desk, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
+      return undefined;
+    }
+    case 'respond':
+      return { reply: respond(desk, ask.to, ask.reply) };
+    case 'recall':
+      return { reply: laptop.notes.get(ask.name)?.value };
+    case 'remember':
+      laptop.notes.set(ask.name, { value: ask.value });
+      return { reply: undefined };
+    case 'random':
+      return { reply: env.random() };
+    default:
+      // An editor or a download: that comes from outside.
+      return undefined;
+  }
+}
+
+/** Something has happened that a process is to look at. */
+export function notify(desk: Desk, id: string, happening: Happening): void {
+  const process = desk.laptop.processes.get(id) as Process;
+  desk.laptop.processes.set(id, { ...process, inbox: [...process.inbox, happening] });
+  goOnWith(desk, id);
+}
+
+/** A process that waits for the next thing to happen gets it, if there is one. */
+export function goOnWith(desk: Desk, id: string): void {
+  const ask = desk.laptop.processes.get(id)?.ask;
+  if (ask?.ask !== 'next' || desk.tasks.some((task) => !('shell' in task) && task.process === id)) return;
+  const reply = happened(desk, id, ask);
+  if (reply !== undefined) desk.tasks.push({ process: id, reply });
+}
+
+/** The next thing that a process has not looked at yet, if there is one. */
+function happened(desk: Desk, id: string, ask: Ask & { ask: 'next' }): Happening | undefined {
+  const { laptop, env } = desk;
+  const process = laptop.processes.get(id);
+  if (process === undefined) return undefined;
+  const [first, ...inbox] = process.inbox;
+  if (first !== undefined) {
+    laptop.processes.set(id, { ...process, inbox });
+    return first;
+  }
+  const line = ask.line ? takeLine(laptop, id) : undefined;
+  if (line !== undefined) return { type: 'line', ...line };
+  return ask.until !== undefined && ask.until <= env.wallNow ? { type: 'time' } : undefined;
+}
+
+/** Tells the server that nobody listens any more. */
+export function closeStream({ laptop, client, effects }: Desk, stream: string): void {
+  if (laptop.streams.delete(stream) === undefined) return;
+  effects.push(send(client.server, { type: 'stopWatch', watchId: Number(stream) } as never));
+}
+
+/** A process is over: nothing that it waited for means anything now. */
+export function release(desk: Desk, id: string): void {
+  const { laptop, effects } = desk;
+  for (const [stream, { process }] of [...laptop.streams.entries()]) if (process === id) closeStream(desk, stream);
+  effects.push(cancel(PROCESS_TIMER + id));
+  hangUp(desk, id);
+}

@@ -1,0 +1,121 @@
+import { cancel, timer } from '../../kernel/types.ts';
+import { Failure } from '../shell/failure.ts';
+import type { Io, Outcome } from '../shell/world.ts';
+import { release } from './asks.ts';
+import { type Desk, SHELL_TIMER } from './desk.ts';
+import { forget } from './process.ts';
+import { show } from './screen.ts';
+import type { Job, Laptop, Shell } from './state.ts';
+
+/** Process ids look like those of a computer that has been on for a while. */
+const FIRST_PID = 16_000;
+const MOST_SHELLS = 100;
+
+/** Ends a process, and the shells that run for it. */
+export function stop(desk: Desk, id: string): void {
+  for (const [name, { owner }] of [...desk.laptop.shells.entries()]) if (owner === id) stopShell(desk, name);
+  release(desk, id);
+  forget(desk.laptop, id);
+}
+
+/** Ends a shell with what it waits for, and its jobs. */
+export function stopShell(desk: Desk, id: string): void {
+  const { state, jobs = [] } = desk.laptop.shells.delete(id) ?? {};
+  desk.effects.push(cancel(SHELL_TIMER + id));
+  if (state?.pending?.wait.for === 'program') stop(desk, state.pending.wait.id);
+  for (const { pid } of jobs) stopShell(desk, pid);
+}
+
+/** `&`: a copy of the shell goes on beside it. */
+export function addJob({ laptop, effects }: Desk, parent: string, state: Shell['state']): string {
+  if (laptop.shells.size >= MOST_SHELLS) throw new Failure('fork: Resource temporarily unavailable');
+  const shell = laptop.shells.get(parent) as Shell;
+  const { terminal, host } = shell;
+  const pid = String(FIRST_PID + laptop.nextProcess++);
+  const number = 1 + (shell.jobs.at(-1)?.number ?? 0);
+  const source = state.frames[0]?.source ?? '';
+  const line = source.slice(0, source.lastIndexOf('&')).trim();
+  laptop.shells.set(parent, { ...shell, jobs: [...shell.jobs, { number, pid, line }] });
+  laptop.shells.set(pid, { state, terminal, parent, said: '', jobs: [], ...(host && { host }) });
+  if (parent === terminal) show(laptop, terminal, `[${number}] ${pid}\n`);
+  effects.push(timer(SHELL_TIMER + pid, 1));
+  return pid;
+}
+
+/** Notes how a shell in the background has ended. */
+export function endJob(laptop: Laptop, id: string, pid: string, end: string): void {
+  const ended = (shell: Shell): Shell => ({
+    ...shell,
+    jobs: shell.jobs.map((job) => (job.pid === pid ? { ...job, end } : job)),
+    ...(shell.outer && { outer: ended(shell.outer) }),
+  });
+  laptop.shells.set(id, ended(laptop.shells.get(id) as Shell));
+}
+
+/** The lines of `jobs`, for all or for those that have ended; these are forgotten then. */
+export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): string {
+  const shell = laptop.shells.get(id) as Shell;
+  const { jobs } = shell;
+  const lineOf = ({ number, line, end }: Job, i: number): string =>
+    end === undefined && which === 'ended'
+      ? ''
+      : `[${number}]${'+-'[jobs.length - 1 - i] ?? ' '}  ${(end ?? 'Running').padEnd(24)}${line}${end ? '' : ' &'}\n`;
+  laptop.shells.set(id, { ...shell, jobs: jobs.filter(({ end }) => end === undefined) });
+  return jobs.map(lineOf).join('');
+}
+
+type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => Outcome;
+
+const runningIn = ({ laptop }: Desk, id: string): readonly Job[] =>
+  (laptop.shells.get(id) as Shell).jobs.filter(({ end }) => end === undefined);
+
+const isCalled = ({ number, pid }: Job, name: string): boolean => [`%${number}`, '%', '%%', pid].includes(name);
+
+function terminate(desk: Desk, id: string, { pid }: Job): void {
+  stopShell(desk, pid);
+  endJob(desk.laptop, id, pid, 'Terminated');
+}
+
+const kill: Command = (desk, id, args, io) => {
+  const codes = args
+    .filter((arg) => !arg.startsWith('-'))
+    .map((arg) => {
+      const job = runningIn(desk, id).findLast((one) => isCalled(one, arg));
+      if (job !== undefined) terminate(desk, id, job);
+      else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
+      return job === undefined ? 1 : 0;
+    });
+  if (codes.length > 0) return Math.max(...codes);
+  io.err('kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]');
+  return 2;
+};
+
+const killByName: Command = (desk, id, args) => {
+  const found = runningIn(desk, id).filter(({ line }) => args.length > 0 && line.includes(args.at(-1) as string));
+  for (const job of found) terminate(desk, id, job);
+  return found.length > 0 ? 0 : 1;
+};
+
+/** Commands that only a shell at a terminal has. */
+export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
+  kill,
+  killall: killByName,
+  pkill: killByName,
+  wait: ({ laptop }, id, args) => {
+    const meant = (laptop.shells.get(id) as Shell).jobs.filter(
+      (job) => args.length === 0 || args.some((arg) => isCalled(job, arg)),
+    );
+    if (meant.some(({ end }) => end === undefined)) return { for: 'signal' };
+    return args.length === 0 ? 0 : Number(meant.at(-1)?.end?.match(/\d+/) ?? 0);
+  },
+  jobs: (desk, id, args, io) => {
+    const pids = runningIn(desk, id).map(({ pid }) => `${pid}\n`);
+    io.out(args.includes('-p') ? pids.join('') : reportJobs(desk.laptop, id, 'all'));
+    return 0;
+  },
+  history: ({ laptop }, id, _args, io) => {
+    const { history = [] } = laptop.terminals.get(id) ?? {};
+    io.out(history.map((line, i) => `${String(i + 1).padStart(5)}  ${line}\n`).join(''));
+    return 0;
+  },
+};

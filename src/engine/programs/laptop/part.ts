@@ -1,0 +1,46 @@
+import type { TerminalSize } from '../../../model/cluster.ts';
+import type { Answer } from '../../api/client/messages.ts';
+import type { ClientState } from '../../api/client/state.ts';
+import { assert, type Effect, type Env, type Message } from '../../kernel/types.ts';
+import type { Site } from '../../traffic/packets/site.ts';
+import type { Outside } from './foreground.ts';
+import type { Laptop } from './state.ts';
+
+/**
+ * The laptop with its programs, for the step of kubectl. It is loaded when somebody first types in a terminal: no page
+ * waits for it before.
+ */
+export interface LaptopPart {
+  create(): Laptop;
+  /** What somebody types at a terminal. */
+  type(desk: Place, terminal: string, text: string, size?: TerminalSize): Effect[];
+  /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
+  bring(desk: Place, terminal: string, what: Outside, reply: unknown): Effect[];
+  /** What the last word of a line may become. */
+  complete(laptop: Laptop, terminal: string, line: string, list: Site['list']): readonly string[];
+  /** Does an errand that has arrived at a machine. */
+  runErrand(site: Site, message: Message): void;
+  /** An answer to one of its requests. */
+  take(desk: Place, tag: unknown, answer: Answer): Effect[];
+  /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */
+  hear(desk: Place, message: Message): Effect[] | undefined;
+}
+
+export interface Place {
+  readonly laptop: Laptop;
+  readonly client: ClientState;
+  readonly env: Env;
+}
+
+let part: LaptopPart | undefined;
+
+export function addLaptop(loaded: LaptopPart): void {
+  part = loaded;
+}
+
+export const hasLaptop = (): boolean => part !== undefined;
+
+export function laptopPart(): LaptopPart {
+  assert(part, 'the terminal has not been loaded');
+  return part;
+}

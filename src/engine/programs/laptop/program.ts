@@ -1,0 +1,183 @@
+import type { TerminalSize } from '../../../model/cluster.ts';
+import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
+import type { Errand, Errands, HttpReply, HttpRequest } from './errands.ts';
+
+/**
+ * A program of the laptop: a generator that asks for what it needs and gets the answer back from `yield`. It may know
+ * nothing but its invocation and these answers: a program that is under way is kept as the answers so far, and goes on
+ * from them (process.ts).
+ */
+export type Run<Result = number> = Generator<Ask, Result, unknown>;
+export type Program = ((invocation: Invocation) => Run) & {
+  /** Its exit code after Ctrl-C, when it has one of its own. */
+  readonly interrupted?: number;
+  /** It is installed on the nodes, and not on the laptop. */
+  readonly isOnNodes?: boolean;
+};
+export type Programs = Readonly<Record<string, Program>>;
+
+/** What a program is started with. */
+export interface Invocation {
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+  /** What a pipe or file brings; undefined: somebody may type. */
+  readonly input: string | undefined;
+  /** Somebody reads what it prints: it goes to no pipe and no file. */
+  readonly isSeen: boolean;
+  /** The node on which it runs, after `ssh`. */
+  readonly host: string | undefined;
+  /** Of its terminal's window, when it was started. */
+  readonly size: TerminalSize;
+  out(text: string): void;
+  err(text: string): void;
+  /** The laptop's clock, in ms since 2026. */
+  now(): number;
+}
+
+export type Ask =
+  /** A request to the API server; answered with its `Answer`. */
+  | { readonly ask: 'request'; readonly call: Call; readonly as?: Identity; readonly timeoutMs?: number }
+  /** A request whose answer comes in pieces; answered at once with the number of the stream. */
+  | { readonly ask: 'open'; readonly call: Call; readonly as?: Identity }
+  /** A line for a session in a container; without text nobody will type any more. */
+  | { readonly ask: 'send'; readonly stream: number; readonly data: { readonly text?: string } }
+  | { readonly ask: 'close'; readonly stream: number }
+  /** The next thing that happens; `until` is a time of the laptop's clock. */
+  | { readonly ask: 'next'; readonly until?: number; readonly line?: boolean; readonly keys?: boolean }
+  | { readonly ask: 'read'; readonly path: string }
+  | { readonly ask: 'write'; readonly path: string; readonly text: string }
+  | { readonly ask: 'list'; readonly path: string }
+  /** Opens a text in an editor; answered with what was saved, if anything was. */
+  | { readonly ask: 'edit'; readonly path: string; readonly text: string }
+  /** Runs a command line; answered with what it printed and how it ended. */
+  | { readonly ask: 'run'; readonly source: string; readonly host?: string }
+  /** Gives the terminal to a shell on a node; answered with how that ended. */
+  | { readonly ask: 'login'; readonly host: string }
+  /** Puts files on the laptop or a node, with their directories. */
+  | { readonly ask: 'install'; readonly host?: string; readonly files: Readonly<Record<string, string>> }
+  /** An address outside the model, which whoever shows the terminal fetches. */
+  | { readonly ask: 'download'; readonly url: string }
+  /** Answered at once with the number of a stream, whose end brings what came of it. */
+  | { readonly ask: 'errand'; readonly errand: Errand; readonly host?: string }
+  /** Takes a port of its computer; false when another process has it. */
+  | { readonly ask: 'listen'; readonly port: number }
+  /** Asks the process that has a port; answered with nothing when there is none. */
+  | { readonly ask: 'dial'; readonly port: number; readonly request: HttpRequest }
+  | { readonly ask: 'respond'; readonly to: string; readonly reply: PortReply }
+  /** What programs keep for the next time, by name. */
+  | { readonly ask: 'recall'; readonly name: string }
+  | { readonly ask: 'remember'; readonly name: string; readonly value: unknown }
+  | { readonly ask: 'random' };
+
+/** What a process at a port answers; a proxy lets the request through to the API server, with its own credentials. */
+export type PortReply = HttpReply | { readonly relayAs: Identity };
+
+/** Who a request comes from. */
+export interface Identity {
+  readonly user?: string;
+  readonly impersonate?: { readonly user: string; readonly groups?: readonly string[] };
+}
+
+/** Something that happened while a program waited. */
+export type Happening =
+  | { readonly type: 'events'; readonly stream: number; readonly events: readonly WatchEvent[] }
+  | { readonly type: 'data'; readonly stream: number; readonly text: string; readonly isError: boolean }
+  /** The stream is over; `answer` is there when the server answered the request itself. */
+  | { readonly type: 'end'; readonly stream: number; readonly answer?: Answer }
+  /** Without text nobody will type any more. */
+  | { readonly type: 'line'; readonly text?: string }
+  /** Another process has dialled a port that this one listens on. */
+  | { readonly type: 'request'; readonly from: string; readonly port: number; readonly request: HttpRequest }
+  | { readonly type: 'done'; readonly stream: number; readonly result: unknown }
+  | { readonly type: 'time' };
+
+export interface Ended {
+  readonly out: string;
+  readonly code: number;
+}
+
+export function* request(call: Call, as?: Identity, timeoutMs?: number): Run<Answer> {
+  return (yield { ask: 'request', call, ...(as && { as }), ...(timeoutMs !== undefined && { timeoutMs }) }) as Answer;
+}
+
+export function* open(call: Call, as?: Identity): Run<number> {
+  return (yield { ask: 'open', call, ...(as && { as }) }) as number;
+}
+
+export function* next(until?: number): Run<Happening> {
+  return (yield { ask: 'next', ...(until !== undefined && { until }) }) as Happening;
+}
+
+/** As `next`, but a line that somebody types is a happening too. */
+export function* nextOrLine(until?: number): Run<Happening> {
+  return (yield { ask: 'next', line: true, ...(until !== undefined && { until }) }) as Happening;
+}
+
+/**
+ * The next thing in a session with another computer. With `line` it may be a line that somebody types; with `keys` Ctrl-C
+ * does not end the program but comes as a line of its own.
+ */
+export function* nextInSession(line: boolean, keys: boolean): Run<Happening> {
+  return (yield { ask: 'next', ...(line && { line }), ...(keys && { keys }) }) as Happening;
+}
+
+export function* type(stream: number, line: { readonly text?: string }): Run<void> {
+  yield { ask: 'send', stream, data: line };
+}
+
+export function* close(stream: number): Run<void> {
+  yield { ask: 'close', stream };
+}
+
+export function* sleep(invocation: Invocation, ms: number): Run<void> {
+  const until = invocation.now() + ms;
+  while (invocation.now() < until) yield { ask: 'next', until };
+}
+
+export function* readFile(path: string): Run<string | undefined> {
+  return (yield { ask: 'read', path }) as string | undefined;
+}
+
+export function* writeFile(path: string, text: string): Run<boolean> {
+  return (yield { ask: 'write', path, text }) as boolean;
+}
+
+export function* editText(path: string, text: string): Run<string | undefined> {
+  return (yield { ask: 'edit', path, text }) as string | undefined;
+}
+
+/** Names in a directory; undefined if it is none. */
+export function* listDirectory(path: string): Run<readonly string[] | undefined> {
+  return (yield { ask: 'list', path }) as readonly string[] | undefined;
+}
+
+export function* runCommand(source: string, host?: string): Run<Ended> {
+  return (yield { ask: 'run', source, ...(host && { host }) }) as Ended;
+}
+
+/** Has something done on a node, or without one in the laptop's own network; undefined when the node does not answer. */
+export function* errand<Kind extends keyof Errands>(
+  invocation: Invocation,
+  asked: Errand & { readonly kind: Kind },
+  host?: string,
+): Run<Errands[Kind]['result'] | undefined> {
+  yield { ask: 'errand', errand: asked, ...(host && { host }) };
+  const happening = yield* next(invocation.now() + ERRAND_PATIENCE_MS);
+  return happening.type === 'done' ? (happening.result as Errands[Kind]['result']) : undefined;
+}
+
+const ERRAND_PATIENCE_MS = 15_000;
+
+export function* recall(name: string): Run<unknown> {
+  return yield { ask: 'recall', name };
+}
+
+export function* remember(name: string, value: unknown): Run<void> {
+  yield { ask: 'remember', name, value };
+}
+
+/** In [0, 1). */
+export function* random(): Run<number> {
+  return (yield { ask: 'random' }) as number;
+}

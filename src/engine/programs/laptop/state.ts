@@ -1,0 +1,130 @@
+import type { TerminalSize } from '../../../model/cluster.ts';
+import { defineTable, type Table } from '../../kernel/table.ts';
+import type { ShellState } from '../shell/state.ts';
+import type { Ask, Happening } from './program.ts';
+
+/** The user's own computer: its files, its terminals and what runs in them. */
+export interface Laptop {
+  readonly files: Table<File>;
+  readonly terminals: Table<Terminal>;
+  /** The shell of each terminal has its name; others run a command line for a program. */
+  readonly shells: Table<Shell>;
+  readonly processes: Table<Process>;
+  /** What each process was answered, by `<process> <number>`. */
+  readonly told: Table<Told>;
+  /** What terminals show, in pieces, by `<terminal> <number>`. */
+  readonly shown: Table<Piece>;
+  /** What programs keep for the next time. */
+  readonly notes: Table<{ readonly value: unknown }>;
+  /** Streams that are open, by the id of their request. */
+  readonly streams: Table<{ readonly process: string }>;
+  nextProcess: number;
+}
+
+/** Without a text it is a directory. */
+export interface File {
+  readonly text?: string;
+}
+
+export interface Terminal {
+  /** What was typed and nobody has read yet. */
+  readonly typed: string;
+  /** Nobody will type any more, once that is read. */
+  readonly isClosed?: true;
+  /** The lines of a command that is not complete. */
+  readonly unfinished: string;
+  readonly waitsFor: Waits;
+  /** The word that ends the here-document in `unfinished`: no other line can complete the command. */
+  readonly endMark?: string;
+  /** The last commands, oldest first. */
+  readonly history: readonly string[];
+  readonly size: TerminalSize;
+  /** How many characters it has shown. */
+  readonly length: number;
+  readonly firstPiece: number;
+  readonly lastPiece: number;
+}
+
+/** What the shell of a terminal waits for: a command, more of one, or nothing while something runs. */
+export type Waits = 'command' | 'more' | 'nothing';
+
+export interface Piece {
+  /** How many characters came before. */
+  readonly from: number;
+  readonly text: string;
+}
+
+export interface Shell {
+  readonly state: ShellState;
+  readonly terminal: string;
+  /** The process that it runs a command line for, which gets what it says. */
+  readonly owner?: string;
+  readonly said: string;
+  /** The shell whose job it is. */
+  readonly parent?: string;
+  /** Shells in the background, oldest first. */
+  readonly jobs: readonly Job[];
+  /** The node on which it runs. */
+  readonly host?: string;
+  /** The shell that had the terminal before `ssh`, and gets it back. */
+  readonly outer?: Shell;
+}
+
+export interface Job {
+  readonly number: number;
+  /** Also the name of its shell. */
+  readonly pid: string;
+  readonly line: string;
+  /** `Done`, `Exit 1`, `Terminated`: it is over, and nobody has been told yet. */
+  readonly end?: string;
+}
+
+/** A program that is under way. */
+export interface Process {
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+  readonly input?: string;
+  readonly isSeen: boolean;
+  readonly shell: string;
+  readonly host?: string;
+  readonly size: TerminalSize;
+  /** Ports of its computer that it listens on. */
+  readonly ports?: readonly number[];
+  readonly startedAt: number;
+  /** What it waits for; absent before it has run. */
+  readonly ask?: Ask;
+  readonly told: number;
+  /** What happened and it has not looked at yet. */
+  readonly inbox: readonly Happening[];
+}
+
+export interface Told {
+  readonly reply: unknown;
+  readonly at: number;
+}
+
+const newFiles = defineTable<File>('laptop/files', {
+  directory: (_file, path) => path.slice(0, path.lastIndexOf('/')) || '/',
+});
+const newTerminals = defineTable<Terminal>('laptop/terminals');
+const newShells = defineTable<Shell>('laptop/shells');
+const newProcesses = defineTable<Process>('laptop/processes');
+const newTold = defineTable<Told>('laptop/told');
+const newShown = defineTable<Piece>('laptop/shown');
+const newNotes = defineTable<{ readonly value: unknown }>('laptop/notes');
+const newStreams = defineTable<{ readonly process: string }>('laptop/streams');
+
+export function newLaptop(): Laptop {
+  return {
+    files: newFiles(),
+    terminals: newTerminals(),
+    shells: newShells(),
+    processes: newProcesses(),
+    told: newTold(),
+    shown: newShown(),
+    notes: newNotes(),
+    streams: newStreams(),
+    nextProcess: 1,
+  };
+}

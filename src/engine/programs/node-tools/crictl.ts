@@ -1,0 +1,184 @@
+import { toRFC3339 } from '../../api/time.ts';
+import type { StopContainer } from '../../components/cri/messages.ts';
+import { readLog } from '../../components/runtime/logs.ts';
+import type { Container, ContainerdState } from '../../components/runtime/state.ts';
+import { networkOf } from '../../traffic/packets/machine-network.ts';
+import { align } from '../kubectl/print/tab-writer.ts';
+import type { ToolResult } from '../laptop/errands.ts';
+import { type Options, readOptions } from '../shell/tools/options.ts';
+import { pidOf, startOf, UNITS } from './systemd.ts';
+import { failure, lines, only, type Tool, type Visit } from './tool.ts';
+
+const short = (id = ''): string => id.replace('sha256:', '').slice(0, 13);
+const titled = (state: string): string =>
+  state === 'NOTREADY' ? 'NotReady' : state.charAt(0) + state.slice(1).toLowerCase();
+const fatal = (why: string): ToolResult => failure(`FATA[0000] ${why}`);
+
+/** What containerd has on a node. Source: kubernetes-sigs/cri-tools cmd/crictl */
+export const crictl: Tool = (visit, argv) => {
+  const options = readOptions(argv, 'name namespace p pod s state label tail r runtime-endpoint o output t timeout');
+  const [verb = '', ...ids] = options.operands;
+  const runtime = visit.kernel.state<ContainerdState>(`containerd@${visit.config.name}`);
+  if (runtime === undefined)
+    return fatal('validate service connection: dial unix /run/containerd/containerd.sock: connect: connection refused');
+  if (verb === 'ps') return containers(runtime, options, visit.kernel.now);
+  if (verb === 'pods') return pods(runtime, options, visit.kernel.now);
+  if (['images', 'image', 'img'].includes(verb)) return images(runtime, options);
+  if (!['logs', 'inspect', 'inspectp', 'stop'].includes(verb))
+    return only('crictl', 'ps, pods, images, logs, inspect, inspectp and stop');
+  if (!ids[0]) return fatal('ID cannot be empty');
+  if (verb === 'inspectp') return inspectPod(runtime, ids[0]);
+  const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
+  const missing = ids[found.indexOf(undefined)];
+  if (missing !== undefined)
+    return fatal(
+      `rpc error: code = NotFound desc = an error occurred when try to find container "${missing}": not found`,
+    );
+  return { out: found.map((one) => withContainer(visit, runtime, one as Container, options)).join('') };
+};
+
+function inspectPod(runtime: ContainerdState, wanted: string): ToolResult {
+  const found = [...runtime.sandboxes.values()].find(({ id }) => id.startsWith(wanted));
+  if (found === undefined) return fatal(`getting the pod sandbox status for "${wanted}": not found`);
+  const { id, ip, state, createdAt } = found;
+  const { attempt, name, namespace, labels } = found.config;
+  const status = {
+    createdAt: toRFC3339(createdAt),
+    id,
+    labels,
+    metadata: { attempt, name, namespace },
+    network: { ip },
+    state: `SANDBOX_${state}`,
+  };
+  return lines([JSON.stringify({ status }, null, 2)]);
+}
+
+function withContainer(visit: Visit, runtime: ContainerdState, container: Container, options: Options): string {
+  const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;
+  const [verb] = options.operands;
+  if (verb === 'logs')
+    return readLog(runtime, container, Number(options.value('tail')) || undefined, options.has('timestamps'));
+  if (verb === 'stop') {
+    visit.tell<StopContainer>('containerd', {
+      type: 'stopContainer',
+      requestId: 0,
+      containerId: id,
+      timeoutSeconds: 0,
+    });
+    return `${short(id)}\n`;
+  }
+  const { name, attempt, command, args, envs } = config;
+  const status = {
+    id,
+    metadata: { attempt, name },
+    state: `CONTAINER_${state}`,
+    startedAt: toRFC3339(startedAt),
+    exitCode,
+    reason,
+    image: { image },
+    imageRef,
+  };
+  const info = { sandboxID: container.podSandboxId, pid: pidOf(id, startedAt), config: { command, args, envs } };
+  return `${JSON.stringify({ info, status }, null, 2)}\n`;
+}
+
+/** Each row begins with its whole id, which is all that `-q` prints. */
+function table(options: Options, titles: string, rows: readonly (readonly (string | number)[])[]): ToolResult {
+  if (options.has('q', 'quiet')) return lines(rows.map(([id]) => String(id)));
+  return {
+    out: align([titles, ...rows.map((row) => row.slice(1).join('\t')), ''].join('\n'), { minWidth: 20, padding: 3 }),
+  };
+}
+
+const isWanted = ({ value }: Options, name: string, namespace: string, state: string): boolean =>
+  `^${name}$`.includes(value('name') ?? '') &&
+  namespace.includes(value('namespace') ?? '') &&
+  (value('s', 'state') ?? state).toUpperCase() === state;
+
+const newestFirst = <Row extends { readonly createdAt: number }>(rows: Iterable<Row>): Row[] =>
+  [...rows].sort((a, b) => b.createdAt - a.createdAt);
+
+function containers(runtime: ContainerdState, options: Options, now: number): ToolResult {
+  const rows = newestFirst(runtime.containers.values()).flatMap(
+    ({ id, image, createdAt, state, config, podSandboxId }) => {
+      const { name = '', namespace = '' } = runtime.sandboxes.get(podSandboxId)?.config ?? {};
+      if (state !== 'RUNNING' && !options.has('a', 'all', 's', 'state')) return [];
+      if (
+        !isWanted(options, config.name, namespace, state) ||
+        !podSandboxId.startsWith(options.value('p', 'pod') ?? '')
+      )
+        return [];
+      return [
+        [
+          id,
+          short(id),
+          short(runtime.images.get(image)?.id),
+          ago(now - createdAt),
+          titled(state),
+          config.name,
+          config.attempt,
+          short(podSandboxId),
+          name,
+          namespace,
+        ],
+      ];
+    },
+  );
+  return table(options, 'CONTAINER\tIMAGE\tCREATED\tSTATE\tNAME\tATTEMPT\tPOD ID\tPOD\tNAMESPACE', rows);
+}
+
+function pods(runtime: ContainerdState, options: Options, now: number): ToolResult {
+  const rows = newestFirst(runtime.sandboxes.values())
+    .filter(({ config, state }) => isWanted(options, config.name, config.namespace, state))
+    .filter(({ config }) =>
+      options.values('label').every((pair) => config.labels[pair.replace(/=.*/, '')] === pair.replace(/.*=/, '')),
+    )
+    .map(({ id, createdAt, state, config }) => [
+      id,
+      short(id),
+      ago(now - createdAt),
+      titled(state),
+      config.name,
+      config.namespace,
+      config.attempt,
+      '(default)',
+    ]);
+  return table(options, 'POD ID\tCREATED\tSTATE\tNAME\tNAMESPACE\tATTEMPT\tRUNTIME', rows);
+}
+
+function images(runtime: ContainerdState, options: Options): ToolResult {
+  const wanted = options.operands.slice(1).find((word) => word !== 'ls') ?? '';
+  const rows = [...runtime.images.entries()]
+    .filter(([name]) => name.includes(wanted))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, { id, sizeBytes }]) => [
+      id,
+      ...name.split(/:(?=[^:]*$)/),
+      short(id),
+      `${Number((sizeBytes / 1e6).toPrecision(3))}MB`,
+    ]);
+  return table(options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
+}
+
+/** Source: docker/go-units duration.go */
+function ago(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  if (seconds < 2) return seconds < 1 ? 'Less than a second ago' : '1 second ago';
+  if (seconds < 120) return seconds < 60 ? `${seconds} seconds ago` : 'About a minute ago';
+  if (seconds < 3600) return `${Math.floor(seconds / 60)} minutes ago`;
+  return seconds < 5400 ? 'About an hour ago' : `${Math.round(seconds / 3600)} hours ago`;
+}
+
+/** The node's services, and the first process of each container. */
+export const ps: Tool = (visit) => {
+  const row = (pid: number, command: string): string => `root     ${String(pid).padStart(7)} ${command}`;
+  const services = Object.entries(UNITS).flatMap(([unit, { command }]) => {
+    const since = startOf(visit, unit);
+    return since === undefined ? [] : [row(pidOf(unit, since), command)];
+  });
+  const running = networkOf(visit.kernel, visit.config.name).runtime?.containers.by('running', 'yes') ?? [];
+  const others = running.map(({ id, startedAt, config }) =>
+    row(pidOf(id, startedAt), [...config.command, ...config.args].join(' ') || config.name),
+  );
+  return lines(['USER         PID COMMAND', row(1, '/sbin/init'), ...[...services, ...others].sort()]);
+};

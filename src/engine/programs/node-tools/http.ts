@@ -1,0 +1,70 @@
+import type { Packet } from '../../../model/packet.ts';
+import { errorPage } from '../../components/ingress-nginx/routes.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
+import { isPublic } from '../../traffic/packets/cloud-network.ts';
+import { answerOf, routeAt, serverAt } from '../../traffic/packets/servers.ts';
+import type { Site } from '../../traffic/packets/site.ts';
+import { machineOf, openWay } from '../../traffic/packets/way.ts';
+import { targetOf } from '../../traffic/users/target.ts';
+import type { Errands, HttpReply } from '../laptop/errands.ts';
+
+/** Each request comes from another port: a load balancer chooses its node by that. */
+const FIRST_PORT = 49_152;
+const PORTS = 16_384;
+
+/** The machine of the cluster that has this name or address. */
+export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | undefined =>
+  [...kernel.machines.values()]
+    .map(({ config }) => config as MachineConfig)
+    .find(({ name, internalIP }) => internalIP && (name === wanted || internalIP === wanted));
+
+/** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
+export function requestFrom(
+  site: Site,
+  from: string | undefined,
+  { address, port, request }: Errands['http']['asked'],
+): HttpReply {
+  const target = targetOf({ to: `http://${address === 'localhost' ? from : address}:${port}`, from }, site);
+  if ('because' in target) return { failure: 'no-name' };
+  // The laptop has no route to the addresses of pods and Services.
+  if (from === undefined && machineNamed(site, address) === undefined && !isPublic(site.kernel, address))
+    return { failure: 'silence' };
+  const packet: Packet = {
+    protocol: 'tcp',
+    source: target.source,
+    sourcePort: FIRST_PORT + (site.kernel.delivered % PORTS),
+    destination: target.destination,
+    port,
+  };
+  return connect(site, packet, target, { host: request.headers.host ?? address, path: request.path }, false);
+}
+
+function connect(
+  site: Site,
+  packet: Packet,
+  start: { from: string; first: string },
+  page: { host: string; path: string },
+  isRelayed: boolean,
+): HttpReply {
+  const { kernel } = site;
+  const way = openWay(site, packet, start.from, start.first);
+  if (way.obstacle !== undefined) return { failure: way.obstacle.because === 'rejected' ? 'refused' : 'silence' };
+  const machine = machineOf(way);
+  const { source, destination, port } = way.hops.at(-1)?.goes ?? packet;
+  const server = serverAt(kernel, machine, destination, port);
+  if (server === undefined) return { failure: 'refused' };
+  const asked = { ...page, port, client: source };
+  const route = isRelayed ? undefined : routeAt(kernel, machine, server, asked);
+  if (route === undefined) {
+    const answer = answerOf(kernel, machine, server, asked);
+    return answer === undefined ? { failure: 'empty' } : { status: answer.status, text: answer.body };
+  }
+  if ('status' in route) return ownAnswer(route.status);
+  const chosen = route.addresses[Math.floor(kernel.randomOf(`ingress-nginx@${machine}`) * route.addresses.length)];
+  const [pod = '', at] = (chosen as string).split(':');
+  const onward = { ...packet, source: destination, destination: pod, port: Number(at) };
+  const reply = connect(site, onward, { from: machine, first: machine }, page, true);
+  return 'status' in reply ? reply : ownAnswer(reply.failure === 'silence' ? 504 : 502);
+}
+
+const ownAnswer = (status: number): HttpReply => ({ status, text: errorPage(status) });

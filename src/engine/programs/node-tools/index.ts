@@ -1,0 +1,66 @@
+import type { MachineConfig } from '../../components/machine/messages.ts';
+import { hostOf, type Message } from '../../kernel/types.ts';
+import type { Site } from '../../traffic/packets/site.ts';
+import type { Errand, ErrandDone, ErrandRequest } from '../laptop/errands.ts';
+import { Failure } from '../shell/failure.ts';
+import { crictl, ps } from './crictl.ts';
+import { etcdctl } from './etcdctl.ts';
+import { filesOf } from './files.ts';
+import { machineNamed, requestFrom } from './http.ts';
+import { ip } from './ip.ts';
+import { iptables, iptablesSaved, nft } from './iptables.ts';
+import { journalctl, systemctl } from './systemd.ts';
+import { failure, lines, only, type Tool, type Visit } from './tool.ts';
+
+/** What is installed on a node. */
+export const TOOLS: Readonly<Record<string, Tool>> = {
+  crictl,
+  etcdctl,
+  ip,
+  iptables,
+  'iptables-save': iptablesSaved,
+  journalctl,
+  kubelet: ({ config }, argv) =>
+    argv[1] === '--version'
+      ? lines([`Kubernetes ${config.kubeletVersion}`])
+      : only('kubelet', '--version; systemctl starts it'),
+  nft,
+  ps,
+  service: (visit, [, unit = '', verb = '']) => systemctl(visit, ['systemctl', verb, unit]),
+  systemctl,
+};
+
+/** Does an errand on the machine at which it has arrived, and sends back what came of it. */
+export function runErrand(site: Site, { id, from, to, body }: Message): void {
+  const { kernel } = site;
+  if (!kernel.processes.has(to)) return;
+  const { requestId, errand, caller } = body as ErrandRequest;
+  const host = hostOf(to);
+  const visit: Visit = {
+    ...site,
+    config: kernel.machine(host).config as MachineConfig,
+    tell: (component, said, afterMs = 0) =>
+      void kernel.post(to, `${component}@${host}`, said, kernel.now + afterMs, id, false),
+  };
+  const result = resultOf(visit, errand, from === to);
+  const done: ErrandDone = { type: 'errandDone', reply: true, requestId, result, ...(caller && { caller }) };
+  kernel.post(to, from, done, kernel.arrival(to, from, kernel.now), id, false);
+}
+
+function resultOf(visit: Visit, errand: Errand, isLaptop: boolean): unknown {
+  switch (errand.kind) {
+    case 'find':
+      return machineNamed(visit, errand.name)?.name ?? null;
+    case 'files':
+      return filesOf(visit.config);
+    case 'http':
+      return requestFrom(visit, isLaptop ? undefined : visit.config.name, errand);
+    case 'tool':
+      try {
+        return TOOLS[errand.argv[0] ?? '']?.(visit, errand.argv);
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error;
+        return failure(`${errand.argv[0]}: ${error.message}`, 2);
+      }
+  }
+}

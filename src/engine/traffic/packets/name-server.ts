@@ -1,0 +1,66 @@
+import { hasSynced } from '../../api/client/index.ts';
+import { isOwnName, recordsOf } from '../../components/coredns/records.ts';
+import { shuffled } from '../../components/coredns/shuffle.ts';
+import type { CoreDnsState } from '../../components/coredns/state.ts';
+import type { RecordType } from '../../components/network/messages.ts';
+import { outsideAddresses } from '../../components/network/outside-names.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+
+/** What a resolver wants to know: the first of the names that exists. */
+export interface Question {
+  readonly server: string;
+  readonly names: readonly string[];
+  readonly type: RecordType;
+}
+
+/** Answers of a name server: `records` as `dig +short` prints them. */
+export interface LookUp {
+  readonly server: string;
+  /** The full name that exists; absent when there is none, or no answer. */
+  readonly name?: string;
+  readonly records: readonly string[];
+  /** Names that were asked for, one after the other; 0 when the client has kept an earlier answer. */
+  readonly queries: number;
+  /** For how many seconds the answer may be kept. */
+  readonly ttl: number;
+  /** The server had to ask the world outside. */
+  readonly isForwarded?: true;
+}
+
+/** `ttl 30` and `cache 30` of kubeadm's Corefile; that cache leaves the cluster's own names out. */
+const TTL_MS = 30_000;
+const MAX_CACHED = 1_000;
+
+/** CoreDNS on that machine answers; undefined when none runs there. Before it has seen the cluster it knows no name. */
+export function askNameServer(kernel: Kernel, machine: string, { server, names, type }: Question): LookUp | undefined {
+  const state = kernel.state<CoreDnsState>(`coredns@${machine}`);
+  if (state === undefined) return undefined;
+  let answer: LookUp = { server, queries: 1, records: [], ttl: 0 };
+  for (const [i, name] of (hasSynced(state.client) ? names : []).entries()) {
+    state.answered++;
+    const kept = isOwnName(name) ? { ttl: TTL_MS / 1000 } : throughCache(state, `${type} ${name}`, kernel.now);
+    answer = { ...answer, queries: i + 1, ...kept };
+    const records = recordsOf(state.client, name, type);
+    if (records !== undefined)
+      return { ...answer, name, records: shuffled(records, () => kernel.randomOf(`dns@${machine}`)) };
+  }
+  return answer;
+}
+
+/** Source: coredns plugin/cache, plugin/forward. */
+function throughCache({ cache }: CoreDnsState, key: string, now: number): Pick<LookUp, 'ttl' | 'isForwarded'> {
+  const until = cache.get(key) ?? now;
+  if (until > now) return { ttl: Math.floor((until - now) / 1000) };
+  cache.set(key, now + TTL_MS);
+  if (cache.size > MAX_CACHED) cache.delete(cache.firstKey() as string);
+  return { ttl: TTL_MS / 1000, isForwarded: true };
+}
+
+/** The name server of the machines themselves answers: it knows the world, and nothing of Services. */
+export function askOutside({ server, names, type }: Question): LookUp {
+  const at = names.findIndex((one) => outsideAddresses(one) !== undefined);
+  const name = names[at];
+  const common = { server, ttl: TTL_MS / 1000, isForwarded: true } as const;
+  if (name === undefined) return { ...common, queries: names.length, records: [] };
+  return { ...common, queries: at + 1, name, records: type === 'A' ? (outsideAddresses(name) ?? []) : [] };
+}

@@ -1,0 +1,83 @@
+import { type Route, routeOf } from '../../components/ingress-nginx/routes.ts';
+import type { IngressNginxState } from '../../components/ingress-nginx/state.ts';
+import { healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
+import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
+import { WORLD_ADDRESS } from '../../components/network/outside-names.ts';
+import { answerHttp, type HttpAnswer } from '../../components/runtime/http-answers.ts';
+import { containersAt } from '../../components/runtime/network.ts';
+import { listenerOf } from '../../components/runtime/processes.ts';
+import type { Container, ContainerdState } from '../../components/runtime/state.ts';
+import { countAnswer } from '../../components/runtime/usage.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { networkOf } from './machine-network.ts';
+
+/** An HTTP request as a process gets it. */
+export interface Asked {
+  readonly host: string;
+  readonly path: string;
+  readonly port: number;
+  /** Where it comes from, as the process sees it. */
+  readonly client: string;
+  /** The program that asks; only such requests stand in an access log. */
+  readonly agent?: string;
+}
+
+/** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
+export function serverAt(kernel: Kernel, machine: string, address: string, port: number): string | undefined {
+  if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) ? WORLD : undefined;
+  const network = networkOf(kernel, machine);
+  const { runtime } = network;
+  const own = network.isLocal(address) ? network.address : address;
+  const container = runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1');
+  if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
+  const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
+  if (proxy === undefined || healthOfProxy(proxy.state as KubeProxyState, port, kernel.now) === undefined)
+    return undefined;
+  return `${PROXY} ${proxy.startedAt} ${port}`;
+}
+
+const idOf = (server: string): string => server.slice(0, server.indexOf(' '));
+
+const PROXY = 'kube-proxy';
+/** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
+const WORLD = 'world';
+const STAND_IN: HttpAnswer = {
+  status: 200,
+  body: '# A stand-in: this simulated cluster does not reach the internet.\n',
+};
+
+/** Whether that very process still runs. */
+export function isServing(kernel: Kernel, machine: string, server: string): boolean {
+  const [id = '', startedAt] = server.split(' ');
+  if (id === PROXY) return String(kernel.processes.get(`kube-proxy@${machine}`)?.startedAt) === startedAt;
+  const container = networkOf(kernel, machine).runtime?.containers.get(id);
+  return container?.state === 'RUNNING' && String(container.startedAt) === startedAt;
+}
+
+/** Ports on which the Ingress controller takes requests for others; on the rest it answers itself. */
+const WEB_PORTS = new Set([80, 443]);
+
+/** Where an Ingress controller takes a request, or what it says itself; undefined: that process is none. */
+export function routeAt(
+  kernel: Kernel,
+  machine: string,
+  server: string,
+  { host, path, port }: Asked,
+): Route | undefined {
+  const container = networkOf(kernel, machine).runtime?.containers.get(idOf(server));
+  if (container?.program.component !== 'ingress-nginx' || !WEB_PORTS.has(port)) return undefined;
+  const state = kernel.state<IngressNginxState>(`ingress-nginx@${machine}`);
+  return state && routeOf(state, host, path);
+}
+
+/** What it says to an HTTP request; undefined when it has ended. */
+export function answerOf(kernel: Kernel, machine: string, server: string, request: Asked): HttpAnswer | undefined {
+  if (server === WORLD) return STAND_IN;
+  if (!isServing(kernel, machine, server)) return undefined;
+  const id = idOf(server);
+  if (id === PROXY)
+    return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
+  const runtime = networkOf(kernel, machine).runtime as ContainerdState;
+  countAnswer(runtime, id);
+  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now);
+}

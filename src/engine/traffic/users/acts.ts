@@ -1,0 +1,24 @@
+import type { UsersSpec } from '../../../model/views/users.ts';
+import type { Fact } from '../../../words/facts.ts';
+import type { Body } from '../../kernel/types.ts';
+
+/** What the log keeps of users who begin or stop asking. */
+export type UsersAct = UsersBegun | UsersStopped;
+
+export interface UsersBegun extends Body {
+  readonly type: 'usersAsk';
+  readonly users: UsersSpec;
+}
+
+export interface UsersStopped extends Body {
+  readonly type: 'usersStop';
+  /** Without it, all. */
+  readonly name?: string;
+}
+
+/** What it means. */
+export function factOfUsers(act: UsersAct): Fact {
+  if (act.type === 'usersStop') return { say: 'users-rest', ...(act.name !== undefined && { users: act.name }) };
+  const { name, to, from, perSecond = 1 } = act.users;
+  return { say: 'users-ask', to, perSecond, ...(name && { users: name }), ...(from && { from }) };
+}

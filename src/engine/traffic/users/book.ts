@@ -1,0 +1,141 @@
+import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
+import type { Failure, LookUp, RequestEnd, Tally, UsersSpec } from '../../../model/views/users.ts';
+import { defineTable, type Table } from '../../kernel/table.ts';
+import type { Target } from './target.ts';
+
+/** A tally that is counted on. */
+export type Count = { -readonly [Name in keyof Tally]: number };
+
+export const newCount = (): Count => ({ sent: 0, answered: 0, failed: 0, refused: 0, lost: 0 });
+
+/** What became of the requests of one second, and of those for each endpoint. */
+export interface Second {
+  readonly at: number;
+  readonly all: Count;
+  /** How long its answers took, all together. */
+  tookMs: number;
+  readonly byEndpoint: Record<string, Count>;
+}
+
+/** Users, what they do, and what they have seen so far. */
+export interface Users {
+  readonly id: number;
+  readonly name: string;
+  spec: UsersSpec;
+  /** Of the programs of a pod, which ask when they like: when they last did, and which Service. */
+  script?: { readonly lastAt: number; readonly service?: string };
+  /** What a name server has said, for as long as they keep it. */
+  known?: { readonly lookUp: LookUp; readonly until: number };
+  since: number;
+  isAsking: boolean;
+  /** When they ask next. */
+  nextAt: number;
+  /** The port that the next connection comes from. */
+  nextPort: number;
+  readonly total: Count;
+  /** Of the last minute, oldest first. */
+  readonly seconds: Second[];
+  readonly endpoints: Record<string, { readonly endpoint: Endpoint; readonly count: Count }>;
+  /** How many answers took how long: see latency.ts. */
+  readonly took: number[];
+  /** The connection that is kept alive. */
+  connection: Connection | null;
+}
+
+/** An open connection: its packets go the way of the first one, to the process that took it. */
+export interface Connection {
+  readonly packet: Packet;
+  /** Of the machines on its way, when it was made. */
+  readonly boots: number;
+  readonly way: Way;
+  readonly server: string;
+  readonly endpoint: Endpoint | null;
+}
+
+/** A request with what has become of it so far. Never changed in place. */
+export interface Request {
+  readonly id: number;
+  readonly users: number;
+  readonly sentAt: number;
+  /** Nobody waits any longer then. */
+  readonly until: number;
+  readonly target: Target;
+  readonly packet: Packet;
+  readonly way: Way;
+  /** Of one that an Ingress controller sends for somebody: the request that it has got. */
+  readonly outer?: Request;
+  /** The other way round: what it has sent. */
+  readonly inner?: Request;
+  /** Whether it goes over a connection that an earlier one has made. */
+  readonly isKept: boolean;
+  /** Whether the connection is open: packets go the way of its first one. */
+  readonly isOpen: boolean;
+  readonly tries: number;
+  /** When the first packet of its connection was sent: after a name was looked up. */
+  readonly beganAt: number;
+  readonly lookUp?: LookUp;
+  /** Once a rule, or its own address, has named it. */
+  readonly endpoint: Endpoint | null;
+  /** The process that has taken the connection. */
+  readonly server: string;
+  /** A packet of it was lost, and nothing has come through since. */
+  readonly isLost: boolean;
+  /** When a process worked on it, and when its end was known to who has sent it, or will be. */
+  readonly servedAt: number | null;
+  readonly endsAt: number | null;
+  readonly end: RequestEnd | null;
+  readonly status: number | null;
+  readonly body?: string;
+  /** The message with which a program in a container has asked. */
+  readonly script?: { readonly requestId: number; readonly cause: number; readonly periodic: boolean };
+  readonly failure?: Failure;
+}
+
+/** What is to happen next to the request of that id. */
+export interface Due {
+  readonly dueAt: number;
+  readonly id: number;
+  readonly what: 'try' | 'named' | 'serve' | 'end';
+}
+
+/** All users of a cluster: part of its value. */
+export interface UsersBook {
+  nextId: number;
+  readonly users: Users[];
+  /** A heap by time. */
+  queue: Due[];
+  /** On their way, by id. */
+  readonly underWay: Table<Request>;
+  /** The newest that are over, oldest first. */
+  readonly over: Table<Request>;
+}
+
+const newUnderWay = defineTable<Request>('users/under-way');
+const newOver = defineTable<Request>('users/over');
+
+export const newUsersBook = (): UsersBook => ({
+  nextId: 1,
+  users: [],
+  queue: [],
+  underWay: newUnderWay(),
+  over: newOver(),
+});
+
+/** Ports that connections come from begin here (Linux: ip_local_port_range). */
+export const FIRST_PORT = 32_768;
+
+/** Users who have asked for nothing yet. */
+export const newUsers = (book: UsersBook, name: string, spec: UsersSpec, now: number): Users => ({
+  id: book.nextId++,
+  name,
+  spec,
+  since: now,
+  isAsking: true,
+  nextAt: now,
+  nextPort: FIRST_PORT,
+  total: newCount(),
+  seconds: [],
+  endpoints: {},
+  took: [],
+  connection: null,
+});

@@ -1,0 +1,67 @@
+import type { Endpoint } from '../../../model/packet.ts';
+import type { RequestEnd } from '../../../model/views/users.ts';
+import { type Count, newCount, type Request, type Second, type Users } from './book.ts';
+import { countTime } from './latency.ts';
+
+/** So many seconds are told one by one. */
+const SECONDS_KEPT = 60;
+const SECOND_MS = 1_000;
+
+/** Counts a request that is sent now. */
+export function countSent(users: Users, now: number): void {
+  const at = Math.floor(now / SECOND_MS) * SECOND_MS;
+  let second = users.seconds.at(-1);
+  if (second?.at !== at) {
+    second = { at, all: newCount(), tookMs: 0, byEndpoint: {} };
+    users.seconds.push(second);
+    while ((users.seconds[0] as Second).at <= at - SECONDS_KEPT * SECOND_MS) users.seconds.shift();
+  }
+  users.total.sent++;
+  second.all.sent++;
+}
+
+/** Counts what became of a request; with -1 it is taken back. */
+export function countEnd(users: Users, request: Request, end: RequestEnd, by: 1 | -1 = 1): void {
+  const second = secondOf(users, request);
+  users.total[end] += by;
+  if (second) second.all[end] += by;
+  countEndpoint(users, request, end, by);
+}
+
+/** Counts how long an answer took. */
+export function countWait(users: Users, request: Request, ms: number): void {
+  countTime(users.took, ms);
+  const second = secondOf(users, request);
+  if (second) second.tookMs += ms;
+}
+
+/** Counts for the endpoint alone: that it was to answer, or what became of that. */
+export function countEndpoint(users: Users, request: Request, what: keyof Count, by: 1 | -1 = 1): void {
+  const { endpoint } = request;
+  if (endpoint === null) return;
+  countOf(users, endpoint)[what] += by;
+  const second = secondOf(users, request);
+  if (second === undefined) return;
+  second.byEndpoint[endpoint.address] ??= newCount();
+  (second.byEndpoint[endpoint.address] as Count)[what] += by;
+}
+
+const secondOf = ({ seconds }: Users, { sentAt }: Request): Second | undefined =>
+  seconds.findLast(({ at }) => at <= sentAt);
+
+function countOf({ endpoints }: Users, endpoint: Endpoint): Count {
+  const known = endpoints[endpoint.address];
+  // Another pod may have got the address since.
+  if (known !== undefined && (endpoint.pod === '' || known.endpoint.pod === endpoint.pod)) return known.count;
+  const count = newCount();
+  endpoints[endpoint.address] = { endpoint, count };
+  return count;
+}
+
+/** Several tallies as one. */
+export function sumOf(counts: readonly (Count | undefined)[]): Count {
+  const sum = newCount();
+  for (const count of counts)
+    for (const [what, number] of Object.entries(count ?? {})) sum[what as keyof Count] += number;
+  return sum;
+}

@@ -1,0 +1,67 @@
+import type { Hop, Packet } from '../../../model/packet.ts';
+import type { Asked } from '../packets/servers.ts';
+import { FIRST_PORT, type Request, type Users, type UsersBook } from './book.ts';
+import type { Target } from './target.ts';
+
+const LAST_PORT = 60_999;
+
+/** A request before its first packet is sent. Without `users` nobody counts it. */
+export function newRequest(
+  book: UsersBook,
+  users: Users | undefined,
+  target: Target,
+  now: number,
+  patienceMs: number,
+): Request {
+  const { source, destination, port, question } = target;
+  const id = book.nextId++;
+  const sourcePort = users ? nextPort(users) : FIRST_PORT + (id % (LAST_PORT - FIRST_PORT));
+  return {
+    id,
+    users: users?.id ?? 0,
+    sentAt: now,
+    until: now + patienceMs,
+    target,
+    packet: { protocol: question ? 'udp' : 'tcp', source, sourcePort, destination, port },
+    way: { hops: [] },
+    isOpen: false,
+    isKept: false,
+    tries: 1,
+    beganAt: now,
+    endpoint: null,
+    server: '',
+    isLost: false,
+    // Present from the start: a copy that gains a field takes many times as long. Null, for a snapshot keeps it.
+    servedAt: null,
+    status: null,
+    end: null,
+    endsAt: null,
+  };
+}
+
+function nextPort(users: Users): number {
+  const port = users.nextPort;
+  users.nextPort = port === LAST_PORT ? FIRST_PORT : port + 1;
+  return port;
+}
+
+/** The packet as the last place of its way has got it. */
+export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).goes;
+
+/** The request as the process that answers it sees it. */
+export function askedBy(request: Request): Asked {
+  const { source, sourcePort, port } = arrivedAs(request);
+  const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
+  return request.script ? { ...asked, agent: 'Wget' } : asked;
+}
+
+/** The places of its way, the sender's first. */
+export const placesOf = ({ target, way }: Request): string[] => [target.from, ...way.hops.map(({ place }) => place)];
+
+/** The request with its answer; only a script reads the body. */
+export const answeredWith = (request: Request, status: number, body: string): Request => ({
+  ...request,
+  status,
+  end: status >= 500 ? 'failed' : 'answered',
+  ...((request.outer ?? request).script && { body }),
+});

@@ -1,0 +1,72 @@
+import { candidates } from '../../components/coredns/search-list.ts';
+import type { Connect, ConnectAnswer } from '../../components/network/messages.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { hostOf, type Message } from '../../kernel/types.ts';
+import { networkOf } from '../packets/machine-network.ts';
+import { newUsers, type Request, type Users, type UsersBook } from './book.ts';
+import { DNS_PORT, type Target } from './target.ts';
+
+/** So many pods are counted at a time; requests of further ones go their way uncounted. */
+const MAX_PODS = 20;
+/** A script that has asked so often, and within this time, is taken to go on. */
+const OFTEN = 3;
+const LATELY_MS = 15_000;
+
+/** Whether users send requests just now, or a script keeps doing so. */
+export const isAskingAt = ({ isAsking, script, total }: Users, now: number): boolean =>
+  isAsking || (script !== undefined && total.sent >= OFTEN && now - script.lastAt < LATELY_MS);
+
+/** Where the request of a program in a container goes first. */
+export function targetOfScript({ to, body }: Message<Connect>): Target {
+  const { pod, source, http, address = '', lookUp } = body;
+  const machine = hostOf(to);
+  const common = { sender: pod, from: machine, first: machine, source, host: http?.host ?? '', path: http?.path ?? '' };
+  if (lookUp === undefined) return { ...common, destination: address, port: http?.port ?? 0 };
+  const { server, name, searches, type } = lookUp;
+  const question = { server, names: candidates(name, searches), type };
+  return { ...common, destination: server, port: DNS_PORT, question, ...(http && { portThen: http.port }) };
+}
+
+/** The pod among the users, under its key; undefined for a mere look-up, and when too many pods ask. */
+export function usersOfScript(book: UsersBook, { pod, http }: Connect, now: number): Users | undefined {
+  if (http === undefined) return undefined;
+  const spec = { name: pod, from: pod, to: `http://${http.host.split(':')[0]}:${http.port}${http.path}` };
+  let users = book.users.find(({ name, script }) => name === pod && script !== undefined);
+  if (users === undefined) {
+    if (!makeRoom(book, now)) return undefined;
+    users = { ...newUsers(book, pod, spec, now), isAsking: false };
+    book.users.push(users);
+  }
+  if (users.spec.to !== spec.to) users.spec = spec;
+  users.script = { ...users.script, lastAt: now };
+  return users;
+}
+
+function makeRoom({ users }: UsersBook, now: number): boolean {
+  if (users.filter(({ script }) => script !== undefined).length < MAX_PODS) return true;
+  const quiet = users.findIndex(({ script }) => script !== undefined && now - script.lastAt >= LATELY_MS);
+  if (quiet >= 0) users.splice(quiet, 1);
+  return quiet >= 0;
+}
+
+/** A request is over: the program that has sent it, if one has, hears what came of it. */
+export function answerScript(kernel: Kernel, request: Request, users: Users | undefined): void {
+  const { script, target, packet, end, status, body, lookUp } = request;
+  if (script === undefined) return;
+  const hasAddress = packet.protocol === 'tcp';
+  if (users?.script !== undefined && hasAddress) {
+    const services = networkOf(kernel, target.from).state?.packetFilter?.services;
+    const [service] = services?.keysBy('address', packet.destination) ?? [];
+    users.script = { lastAt: users.script.lastAt, ...(service && { service }) };
+  }
+  const answer: ConnectAnswer = {
+    type: 'connectAnswer',
+    reply: true,
+    requestId: script.requestId,
+    outcome: end === 'lost' ? 'timeout' : end === 'refused' ? 'refused' : 'answered',
+    ...(hasAddress && { address: packet.destination }),
+    ...(status !== null && { status, body: body ?? '' }),
+    ...(lookUp && { lookUp }),
+  };
+  kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);
+}

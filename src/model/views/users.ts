@@ -1,0 +1,179 @@
+import type { LookUp } from '../../engine/traffic/packets/name-server.ts';
+import type { Match, Obstacle, Packet } from '../packet.ts';
+
+/**
+ * Who asks for what, how often and how. It is written into saved runs, so fields may be added, and none may change its
+ * meaning.
+ */
+export interface UsersSpec {
+  /** Who has this name already does this instead. Default: `users`. */
+  readonly name?: string;
+  /**
+   * `http://HOST[:PORT][/PATH]`, or a Service as `Service/NAMESPACE/NAME[:PORT][/PATH]`: from outside by its load balancer or node port,
+   * from inside by its cluster address. `dns:NAME[?type=A|AAAA|SRV|PTR]` asks the name server of a pod.
+   */
+  readonly to: string;
+  /** `outside` (default), `Pod/NAMESPACE/NAME`, or a machine's name. */
+  readonly from?: string;
+  /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. */
+  readonly via?: string;
+  /** Default 1; at most 1,000. */
+  readonly perSecond?: number;
+  /** They stop after so many. */
+  readonly times?: number;
+  /** All requests over one connection, as long as it lives; all look-ups from one UDP socket. */
+  readonly keepAlive?: boolean;
+  /** The Host header, when it is not the address. */
+  readonly host?: string;
+  /** How long they wait for an answer; default 5,000. */
+  readonly patienceMs?: number;
+  /** They send and count nothing until the Service has an address, and rules that lead to a ready pod. */
+  readonly waits?: boolean;
+  /** They keep the address of a name for as long as its answer allows, as Java and nginx do. */
+  readonly keepsNames?: boolean;
+}
+
+/**
+ * `failed`: answered with 500 or more. `refused`: told at once that nobody takes it, or cut off. `lost`: no answer; it
+ * counts as lost as soon as a packet was, though it may be sent again.
+ */
+export type RequestEnd = 'answered' | 'failed' | 'refused' | 'lost';
+
+/** How many requests came to what; `sent` is all of them, those on their way included. */
+export interface Tally extends Readonly<Record<RequestEnd, number>> {
+  readonly sent: number;
+}
+
+/** Of the requests that were sent within one second. */
+export interface SecondTally extends Tally {
+  /** When it began: a multiple of 1,000. */
+  readonly at: number;
+  /** How long its answers took on average; absent without one. */
+  readonly meanMs?: number;
+}
+
+/** Who was to answer, by the rules. */
+export interface EndpointTally extends Tally {
+  /** `10.244.1.2:80`. */
+  readonly address: string;
+  /** Key of the pod; absent when the address has none any more. */
+  readonly pod?: string;
+  /** The machine that has the address, or had it. */
+  readonly node: string;
+  /** Of the last ten seconds. */
+  readonly lately: Tally;
+  /** The latest second of the last minute of which a request for it has ended. */
+  readonly newest?: SecondTally;
+}
+
+/** How long answers took, in ms: half of them at most so long, and so on. */
+export interface Latency {
+  readonly p50: number;
+  readonly p90: number;
+  readonly p99: number;
+  readonly max: number;
+}
+
+/** A place where a request comes by: `outside`, a machine, or a pod as `Pod/namespace/name`. */
+export interface FlightHop {
+  readonly place: string;
+  readonly at: number;
+}
+
+/** A request on its way or just over; times may lie ahead. */
+export interface Flight {
+  readonly id: number;
+  readonly sentAt: number;
+  /** There and back, in order; a lost one ends with the last place that it came to. */
+  readonly hops: readonly FlightHop[];
+  /** Where it came to nothing: the machine that did not answer, or whose rule stopped it. */
+  readonly stoppedAt?: string;
+  /** `10.244.1.2:80`, once a rule has named it. */
+  readonly endpoint?: string;
+  readonly end?: RequestEnd;
+  readonly status?: number;
+}
+
+/** Users and what they have seen. */
+export interface UsersView {
+  readonly name: string;
+  readonly spec: UsersSpec;
+  readonly isAsking: boolean;
+  /** The programs in the pod of that name: no act starts or stops them. */
+  readonly isScript?: true;
+  readonly since: number;
+  /** Their own address. */
+  readonly address: string;
+  /** Key of the Service that they ask for, when it is one. */
+  readonly service?: string;
+  /** The machine where their packets begin or come in; `cloud`: a load balancer chooses one each time. */
+  readonly entry?: string;
+  readonly total: Tally;
+  /** Of the last minute, oldest first; seconds without a request are not in it. */
+  readonly seconds: readonly SecondTally[];
+  readonly endpoints: readonly EndpointTally[];
+  /** The same by the machine of the endpoint. */
+  readonly nodes?: Readonly<Record<string, Tally>>;
+  /** Absent before the first answer. */
+  readonly latency?: Latency;
+  /** A sample of what is on its way. */
+  readonly inFlight: readonly Flight[];
+  /** A sample of what has ended since the last frame. */
+  readonly ended: readonly Flight[];
+}
+
+/** A place on the way of a request or of its answer, with the packet as it came and as it went on. */
+export interface Stop {
+  readonly place: string;
+  readonly at: number;
+  readonly isBack: boolean;
+  readonly came: Packet;
+  readonly goes: Packet;
+  /** Rules that the first packet of the connection has met there. */
+  readonly matches: readonly Match[];
+}
+
+export type { LookUp };
+
+/** Which request is meant: the newest for that endpoint, or the newest that got no good answer. */
+export interface RequestLike {
+  readonly endpoint?: string;
+  readonly isBad?: boolean;
+  /** Name of those who have sent it. */
+  readonly users?: string;
+}
+
+/** The id of an act or a fault, or an object. */
+export type About = number | { readonly kind: string; readonly namespace?: string; readonly name: string };
+
+/** One request from its beginning on, as far as it has come. */
+export interface FollowedRequest extends Omit<Flight, 'hops' | 'stoppedAt'> {
+  /** Name of those who have sent it. */
+  readonly users: string;
+  readonly host: string;
+  readonly path: string;
+  /** How often it was sent. */
+  readonly tries: number;
+  /** Over a connection that an earlier one has made: the rules were asked then. */
+  readonly isKept: boolean;
+  readonly stops: readonly Stop[];
+  /** The name that was looked up before, and what came of it. */
+  readonly lookUp?: LookUp;
+  readonly endsAt?: number;
+  readonly failure?: Failure;
+  /** Of one that came to nothing: what to ask `why` of, to learn what made it so. */
+  readonly about?: About;
+}
+
+/** Why a request came to nothing. */
+export type Failure =
+  | Obstacle
+  /** The Service has no address that users outside can use, or none at all; or the pod that asks is gone. */
+  | { readonly because: 'no-address' | 'no-sender'; readonly name: string }
+  | { readonly because: 'no-name'; readonly name: string }
+  /** The wires are so slow that its sender has stopped waiting. */
+  | { readonly because: 'too-late'; readonly patienceMs: number }
+  /** An Ingress controller knows no ready pod of that Service (`namespace/name`). */
+  | { readonly because: 'no-backend'; readonly service: string }
+  /** The process ended while it worked on the request. */
+  | { readonly because: 'reset'; readonly machine: string; readonly address: string };

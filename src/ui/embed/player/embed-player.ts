@@ -1,8 +1,0 @@
-import fonts from '../../styles/fonts.css?url';
-import { openPlayer } from './open.tsx';
-import type { PlayerScope } from './player.ts';
-
-// They are in that sheet as a whole, and nobody waits for them.
-document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: fonts }));
-
-(globalThis as PlayerScope).openPlayer = openPlayer;

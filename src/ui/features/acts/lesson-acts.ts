@@ -1,0 +1,46 @@
+import { isConnected } from '../../session/cluster.ts';
+import { namesLesson } from '../lesson/recognise.ts';
+import { lessonStore, stopOf } from '../lesson/store.ts';
+import { TEXT } from '../lesson/text.ts';
+import type { Act } from './act.ts';
+
+const lessons = () => import('./lessons.ts');
+
+export const LESSON_ACTS: readonly Act[] = [
+  {
+    id: 'learn',
+    label: TEXT.acts.learn,
+    group: 'cluster',
+    enabled: () => true,
+    run: () => location.assign('learn/index.html'),
+  },
+  {
+    id: 'make-lesson',
+    label: TEXT.acts.make,
+    group: 'cluster',
+    enabled: isConnected,
+    run: () => void lessons().then(({ makeLesson }) => makeLesson()),
+  },
+  {
+    id: 'open-lesson',
+    label: TEXT.acts.open,
+    group: 'cluster',
+    enabled: isConnected,
+    run: () => void lessons().then(({ chooseLesson }) => chooseLesson()),
+  },
+];
+
+/** Plays the lesson that the address names: whenever it names another, and at once unless a reload brings it back. */
+export function followLessonOfAddress(isAtOnce: boolean): void {
+  const play = (): void => void (namesLesson() && lessons().then(({ playLessonOfAddress }) => playLessonOfAddress()));
+  if (isAtOnce && !location.hash.startsWith('#run=')) play();
+  addEventListener('hashchange', play);
+}
+
+/** While a lesson leads, the keys that go on and back are its own; says whether one does. */
+export function turnLesson(way: 'next' | 'previous'): boolean {
+  const stop = stopOf(lessonStore.getState());
+  if (stop === undefined || stop.goal !== undefined) return false;
+  void import('../lesson/runner.ts').then((runner) => runner[way]());
+  return true;
+}

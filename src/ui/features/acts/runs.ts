@@ -1,0 +1,80 @@
+import { fromPayload } from '../../../worker/payload.ts';
+import { chooseFile, copyText, saveFile } from '../../kit/hand-over.ts';
+import { past } from '../../session/past.ts';
+import { say } from '../../session/said.ts';
+import { decodeText } from '../editor/decode-text.ts';
+import { TEXT as EDITOR_TEXT } from '../editor/text.ts';
+import type { Moment } from '../moment/read.ts';
+import { TEXT } from './text.ts';
+
+/** How the address of a shared run begins. */
+const FRAGMENT = '#run=';
+
+const moments = () => import('../moment/moment.ts');
+const currentRun = async (): Promise<Moment> => (await moments()).takeMoment();
+
+/** Puts the run on the clipboard, for a report. */
+export const copyRun = (): Promise<void> => copyText(currentRun().then((run) => JSON.stringify(run, null, 2)));
+
+/** Hands the run to the browser as a file. */
+export async function saveRun(): Promise<void> {
+  const run = await currentRun();
+  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, JSON.stringify(run, null, 1));
+}
+
+/** An address that replays the run up to what is shown. */
+async function linkOfRun(): Promise<string> {
+  return `${location.origin}${location.pathname}${await (await moments()).fragmentOf(await currentRun())}`;
+}
+
+/** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */
+export async function copyLink(): Promise<void> {
+  const link = linkOfRun();
+  try {
+    await copyText(link);
+    say(TEXT.linkCopied);
+  } catch {
+    await link.then(
+      (address) => {
+        history.replaceState(null, '', address);
+        say(TEXT.linkInAddress);
+      },
+      (error: Error) => say(TEXT.noLink(error.message)),
+    );
+  }
+}
+
+/** Lets the reader choose a saved run, and replays it. */
+export function openRun(): void {
+  chooseFile('application/json,.json', (file) => void load(file.name, () => textOf(file)));
+}
+
+async function textOf(file: File): Promise<string> {
+  const read = decodeText(new Uint8Array(await file.arrayBuffer()));
+  if ('unreadable' in read) throw new Error(EDITOR_TEXT.unreadableFile(file.name, read.unreadable));
+  return read.text;
+}
+
+/** Whether a file's text is a saved run rather than a manifest. */
+export const isRunText = (text: string): boolean => /^\s*\{/.test(text) && /"format"\s*:\s*"orrery-run"/.test(text);
+
+/** Replays a saved run; what is wrong with it is said by the notice. */
+export async function loadRunText(text: string, name: string): Promise<void> {
+  await load(name, async () => text);
+}
+
+/** Replays the run of the address, if it has one. */
+export async function loadRunOfAddress(): Promise<void> {
+  const { hash } = location;
+  if (!hash.startsWith(FRAGMENT)) return;
+  await load('the link', () => fromPayload(hash.slice(FRAGMENT.length), 'run'));
+}
+
+async function load(name: string, read: () => Promise<string>): Promise<void> {
+  past.setState({ loading: 0, loaded: undefined });
+  try {
+    await (await moments()).openMoment(await read());
+  } catch (error) {
+    past.setState({ loading: undefined, loaded: { type: 'loaded', name, error: (error as Error).message } });
+  }
+}

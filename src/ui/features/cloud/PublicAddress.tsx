@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import type { Service } from '../../../model/api/generated/types.ts';
+import { Button } from '../../kit/Button.tsx';
+import { splitKey } from '../../session/keys.ts';
+import { useRevision } from '../../session/selectors.ts';
+import { useProcess } from '../../stage/nodes/use-process.ts';
+import { Facts, Note, Section, Warn } from '../inspector/parts.tsx';
+import { useAnswer } from '../inspector/use-answer.ts';
+import { Why } from '../inspector/Why.tsx';
+import { CloudOffer } from './CloudOffer.tsx';
+import { Balancer } from './CloudPanel.tsx';
+import { askForAddress } from './public-address.ts';
+import { TEXT } from './text.ts';
+import { useCloud } from './use-cloud.ts';
+
+interface Props {
+  readonly of: string;
+  readonly service: Service;
+}
+
+/** A Service's load balancer, why it has none yet, or in a cloud the way to one. */
+export function PublicAddress({ of, service }: Props): ReactNode {
+  const cloud = useCloud();
+  const { spec, status } = service;
+  const balancer = cloud?.balancers.find((one) => `Service/${one.service}` === of);
+  const [ingress] = status?.loadBalancer?.ingress ?? [];
+  if (spec?.type === 'LoadBalancer' && ingress === undefined) return <Pending of={of} service={service} />;
+  const isPossible = cloud !== undefined && spec?.selector !== undefined && spec.clusterIP !== 'None';
+  if (ingress === undefined && !isPossible) return null;
+  return (
+    <Section title={TEXT.sections.address}>
+      {balancer !== undefined ? (
+        <Balancer of={balancer} />
+      ) : ingress !== undefined ? (
+        <Facts rows={[[TEXT.address, <code key="address">{ingress.ip ?? ingress.hostname}</code>]]} />
+      ) : (
+        <Button small onClick={() => askForAddress([of])}>
+          {TEXT.askForAddress}
+        </Button>
+      )}
+    </Section>
+  );
+}
+
+function Pending({ of, service: { spec } }: Props): ReactNode {
+  const hasCloud = useCloud() !== undefined;
+  const manager = useProcess('cloud-controller-manager');
+  const revision = useRevision();
+  const [cause] = useAnswer(hasCloud ? { ask: 'why', target: splitKey(of) } : null, revision) ?? [];
+  const { noCloud, ofClass, noController, asked } = TEXT.pending;
+  const inCloud = manager?.running ? asked : noController;
+  return (
+    <>
+      <Section title={TEXT.sections.address}>
+        <Note>{spec?.loadBalancerClass ? ofClass(spec.loadBalancerClass) : hasCloud ? inCloud : noCloud}</Note>
+        {cause?.fact.say === 'cloud-refused' && <Warn>{cause.fact.error}</Warn>}
+        {manager === undefined && <CloudOffer />}
+      </Section>
+      {cause?.fact.say.startsWith('cloud-') && <Why target={cause.messageId} title={TEXT.whyPending} />}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+import type { CloudView, Fault } from '../../../model/cluster.ts';
+import type { CloudFaultName } from '../../../words/cloud-facts.ts';
+import { faultWords } from '../../../words/index.ts';
+import { attempt } from '../../session/cluster.ts';
+import { mirror } from '../../session/mirror.ts';
+import { type Selection, selectedNode } from '../../session/view.ts';
+import { type Act, connected } from '../acts/act.ts';
+import { CLOUD } from './use-cloud.ts';
+
+/** What a fault is done to when this is selected; undefined when it does not fit. */
+type Aim = (selected: Selection | null, cloud: CloudView) => Pick<Fault, 'target'> | undefined;
+
+const atCloud: Aim = (selected) => (selected?.type === 'component' && selected.address === CLOUD ? {} : undefined);
+
+const atMachine: Aim = (selected) => {
+  const target = selectedNode(selected);
+  return mirror.machine(target ?? '')?.powered ? { target } : undefined;
+};
+
+const atBalancer: Aim = (selected, cloud) => {
+  const meant = cloud.balancers.find(
+    ({ service, phase }) =>
+      phase === 'active' &&
+      (selected?.type === 'object' ? selected.key === `Service/${service}` : atCloud(selected, cloud)),
+  );
+  return meant && { target: meant.service };
+};
+
+const AIMS: Readonly<Record<CloudFaultName, Aim>> = {
+  'cloud-vm-gone': atMachine,
+  'cloud-route-gone': atMachine,
+  'cloud-api-error': atCloud,
+  'cloud-api-slow': atCloud,
+  'cloud-quota': atCloud,
+  'cloud-lb-stop': atBalancer,
+};
+
+function faultFor(kind: string, aim: Aim, selected: Selection | null): Fault | undefined {
+  const cloud = mirror.component(CLOUD);
+  const aimed = cloud?.running ? aim(selected, cloud.view as CloudView) : undefined;
+  const isBroken = mirror.faults.some(({ fault }) => fault.kind === kind && fault.target === aimed?.target);
+  return aimed === undefined || isBroken ? undefined : { kind, ...aimed };
+}
+
+/** What can be broken in a cloud with one press. */
+export const CLOUD_ACTS: readonly Act[] = Object.entries(AIMS).map(([kind, aim]) => ({
+  id: kind,
+  label: faultWords(kind).title,
+  group: 'fault',
+  needsTarget: true,
+  enabled: (selected) => connected() && faultFor(kind, aim, selected) !== undefined,
+  run: (selected) => {
+    const fault = faultFor(kind, aim, selected);
+    if (fault !== undefined) void attempt({ act: 'inject', fault });
+  },
+}));

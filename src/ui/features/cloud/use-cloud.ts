@@ -1,0 +1,12 @@
+import type { CloudView } from '../../../model/cluster.ts';
+import { useComponent } from '../../session/selectors.ts';
+
+/** The cloud among the machines, and among the components. */
+export const CLOUD_HOST = 'cloud';
+export const CLOUD = 'cloud@cloud';
+
+/** What the cloud has; undefined in a cluster without one. */
+export function useCloud(): CloudView | undefined {
+  const cloud = useComponent(CLOUD);
+  return cloud?.running ? (cloud.view as CloudView) : undefined;
+}

@@ -1,0 +1,30 @@
+import { useStore } from 'zustand';
+import type { UsersView } from '../../../model/cluster.ts';
+import { otherUsers } from '../../session/comparison.ts';
+import { unansweredOf } from '../requests/tallies.ts';
+import { useUsers } from '../requests/users.ts';
+import styles from './Compare.module.css';
+import { TEXT } from './text.ts';
+
+/** What the difference has cost the users of each cluster. */
+export function Score() {
+  const here = useUsers();
+  const there = useStore(otherUsers, ({ users }) => users);
+  if (here.length + there.length === 0) return null;
+  return (
+    <div className={styles.score}>
+      <Failed side={TEXT.here} users={here} />
+      <Failed side={TEXT.there} users={there} />
+    </div>
+  );
+}
+
+function Failed({ side, users }: { readonly side: string; readonly users: readonly UsersView[] }) {
+  const failed = users.reduce((sum, { total }) => sum + unansweredOf(total), 0);
+  const sent = users.reduce((sum, { total }) => sum + total.sent, 0);
+  return (
+    <p>
+      {side}: <b data-bad={failed > 0}>{failed}</b> {TEXT.failedOf(sent)}
+    </p>
+  );
+}

@@ -1,0 +1,77 @@
+import { openEditorWith } from '../../session/view.ts';
+import { showTab } from '../acts/acts.ts';
+import { isRunText, loadRunText } from '../acts/runs.ts';
+import { isLessonText } from '../lesson/recognise.ts';
+import { decodeText } from './decode-text.ts';
+import { editor } from './editor-store.ts';
+import { TEXT } from './text.ts';
+
+/** As the engine allows for one apply. */
+const MOST_BYTES = 8 * 1024 * 1024;
+
+/** A saved run holds several of those. */
+const MOST_RUN_BYTES = 8 * MOST_BYTES;
+
+/** Text into the editor, which is shown. */
+export function openText(text: string, title?: string): void {
+  editor.setState({ problem: undefined });
+  openEditorWith(text, title);
+  showTab('yaml');
+}
+
+/** Files into the editor, one after the other as documents of one text. */
+export async function openFiles(files: readonly File[]): Promise<void> {
+  if (files.length === 0) return;
+  const refuse = (problem: string): void => {
+    editor.setState({ problem });
+    showTab('yaml');
+  };
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  const names = files.map(({ name }) => name).join(', ');
+  if (size > MOST_RUN_BYTES) return refuse(TEXT.tooBig(names));
+  const texts: string[] = [];
+  for (const file of files) {
+    const read = decodeText(new Uint8Array(await file.arrayBuffer()));
+    if ('unreadable' in read) return refuse(TEXT.unreadableFile(file.name, read.unreadable));
+    if (files.length === 1 && isRunText(read.text)) return loadRunText(read.text, names);
+    if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
+    if (files.length === 1 && isLessonText(read.text))
+      return (await import('../acts/lessons.ts')).playLesson(read.text, names);
+    texts.push(read.text);
+  }
+  openText(
+    texts
+      .map((text) => text.trimEnd())
+      .join('\n---\n')
+      .concat('\n'),
+    names,
+  );
+}
+
+/** Lets files be dropped anywhere on the page. `show` says whether some are held over it. */
+export function listenToDrops(target: Document, show: (isOver: boolean) => void): () => void {
+  const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') === true;
+  const onDragOver = (event: DragEvent): void => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    show(true);
+  };
+  const onDragLeave = (event: DragEvent): void => {
+    // Leaving for another element of the page is not leaving.
+    if (event.relatedTarget === null) show(false);
+  };
+  const onDrop = (event: DragEvent): void => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    show(false);
+    void openFiles([...(event.dataTransfer?.files ?? [])]);
+  };
+  target.addEventListener('dragover', onDragOver);
+  target.addEventListener('dragleave', onDragLeave);
+  target.addEventListener('drop', onDrop, { capture: true });
+  return () => {
+    target.removeEventListener('dragover', onDragOver);
+    target.removeEventListener('dragleave', onDragLeave);
+    target.removeEventListener('drop', onDrop, { capture: true });
+  };
+}

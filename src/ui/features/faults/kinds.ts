@@ -1,0 +1,23 @@
+import { useEffect, useState } from 'react';
+import { cluster } from '../../session/cluster.ts';
+import { useCloud } from '../cloud/use-cloud.ts';
+import { type FaultKinds, kindsIn } from './form.ts';
+
+/** Asked of the engine once: they are the same for every cluster. */
+let known: FaultKinds | undefined;
+
+/** The kinds of fault that this cluster can have; undefined for the moment until the engine has answered. */
+export function useFaultKinds(): FaultKinds | undefined {
+  const [kinds, setKinds] = useState(known);
+  useEffect(() => {
+    if (known !== undefined) return;
+    void cluster()
+      .query({ ask: 'faultKinds' })
+      .then((answer) => {
+        known = answer;
+        setKinds(answer);
+      });
+  }, []);
+  const hasCloud = useCloud() !== undefined;
+  return kinds && kindsIn(kinds, hasCloud);
+}

@@ -1,0 +1,131 @@
+import { lazy, Suspense, useEffect, useId, useState } from 'react';
+import { useStore } from 'zustand';
+import firstVisit from '../../../lessons/first-visit.yaml?lesson';
+import { filled, type Question, type Stop } from '../../../lessons/lesson.ts';
+import { translated } from '../../../lessons/overlay.ts';
+import { Button } from '../../kit/Button.tsx';
+import { cluster } from '../../session/cluster.ts';
+import { preferences } from '../../session/preferences.ts';
+import { useIsReady } from '../../session/selectors.ts';
+import { story } from '../../session/story.ts';
+import { view } from '../../session/view.ts';
+import { Follower } from '../lesson/following.ts';
+import { Said } from '../lesson/Said.tsx';
+import styles from './Guide.module.css';
+import { Head, Step } from './Step.tsx';
+import { stopOfBeat } from './stop-of-beat.ts';
+import { Told } from './Told.tsx';
+import { TEXT } from './text.ts';
+
+const Next = lazy(() => import('./Next.tsx').then(({ Next }) => ({ default: Next })));
+const Verdict = lazy(() => import('../lesson/Asking.tsx').then(({ Verdict }) => ({ default: Verdict })));
+
+const lesson = translated(firstVisit);
+const follower = new Follower(lesson);
+
+/** From an empty cluster to one that healed itself, stop by stop, with all that was told on the way. */
+export function FirstVisit() {
+  useEffect(() => follower.start(), []);
+  const { reachedAt, acts } = useStore(follower.store);
+  const [opened, setOpened] = useState<Readonly<Record<number, boolean>>>({});
+  const { stops } = lesson;
+  const present = reachedAt.length;
+  // What came since the reader's last act is still being read.
+  const readFrom = stops.findLastIndex((stop, i) => stop.do && (i < present || (i === present && acts)));
+  return (
+    <>
+      <Head title={lesson.title} closeLabel={TEXT.close} onClose={hide} />
+      <ol className={styles.steps} aria-label={TEXT.steps}>
+        {stops.map((stop, i) => {
+          const isOpen = i === present || (i < present && (opened[i] ?? i >= readFrom));
+          return (
+            <Step
+              key={stop.name}
+              name={stop.name}
+              ahead={i - present}
+              onPress={i < present ? () => setOpened({ ...opened, [i]: !isOpen }) : undefined}
+            >
+              {isOpen && <Content stop={stop} index={i} />}
+            </Step>
+          );
+        })}
+      </ol>
+    </>
+  );
+}
+
+function Content({ stop, index }: { readonly stop: Stop; readonly index: number }) {
+  const { reachedAt, names, answers, acts } = useStore(follower.store);
+  const list = useStore(story, (state) => state.list);
+  const isOver = index < reachedAt.length || stop.until === undefined;
+  const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
+  const { intro, say, question } = filled(stop, names);
+  return (
+    <>
+      {isKnown && <Said text={intro} />}
+      {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
+      <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />
+      {!isOver && (acts || !stop.do) && (
+        <button type="button" className={styles.skip} onClick={() => cluster().runUntilIdle()}>
+          {TEXT.hurry}
+        </button>
+      )}
+      <Suspense>
+        {isOver && question && index in answers && <Verdict question={question} choice={answers[index]} />}
+      </Suspense>
+      {isOver && <Said text={say} />}
+      <Suspense>{index === lesson.stops.length - 1 && <Next />}</Suspense>
+    </>
+  );
+}
+
+/** The stop's question, which may be left open, and the button for its acts. */
+function Offer({ stop, index }: { readonly stop: Stop; readonly index: number }) {
+  const { problem } = useStore(follower.store);
+  const isReady = useIsReady();
+  const breaks = stop.do?.some((step) => typeof step === 'object' && 'break' in step);
+  return (
+    <>
+      {stop.question && <Guess question={stop.question} index={index} />}
+      <Button
+        look={breaks ? 'danger' : 'primary'}
+        className={styles.primary}
+        disabled={!isReady}
+        onClick={() => void follower.act()}
+      >
+        {stop.button}
+      </Button>
+      {problem !== undefined && (
+        <p role="alert" className={styles.problem}>
+          {TEXT.refused} {problem}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Guess({ question, index }: { readonly question: Question; readonly index: number }) {
+  const { answers } = useStore(follower.store);
+  const group = useId();
+  return (
+    <fieldset className={styles.question}>
+      <legend>{question.ask}</legend>
+      {question.answers.map(({ text }, i) => (
+        <label key={text} className={styles.answer}>
+          <input
+            type="radio"
+            name={group}
+            checked={i === answers[index]}
+            onChange={() => follower.store.setState({ answers: { ...answers, [index]: i } })}
+          />
+          <span>{text}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function hide(): void {
+  preferences.setState({ leftOpen: false, visited: true });
+  view.setState({ sheet: null });
+}

@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import type { Stop } from '../../../lessons/lesson.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import { copyLessonLink, editLesson, leaveLesson, saveLesson } from '../acts/lessons.ts';
+import { Control } from '../lesson/Control.tsx';
+import { Goal, Hints } from '../lesson/Goal.tsx';
+import { Onward } from '../lesson/Onward.tsx';
+import { Printed } from '../lesson/Printed.tsx';
+import { Problems } from '../lesson/Problems.tsx';
+import { Question } from '../lesson/Question.tsx';
+import { goTo } from '../lesson/runner.ts';
+import { Said } from '../lesson/Said.tsx';
+import { stopOf } from '../lesson/store.ts';
+import { TEXT } from '../lesson/text.ts';
+import { useLesson } from '../lesson/use-lesson.ts';
+import styles from './Guide.module.css';
+import { Head, Step } from './Step.tsx';
+
+/** Any lesson beside the full stage, and what a teacher does with its file. */
+export function OpenLesson() {
+  const state = useLesson((all) => all);
+  const { lesson, index, visits } = state;
+  const stop = visits[index] && stopOf(state);
+  const ways = [
+    [TEXT.panel.edit, editLesson],
+    [TEXT.panel.save, saveLesson],
+    [TEXT.panel.link, copyLessonLink],
+    [TEXT.panel.close, leaveLesson],
+  ] as const;
+  return (
+    <>
+      <Head title={lesson?.title ?? TEXT.panel.none} closeLabel={TEXT.panel.done} onClose={leaveLesson} />
+      <Problems />
+      <ol className={styles.steps} aria-label={TEXT.panel.steps}>
+        {[...(lesson?.stops.keys() ?? [])].map((place) => (
+          <Step
+            key={place}
+            name={stopOf(state, place)?.name ?? ''}
+            ahead={place - index}
+            onPress={() => void goTo(place)}
+          >
+            {place === index && stop && <Content stop={stop} />}
+          </Step>
+        ))}
+      </ol>
+      <div className={styles.next}>
+        {ways.slice(lesson ? 0 : -1).map(([label, go]) => (
+          <button key={label} type="button" className={styles.skip} onClick={() => void go()}>
+            {label}
+          </button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function Content({ stop: { name, intro, control, goal, say } }: { readonly stop: Stop }) {
+  const isReached = useLesson(({ phase }) => phase === 'reached');
+  const printed = useLesson(({ visits, index }) => visits[index]?.leg?.printed);
+  const [isTrying, setIsTrying] = useState(false);
+  return (
+    <>
+      <Said text={intro} />
+      {control && <Button onClick={() => setIsTrying(true)}>{TEXT.panel.tryIt}</Button>}
+      {isTrying && (
+        <Dialog title={name} closeLabel={TEXT.panel.done} onClose={() => setIsTrying(false)}>
+          <div className={styles.content}>
+            <Control />
+            <Question />
+          </div>
+        </Dialog>
+      )}
+      {goal && <Goal goal={goal} />}
+      {goal && !isReached && <Hints goal={goal} />}
+      <Question />
+      {isReached && printed && <Printed lines={printed} />}
+      <div aria-live="polite">{isReached && <Said text={say} />}</div>
+      <Onward onFinish={leaveLesson} />
+    </>
+  );
+}

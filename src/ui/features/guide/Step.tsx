@@ -1,0 +1,71 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/icons.tsx';
+import styles from './Guide.module.css';
+import { TEXT } from './text.ts';
+
+interface StepProps {
+  readonly name: string;
+  /** How far it lies beyond the present one; below 0 it is done. */
+  readonly ahead: number;
+  /** What it shows while it is open. */
+  readonly children: ReactNode;
+  onPress?(): void;
+}
+
+/** A stop in the column; when it becomes the present one it comes into view. */
+export function Step({ name, ahead, onPress, children }: StepProps) {
+  const state = ahead < 0 ? 'done' : ahead === 0 ? 'now' : 'later';
+  const item = useRef<HTMLLIElement>(null);
+  const first = useRef(state);
+  useEffect(() => {
+    const element = item.current;
+    if (state !== 'now' || element === null) return;
+    // Its button comes later than its name, and the list above it may still grow. A page that opens stays at its top.
+    let isOpening = first.current === state;
+    const sizes = new ResizeObserver(() => {
+      if (!isOpening) element.scrollIntoView({ block: 'nearest' });
+      isOpening = false;
+    });
+    for (const step of [element, element.previousElementSibling ?? element]) sizes.observe(step);
+    return () => sizes.disconnect();
+  }, [state]);
+  const title = (
+    <>
+      {name}
+      <span className="visually-hidden"> ({TEXT[state]})</span>
+    </>
+  );
+  return (
+    <li ref={item} className={styles.step} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
+      {state === 'done' ? <Icon name="check" /> : <i aria-hidden="true" />}
+      <h3 className={styles.stepTitle}>
+        {onPress ? (
+          <button type="button" aria-expanded={Boolean(children)} onClick={onPress}>
+            {title}
+          </button>
+        ) : (
+          title
+        )}
+      </h3>
+      {children && <div className={styles.content}>{children}</div>}
+    </li>
+  );
+}
+
+export function Head({
+  title,
+  closeLabel,
+  onClose,
+}: {
+  readonly title: string;
+  readonly closeLabel: string;
+  onClose(): void;
+}) {
+  return (
+    <header className={styles.head}>
+      <h2 className={styles.title}>{title}</h2>
+      <Button look="plain" small icon="close" label={closeLabel} className={styles.close} onClick={onClose} />
+    </header>
+  );
+}

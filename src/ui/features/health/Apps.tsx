@@ -1,0 +1,71 @@
+import { useMemo } from 'react';
+import { say } from '../../../words/index.ts';
+import { mirror } from '../../session/mirror.ts';
+import { selectObject } from '../../session/view.ts';
+import { useSlowMirror } from '../inspector/use-slow.ts';
+import styles from './Apps.module.css';
+import { type Apps, appsOf } from './apps/apps.ts';
+import type { AppLine } from './apps/line.ts';
+import { HealthButton, type Tone } from './HealthButton.tsx';
+import { TEXT } from './text.ts';
+
+const TONES: Readonly<Record<AppLine['state'], Tone>> = { starts: 'plain', waits: 'warn', fails: 'bad' };
+
+/** More are counted only. */
+const MOST_LINES = 30;
+
+/** Whether the user's apps are as they asked for; nothing as long as there are none. */
+export function AppsHealth() {
+  const { count, lines } = useApps();
+  const [first] = lines;
+  if (first === undefined) {
+    if (count === 0) return null;
+    return (
+      <HealthButton tone="good" text={TEXT.appsWork} title={TEXT.apps}>
+        {() => <p>{TEXT.allApps(count)}</p>}
+      </HealthButton>
+    );
+  }
+  const isOne = lines.length === 1;
+  return (
+    <HealthButton
+      tone={TONES[first.state]}
+      text={isOne ? sentence(say(first.brief)) : TEXT.moreApps(say(first.brief), lines.length - 1)}
+      title={TEXT.apps}
+    >
+      {(close) => (
+        <ul className={styles.list}>
+          {lines.slice(0, MOST_LINES).map(({ of, to, brief, why }) => (
+            <li key={of}>
+              <button
+                type="button"
+                className={styles.line}
+                onClick={() => {
+                  close();
+                  selectObject(to);
+                }}
+              >
+                <b>{sentence(say(brief))}</b>
+                <span>{say(why)}</span>
+              </button>
+            </li>
+          ))}
+          {lines.length > MOST_LINES && <li>{TEXT.notShown(lines.length - MOST_LINES)}</li>}
+        </ul>
+      )}
+    </HealthButton>
+  );
+}
+
+/** Names stay as they are written; only what begins with a word of ours gets a capital. */
+const sentence = (text: string): string =>
+  text.replace(/^(nobody|old) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+
+function useApps(): Apps {
+  // Every change of an object is a revision; what a kube-proxy hears changes without one.
+  const revision = useSlowMirror('revision', () => mirror.etcdRevision);
+  const epoch = useSlowMirror('place', () => `${mirror.run} ${mirror.branch} ${mirror.epoch}`);
+  const health = useSlowMirror('health', () => mirror.health);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
+  return useMemo(() => appsOf(mirror), [revision, epoch, health]);
+}

@@ -1,0 +1,220 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../../engine/index.ts';
+import { autoscaler, job, statefulSet } from '../../../../engine/testing/workloads.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { say } from '../../../../words/index.ts';
+import { Mirror } from '../../../session/mirror.ts';
+import { appsOf } from './apps.ts';
+
+let booted: Snapshot | undefined;
+let cluster: SimulatedCluster;
+let mirror: Mirror;
+
+beforeEach(() => {
+  booted ??= createCluster({ seed: 1 }).snapshot();
+  cluster = restore(booted);
+  mirror = new Mirror();
+  cluster.observe((frame) => mirror.apply(frame, 1));
+  cluster.publish();
+});
+
+const app = (name: string, container: string, replicas = 1): string =>
+  `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec: { containers: [{ name: main, ${container} }] }
+---
+`;
+
+const service = (name: string, selector: string): string =>
+  `apiVersion: v1
+kind: Service
+metadata: { name: ${name} }
+spec: { selector: { ${selector} }, ports: [{ port: 80 }] }
+---
+`;
+
+/** What is said after so many seconds. */
+function seenIn(seconds: number, text: string): readonly (readonly string[])[] {
+  if (text !== '') expect(cluster.apply(text).map(({ verb }) => verb)).not.toContain('failed');
+  cluster.advance(seconds * 1000);
+  return appsOf(mirror).lines.map(({ state, brief, why }) => [state, say(brief), say(why)]);
+}
+
+describe('the apps', () => {
+  it('are nobody’s as long as only the cluster’s own pods run', () => {
+    expect(appsOf(mirror)).toEqual({ count: 0, lines: [] });
+  });
+
+  it('start, and then work', () => {
+    const text = app('web', 'image: nginx', 3) + service('web', 'app: web');
+    expect(seenIn(0.1, text)).toEqual([['starts', 'web starts, 0 of 3', 'Its pods are on their way.']]);
+    expect(seenIn(30, '')).toEqual([]);
+    expect(appsOf(mirror).count).toBe(1);
+  });
+
+  it('wait for a node that has room, by the scheduler’s own reasons', () => {
+    expect(seenIn(5, app('big', 'image: nginx, resources: { requests: { cpu: 100 } }'))).toEqual([
+      [
+        'waits',
+        'big waits, 0 of 1',
+        expect.stringMatching(
+          /^No node takes big-\S+: 3 have too little CPU free, 1 keeps it away with a taint\.$/,
+        ) as string,
+      ],
+    ]);
+  });
+
+  it('fail without an image, and when they end again and again', () => {
+    const text =
+      app('bad', 'image: example.com/does-not-exist:1') + app('loop', 'image: busybox, command: [sh, -c, exit 3]');
+    expect(seenIn(120, text)).toEqual([
+      ['fails', 'bad waits, 0 of 1', 'The image example.com/does-not-exist:1 cannot be pulled.'],
+      ['fails', 'loop waits, 0 of 1', 'Container main ends again and again, with exit code 3.'],
+    ]);
+  });
+
+  it('have Services that nobody is behind, and labels that would do', () => {
+    const text = app('shop', 'image: nginx') + service('web', 'app: web') + service('shop', 'app: shop');
+    expect(seenIn(30, text)).toEqual([
+      ['fails', 'nobody behind web', 'It looks for pods with app=web, and there are none. Pods with app=shop exist.'],
+    ]);
+  });
+
+  it('are short of what runs on a node that is not heard of, and lead there', () => {
+    seenIn(30, app('web', 'image: nginx', 3));
+    cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    expect(seenIn(10, '')).toEqual([]);
+    const lines = seenIn(50, '');
+    expect(lines).toContainEqual([
+      'waits',
+      'web has 2 of 3 pods',
+      'kind-worker does not report, so what runs there does not count.',
+    ]);
+    expect(appsOf(mirror).lines[0]?.to).toBe('Node//kind-worker');
+  });
+
+  it('are asked for by old rules where a node does not hear the API server', () => {
+    seenIn(30, app('web', 'image: nginx', 3));
+    cluster.inject({ kind: 'partition', target: ['kind-worker'], to: ['kind-control-plane'] });
+    expect(seenIn(120, '')).toContainEqual([
+      'waits',
+      'old rules on kind-worker',
+      'kind-worker cannot hear the API server: its rules stay as they are, and may send requests to pods that are gone.',
+    ]);
+  });
+
+  it('are refused by a quota, in the API server’s words', () => {
+    const quota = 'apiVersion: v1\nkind: ResourceQuota\nmetadata: { name: few }\nspec: { hard: { pods: 1 } }\n---\n';
+    expect(seenIn(30, quota + app('web', 'image: nginx', 2))).toEqual([
+      ['waits', 'web has 1 of 2 pods', 'The quota few allows 1 for pods, and 1 is used.'],
+    ]);
+  });
+
+  it('keep their old version while the new one cannot start', () => {
+    seenIn(30, app('web', 'image: nginx', 3));
+    expect(seenIn(1, app('web', 'image: nginx:1.27', 3))[0]).toEqual([
+      'starts',
+      'web changes its version',
+      'Its pods are on their way.',
+    ]);
+    expect(seenIn(60, '')).toEqual([]);
+    expect(seenIn(60, app('web', 'image: example.com/does-not-exist:1', 3))).toEqual([
+      ['waits', 'web: the new version waits', 'The image example.com/does-not-exist:1 cannot be pulled.'],
+    ]);
+  });
+
+  it('wait for volumes, and for who would go on with them', () => {
+    const volumes = 'volumeMounts: [{ name: v, mountPath: /x }] }], volumes: [{ name: v, configMap: { name: nope }';
+    expect(seenIn(30, app('vol', `image: nginx, ${volumes}`))).toEqual([
+      ['waits', 'vol waits, 0 of 1', 'A volume cannot be mounted: configmap "nope" not found.'],
+    ]);
+    cluster.inject({ kind: 'component-crash', target: 'kube-scheduler', stay: true });
+    cluster.advance(20_000);
+    expect(seenIn(5, app('late', 'image: nginx'))).toContainEqual([
+      'waits',
+      'late waits, 0 of 1',
+      'No scheduler works, so nobody gives its pods a place.',
+    ]);
+  });
+
+  it('are closed when a Service names a port that no pod has', () => {
+    const named = service('web', 'app: web').replace('port: 80', 'port: 80, targetPort: http');
+    expect(seenIn(30, app('web', 'image: nginx') + named)).toEqual([
+      ['fails', 'web leads nowhere', 'It sends requests to a port named http, and none of its pods has one.'],
+    ]);
+  });
+});
+
+it('looks at each of thousands of pods only a few times', () => {
+  let looks = 0;
+  const pods = Array.from({ length: 5000 }, (_, i) => {
+    const name = `web-${i}`;
+    const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'set', controller: true };
+    const object = {
+      kind: 'Pod',
+      get metadata() {
+        looks++;
+        return { name, namespace: 'default', labels: { app: 'web' }, ownerReferences: [owner] };
+      },
+      spec: { containers: [] },
+    };
+    return [`Pod/default/${name}`, object] as const;
+  });
+  const frame = {
+    now: 0,
+    full: true,
+    machines: [],
+    components: [],
+    inFlight: [],
+    happened: [],
+    captions: [],
+    marks: [],
+  };
+  const rest = { faults: [], planned: [], settled: true, etcdRevision: 1 };
+  const set = {
+    kind: 'ReplicaSet',
+    metadata: { name: 'web', namespace: 'default', uid: 'set' },
+    spec: { replicas: 5000 },
+  };
+  mirror.apply({ ...frame, ...rest, objects: [['ReplicaSet/default/web', set], ...pods] } as never, 2);
+  looks = 0;
+  expect(appsOf(mirror).lines).toHaveLength(1);
+  expect(looks / pods.length).toBeLessThan(20);
+});
+
+it('tells of a Job that has given up, an autoscaler without metrics, and a pod that a dead node holds', () => {
+  const set = statefulSet('db', { replicas: 1 });
+  cluster.apply([
+    set,
+    autoscaler(set, { maxReplicas: 2 }),
+    job('good', 'true'),
+    job('bad', 'exit 1', { backoffLimit: 0 }),
+  ]);
+  cluster.advance(20_000);
+  cluster.inject({ kind: 'node-power-off', target: (cluster.get('Pod', 'default', 'db-0') as Pod).spec.nodeName });
+  expect(seenIn(400, '')).toMatchInlineSnapshot(`
+    [
+      [
+        "fails",
+        "Job bad has failed",
+        "It has used up the retries that its backoffLimit allows.",
+      ],
+      [
+        "waits",
+        "db waits, 0 of 1",
+        "Only kind-worker can confirm that db-0 has stopped, and it does not report. Two pods of one name must never run, so there is no replacement until the node returns or somebody deletes the pod by force.",
+      ],
+      [
+        "waits",
+        "db is not autoscaled",
+        "Nothing measures the pods: metrics-server is not installed.",
+      ],
+    ]
+  `);
+});

@@ -1,0 +1,184 @@
+import type { Pod, Service } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { splitKey } from '../../../session/keys.ts';
+import type { Mirror } from '../../../session/mirror.ts';
+import { isSystemPodKey } from '../../../stage/pod-status.ts';
+import { unanswered } from './answers.ts';
+import { conditionOf, isReady } from './conditions.ts';
+import type { AppFact, AppLine } from './line.ts';
+import { oldRules } from './old-rules.ts';
+import { whyAlone } from './services.ts';
+import { type Surroundings, surroundingsIn } from './surroundings.ts';
+import { whyPod } from './why-pod.ts';
+import { autoscalerLine, jobLine, whyHeld } from './workloads.ts';
+
+/** All apps at one glance: nothing to say about them, or what. */
+export interface Apps {
+  readonly count: number;
+  readonly lines: readonly AppLine[];
+}
+
+const copiesOf = ({ spec, status }: Counted) => [spec?.replicas ?? 1, status?.readyReplicas ?? 0] as const;
+
+/** Kinds that stand for an app, unless something else has made them; how many pods they want and have. */
+const WORKLOADS: Readonly<Record<string, (object: Counted) => readonly [wanted: number, ready: number]>> = {
+  Deployment: copiesOf,
+  ReplicaSet: copiesOf,
+  ReplicationController: copiesOf,
+  StatefulSet: copiesOf,
+  DaemonSet: ({ status }) => [status?.desiredNumberScheduled ?? 0, status?.numberReady ?? 0],
+};
+
+interface Counted {
+  readonly spec?: { readonly replicas?: number };
+  readonly status?: {
+    readonly replicas?: number;
+    readonly updatedReplicas?: number;
+    readonly readyReplicas?: number;
+    readonly desiredNumberScheduled?: number;
+    readonly numberReady?: number;
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+  };
+}
+
+/** Of more pods than this the others will have the same reason. */
+const MOST_ASKED = 50;
+
+/** How the user's apps are, from the API objects alone. Only what is not as asked for is looked at closely. */
+export function appsOf(mirror: Mirror): Apps {
+  const around = surroundingsIn(mirror);
+  const lines: AppLine[] = [];
+  let count = 0;
+  for (const [kind, countsOf] of Object.entries(WORKLOADS)) {
+    for (const key of mirror.keysOfKind(kind)) {
+      const object = mirror.object(key) as KubernetesObject & Counted;
+      if (isSystemKey(key) || isMade(object)) continue;
+      count += 1;
+      const [wanted, ready] = countsOf(object);
+      if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
+      else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
+    }
+  }
+  const own = (kind: string): string[] =>
+    mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !isMade(mirror.object(key) as KubernetesObject));
+  const jobs = [...own('Job'), ...own('CronJob')];
+  count += jobs.length;
+  lines.push(...jobs.flatMap((key) => jobLine(key, nameOf(key), mirror, around) ?? []));
+  lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));
+  for (const key of mirror.keysOfKind('Pod')) {
+    const pod = mirror.object<Pod>(key) as Pod;
+    if (isSystemPodKey(key) || isMade(pod)) continue;
+    count += 1;
+    const isOver = pod.status?.phase === 'Succeeded' || pod.metadata.deletionTimestamp !== undefined;
+    if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
+  }
+  for (const key of mirror.keysOfKind('Service')) {
+    const why = isSystemKey(key) ? undefined : whyAlone(mirror.object<Service>(key) as Service, mirror);
+    if (why === undefined) continue;
+    const brief: AppFact = {
+      say: why.say === 'port-meets-none' ? 'service-closed' : 'service-alone',
+      service: nameOf(key),
+    };
+    lines.push({ of: key, to: key, state: 'fails', brief, why });
+  }
+  if (count > 0) lines.push(...unanswered(mirror), ...oldRules(mirror));
+  const order = { fails: 0, waits: 1, starts: 2 };
+  return { count, lines: lines.sort((a, b) => order[a.state] - order[b.state]) };
+}
+
+const isSystemKey = (key: string): boolean => isSystemPodKey(`Pod/${splitKey(key).namespace}/`);
+
+const isMade = ({ metadata }: KubernetesObject): boolean =>
+  metadata.ownerReferences?.some(({ controller }) => controller === true) === true;
+
+/** Names of the default namespace stand alone. */
+function nameOf(key: string): string {
+  const { namespace, name } = splitKey(key);
+  return namespace === 'default' || namespace === '' ? name : `${namespace}/${name}`;
+}
+
+type Pods = readonly (readonly [key: string, pod: Pod])[];
+
+/** Those that a workload has made, or its ReplicaSets. */
+function podsOf({ metadata }: KubernetesObject, mirror: Mirror): Pods {
+  return mirror.ownedBy(metadata.uid ?? '').flatMap((key): Pods => {
+    const object = mirror.object(key);
+    if (object === undefined) return [];
+    return object.kind === 'Pod' ? [[key, object as Pod]] : podsOf(object, mirror);
+  });
+}
+
+function lineOf(
+  key: string,
+  [wanted, ready]: readonly [number, number],
+  pods: Pods,
+  around: Surroundings,
+  workload?: Counted,
+): AppLine {
+  const staying = pods.filter(([, pod]) => pod.metadata.deletionTimestamp === undefined || whyHeld(pod, around));
+  const most = mostOf(reasonsOf(staying, around));
+  const refused = conditionOf(workload?.status?.conditions, 'ReplicaFailure');
+  const count = { app: nameOf(key), ready, wanted };
+  if (most !== undefined) {
+    const isBroken = ready === 0 && BROKEN.has(most.why.say);
+    const to = most.why.say === 'node-unheard' ? `Node//${most.why.node}` : most.of;
+    const brief = { say: ready === 0 ? 'app-waits' : 'app-short', ...count } as const;
+    return { of: key, to, state: isBroken ? 'fails' : 'waits', brief, why: most.why };
+  }
+  if (refused?.status === 'True') {
+    const why = refusalOf(refused.message ?? '');
+    return { of: key, to: key, state: 'waits', brief: { say: 'app-short', ...count }, why };
+  }
+  const isLeft = staying.length === 0 && around.isStopped('controllers');
+  const why: AppFact = isLeft
+    ? { say: 'pods-left', by: 'controllers' }
+    : { say: staying.length === 0 ? 'pods-unmade' : 'pods-start' };
+  return { of: key, to: key, state: isLeft ? 'waits' : 'starts', brief: { say: 'app-starts', ...count }, why };
+}
+
+/** Whether pods of another version are to take the place of those that are there. */
+const isChanging = ({ kind, status }: KubernetesObject & Counted, wanted: number): boolean =>
+  kind === 'Deployment' && wanted > 0 && ((status?.updatedReplicas ?? 0) < wanted || (status?.replicas ?? 0) > wanted);
+
+/** An app that answers as before while its next version comes, or does not. */
+function changeOf(key: string, pods: Pods, around: Surroundings): AppLine {
+  const staying = pods.filter(([, pod]) => pod.metadata.deletionTimestamp === undefined);
+  const held = mostOf(reasonsOf(staying, around));
+  const brief = { say: 'app-changes', app: nameOf(key), isHeld: held !== undefined } as const;
+  if (held === undefined) return { of: key, to: key, state: 'starts', brief, why: { say: 'pods-start' } };
+  return { of: key, to: held.of, state: 'waits', brief, why: held.why };
+}
+
+/** What the API server says to pods that it does not take: mostly that a quota is reached. */
+function refusalOf(message: string): AppFact {
+  const [, quota, what, used, limit] =
+    /exceeded quota: ([^,]+), requested: ([^=]+)=[^,]+, used: [^=]+=([^,]+), limited: [^=]+=([^,]+)$/.exec(message) ??
+    [];
+  if (quota === undefined || what === undefined || used === undefined || limit === undefined)
+    return { say: 'pods-refused', message };
+  return { say: 'quota-reached', quota, what, used, limit };
+}
+
+const BROKEN: ReadonlySet<string> = new Set<AppFact['say']>(['image-missing', 'container-ends', 'container-unmade']);
+
+interface Reason {
+  readonly of: string;
+  readonly why: AppFact;
+}
+
+const reasonsOf = (pods: Pods, around: Surroundings): readonly Reason[] =>
+  pods
+    .filter(([, pod]) => !isReady(pod))
+    .slice(0, MOST_ASKED)
+    .flatMap(([of, pod]) => {
+      const why = whyHeld(pod, around) ?? whyPod(pod, around);
+      return why === undefined ? [] : [{ of, why }];
+    });
+
+/** The reason that most of them have; of as many the first. */
+function mostOf(reasons: readonly Reason[]): Reason | undefined {
+  const counts = new Map<string, number>();
+  for (const { why } of reasons) counts.set(why.say, (counts.get(why.say) ?? 0) + 1);
+  const most = Math.max(...counts.values());
+  return reasons.find(({ why }) => counts.get(why.say) === most);
+}

@@ -1,0 +1,24 @@
+import { componentOf, hostOf } from '../../../session/keys.ts';
+import type { Mirror } from '../../../session/mirror.ts';
+import type { AppLine } from './line.ts';
+
+/** Nodes whose kube-proxy runs on without news: whoever asks there is sent where the pods once were. */
+export function oldRules(mirror: Mirror): readonly AppLine[] {
+  const nodes = mirror.addresses().flatMap((address) => {
+    if (componentOf(address) !== 'kube-proxy') return [];
+    const process = mirror.component(address);
+    const hears = (process?.view as { readonly hears?: boolean } | undefined)?.hears;
+    return process?.running === true && hears === false ? [hostOf(address)] : [];
+  });
+  const [first] = nodes;
+  if (first === undefined) return [];
+  return [
+    {
+      of: 'rules',
+      to: `Node//${first}`,
+      state: 'waits',
+      brief: { say: 'rules-old', nodes },
+      why: { say: 'rules-unheard', nodes },
+    },
+  ];
+}

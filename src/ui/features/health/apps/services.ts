@@ -1,0 +1,83 @@
+import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
+import type { Mirror } from '../../../session/mirror.ts';
+import type { AppFact } from './line.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** Why nobody is behind a Service; undefined when somebody is, or when its pods are there but not ready. */
+export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact | undefined {
+  const selector = spec?.selector;
+  const { namespace = '', name = '' } = metadata;
+  if (selector === undefined || Object.keys(selector).length === 0 || spec?.type === 'ExternalName') return undefined;
+  const slices = mirror.slicesOfService(namespace, name).flatMap((key) => mirror.object<EndpointSlice>(key) ?? []);
+  const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
+  if (endpoints.length > 0) return closedPort(slices, spec?.ports ?? []);
+  const pods = mirror.keysOfKind('Pod').map((key) => mirror.object<Pod>(key) as Pod);
+  const isMeant = ({ metadata: { labels = {} } }: Pod): boolean =>
+    Object.entries(selector).every(([key, value]) => labels[key] === value);
+  if (pods.some((pod) => pod.metadata.namespace === namespace && isMeant(pod))) return undefined;
+  // What makes such pods is there: they come.
+  const isPromised = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job'].some(
+    (kind) =>
+      mirror.keysOfKind(kind).some((key) => {
+        const { metadata: own, spec: wish } = mirror.object<Deployment>(key) as Deployment;
+        return (
+          own.namespace === namespace && isMeant({ metadata: { labels: wish?.template?.metadata?.labels } } as Pod)
+        );
+      }),
+  );
+  if (isPromised) return undefined;
+  const elsewhere = pods.find(isMeant);
+  const text = textOf(selector);
+  const near = elsewhere
+    ? { label: text, namespace: elsewhere.metadata.namespace }
+    : nearest(
+        selector,
+        pods.filter((pod) => pod.metadata.namespace === namespace),
+      );
+  return { say: 'selector-meets-none', selector: text, ...(near !== undefined && { near }) };
+}
+
+/** A port that is named by the Service, but by none of the pods behind it. */
+function closedPort(slices: readonly EndpointSlice[], ports: readonly ServicePort[]): AppFact | undefined {
+  const closed = ports.find(
+    ({ name: port = '', targetPort }) =>
+      typeof targetPort === 'string' &&
+      !slices.some((slice) =>
+        slice.ports?.some(({ name = '', port: number }) => name === port && number !== undefined),
+      ),
+  );
+  return closed && { say: 'port-meets-none', port: String(closed.targetPort) };
+}
+
+const textOf = (labels: Labels): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',');
+
+/** Labels with the selector's keys that pods do have: those that agree in most, then those whose text is most alike. */
+function nearest(selector: Labels, pods: readonly Pod[]): { readonly label: string } | undefined {
+  const keys = Object.keys(selector);
+  const found = new Map<string, Labels>();
+  for (const { metadata } of pods) {
+    const { labels } = metadata;
+    if (labels === undefined || !keys.every((key) => labels[key] !== undefined)) continue;
+    const same = Object.fromEntries(keys.map((key) => [key, labels[key] as string]));
+    found.set(textOf(same), same);
+  }
+  const likeness = (labels: Labels): number =>
+    keys.reduce((sum, key) => sum + alike(selector[key] as string, labels[key] as string), 0);
+  const best = [...found].sort(([a, one], [b, other]) => likeness(other) - likeness(one) || (a < b ? -1 : 1))[0];
+  return best && { label: best[0] };
+}
+
+/** 1 for equal texts, and less the fewer letters they begin and end with alike. */
+function alike(one: string, other: string): number {
+  if (one === other) return 1;
+  const longest = Math.max(one.length, other.length);
+  let same = 0;
+  while (one[same] !== undefined && one[same] === other[same]) same++;
+  let end = 0;
+  while (end < Math.min(one.length, other.length) - same && one.at(-1 - end) === other.at(-1 - end)) end++;
+  return (same + end) / (longest + 1);
+}

@@ -1,0 +1,31 @@
+import type { HealthLine } from '../../../model/cluster.ts';
+import { healthTitle, healthTrouble, say } from '../../../words/index.ts';
+import { TEXT } from './text.ts';
+
+export interface Summary {
+  readonly state: HealthLine['state'];
+  readonly text: string;
+}
+
+/** What matters most to people comes first: that nothing can be changed says more than why. */
+const WEIGHT: readonly HealthLine['id'][] = ['writes', 'etcd', 'scheduling', 'controllers', 'nodes'];
+
+/** All lines in one: the worst of them, in a few words. */
+export function summaryOf(lines: readonly HealthLine[]): Summary {
+  for (const state of ['stopped', 'degraded'] as const) {
+    const bad = lines.filter((line) => line.state === state).map(({ id }) => id);
+    const worst = WEIGHT.find((id) => bad.includes(id)) ?? bad[0];
+    if (worst !== undefined) return { state, text: healthTrouble(worst, state) };
+  }
+  return { state: 'works', text: TEXT.allWorks };
+}
+
+/** What there is to say aloud when the lines have changed: those that are not as before, the bad ones first. */
+export function newsOf(before: readonly HealthLine[], after: readonly HealthLine[]): string {
+  const changed = after.filter(({ id, state }) => before.find((line) => line.id === id)?.state !== state);
+  const order = { stopped: 0, degraded: 1, works: 2 };
+  return changed
+    .toSorted((a, b) => order[a.state] - order[b.state])
+    .map(({ id, state, fact }) => `${healthTitle(id)} ${TEXT.states[state]}: ${say(fact)}`)
+    .join(' ');
+}

@@ -1,0 +1,125 @@
+import { useCallback, useSyncExternalStore } from 'react';
+import type { ActiveFault } from '../../../model/cluster.ts';
+import { brokenText } from '../../../words/index.ts';
+import { ActButton } from '../../kit/ActButton.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/icons.tsx';
+import { attempt } from '../../session/cluster.ts';
+import { componentOf, hostOf, splitKey } from '../../session/keys.ts';
+import { mirror } from '../../session/mirror.ts';
+import { playback } from '../../session/playback.ts';
+import { useFaults, useNow } from '../../session/selectors.ts';
+import { type Selection, selectionId } from '../../session/view.ts';
+import { type Act, actsFor } from '../acts/acts.ts';
+import { timeLeft } from '../faults/time-left.ts';
+import styles from './BreakIt.module.css';
+import { Section } from './parts.tsx';
+import { TEXT } from './text.ts';
+
+/** What can be broken about a thing, and what of it is broken now. */
+export function BreakIt({ target }: { readonly target: Selection }) {
+  const ids = useFittingActs(target, 'fault');
+  const broken = useFaults().filter((fault) => concerns(fault, target));
+  const now = useNow(1000);
+  if (ids.length === 0 && broken.length === 0) return null;
+  return (
+    <Section title={TEXT.breakIt}>
+      {broken.length > 0 && (
+        <ul className={styles.broken} aria-label={TEXT.brokenNow}>
+          {broken.map((fault) => (
+            <li key={fault.id} className={styles.fault}>
+              <Icon name="bolt" size={14} />
+              <span className={styles.sentence}>
+                {brokenText(fault)} <small>{timeLeft(fault, now)}</small>
+              </span>
+              <Button small onClick={() => void attempt({ act: 'heal', id: fault.id })}>
+                {TEXT.heal}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <ActButtons ids={ids} target={target} danger />
+    </Section>
+  );
+}
+
+function ActButtons({ ids, target, danger }: { ids: readonly string[]; target: Selection; danger?: boolean }) {
+  if (ids.length === 0) return null;
+  return (
+    <div className={styles.buttons}>
+      {ids.map((id) => (
+        <ActButton key={id} id={id} target={target} look={danger && !HEALING.has(id) ? 'danger' : 'outlined'} />
+      ))}
+    </div>
+  );
+}
+
+const HEALING = new Set(['power-on', 'reconnect', 'draw-cut', 'break-more']);
+
+/** Ids of the acts that are possible now; the same array until one comes or goes. */
+function useFittingActs(target: Selection, group: Act['group']): readonly string[] {
+  const id = selectionId(target);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: equal selections have equal ids.
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const stops = [
+        ...topicsOf(target).map((topic) => mirror.subscribe(topic, listener)),
+        playback.subscribe(listener),
+      ];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+    [id],
+  );
+  const joined = useSyncExternalStore(subscribe, () =>
+    actsFor(target, group)
+      .map((act) => act.id)
+      .join(' '),
+  );
+  return joined === '' ? [] : joined.split(' ');
+}
+
+function topicsOf(target: Selection): readonly string[] {
+  switch (target.type) {
+    case 'object': {
+      const { kind, name } = splitKey(target.key);
+      const topics = ['faults', `object:${target.key}`];
+      return kind === 'Node' ? [...topics, `machine:${name}`, `component:kubelet@${name}`] : topics;
+    }
+    case 'component':
+      return ['faults', `component:${target.address}`];
+    case 'machine':
+      return ['faults', `machine:${target.name}`];
+    default:
+      return ['faults'];
+  }
+}
+
+/** Whether a fault was done to this thing. */
+function concerns({ fault }: ActiveFault, target: Selection): boolean {
+  const targets = [fault.target ?? [], fault.to ?? []].flat();
+  switch (target.type) {
+    case 'object': {
+      const { kind, namespace, name } = splitKey(target.key);
+      if (kind === 'Node') return targets.includes(name);
+      if (kind === 'Service') return fault.kind === 'cloud-lb-stop' && targets.includes(`${namespace}/${name}`);
+      return (
+        kind === 'Pod' && targets.some((to) => to === `${namespace}/${name}` || to.startsWith(`${namespace}/${name}/`))
+      );
+    }
+    case 'machine':
+      return targets.includes(target.name);
+    case 'component': {
+      if (targets.includes(target.address)) return true;
+      if (componentOf(target.address) === 'cloud') return fault.kind.startsWith('cloud-');
+      const own = { 'kubelet-stop': 'kubelet', 'runtime-stop': 'containerd', 'kube-proxy-stop': 'kube-proxy' }[
+        fault.kind
+      ];
+      return own === componentOf(target.address) && targets.includes(hostOf(target.address));
+    }
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,53 @@
+import { Badge } from '../../kit/Badge.tsx';
+import { COMPONENTS } from '../../kit/components.ts';
+import { Icon } from '../../kit/icons.tsx';
+import { bytesText } from '../../kit/quantity.ts';
+import { useMachine } from '../../session/selectors.ts';
+import { BreakIt } from './BreakIt.tsx';
+import { cpuText } from './numbers.ts';
+import styles from './panels.module.css';
+import { ComponentLink, Facts, Head, Lead, Section } from './parts.tsx';
+import { TEXT } from './text.ts';
+
+/** A computer that has no Node object. */
+export function MachinePanel({ name }: { readonly name: string }) {
+  const machine = useMachine(name);
+  return (
+    <>
+      <Head
+        kicker={TEXT.machine}
+        title={name}
+        badge={
+          machine !== undefined && (
+            <Badge tone={machine.powered ? 'good' : 'bad'}>
+              <Icon name="power" size={11} />
+              {machine.powered ? TEXT.on : TEXT.off}
+            </Badge>
+          )
+        }
+      >
+        <Lead>{COMPONENTS.machine?.does}</Lead>
+      </Head>
+      {machine !== undefined && (
+        <Section title={TEXT.status}>
+          <Facts
+            rows={[
+              [TEXT.internalIP, machine.internalIP],
+              [TEXT.cpu, cpuText(machine.cpuMillis)],
+              [TEXT.memory, bytesText(machine.memoryBytes)],
+              [TEXT.boots, machine.boots],
+            ]}
+          />
+          <ul className={styles.plain}>
+            {machine.running.map((component) => (
+              <li key={component}>
+                <ComponentLink address={`${component}@${name}`} short />
+              </li>
+            ))}
+          </ul>
+        </Section>
+      )}
+      <BreakIt target={{ type: 'machine', name }} />
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+import { splitKey } from '../../session/keys.ts';
+import { mirror } from '../../session/mirror.ts';
+import { useKeysOfKind } from '../../session/selectors.ts';
+import { compareKinds } from '../kinds/index.ts';
+import styles from './panels.module.css';
+import { Folded, Head, Lead, ObjectLink, Section } from './parts.tsx';
+import { TEXT } from './text.ts';
+import { useSlowMirror } from './use-slow.ts';
+
+/** Nothing is selected: what there is to select, objects that the diagram does not draw included. */
+export function Overview() {
+  const kinds = useSlowMirror('now', () => mirror.kinds().join(' '))
+    .split(' ')
+    .filter((kind) => kind !== '');
+  return (
+    <>
+      <Head kicker="" title={TEXT.nothingTitle}>
+        <Lead>{TEXT.nothing}</Lead>
+        <Lead>{TEXT.nothingFault}</Lead>
+      </Head>
+      {kinds.length > 0 && (
+        <Section title={TEXT.objects}>
+          <div className={styles.kinds}>
+            {kinds.toSorted(compareKinds).map((kind) => (
+              <Kind key={kind} kind={kind} />
+            ))}
+          </div>
+        </Section>
+      )}
+    </>
+  );
+}
+
+const MAX_SHOWN = 100;
+
+function Kind({ kind }: { readonly kind: string }) {
+  const keys = useKeysOfKind(kind);
+  return (
+    <Folded title={`${kind} (${keys.length})`}>
+      {() => (
+        <ul className={styles.plain}>
+          {keys.slice(0, MAX_SHOWN).map((key) => (
+            <li key={key}>
+              <ObjectLink of={key} /> <small>{splitKey(key).namespace}</small>
+            </li>
+          ))}
+          {keys.length > MAX_SHOWN && <li>{TEXT.more(keys.length - MAX_SHOWN)}</li>}
+        </ul>
+      )}
+    </Folded>
+  );
+}

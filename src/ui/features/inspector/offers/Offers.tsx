@@ -1,0 +1,160 @@
+import { Fragment, type ReactNode, useState } from 'react';
+import type { Container, DaemonSet, Deployment } from '../../../../model/api/generated/types.ts';
+import type { Input } from '../../../../worker/protocol.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { cluster, isConnected } from '../../../session/cluster.ts';
+import { splitKey } from '../../../session/keys.ts';
+import { mirror } from '../../../session/mirror.ts';
+import { useObject } from '../../../session/selectors.ts';
+import { view } from '../../../session/view.ts';
+import { RunButton } from '../../terminal/RunButton.tsx';
+import { Section } from '../parts.tsx';
+import { useSecond, useSlowMirror } from '../use-slow.ts';
+import styles from './Offers.module.css';
+import { inNamespace, named, offersFor, refOf } from './offers.ts';
+import { OFFERS as T } from './text.ts';
+
+/** What can be done with an object, each with the command that does the same. */
+export function Offers({ objectKey }: { readonly objectKey: string }) {
+  const object = useObject(objectKey);
+  // A restart is stamped with the time; what else there is to offer follows from other objects too.
+  useSecond();
+  useSlowMirror('revision', () => mirror.etcdRevision);
+  const offers = offersFor(objectKey, mirror);
+  if (object === undefined || offers.length === 0) return null;
+  const { kind } = splitKey(objectKey);
+  return (
+    <Section title={T.title}>
+      <ul className={styles.offers}>
+        {['Deployment', 'StatefulSet', 'ReplicationController'].includes(kind) && (
+          <Scale objectKey={objectKey} deployment={object as Deployment} />
+        )}
+        {['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && (
+          <Image objectKey={objectKey} workload={object as Deployment | DaemonSet} />
+        )}
+        {offers.map(({ id, label, effect, line, isDanger, acts }) => (
+          <Row key={id} line={line}>
+            <Button
+              look={isDanger ? 'danger' : 'outlined'}
+              className={styles.button}
+              onClick={() => void perform(acts)}
+            >
+              {label}
+            </Button>
+            <span>{effect}</span>
+          </Row>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+/** One after the other; the first that is refused says why, and ends it. */
+async function perform(acts: readonly Input[]): Promise<void> {
+  if (!isConnected()) return;
+  view.setState({ refusal: null });
+  for (const input of acts) {
+    const { error } = await cluster().input(input);
+    if (error !== undefined) {
+      view.setState({ refusal: { act: input.act, message: error.message } });
+      return;
+    }
+  }
+}
+
+function Row({ line, children }: { readonly line: string; readonly children: ReactNode }) {
+  return (
+    <li className={styles.offer}>
+      <div className={styles.act}>{children}</div>
+      <div className={styles.command}>
+        <code className={styles.line}>
+          {line.split(' ').map((word, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never change places.
+            <Fragment key={i}>
+              {i > 0 && ' '}
+              <span>{word}</span>
+            </Fragment>
+          ))}
+        </code>
+        <RunButton line={line} />
+      </div>
+    </li>
+  );
+}
+
+const MOST_COPIES = 500;
+
+function Scale({ objectKey, deployment }: { readonly objectKey: string; readonly deployment: Deployment }) {
+  const now = deployment.spec?.replicas ?? 1;
+  const [asked, setAsked] = useState<number>();
+  const replicas = asked ?? now;
+  const ref = refOf(objectKey, deployment);
+  const scale = (): void => {
+    void perform([{ act: 'scale', ref, replicas }]);
+    setAsked(undefined);
+  };
+  const change = (to: number): void => setAsked(Math.min(MOST_COPIES, Math.max(0, Math.trunc(to) || 0)));
+  return (
+    <Row line={`kubectl scale ${named(ref)}${inNamespace(ref)} --replicas=${replicas}`}>
+      <Button className={styles.button} disabled={replicas === now} onClick={scale}>
+        {T.scale}
+      </Button>
+      <input
+        type="number"
+        min={0}
+        max={MOST_COPIES}
+        aria-label={T.copies}
+        className={styles.number}
+        value={replicas}
+        onChange={({ target }) => change(target.valueAsNumber)}
+        onKeyDown={({ key }) => key === 'Enter' && scale()}
+      />
+      <span>{T.copies.toLowerCase()}</span>
+    </Row>
+  );
+}
+
+interface ImageProps {
+  readonly objectKey: string;
+  readonly workload: Deployment | DaemonSet;
+}
+
+function Image({ objectKey, workload }: ImageProps) {
+  const containers = workload.spec?.template?.spec?.containers ?? [];
+  return containers.map((container) => (
+    <ImageOf key={container.name} container={container} objectKey={objectKey} workload={workload} />
+  ));
+}
+
+function ImageOf({
+  container: { name, image = '' },
+  objectKey,
+  workload,
+}: ImageProps & { readonly container: Container }) {
+  const [asked, setAsked] = useState<string>();
+  const wanted = (asked ?? image).trim();
+  const ref = refOf(objectKey, workload);
+  const line = `kubectl set image ${named(ref)}${inNamespace(ref)} ${name}=${wanted}`;
+  const patch = { spec: { template: { spec: { containers: [{ name, image: wanted }] } } } };
+  const isNew = wanted !== image && wanted !== '';
+  const set = (): void => {
+    if (isNew) void perform([{ act: 'patch', ref, type: 'strategic', patch, line }]);
+    setAsked(undefined);
+  };
+  return (
+    <Row line={line}>
+      <Button className={styles.button} disabled={!isNew} onClick={set}>
+        {T.image}
+      </Button>
+      <input
+        type="text"
+        aria-label={T.imageOf(name)}
+        className={styles.text}
+        spellCheck={false}
+        value={asked ?? image}
+        onChange={({ target }) => setAsked(target.value)}
+        onKeyDown={({ key }) => key === 'Enter' && set()}
+      />
+    </Row>
+  );
+}

@@ -1,0 +1,147 @@
+import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { ObjectRef } from '../../../../model/cluster.ts';
+import type { Input } from '../../../../worker/protocol.ts';
+import { splitKey } from '../../../session/keys.ts';
+import type { Mirror } from '../../../session/mirror.ts';
+import { apiTime } from '../api-time.ts';
+import { largestFit } from './largest-fit.ts';
+import type { Offer } from './offer.ts';
+import { OFFERS as T } from './text.ts';
+import { workloadOffers } from './workloads.ts';
+
+export type { Offer };
+
+/** What can be done with an object as it is now. */
+export function offersFor(key: string, mirror: Mirror): readonly Offer[] {
+  const object = mirror.object(key);
+  if (object === undefined) return [];
+  const ref = refOf(key, object);
+  const own = workloadOffers(object, ref, named(ref) + inNamespace(ref), mirror);
+  switch (object.kind) {
+    case 'Deployment':
+      return [restart(ref, mirror.now), ...undo(ref, object as Deployment, mirror), remove(ref, T.deletesPods)];
+    case 'Job':
+    case 'CronJob':
+    case 'ReplicationController':
+      return [...own, remove(ref, T.deletesPods)];
+    case 'StatefulSet':
+    case 'DaemonSet':
+      return [restart(ref, mirror.now), remove(ref, T.deletesPods)];
+    case 'Node':
+      return nodeOffers(ref, object, mirror);
+    case 'Pod':
+      if (own.length > 0) return own;
+      return [...askForLess(object as Pod, mirror), remove(ref, isMade(object) ? T.nextPod : T.noNextPod)];
+    default:
+      return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
+  }
+}
+
+export function refOf(key: string, object: KubernetesObject): ObjectRef {
+  const { kind, namespace, name } = splitKey(key);
+  return { apiVersion: object.apiVersion, kind, ...(namespace !== '' && { namespace }), name };
+}
+
+/** `deployment/web`, with `-n team` where that is not the default namespace. */
+export const named = ({ kind, name }: ObjectRef): string => `${kind.toLowerCase()}/${name}`;
+export const inNamespace = ({ namespace = 'default' }: ObjectRef): string =>
+  namespace === 'default' ? '' : ` -n ${namespace}`;
+
+function remove(ref: ObjectRef, effect = ''): Offer {
+  const line = `kubectl delete ${named(ref)}${inNamespace(ref)}`;
+  return { id: 'delete', label: T.delete, effect, line, isDanger: true, acts: [{ act: 'delete', ref }] };
+}
+
+/** As kubectl does it: a note in the template makes all of its pods old. */
+function restart(ref: ObjectRef, now: number): Offer {
+  const annotations = { 'kubectl.kubernetes.io/restartedAt': apiTime(now) };
+  const patch = { spec: { template: { metadata: { annotations } } } };
+  const line = `kubectl rollout restart ${named(ref)}${inNamespace(ref)}`;
+  const act: Input = { act: 'patch', ref, type: 'strategic', patch, line };
+  return { id: 'restart', label: T.restart, effect: T.restarts, line, acts: [act] };
+}
+
+const REVISION = 'deployment.kubernetes.io/revision';
+const HASH = 'pod-template-hash';
+
+/** Back to the template before this one, which its ReplicaSet still has. */
+function undo(ref: ObjectRef, deployment: Deployment, mirror: Mirror): readonly Offer[] {
+  const revisionOf = ({ metadata }: KubernetesObject): number => Number(metadata.annotations?.[REVISION] ?? 0);
+  const current = revisionOf(deployment);
+  const [before] = mirror
+    .ownedBy(deployment.metadata.uid ?? '')
+    .flatMap((key) => (splitKey(key).kind === 'ReplicaSet' ? [mirror.object<ReplicaSet>(key) as ReplicaSet] : []))
+    .filter((set) => revisionOf(set) < current)
+    .sort((a, b) => revisionOf(b) - revisionOf(a));
+  const template = before?.spec?.template;
+  if (template === undefined) return [];
+  const { [HASH]: _, ...labels } = template.metadata?.labels ?? {};
+  const value = { ...template, metadata: { ...template.metadata, labels } };
+  const line = `kubectl rollout undo ${named(ref)}${inNamespace(ref)}`;
+  const patch = [{ op: 'replace', path: '/spec/template', value }];
+  const images = template.spec?.containers.map(({ image }) => image).join(', ') ?? '';
+  const acts: Input[] = [{ act: 'patch', ref, type: 'json', patch, line }];
+  return [{ id: 'undo', label: T.undo, effect: T.goesBackTo(images), line, acts }];
+}
+
+/** Where no node has enough processor left for a pod, its Deployment can ask for what there is. */
+function askForLess(pod: Pod, mirror: Mirror): readonly Offer[] {
+  const [container, another] = pod.spec?.containers ?? [];
+  const [key, deployment] = ownerOf(pod, mirror, 'Deployment') ?? [];
+  const cpu = another === undefined ? largestFit(pod, mirror) : undefined;
+  if (cpu === undefined || container === undefined || key === undefined || deployment === undefined) return [];
+  const ref = refOf(key, deployment);
+  const line = `kubectl set resources ${named(ref)}${inNamespace(ref)} --requests=cpu=${cpu}`;
+  const resources = { requests: { cpu } };
+  const patch = { spec: { template: { spec: { containers: [{ name: container.name, resources }] } } } };
+  const acts: Input[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
+  return [{ id: 'less', label: T.askForLess, effect: T.wouldFit(cpu), line, acts }];
+}
+
+/** The object of that kind that has made it, or has made what made it. */
+function ownerOf(
+  object: KubernetesObject,
+  mirror: Mirror,
+  kind: string,
+): readonly [string, KubernetesObject] | undefined {
+  const { ownerReferences = [], namespace = '' } = object.metadata;
+  const maker = ownerReferences.find(({ controller }) => controller === true);
+  const key = `${maker?.kind}/${namespace}/${maker?.name}`;
+  const owner = maker === undefined ? undefined : mirror.object(key);
+  if (owner === undefined) return undefined;
+  return owner.kind === kind ? [key, owner] : ownerOf(owner, mirror, kind);
+}
+
+function nodeOffers(ref: ObjectRef, object: KubernetesObject, mirror: Mirror): readonly Offer[] {
+  const node = ref.name;
+  const isClosed = (object as { readonly spec?: { readonly unschedulable?: boolean } }).spec?.unschedulable === true;
+  const cordon = (unschedulable: boolean): Input => ({ act: 'cordon', node, unschedulable });
+  const pods = mirror.podsOnNode(node).flatMap((key) => {
+    const pod = mirror.object<Pod>(key);
+    return pod !== undefined && leavesWithDrain(pod) ? [refOf(key, pod)] : [];
+  });
+  const drain: Offer = {
+    id: 'drain',
+    label: T.drain,
+    effect: T.podsLeave(pods.length),
+    line: `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`,
+    acts: [...(isClosed ? [] : [cordon(true)]), ...pods.map((pod): Input => ({ act: 'evict', ref: pod }))],
+  };
+  const [label, effect] = isClosed ? [T.uncordon, T.opens] : [T.cordon, T.closes];
+  const line = `kubectl ${isClosed ? 'uncordon' : 'cordon'} ${node}`;
+  return [
+    { id: 'cordon', label, effect, line, acts: [cordon(!isClosed)] },
+    ...(pods.length > 0 || !isClosed ? [drain] : []),
+  ];
+}
+
+/** A drain leaves alone what a DaemonSet would make again at once, and what runs from a file of the node itself. */
+function leavesWithDrain({ metadata }: Pod): boolean {
+  const isStatic = metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
+  const isDaemon = metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet') === true;
+  return !isStatic && !isDaemon && metadata.deletionTimestamp === undefined;
+}
+
+const isMade = ({ metadata }: KubernetesObject): boolean =>
+  metadata.ownerReferences?.some(({ controller }) => controller === true) === true;

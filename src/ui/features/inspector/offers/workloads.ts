@@ -1,0 +1,46 @@
+import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { ObjectRef } from '../../../../model/cluster.ts';
+import type { Mirror } from '../../../session/mirror.ts';
+import metricsServer from '../../examples/metrics-server.yaml?raw';
+import { surroundingsIn } from '../../health/apps/surroundings.ts';
+import { whyHeld } from '../../health/apps/workloads.ts';
+import { endOf } from '../../summaries/status.ts';
+import type { Offer } from './offer.ts';
+import { OFFERS as T } from './text.ts';
+
+const INSTALL = `kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml && kubectl -n kube-system patch deploy metrics-server --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`;
+
+/** What only these kinds offer; `named` is the object as a command line names it. */
+export function workloadOffers(any: KubernetesObject, ref: ObjectRef, named: string, mirror: Mirror): Offer[] {
+  const object = any as Job | CronJob | HorizontalPodAutoscaler | Pod;
+  if (object.kind === 'CronJob' || (object.kind === 'Job' && !endOf(object))) {
+    const suspend = !object.spec.suspend;
+    const patch = { spec: { suspend } };
+    const line = `kubectl patch ${named} -p '${JSON.stringify(patch)}'`;
+    const [label, effect] = suspend ? [T.suspend, T.suspends[object.kind]] : [T.resume, T.resumes];
+    return [{ id: 'suspend', label, effect, line, acts: [{ act: 'patch', ref, type: 'strategic', patch, line }] }];
+  }
+  if (object.kind === 'HorizontalPodAutoscaler' && !mirror.object('APIService//v1beta1.metrics.k8s.io'))
+    return [
+      {
+        id: 'install',
+        label: T.install,
+        effect: T.installs,
+        line: INSTALL,
+        acts: [{ act: 'apply', text: metricsServer }],
+      },
+    ];
+  if (object.kind === 'Pod' && whyHeld(object, surroundingsIn(mirror)))
+    return [
+      {
+        id: 'force',
+        label: T.force,
+        effect: T.forces,
+        line: `kubectl delete ${named} --force`,
+        isDanger: true,
+        acts: [{ act: 'delete', ref, gracePeriodSeconds: 0 }],
+      },
+    ];
+  return [];
+}

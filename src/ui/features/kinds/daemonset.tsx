@@ -1,0 +1,38 @@
+import type { DaemonSet } from '../../../model/api/generated/types.ts';
+import { phrase } from '../../../words/spoken.ts';
+import { useObject } from '../../session/selectors.ts';
+import { Conditions } from '../inspector/object/Conditions.tsx';
+import { TEXT } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { Owned, Selector, Wanted } from './workload.tsx';
+
+export const daemonSet: KindPage = {
+  about: phrase(
+    'One pod on every node that fits. It makes each pod for one certain node; the scheduler still binds it.',
+  ),
+  Body,
+};
+
+function Body({ of }: { readonly of: string }) {
+  const set = useObject<DaemonSet>(of);
+  if (set === undefined) return null;
+  const { spec, status } = set;
+  return (
+    <>
+      <Wanted
+        object={set}
+        wanted={status?.desiredNumberScheduled ?? 0}
+        actual={status?.currentNumberScheduled ?? 0}
+        ready={status?.numberReady ?? 0}
+        more={[
+          [TEXT.upToDate, status?.updatedNumberScheduled ?? 0],
+          [TEXT.available, status?.numberAvailable ?? 0],
+          [TEXT.strategy, spec?.updateStrategy?.type ?? '–'],
+        ]}
+      />
+      <Conditions of={status?.conditions} />
+      <Selector of={spec?.selector?.matchLabels} />
+      <Owned of={set} />
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+import type { Deployment } from '../../../model/api/generated/types.ts';
+import { phrase } from '../../../words/spoken.ts';
+import { useObject } from '../../session/selectors.ts';
+import { Conditions } from '../inspector/object/Conditions.tsx';
+import { TEXT } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { Owned, Selector, Wanted } from './workload.tsx';
+
+export const deployment: KindPage = {
+  about: phrase(
+    'A wish: so many pods made from this template. It makes no pods itself, but ReplicaSets, one for each version of the template.',
+  ),
+  Body,
+};
+
+const REVISION = 'deployment.kubernetes.io/revision';
+
+function Body({ of }: { readonly of: string }) {
+  const deployment = useObject<Deployment>(of);
+  if (deployment === undefined) return null;
+  const { spec, status, metadata } = deployment;
+  const rolling = spec?.strategy?.rollingUpdate;
+  return (
+    <>
+      <Wanted
+        object={deployment}
+        wanted={spec?.replicas ?? 1}
+        actual={status?.replicas ?? 0}
+        ready={status?.readyReplicas ?? 0}
+        more={[
+          [TEXT.upToDate, status?.updatedReplicas ?? 0],
+          [TEXT.available, status?.availableReplicas ?? 0],
+          [
+            TEXT.strategy,
+            rolling
+              ? `${spec?.strategy?.type}: +${rolling.maxSurge ?? '25%'} / −${rolling.maxUnavailable ?? '25%'}`
+              : (spec?.strategy?.type ?? '–'),
+          ],
+          [TEXT.revision, metadata.annotations?.[REVISION] ?? '–'],
+        ]}
+      />
+      <Conditions of={status?.conditions} />
+      <Selector of={spec?.selector?.matchLabels} />
+      <Owned of={deployment} />
+    </>
+  );
+}

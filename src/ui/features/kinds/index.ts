@@ -1,0 +1,106 @@
+import type { KindName } from '../../../engine/api/kinds/index.ts';
+import { apiService } from './apiservice.tsx';
+import { certificateSigningRequest } from './certificatesigningrequest.ts';
+import { clusterRole } from './clusterrole.ts';
+import { clusterRoleBinding } from './clusterrolebinding.ts';
+import { configMap } from './configmap.ts';
+import { controllerRevision } from './controllerrevision.ts';
+import { csiDriver } from './csidriver.ts';
+import { customResource, customResourceDefinition } from './customresourcedefinition.tsx';
+import { daemonSet } from './daemonset.tsx';
+import { deployment } from './deployment.tsx';
+import { endpoints } from './endpoints.ts';
+import { endpointSlice } from './endpointslice.tsx';
+import { event } from './event.ts';
+import { ingress } from './ingress.ts';
+import { ingressClass } from './ingressclass.ts';
+import type { KindPage } from './kind.ts';
+import { lease } from './lease.ts';
+import { limitRange } from './limitrange.ts';
+import { namespace } from './namespace.ts';
+import { networkPolicy } from './networkpolicy.ts';
+import { node } from './node.tsx';
+import { persistentVolume } from './persistentvolume.tsx';
+import { persistentVolumeClaim } from './persistentvolumeclaim.tsx';
+import { pod } from './pod.tsx';
+import { podDisruptionBudget } from './poddisruptionbudget.ts';
+import { podTemplate } from './podtemplate.ts';
+import { priorityClass } from './priorityclass.ts';
+import { replicaSet, replicationController } from './replicaset.tsx';
+import { resourceQuota } from './resourcequota.ts';
+import { role } from './role.ts';
+import { roleBinding } from './rolebinding.ts';
+import { runtimeClass } from './runtimeclass.ts';
+import { secret } from './secret.ts';
+import { service } from './service.tsx';
+import { serviceAccount } from './serviceaccount.ts';
+import { storageClass } from './storageclass.tsx';
+import { volumeAttachment } from './volumeattachment.tsx';
+import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
+import { cronJob } from './workloads/cronjob.tsx';
+import { horizontalPodAutoscaler } from './workloads/horizontalpodautoscaler.tsx';
+import { job } from './workloads/job.tsx';
+import { statefulSet } from './workloads/statefulset.tsx';
+
+/** Every kind that the API server serves, in the order of lists: first what people look for. */
+const KINDS: Readonly<Record<KindName, KindPage>> = {
+  Deployment: deployment,
+  ReplicaSet: replicaSet,
+  StatefulSet: statefulSet,
+  DaemonSet: daemonSet,
+  CronJob: cronJob,
+  Job: job,
+  ReplicationController: replicationController,
+  HorizontalPodAutoscaler: horizontalPodAutoscaler,
+  Pod: pod,
+  Service: service,
+  EndpointSlice: endpointSlice,
+  Endpoints: endpoints,
+  Ingress: ingress,
+  NetworkPolicy: networkPolicy,
+  PersistentVolumeClaim: persistentVolumeClaim,
+  PersistentVolume: persistentVolume,
+  Node: node,
+  ConfigMap: configMap,
+  Namespace: namespace,
+  CertificateSigningRequest: certificateSigningRequest,
+  APIService: apiService,
+  ClusterRole: clusterRole,
+  ClusterRoleBinding: clusterRoleBinding,
+  ControllerRevision: controllerRevision,
+  CustomResourceDefinition: customResourceDefinition,
+  CSIDriver: csiDriver,
+  Event: event,
+  IngressClass: ingressClass,
+  Lease: lease,
+  LimitRange: limitRange,
+  PodDisruptionBudget: podDisruptionBudget,
+  PodTemplate: podTemplate,
+  PriorityClass: priorityClass,
+  ResourceQuota: resourceQuota,
+  Role: role,
+  RoleBinding: roleBinding,
+  RuntimeClass: runtimeClass,
+  MutatingWebhookConfiguration: mutatingWebhookConfiguration,
+  ValidatingWebhookConfiguration: validatingWebhookConfiguration,
+  Secret: secret,
+  ServiceAccount: serviceAccount,
+  StorageClass: storageClass,
+  VolumeAttachment: volumeAttachment,
+};
+
+const ORDER = Object.keys(KINDS);
+
+export function kindPage(kind: string): KindPage {
+  return (KINDS as Readonly<Record<string, KindPage | undefined>>)[kind] ?? customResource;
+}
+
+/** For `sort`: kinds that the page does not know come last, by name. */
+export function compareKinds(a: string, b: string): number {
+  return placeOf(a) - placeOf(b) || (a < b ? -1 : 1);
+}
+
+function placeOf(kind: string): number {
+  const place = ORDER.indexOf(kind);
+  return place < 0 ? ORDER.length : place;
+}

@@ -1,0 +1,32 @@
+import type { PersistentVolume, PersistentVolumeClaim } from '../../../model/api/generated/types.ts';
+import { mirror } from '../../session/mirror.ts';
+import { useObject, useRevision } from '../../session/selectors.ts';
+import { Facts, Lead, Section } from '../inspector/parts.tsx';
+import { TEXT as COMMON } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { Chain, Phase, termsOf } from './storage/parts.tsx';
+import { TEXT } from './storage/text.ts';
+
+export const persistentVolume: KindPage = { about: TEXT.about.volume, Body, Badge: Phase };
+
+function Body({ of }: { readonly of: string }) {
+  useRevision();
+  const volume = useObject<PersistentVolume>(of);
+  if (volume === undefined) return null;
+  const { namespace, name, uid } = volume.spec.claimRef ?? {};
+  const claim = mirror.object<PersistentVolumeClaim>(`PersistentVolumeClaim/${namespace}/${name}`);
+  const { phase, message = phase === 'Released' ? TEXT.released : '' } = volume.status ?? {};
+  return (
+    <>
+      {message && (
+        <Section title={COMMON.status}>
+          <Lead>{message}</Lead>
+        </Section>
+      )}
+      <Chain claim={claim?.metadata.uid === uid ? claim : undefined} volume={volume} />
+      <Section title={TEXT.terms}>
+        <Facts rows={termsOf(volume, volume)} />
+      </Section>
+    </>
+  );
+}

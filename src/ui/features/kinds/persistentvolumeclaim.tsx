@@ -1,0 +1,67 @@
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
+import { mirror } from '../../session/mirror.ts';
+import { useObject, useRevision } from '../../session/selectors.ts';
+import { complaintAbout } from '../health/apps/why-claims.ts';
+import { Conditions } from '../inspector/object/Conditions.tsx';
+import { Facts, Lead, Section } from '../inspector/parts.tsx';
+import { TEXT as COMMON } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { allOf, Chain, Phase, termsOf } from './storage/parts.tsx';
+import { TEXT } from './storage/text.ts';
+
+export const persistentVolumeClaim: KindPage = { about: TEXT.about.claim, Body, Badge: Phase };
+
+const MOST_VOLUMES = 6;
+
+function Body({ of }: { readonly of: string }) {
+  useRevision();
+  const claim = useObject<PersistentVolumeClaim>(of);
+  if (claim === undefined) return null;
+  const volume = mirror.object<PersistentVolume>(`PersistentVolume//${claim.spec.volumeName}`);
+  const why = whyOf(claim);
+  return (
+    <>
+      {why && (
+        <Section title={COMMON.whyWaits}>
+          <Lead>{why}</Lead>
+        </Section>
+      )}
+      {claim.status?.phase === 'Pending' && <Unbound />}
+      <Chain claim={claim} volume={volume} />
+      <Section title={TEXT.terms}>
+        <Facts rows={[[TEXT.asked, claim.spec.resources?.requests?.storage], ...termsOf(claim, volume)]} />
+      </Section>
+      <Conditions of={claim.status?.conditions} />
+    </>
+  );
+}
+
+function whyOf(claim: PersistentVolumeClaim): string | undefined {
+  if (claim.metadata.deletionTimestamp) return TEXT.protected;
+  const complaint = complaintAbout(claim, mirror);
+  if (complaint || claim.spec.volumeName) return complaint;
+  const node = claim.metadata.annotations?.['volume.kubernetes.io/selected-node'];
+  if (node) return TEXT.beingMade(node);
+  const mode = mirror.object<StorageClass>(`StorageClass//${claim.spec.storageClassName}`)?.volumeBindingMode;
+  return mode === 'WaitForFirstConsumer' ? TEXT.waitsForPod : undefined;
+}
+
+/** No event says why a volume that looks free is not taken: here are their terms, to compare with the claim's. */
+function Unbound() {
+  const rows = allOf<PersistentVolume>('PersistentVolume')
+    .filter(({ status }) => status?.phase !== 'Bound')
+    .map(({ metadata, spec, status }) => {
+      const terms = [
+        status?.phase,
+        spec.capacity?.storage,
+        ...(spec.accessModes ?? []),
+        TEXT.ofClass(spec.storageClassName),
+      ];
+      return [metadata.name, terms.join(', ')] as const;
+    });
+  return rows.length === 0 ? null : (
+    <Section title={TEXT.unbound}>
+      <Facts rows={rows.slice(0, MOST_VOLUMES)} />
+    </Section>
+  );
+}

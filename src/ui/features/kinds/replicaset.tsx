@@ -1,0 +1,37 @@
+import type { ReplicaSet, ReplicationController } from '../../../model/api/generated/types.ts';
+import { phrase } from '../../../words/spoken.ts';
+import { useObject } from '../../session/selectors.ts';
+import { Conditions } from '../inspector/object/Conditions.tsx';
+import { TEXT } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { Owned, Selector, Wanted } from './workload.tsx';
+import { WORDS } from './workloads/text.ts';
+
+export const replicaSet: KindPage = {
+  about: phrase(
+    'Keeps so many pods of one template: it counts those that match its selector, makes what is missing, deletes what is too much.',
+  ),
+  Body,
+};
+
+export const replicationController: KindPage = { about: WORDS.aboutReplicationController, Body };
+
+function Body({ of }: { readonly of: string }) {
+  const set = useObject<ReplicaSet | ReplicationController>(of);
+  if (set === undefined) return null;
+  const { spec, status } = set;
+  return (
+    <>
+      <Wanted
+        object={set}
+        wanted={spec?.replicas ?? 1}
+        actual={status?.replicas ?? 0}
+        ready={status?.readyReplicas ?? 0}
+        more={[[TEXT.available, status?.availableReplicas ?? 0]]}
+      />
+      <Conditions of={status?.conditions} />
+      <Selector of={set.kind === 'ReplicaSet' ? set.spec.selector.matchLabels : set.spec.selector} />
+      <Owned of={set} />
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import type { PersistentVolume, StorageClass } from '../../../model/api/generated/types.ts';
+import { useObject, useRevision } from '../../session/selectors.ts';
+import { Facts, ObjectList, Section } from '../inspector/parts.tsx';
+import { TEXT as COMMON } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { allOf, keyFor } from './storage/parts.tsx';
+import { TEXT } from './storage/text.ts';
+
+export const storageClass: KindPage = { about: TEXT.about.class, Body };
+
+function Body({ of }: { readonly of: string }) {
+  useRevision();
+  const given = useObject<StorageClass>(of);
+  if (given === undefined) return null;
+  const volumes = allOf<PersistentVolume>('PersistentVolume').filter(
+    (volume) => volume.spec.storageClassName === given.metadata.name,
+  );
+  return (
+    <>
+      <Section title={TEXT.terms}>
+        <Facts
+          rows={[
+            [TEXT.provisioner, given.provisioner],
+            [TEXT.made, TEXT.bindings[given.volumeBindingMode ?? 'Immediate']],
+            [TEXT.afterwards, TEXT.policies[given.reclaimPolicy ?? 'Delete']],
+            [TEXT.grows, given.allowVolumeExpansion ? COMMON.yes : COMMON.no],
+            [
+              TEXT.isDefault,
+              given.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
+                ? COMMON.yes
+                : COMMON.no,
+            ],
+          ]}
+        />
+      </Section>
+      <Section title={TEXT.volumes}>
+        <ObjectList keys={volumes.map(keyFor)} />
+      </Section>
+    </>
+  );
+}

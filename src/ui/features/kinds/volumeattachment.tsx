@@ -1,0 +1,27 @@
+import type { VolumeAttachment } from '../../../model/api/generated/types.ts';
+import { useObject } from '../../session/selectors.ts';
+import { Facts, ObjectLink, Section, Sure, Warn } from '../inspector/parts.tsx';
+import { TEXT as COMMON } from '../inspector/text.ts';
+import type { KindPage } from './kind.ts';
+import { TEXT } from './storage/text.ts';
+
+export const volumeAttachment: KindPage = { about: TEXT.about.attachment, Body };
+
+function Body({ of }: { readonly of: string }) {
+  const attachment = useObject<VolumeAttachment>(of);
+  if (attachment === undefined) return null;
+  const { spec, status } = attachment;
+  const error = status?.detachError ?? status?.attachError;
+  return (
+    <Section title={COMMON.status}>
+      <Facts
+        rows={[
+          [TEXT.volume, <ObjectLink key="volume" of={`PersistentVolume//${spec.source.persistentVolumeName ?? ''}`} />],
+          [COMMON.node, <ObjectLink key="node" of={`Node//${spec.nodeName}`} />],
+          [TEXT.attached, <Sure key="attached" is={status?.attached === true} />],
+        ]}
+      />
+      {error && <Warn>{error.message}</Warn>}
+    </Section>
+  );
+}

@@ -1,0 +1,27 @@
+import type { Scaling } from '../../../../model/api/autoscalers.ts';
+import { componentOf } from '../../../session/keys.ts';
+import { mirror } from '../../../session/mirror.ts';
+import { useSlowMirror } from '../../inspector/use-slow.ts';
+
+/** What controllers know of an object and do not write into it. */
+interface WorkedOut {
+  readonly scalings: Scaling;
+  readonly nextRuns: number;
+}
+
+interface ManagerView {
+  readonly controllers?: readonly { readonly [Field in keyof WorkedOut]?: Readonly<Record<string, unknown>> }[];
+}
+
+/** From the controller manager that leads; undefined while none does, or before its first look at the object. */
+export function useWorkedOut<Field extends keyof WorkedOut>(field: Field, key: string): WorkedOut[Field] | undefined {
+  return useSlowMirror('now', () => {
+    const managers = mirror.addresses().filter((address) => componentOf(address) === 'controller-manager');
+    const controllers = managers.flatMap(
+      (address) => (mirror.component(address)?.view as ManagerView | undefined)?.controllers ?? [],
+    );
+    return (controllers.find((one) => one[field])?.[field]?.[key.slice(key.indexOf('/') + 1)] ?? undefined) as
+      | WorkedOut[Field]
+      | undefined;
+  });
+}

@@ -1,0 +1,61 @@
+import { useId } from 'react';
+import { DONT_KNOW, type Question } from '../../../lessons/lesson.ts';
+import { MISCONCEPTIONS } from '../../../lessons/misconceptions.ts';
+import { Icon } from '../../kit/icons.tsx';
+import styles from './lesson.module.css';
+import { Prose } from './Prose.tsx';
+import { TEXT } from './text.ts';
+
+/** A question, and a button for each answer. */
+export function Asking({ question, onAnswer }: { readonly question: Question; onAnswer(choice: number): void }) {
+  const id = useId();
+  return (
+    <fieldset className={styles.asking} aria-labelledby={id}>
+      <h2 id={id} tabIndex={-1} data-focus="">
+        <Prose text={question.ask} />
+      </h2>
+      <div className={styles.answers}>
+        {question.answers.map(({ text }, i) => (
+          <button key={text} type="button" data-digit={i + 1} onClick={() => onAnswer(i)}>
+            <Prose text={text} />
+          </button>
+        ))}
+        <button type="button" className={styles.dontKnow} data-digit={0} onClick={() => onAnswer(DONT_KNOW)}>
+          {TEXT.dontKnow}
+        </button>
+      </div>
+    </fieldset>
+  );
+}
+
+/** What is said to an answer: that it was wrong, which one is right, and what lies behind the mistake. */
+export function verdictOf(
+  { answers }: Question,
+  choice = DONT_KNOW,
+): readonly [wrong: string, right: string, why: string] {
+  const given = answers[choice];
+  if (given?.right) return ['', `${TEXT.right} ${given.text}.`, ''];
+  const belief = given?.misconception && TEXT.belief(MISCONCEPTIONS[given.misconception] ?? given.misconception);
+  return [
+    given ? TEXT.wrong(given.text) : '',
+    TEXT.answerIs(answers.find(({ right }) => right)?.text ?? ''),
+    belief ?? '',
+  ];
+}
+
+export function Verdict({ question, choice }: { readonly question: Question; readonly choice: number | undefined }) {
+  const [wrong, right, why] = verdictOf(question, choice);
+  return (
+    <p className={styles.verdict}>
+      {wrong && (
+        <b data-wrong="">
+          <Icon name="close" /> <Prose text={wrong} />
+        </b>
+      )}{' '}
+      <b>
+        <Icon name="check" /> <Prose text={right} />
+      </b>{' '}
+      {why}
+    </p>
+  );
+}

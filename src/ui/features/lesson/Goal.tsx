@@ -1,0 +1,102 @@
+import { useEffect, useState } from 'react';
+import type { Goal as Wanted } from '../../../lessons/lesson.ts';
+import { Button } from '../../kit/Button.tsx';
+import { cluster } from '../../session/cluster.ts';
+import { mirror } from '../../session/mirror.ts';
+import { playback } from '../../session/playback.ts';
+import { useNow } from '../../session/selectors.ts';
+import styles from './lesson.module.css';
+import { movesOf } from './moves.ts';
+import { Printed } from './Printed.tsx';
+import { report } from './runner.ts';
+import { Said } from './Said.tsx';
+import { call, cueOf, lessonStore } from './store.ts';
+import { TEXT } from './text.ts';
+import { useLesson } from './use-lesson.ts';
+
+/** Lets the cluster run in real time, measures the goal, and ends the stop when it is met. */
+export function Goal({ goal }: { readonly goal: Wanted }) {
+  const since = useLesson(({ visits, index, isBusy }) => (isBusy ? undefined : visits[index]?.at));
+  const isMet = useLesson(({ phase }) => phase === 'reached');
+  const moves = useLesson((state) => state.moves ?? 0);
+  const now = useNow(500);
+  const [streak, setStreak] = useState(0);
+  const [lacksRest, setLacksRest] = useState(false);
+  useEffect(() => {
+    if (since === undefined) return;
+    const { speed } = playback.getState();
+    cluster().speed(1);
+    cluster().play();
+    return () => cluster().speed(speed);
+  }, [since]);
+  useEffect(() => {
+    if (since === undefined || now < since || isMet) return;
+    const asked = lessonStore.getState();
+    call('streak', cueOf(asked, asked.index)).then(({ seconds, lacksRest }) => {
+      const { visits, index } = lessonStore.getState();
+      if (visits !== asked.visits || index !== asked.index) return;
+      setStreak(seconds);
+      setLacksRest(lacksRest);
+      lessonStore.setState({
+        moves: movesOf(mirror.record, since),
+        ...(seconds >= goal.seconds && { phase: 'reached' }),
+      });
+    }, report);
+  }, [now, since, isMet, goal.seconds]);
+  return (
+    <div className={styles.goal}>
+      <span>
+        {TEXT.goal.name} <b>{goal.text}</b>
+      </span>
+      <span
+        role="progressbar"
+        aria-label={goal.text}
+        aria-valuenow={Math.min(streak, goal.seconds)}
+        aria-valuemax={goal.seconds}
+        className={styles.segments}
+      >
+        {[...Array(goal.seconds).keys()].map((second) => (
+          <i key={second} data-full={second < streak} />
+        ))}
+      </span>
+      <span className={styles.moves}>
+        <b>{TEXT.goal.moves(moves)}</b> · {TEXT.goal.free}
+      </span>
+      {lacksRest && (
+        <p role="alert" className={styles.unmet}>
+          {goal.unmet ?? TEXT.goal.unmet}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Three hints; one is open at a time, so that the terminal keeps its room. */
+export function Hints({ goal, onMark }: { readonly goal: Wanted; onMark?(text: string): void }) {
+  const [open, setOpen] = useState(-1);
+  const commands = goal.solution.flatMap((step) => (typeof step === 'string' ? { text: step, isCommand: true } : []));
+  return (
+    <section className={styles.hints} aria-label={TEXT.goal.hints}>
+      <div className={styles.levels}>
+        <b>{TEXT.goal.hints}</b>
+        {goal.hints.map(({ text, mark }, i) => (
+          <Button
+            key={text}
+            small
+            aria-expanded={i === open}
+            onClick={() => {
+              setOpen(i === open ? -1 : i);
+              if (mark) onMark?.(mark);
+            }}
+          >
+            {`${i + 1}. ${TEXT.goal.levels[i]}`}
+          </Button>
+        ))}
+      </div>
+      <div className={styles.hint} aria-live="polite">
+        <Said text={goal.hints[open]?.text} />
+        {open === goal.hints.length - 1 && <Printed lines={commands} />}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,49 @@
+import { Button } from '../../kit/Button.tsx';
+import styles from './lesson.module.css';
+import { next, setAuto, skip } from './runner.ts';
+import { isAtEnd, type LessonState, stopOf } from './store.ts';
+import { TEXT } from './text.ts';
+import { useLesson } from './use-lesson.ts';
+
+/** What the next press does; undefined while a question or a goal is open. */
+export function onwardLabel(state: LessonState): string | undefined {
+  const stop = stopOf(state);
+  if (state.phase === 'playing') return TEXT.nextBeat;
+  if (state.phase === 'reached') return isAtEnd(state) ? TEXT.finish : TEXT.goOn;
+  return (stop?.question ?? stop?.goal) ? undefined : (stop?.button ?? (stop?.control ? TEXT.conclude : TEXT.showMe));
+}
+
+/** The button that leads on; while beats are told, also those that hold and skip them. */
+export function Onward({ onFinish }: { onFinish(): void }) {
+  const label = useLesson(onwardLabel);
+  const isLast = useLesson(isAtEnd);
+  const isPlaying = useLesson(({ phase }) => phase === 'playing');
+  const isHeld = useLesson(({ auto }) => auto === 'nothing');
+  if (label === undefined) return null;
+  return (
+    <div className={styles.onward}>
+      {isPlaying && (
+        <>
+          <Button
+            look="plain"
+            icon={isHeld ? 'play' : 'pause'}
+            label={isHeld ? TEXT.play : TEXT.pause}
+            onClick={() => setAuto(isHeld ? 'beats' : 'nothing')}
+          />
+          <Button look="plain" onClick={() => void skip()}>
+            {TEXT.skip}
+          </Button>
+        </>
+      )}
+      <button
+        type="button"
+        className={styles.press}
+        data-quiet={isPlaying}
+        data-focus=""
+        onClick={isLast ? onFinish : () => void next()}
+      >
+        {label}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+import { createElement } from 'react';
+import type { PrintedLine } from '../../../lessons/results.ts';
+import styles from './lesson.module.css';
+import { TEXT } from './text.ts';
+
+/** Commands of a lesson and what they printed; a `sleep` is shown as the time that it let pass. */
+export function Printed({ lines }: { readonly lines: readonly PrintedLine[] }) {
+  if (lines.length === 0) return null;
+  const rows = lines.flatMap(({ text, isCommand }) => {
+    if (!isCommand) return row(/\S {3}/.test(text) ? 'table' : 'output', text);
+    const [, seconds, command] = /^(?:sleep (\d+)(?:; |$))?(.*)/.exec(text) ?? [];
+    return [
+      seconds && row('later', TEXT.later(TEXT.timeline.seconds(Number(seconds)))),
+      command && row('command', command),
+    ];
+  });
+  return createElement(
+    'section',
+    { className: styles.printed, 'aria-label': TEXT.printed, tabIndex: 0, key: lines.length, ref: toEnd },
+    ...rows,
+  );
+}
+
+/** Where there is no room for all, the last lines are the result. */
+const toEnd = (element: HTMLElement | null): void => void element?.scrollTo(0, element.scrollHeight);
+
+const row = (kind: string, text: string) => <samp data-kind={kind}>{text}</samp>;

@@ -1,0 +1,12 @@
+import { type Read, readLesson } from '../../../lessons/read.ts';
+
+export { lineIn } from '../../../lessons/read.ts';
+
+const EXAMPLES = import.meta.glob<string>('../examples/*.yaml', { query: '?raw', import: 'default', eager: true });
+
+/** Reads a lesson's text; it may apply the gallery's examples by the names of their files. */
+export const read = (text: string): Read =>
+  readLesson(
+    text,
+    Object.fromEntries(Object.entries(EXAMPLES).map(([path, file]) => [path.replace(/.*\//, ''), file])),
+  );

@@ -1,0 +1,124 @@
+import { expect, it, vi } from 'vitest';
+import firstVisit from '../../../lessons/first-visit.yaml?lesson';
+import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
+import { flawsOf } from '../../../worker/lessons/proof.ts';
+import type { LineListeners } from '../../../worker/line.ts';
+import { openEngine } from '../../../worker/open.ts';
+import type { ToWorker } from '../../../worker/protocol.ts';
+import { cluster } from '../../session/cluster.ts';
+import { mirror } from '../../session/mirror.ts';
+import { story } from '../../session/story.ts';
+import { Follower } from './following.ts';
+import { movesOf } from './moves.ts';
+import { lessonOfRun } from './of-run.ts';
+import { answer, closeLesson, goTo, next, openLesson, previous, skip } from './runner.ts';
+import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
+
+vi.stubGlobal('document', { addEventListener: () => {} });
+vi.stubGlobal('matchMedia', () => ({ matches: true }));
+vi.mock('../../../worker/recorded.ts', () => ({ isRecorded: () => false }));
+vi.mock('../../../worker/line.ts', () => ({
+  openLine({ hear }: LineListeners) {
+    const post = openEngine((message) => queueMicrotask(() => hear(message)));
+    return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };
+  },
+}));
+
+const state = lessonStore.getState;
+const until = (holds: () => boolean) => vi.waitUntil(holds, { timeout: 200_000, interval: 5 });
+const run = () => cluster().query({ ask: 'run' });
+
+it('beat by beat, back and forth, or in one jump: a lesson is the same run', async () => {
+  await openLesson(EXAMPLE, { auto: 'nothing' });
+  expect(sentenceOf(state())).toBe('You ask for three copies of a web server.');
+  let beats = 0;
+  for (; state().phase !== 'reached'; beats++) {
+    const { beat } = story.getState();
+    await next();
+    await until(() => story.getState().beat !== beat || state().phase === 'reached');
+  }
+  expect(beats).toBeGreaterThan(4);
+  expect(sentenceOf(state())).toBe('Each worker runs one.');
+  await next();
+  expect(stopOf(state())?.question?.ask).toMatch(/^You delete web-/);
+  await answer(1);
+  await skip();
+  await until(() => isAtEnd(state()));
+  expect(state().visits[1]?.leg?.happened).toEqual([true, false]);
+  const { digest } = await run();
+  await previous();
+  expect((await run()).shown).toBe(state().visits[0]?.leg?.end);
+  await goTo(1, 'reached');
+  expect([(await run()).digest, state().answers]).toEqual([digest, { 1: 1 }]);
+  await openLesson(EXAMPLE);
+  await goTo(1, 'reached');
+  expect((await run()).digest).toBe(digest);
+});
+
+it('a condition that never comes true is named, and nothing is done', async () => {
+  await openLesson(EXAMPLE.replace('count: 3', 'count: 4'));
+  await next();
+  expect(state().problems).toEqual([expect.stringMatching(/“Three copies” \(line 10\) waits .*count: 4.* ends at 3/)]);
+  expect((await run()).inputs).toEqual([]);
+  expect(await openLesson('title: [')).toBe(false);
+  expect(state().lesson?.title).toBe('Who brings a pod back?');
+});
+
+async function freePlay(): Promise<void> {
+  await openLesson(EXAMPLE, { speed: 1 });
+  closeLesson();
+}
+
+async function pass(ms: number): Promise<void> {
+  cluster().pause();
+  await call('pass', mirror.now + ms);
+}
+
+it('beside free play, the first visit follows what is done and what is undone', async () => {
+  await freePlay();
+  const follower = new Follower(firstVisit);
+  const end = follower.start();
+  const followed = follower.store.getState;
+  const comesTo = (stop: number) => until(() => followed().reachedAt.length === stop);
+  await follower.act();
+  await pass(15_000);
+  await until(() => followed().names.node !== undefined);
+  expect(followed().names.node).not.toBe(mirror.users[0]?.entry);
+  await follower.act();
+  await pass(60_000);
+  await comesTo(3);
+  await cluster().input({ act: 'heal' });
+  await pass(30_000);
+  await comesTo(2);
+  await cluster().input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } });
+  await pass(400_000);
+  await comesTo(4);
+  const [, , noticed = 0, healed = 0] = followed().reachedAt;
+  expect(Math.round((healed - noticed) / 60_000)).toBe(5);
+  await freePlay();
+  await comesTo(1);
+  end();
+});
+
+it('of what was typed only changes are moves, and a lesson of it plays with other names too', async () => {
+  await freePlay();
+  const type = async (text: string): Promise<void> => {
+    await cluster().input({ act: 'type', terminal: '1', text });
+    await pass(8_000);
+  };
+  await type('kubectl create deployment web --image=nginx:1.27\n');
+  const pods = mirror.keysOfKind('Pod').filter((key) => key.includes('/web-'));
+  const pod = pods[0]?.split('/')[2];
+  const looks = ['get pods -w\n', `exec ${pod} -- true\n`, 'delete pod none\n', 'auth can-i get pods\n'];
+  for (const line of looks) {
+    await type(`kubectl ${line}`);
+    await type('\x03');
+  }
+  await type(`kubectl delete pod ${pod}\n`);
+  expect(movesOf(mirror.record, 0)).toBe(2);
+  const made = lessonOf(JSON.stringify(lessonOfRun(await run(), { pods, told: [], marks: mirror.record.marks })));
+  const last: (string | undefined)[] = [];
+  expect(flawsOf(made, 7, (_, { printed }) => last.push(printed.at(-1)?.text))).toEqual([]);
+  expect(last).toHaveLength(5);
+  expect(last[4]).toMatch(/^pod "web-.*" deleted/);
+});

@@ -1,0 +1,110 @@
+import { createStore } from 'zustand/vanilla';
+import { filled, type Lesson, type Stop } from '../../../lessons/lesson.ts';
+import {
+  type Cue,
+  type Entry,
+  type Leg,
+  type LessonCall,
+  type LessonCalls,
+  LessonError,
+} from '../../../lessons/results.ts';
+import type { Beat } from '../../../model/story.ts';
+import { cluster } from '../../session/cluster.ts';
+import { TEXT } from './text.ts';
+
+/** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
+export type Phase = 'before' | 'playing' | 'reached';
+
+/** What is known of a stop that was come to. */
+export interface Visit extends Entry {
+  readonly leg?: Leg;
+}
+
+/** Where in a lesson the reader is, as plain JSON; its times are those of the run. */
+export interface LessonPlace {
+  readonly index: number;
+  readonly phase: Phase;
+  /** By the place of the stop: the place of the answer. */
+  readonly answers: Readonly<Record<number, number>>;
+  readonly visits: readonly Visit[];
+  /** Of the stop's control, once it was touched. */
+  readonly value?: number;
+}
+
+export interface LessonState extends LessonPlace {
+  readonly lesson?: Lesson;
+  /** The name of one that comes with Orrery; the text of any other. */
+  readonly id?: string;
+  readonly text?: string;
+  /** What goes on by itself, at the reader's pace: nothing, the beats within a stop, or all but questions. */
+  readonly auto: 'nothing' | 'beats' | 'stops';
+  readonly saysOnStage?: boolean;
+  /** The beat that it tells just now. */
+  readonly beat?: Beat;
+  /** Commands that have changed something, where there is a goal. */
+  readonly moves?: number;
+  /** The engine is at work for it. */
+  readonly isBusy: boolean;
+  /** The stop for which the cluster is being prepared: until then it fits no sentence. */
+  readonly preparing?: number;
+  /** Why it cannot be opened, or cannot go on. */
+  readonly problems: readonly string[];
+}
+
+export const NO_LESSON: LessonState = {
+  index: 0,
+  phase: 'before',
+  answers: {},
+  visits: [],
+  auto: 'beats',
+  isBusy: false,
+  problems: [],
+};
+
+export const lessonStore = createStore<LessonState>(() => NO_LESSON);
+
+const filledStops = new WeakMap<object, Stop>();
+
+/** A stop, the present one unless another is named, with its names filled in; the same object each time. */
+export function stopOf({ lesson, visits, index: present }: LessonState, index = present): Stop | undefined {
+  const stop = lesson?.stops[index];
+  const names = visits[index]?.names;
+  if (stop === undefined || names === undefined) return stop;
+  if (!filledStops.has(names)) filledStops.set(names, filled(stop, names));
+  return filledStops.get(names);
+}
+
+/** What the lesson itself says just now; undefined while the stage tells its beats. */
+export function sentenceOf(state: LessonState): string | undefined {
+  const stop = stopOf(state);
+  if (state.phase === 'playing') return undefined;
+  return state.phase === 'before' ? stop?.intro : (stop?.say ?? stop?.intro);
+}
+
+export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
+  phase === 'reached' && index + 1 === lesson?.stops.length;
+
+export const placeOf = ({ index, phase, answers, visits, value }: LessonState): LessonPlace => ({
+  index,
+  phase,
+  answers,
+  visits,
+  value,
+});
+
+/** A stop of a lesson as the engine needs it. */
+export function cueOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>, index: number): Cue {
+  const names = (visits[index] ?? visits[index - 1])?.names ?? {};
+  return { stop: lesson?.stops[index] as Stop, files: lesson?.files ?? {}, names };
+}
+
+/** Asks the engine; rejects with a `LessonError` when the lesson cannot go on. */
+export async function call<Name extends keyof LessonCalls>(
+  name: Name,
+  given: Parameters<LessonCalls[Name]>[0],
+): Promise<ReturnType<LessonCalls[Name]>> {
+  const reply = await cluster().query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
+  if (reply === null) throw new LessonError({ why: 'refused', path: '', what: TEXT.noCluster });
+  if ('setback' in reply) throw new LessonError(reply.setback);
+  return reply.result as ReturnType<LessonCalls[Name]>;
+}

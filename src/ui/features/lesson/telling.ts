@@ -1,0 +1,135 @@
+import type { Beat } from '../../../model/story.ts';
+import { cluster } from '../../session/cluster.ts';
+import { componentOf } from '../../session/keys.ts';
+import { playback } from '../../session/playback.ts';
+import { goToBeat, isStill, story } from '../../session/story.ts';
+import { call, lessonStore } from './store.ts';
+
+/** Time without beats passes in so many steps, so that requests and changes are seen. */
+const GLIDE = { steps: 40, stepMs: 50 };
+/** What the motion of a beat has come to stands at least so long. */
+const AFTER_MOTION_MS = 600;
+
+/** The engine may look far beyond a stop for another beat: so long it is waited for. */
+const LOOK_AHEAD_MS = 4_000;
+
+/** Parts that are drawn by the name of something else. */
+const DRAWN_AS: Readonly<Record<string, string>> = {
+  'cloud-controller-manager': 'cloud',
+  machine: 'workers',
+  user: 'kubectl',
+};
+
+/** Tells the stage's beats up to a moment, and then takes the cluster exactly there. */
+export class Telling {
+  private readonly end: number;
+  private readonly shown: readonly string[] | undefined;
+  private wish: 'next' | 'all' | 'leave' | undefined;
+  private wake = (): void => {};
+
+  /** Beats of parts that are not `shown` are passed over. */
+  constructor(end: number, shown: readonly string[] | undefined) {
+    this.end = end;
+    this.shown = shown;
+  }
+
+  /** The reader wants the next beat now, or all that is left, or no more of it. */
+  hurry(wish: 'next' | 'all' | 'leave'): void {
+    if (this.wish !== 'all' || wish === 'leave') this.wish = wish;
+    this.wake();
+  }
+
+  async run(): Promise<void> {
+    const ends = [story, playback, lessonStore].map((store) => store.subscribe(() => this.wake()));
+    if (playback.getState().speed === 'story') await this.tellBeats();
+    else await this.runAtSpeed();
+    for (const end of ends) end();
+    await this.glide();
+  }
+
+  private get isOver(): boolean {
+    return this.wish === 'all' || this.wish === 'leave';
+  }
+
+  private async tellBeats(): Promise<void> {
+    for (;;) {
+      await this.within(LOOK_AHEAD_MS, (isLate) => isLate || this.isOver || this.nextPlace() !== undefined);
+      const place = this.nextPlace() ?? -1;
+      if (this.isOver || place < 0) return;
+      const id = story.getState().told?.story;
+      const beganAt = performance.now();
+      this.wish = undefined;
+      goToBeat(place);
+      lessonStore.setState({ beat: story.getState().story?.beats[place] });
+      await this.when(() => {
+        const { told } = story.getState();
+        return (
+          this.isOver ||
+          told === undefined ||
+          told.story !== id ||
+          (told.beat >= place && (told.isShown || this.wish !== undefined))
+        );
+      });
+      const leftMs = Math.max(AFTER_MOTION_MS, beganAt + story.getState().standsMs - performance.now());
+      await this.within(
+        leftMs,
+        (isRead) => this.wish !== undefined || (isRead && lessonStore.getState().auto !== 'nothing'),
+      );
+    }
+  }
+
+  /** The beat to tell next; -1 when none is left, undefined while that is not known. */
+  private nextPlace(): number | undefined {
+    const { story: present, told } = story.getState();
+    if (told === undefined) return -1;
+    const beats = present?.beats ?? [];
+    const place = beats.findIndex((beat, i) => i > told.beat && beat.to <= this.end && this.isWorthTelling(beat));
+    if (place >= 0 || present?.isWhole || (beats.at(-1)?.to ?? 0) > this.end) return place;
+    // The engine looks only so far ahead of what was told.
+    return beats.length - told.beat > 30 ? beats.length - 1 : undefined;
+  }
+
+  private isWorthTelling({ fact, actors, isOfRequests }: Beat): boolean {
+    const { shown } = this;
+    if (fact.say === 'nothing-changed') return false;
+    if (isOfRequests) return shown?.includes('users') ?? true;
+    return shown === undefined || actors.map(componentOf).some((part) => shown.includes(DRAWN_AS[part] ?? part));
+  }
+
+  private async within(ms: number, holds: (isOver: boolean) => boolean): Promise<void> {
+    let isOver = false;
+    const timer = setTimeout(() => {
+      isOver = true;
+      this.wake();
+    }, ms);
+    await this.when(() => holds(isOver));
+    clearTimeout(timer);
+  }
+
+  private async runAtSpeed(): Promise<void> {
+    if (lessonStore.getState().auto !== 'nothing') cluster().play();
+    await this.when(() => this.wish !== undefined || playback.getState().frameNow >= this.end);
+    if (this.wish !== 'leave') cluster().pause();
+  }
+
+  private async glide(): Promise<void> {
+    if (this.wish === 'next') this.wish = undefined;
+    const from = playback.getState().frameNow;
+    const isSeen = !isStill() && this.end - from > 1_000;
+    for (let step = 1; isSeen && step < GLIDE.steps && this.wish === undefined; step++) {
+      await call('pass', from + ((this.end - from) * step) / GLIDE.steps);
+      await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
+    }
+    if (this.wish === 'leave') return;
+    await call('pass', this.end);
+    // A beat that still moves is over with that.
+    if (story.getState().told?.isShown === false) cluster().seek(this.end);
+  }
+
+  private when(holds: () => boolean): Promise<void> {
+    return new Promise((resolve) => {
+      this.wake = () => holds() && resolve();
+      this.wake();
+    });
+  }
+}

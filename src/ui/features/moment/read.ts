@@ -1,0 +1,53 @@
+import type { Telling } from '../../../model/story.ts';
+import type { Run } from '../../../worker/protocol.ts';
+import { readRun } from '../../../worker/run-file.ts';
+import type { Camera } from '../../session/camera.ts';
+import { TELLINGS } from '../../session/preferences.ts';
+import type { Selection } from '../../session/view.ts';
+import type { LessonPlace } from '../lesson/store.ts';
+
+/** How somebody looked at a run. */
+export interface Sight {
+  readonly telling?: Telling;
+  readonly selection?: Selection;
+  readonly camera?: Camera;
+  /** By its name, or with its text. */
+  readonly lesson?: { readonly id?: string; readonly text?: string; readonly place: LessonPlace };
+}
+
+/** A saved run with one more field, which versions that do not know it pass over. */
+export interface Moment extends Run {
+  readonly sight: Sight;
+}
+
+/** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
+export function readMoment(text: string): Moment {
+  const run = readRun(text);
+  const { telling, selection, camera, lesson } = Object(JSON.parse(text).sight);
+  const sight: Sight = {
+    ...(TELLINGS.includes(telling) && { telling }),
+    ...(SELECTIONS.has(selection?.type) && has(selection, SELECTIONS.get(selection.type)) && { selection }),
+    ...(has(camera, { x: 'number', y: 'number', zoom: 'number' }) && camera.zoom > 0 && { camera }),
+    ...(typeof (lesson?.text ?? lesson?.id) === 'string' && isPlace(lesson.place) && { lesson }),
+  };
+  return { ...run, sight };
+}
+
+type Shape = Readonly<Record<string, 'string' | 'number' | 'object'>>;
+
+const SELECTIONS = new Map<string, Shape>([
+  ['object', { key: 'string' }],
+  ['component', { address: 'string' }],
+  ['machine', { name: 'string' }],
+  ['message', { id: 'number' }],
+  ['ghost', { component: 'string' }],
+]);
+
+const has = (value: unknown, shape: Shape = {}): boolean =>
+  Object.entries(shape).every(([name, type]) => typeof (Object(value)[name] ?? undefined) === type);
+
+const isPlace = (place: LessonPlace): boolean =>
+  has(place, { index: 'number', phase: 'string', answers: 'object' }) &&
+  Array.isArray(place.visits) &&
+  place.index in place.visits &&
+  place.visits.every((visit) => has(visit, { at: 'number', names: 'object' }));

@@ -1,0 +1,214 @@
+import { type ReactNode, useState } from 'react';
+import type { Tally, UsersView } from '../../../model/cluster.ts';
+import { Button } from '../../kit/Button.tsx';
+import form from '../../kit/Form.module.css';
+import { durationText } from '../../kit/time.ts';
+import { splitKey } from '../../session/keys.ts';
+import { mirror } from '../../session/mirror.ts';
+import { say } from '../../session/said.ts';
+import { useMirror } from '../../session/selectors.ts';
+import { select } from '../../session/view.ts';
+import { isSystemPodKey } from '../../stage/pod-status.ts';
+import { isSystemService } from '../../stage/structure.ts';
+import { Facts, Head, Lead, ObjectLink, Section } from '../inspector/parts.tsx';
+import { followOne } from './following.ts';
+import styles from './requests.module.css';
+import { someAddress } from './some-address.ts';
+import { unansweredOf } from './tallies.ts';
+import { TEXT } from './text.ts';
+import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from './users.ts';
+
+/** Requests a second; 0 is a single one. */
+const RATES = [0, 1, 10, 100, 1_000] as const;
+
+/** In the place of a Service's key. */
+const AN_ADDRESS = 'address';
+
+/** Who uses the apps: lets them in, counts what they get, and follows one request. */
+export function UsersPanel() {
+  const users = mainUsers(useUsers());
+  return (
+    <>
+      <Head kicker={TEXT.kicker} title={TEXT.title} component="user">
+        <Lead>{TEXT.lead}</Lead>
+      </Head>
+      <Asking key={users?.spec.to} users={users} />
+      {users !== undefined && users.total.sent > 0 && <Counts users={users} />}
+    </>
+  );
+}
+
+function Asking({ users }: { readonly users: UsersView | undefined }) {
+  const services = useMirror('kind:Service', () => mirror.keysOfKind('Service')).filter((key) => !isSystemService(key));
+  const asked = users?.service === undefined && !users?.isScript ? users?.spec : undefined;
+  const [chosen, setService] = useState(asked ? AN_ADDRESS : users?.service);
+  const service = chosen === AN_ADDRESS || services.includes(chosen ?? '') ? chosen : services[0];
+  const [address = someAddress(), setAddress] = useState(asked && { to: asked.to, host: asked.host ?? '' });
+  const isAddress = service === AN_ADDRESS;
+  const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
+  const pods = useMirror('kind:Pod', () => mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
+  const [from, setFrom] = useState(users?.spec.from);
+  const [keepAlive, setKeepAlive] = useState(users?.spec.keepAlive === true);
+  if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;
+  return (
+    <Section title={TEXT.ask}>
+      <div className={styles.asking}>
+        <label className={styles.field}>
+          {TEXT.to}
+          <select className={form.input} value={service} onChange={(event) => setService(event.target.value)}>
+            {services.map((key) => (
+              <option key={key} value={key}>
+                {key.replace(/^Service\/(default\/)?/, '')}
+              </option>
+            ))}
+            <option value={AN_ADDRESS}>{TEXT.anAddress}</option>
+          </select>
+        </label>
+        <label className={styles.field}>
+          {TEXT.perSecond}
+          <select className={form.input} value={rate} onChange={(event) => setRate(Number(event.target.value))}>
+            {RATES.map((one) => (
+              <option key={one} value={one}>
+                {one || TEXT.oneOnly}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      {isAddress &&
+        (['to', 'host'] as const).map((field) => (
+          <div key={field} className={styles.asking}>
+            <label className={styles.field}>
+              {field === 'to' ? TEXT.address : TEXT.host}
+              <input
+                className={form.input}
+                spellCheck={false}
+                value={address[field]}
+                onChange={(event) => setAddress({ ...address, [field]: event.target.value.trim() })}
+              />
+            </label>
+          </div>
+        ))}
+      <div className={styles.asking}>
+        <label className={styles.field}>
+          {TEXT.sender}
+          <select
+            className={form.input}
+            value={from ?? senderFor(service)}
+            onChange={(event) => setFrom(event.target.value)}
+          >
+            {['outside', ...mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map((place) => (
+              <option key={place} value={place}>
+                {place === 'outside' ? TEXT.outside : TEXT.place(place)}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <label className={`${styles.asking} ${styles.field}`}>
+        <input type="checkbox" checked={keepAlive} onChange={(event) => setKeepAlive(event.target.checked)} />
+        {TEXT.keepAlive}
+      </label>
+      <div className={styles.asking}>
+        <Button
+          look="primary"
+          small
+          onClick={() =>
+            letUsersIn(isAddress ? address.to : service, {
+              ...(isAddress && address.host !== '' && { host: address.host }),
+              ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
+              ...(from && { from }),
+              keepAlive,
+            })
+          }
+        >
+          {TEXT.begin}
+        </Button>
+        {users?.isAsking === true && !users.isScript && (
+          <Button small onClick={sendUsersAway}>
+            {TEXT.end}
+          </Button>
+        )}
+      </div>
+    </Section>
+  );
+}
+
+async function follow(users: string, isBad: boolean): Promise<void> {
+  // The stage needs the room.
+  if (await followOne({ users, isBad })) select(null);
+  else say(TEXT.longGone);
+}
+
+/** Without those that are still on their way. */
+const endedOf = (tally: Tally): number => tally.answered + unansweredOf(tally);
+
+function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { readonly users: UsersView }) {
+  const others = TEXT.others(total.lost, total.refused, total.failed);
+  return (
+    <Section title={TEXT.total}>
+      <div className={styles.asking}>
+        <Button small disabled={total.answered === 0} onClick={() => void follow(name, false)}>
+          {TEXT.followGood}
+        </Button>
+        <Button small disabled={others === ''} onClick={() => void follow(name, true)}>
+          {TEXT.followBad}
+        </Button>
+      </div>
+      <Facts
+        rows={[
+          [TEXT.share, TEXT.answered(total.answered, endedOf(total))],
+          others !== '' && ['', others],
+          latency && [TEXT.latency, TEXT.latencyText(latency.p50, latency.p99)],
+          latency && [TEXT.slowest, durationText(latency.max)],
+        ]}
+      />
+      <Shares
+        title={TEXT.byPod}
+        rows={endpoints.map((one) => ({
+          key: one.address,
+          tally: one,
+          who: one.pod === undefined ? `${one.address} (${TEXT.gone})` : <ObjectLink of={one.pod} />,
+        }))}
+      />
+      <Shares
+        title={TEXT.byNode}
+        rows={Object.entries(nodes)
+
+          .sort(([a], [b]) => a.localeCompare(b))
+          .map(([key, tally]) => ({ key, tally, who: <ObjectLink of={`Node//${key}`} /> }))}
+      />
+    </Section>
+  );
+}
+
+interface Share {
+  readonly key: string;
+  readonly who: ReactNode;
+  readonly tally: Tally;
+}
+
+function Shares({ title, rows }: { readonly title: string; readonly rows: readonly Share[] }): ReactNode {
+  const shown = rows.filter(({ tally }) => endedOf(tally) > 0);
+  if (shown.length === 0) return null;
+  return (
+    <table className={styles.table}>
+      <thead>
+        <tr>
+          <th scope="col">{title}</th>
+          <th scope="col">{TEXT.share}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {shown.map(({ key, who, tally }) => (
+          <tr key={key}>
+            <td>{who}</td>
+            <td data-bad={unansweredOf(tally) > 0 ? '' : undefined}>
+              {tally.answered} / {endedOf(tally)}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

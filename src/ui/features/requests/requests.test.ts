@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { begin, STORIES } from '../../../engine/testing/stories.ts';
+import type { SecondTally } from '../../../model/cluster.ts';
+import { mirror } from '../../session/mirror.ts';
+import { withRequests } from '../../session/request-spans.ts';
+import { cutBy } from '../../stage/hands/cut-by.ts';
+import { arrange } from '../../stage/layout/arrange.ts';
+import { crosses } from '../../stage/messages/ways.ts';
+import { endsOf } from '../../stage/requests/ends.ts';
+import { strandsOf } from '../../stage/requests/strands.ts';
+import { structureOf } from '../../stage/structure.ts';
+import { stepsOf } from './steps.ts';
+import { percentNow } from './tallies.ts';
+
+const secondsOf = (...lost: number[]): SecondTally[] =>
+  lost.map((count, i) => ({ at: i * 1_000, sent: 10, answered: 10 - count, lost: count, failed: 0, refused: 0 }));
+
+it('the share that is answered is that of the present trouble', () => {
+  expect(percentNow([])).toBeUndefined();
+  expect(percentNow(secondsOf(0, 0, 0, 3, 4, 3))).toBe(67);
+  expect(percentNow(secondsOf(10, 0, 0, 5, 0, 4))).toBe(70);
+  expect(percentNow(secondsOf(3, 4, 0, 0))).toBe(100);
+});
+
+it('the timeline joins whole seconds that are alike', () => {
+  const first = withRequests([], secondsOf(0, 0, 1), 2_500);
+  expect(withRequests(first, secondsOf(0, 0, 1), 2_900)).toBe(first);
+  expect(withRequests(first, secondsOf(0, 0, 1, 2), 4_000)).toEqual([
+    { from: 0, to: 2_000, isBad: false },
+    { from: 2_000, to: 4_000, isBad: true },
+  ]);
+});
+
+describe('five seconds after a node has died', () => {
+  const cluster = begin(STORIES['node-death-with-users']!);
+  cluster.observe((frame) => mirror.apply(frame));
+  cluster.advance(5_000);
+  const ends = endsOf(mirror.users[0]);
+  const layout = arrange(structureOf(mirror), { width: 1336, height: 908 }, { sentence: 'above' });
+
+  it('a request that is answered gets a destination, a sender, and both back', () => {
+    const steps = stepsOf(cluster.follow({ endpoint: ends.at(-1)?.endpoint })!);
+    expect(steps.map(({ what }) => what)).toEqual([
+      'sent',
+      'enters',
+      'destination',
+      'sender',
+      'crosses',
+      'served',
+      'back',
+    ]);
+    expect(steps[2]).toMatchObject({
+      machine: 'kind-worker2',
+      came: { port: 30080 },
+      goes: { port: 80 },
+      goal: { machine: 'kind-worker3', pod: ends.at(-1)?.pod },
+    });
+    expect(steps.at(-1)?.goes?.destination).toBe(steps[0]?.goes?.source);
+  });
+
+  it('one that is lost ends before the dead node', () => {
+    expect(stepsOf(cluster.follow({ isBad: true })!).at(-1)).toMatchObject({
+      what: 'fails',
+      goal: { machine: 'kind-worker' },
+    });
+  });
+
+  it('one strand of three is red, and none runs through a name', () => {
+    const strands = strandsOf(layout, 'kind-worker2', ends);
+    expect(strands.map(({ isBad }) => isBad)).toEqual([true, false, false]);
+    for (const { head } of layout.machines) expect(strands.filter((strand) => crosses(strand, head))).toEqual([]);
+  });
+
+  it('a stroke cuts off whose wires it crosses, or whom it goes around', () => {
+    const { x, y, width, height } = layout.machines[2]!.rect;
+    const across = [
+      { x, y: y - 30 },
+      { x: x + width + 80, y: y - 40 },
+    ];
+    expect(cutBy(across, layout)).toEqual(['node/kind-worker2', 'node/kind-worker3']);
+    expect(cutBy([...across, { x: x + width, y: y + height }, { x, y: y + height }], layout)).toEqual([
+      'node/kind-worker2',
+    ]);
+  });
+
+  it('the red strand goes when the rules have followed', () => {
+    cluster.advance(46_000);
+    expect(endsOf(mirror.users[0]).map(({ node, isBad }) => [node, isBad])).toEqual([
+      ['kind-worker2', false],
+      ['kind-worker3', false],
+    ]);
+  });
+});

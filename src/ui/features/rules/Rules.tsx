@@ -1,0 +1,138 @@
+import { type ReactNode, useState } from 'react';
+import panel from '../../kit/Panel.module.css';
+import { componentOf, hostOf } from '../../session/keys.ts';
+import { mirror } from '../../session/mirror.ts';
+import { useKeysOfKind, useMachine, useMirror, useView } from '../../session/selectors.ts';
+import { type Selection, selectedNode } from '../../session/view.ts';
+import { useCloud } from '../cloud/use-cloud.ts';
+import { entryOf, mainUsers } from '../requests/users.ts';
+import { ByService } from './ByService.tsx';
+import { Difference, LastSync } from './Changes.tsx';
+import { found, Lines } from './Lines.tsx';
+import { TEXT } from './text.ts';
+import { useCounts, useRules } from './use-rules.ts';
+
+/** The node that a selected thing lives on, if its rules are what one would want to see. */
+function nodeOf(selection: Selection | null): string | undefined {
+  if (selection?.type !== 'component') return selectedNode(selection);
+  return ['kube-proxy', 'kindnet', 'machine', 'kubelet'].includes(componentOf(selection.address))
+    ? hostOf(selection.address)
+    : undefined;
+}
+
+type How = keyof typeof TEXT.views;
+
+/** The first of the wanted ones that this cluster has, or else a worker. */
+const chooseNode = (nodes: readonly string[], ...wanted: (string | undefined)[]): string | undefined =>
+  wanted.find((name) => name !== undefined && nodes.includes(name)) ??
+  nodes.find((name) => !name.includes('control-plane')) ??
+  nodes[0];
+
+/** Packet filter rules and routes of one node. */
+export function Rules(): ReactNode {
+  const nodes = useKeysOfKind('Node').map((key) => key.slice('Node//'.length));
+  const selected = useView((state) => nodeOf(state.selection));
+  const [chosen, setChosen] = useState<string>();
+  const [compared, setCompared] = useState<string>();
+  const [how, setHow] = useState<How>('service');
+  const [find, setFind] = useState('');
+  // The counters move where the requests come in.
+  const entry = useMirror('users', () => entryOf(mainUsers(mirror.users)));
+  const node = chooseNode(nodes, chosen, selected, entry);
+  const others = nodes.filter((name) => name !== node);
+  const other = chooseNode(others, compared);
+  return (
+    <div className={panel.panel}>
+      <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
+        <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={setChosen} />
+        <select aria-label={TEXT.view} value={how} onChange={(event) => setHow(event.target.value as How)}>
+          {Object.entries(TEXT.views).map(([value, name]) => (
+            <option key={value} value={value}>
+              {name}
+            </option>
+          ))}
+        </select>
+        {how === 'difference' && <NodeSelect label={TEXT.otherNode} nodes={others} node={other} onNode={setCompared} />}
+        <input
+          type="search"
+          aria-label={TEXT.find}
+          placeholder={TEXT.findHint}
+          value={find}
+          onChange={(event) => setFind(event.target.value)}
+        />
+      </form>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard. */}
+      <section className={panel.scroll} tabIndex={0} aria-label={TEXT.views[how]}>
+        {node === undefined ? (
+          <p className={panel.none}>{TEXT.noNodes}</p>
+        ) : (
+          <OfNode key={node} node={node} other={other} how={how} find={find} />
+        )}
+      </section>
+    </div>
+  );
+}
+
+interface NodeSelectProps {
+  readonly label: string;
+  readonly nodes: readonly string[];
+  readonly node: string | undefined;
+  onNode(name: string): void;
+}
+
+function NodeSelect({ label, nodes, node, onNode }: NodeSelectProps): ReactNode {
+  if (node === undefined) return null;
+  return (
+    <select aria-label={label} value={node} onChange={(event) => onNode(event.target.value)}>
+      {nodes.map((name) => (
+        <option key={name}>{name}</option>
+      ))}
+    </select>
+  );
+}
+
+interface OfNodeProps {
+  readonly node: string;
+  readonly other: string | undefined;
+  readonly how: How;
+  readonly find: string;
+}
+
+function OfNode({ node, other, how, find }: OfNodeProps): ReactNode {
+  const machine = useMachine(node);
+  const rules = useRules(node);
+  const counts = useCounts(node);
+  const hasCloud = useCloud() !== undefined;
+  const say = (text: string): ReactNode => <p className={panel.none}>{text}</p>;
+  if (machine?.powered === false) return say(TEXT.powerOff);
+  if (rules === undefined) return null;
+  if (rules === null) return say(TEXT.noMachine);
+  switch (how) {
+    case 'service':
+      return rules.ports.length === 0 ? say(TEXT.none) : <ByService ports={rules.ports} counts={counts} find={find} />;
+    case 'text': {
+      const lines = found(rules.text.trimEnd().split('\n'), find);
+      return (
+        <>
+          {say(lines.length === 0 ? TEXT.noMatch : TEXT.printed[rules.mode])}
+          <Lines lines={lines} counts={rules.mode === 'iptables' ? counts : undefined} />
+        </>
+      );
+    }
+    case 'sync':
+      return <LastSync node={node} find={find} />;
+    case 'difference':
+      return other === undefined ? (
+        say(TEXT.noOther)
+      ) : (
+        <Difference node={node} rules={rules} other={other} find={find} />
+      );
+    case 'routes':
+      return (
+        <>
+          {say(hasCloud ? TEXT.cloudRoutes : rules.routes.length === 0 ? TEXT.noRoutes : TEXT.routesIntro)}
+          <Lines lines={found(rules.routes, find)} />
+        </>
+      );
+  }
+}

@@ -1,0 +1,59 @@
+/** What a presenting page and its window with the notes say to each other, within one browser. */
+import type { News } from '../../../classroom/wire.ts';
+import type { Asked, Scene } from './scene.ts';
+
+export type Move = 'next' | 'previous' | 'beat' | 'blank';
+
+/** What clickers send, and the keys beside them. */
+export const MOVE_KEYS: Readonly<Record<string, Move>> = {
+  PageDown: 'next',
+  PageUp: 'previous',
+  ArrowRight: 'beat',
+  ArrowLeft: 'previous',
+  b: 'blank',
+  B: 'blank',
+  '.': 'blank',
+};
+
+/** What only the teacher sees. */
+export interface Notes {
+  readonly stops: readonly string[];
+  readonly index: number;
+  readonly text?: string;
+  /** What the next press leads to. */
+  readonly coming?: string;
+  /** With its right answer and its shares so far. */
+  readonly question?: Asked;
+  /** How the class is, in a sentence. */
+  readonly room?: string;
+}
+
+export type ToNotes =
+  | { readonly type: 'news'; readonly news: News<Scene> }
+  | { readonly type: 'notes'; readonly notes: Notes }
+  | { readonly type: 'hello' | 'bye' };
+
+export type FromNotes =
+  | { readonly type: 'move'; readonly move: Move }
+  | { readonly type: 'stop'; readonly index: number }
+  | { readonly type: 'hello' | 'bye' };
+
+/** Joins the line of that stage, and greets the other end; `close` takes leave, as leaving the page does. */
+export function openNotesLine<Heard, Said>(
+  stage: string,
+  hear: (message: Heard) => void,
+): { say(message: Said): void; close(): void } {
+  const channel = new BroadcastChannel(`orrery-notes-${stage}`);
+  const bye = (): void => channel.postMessage({ type: 'bye' });
+  channel.onmessage = ({ data }) => hear(data);
+  channel.postMessage({ type: 'hello' });
+  addEventListener('pagehide', bye);
+  return {
+    say: (message) => channel.postMessage(message),
+    close() {
+      bye();
+      removeEventListener('pagehide', bye);
+      channel.close();
+    },
+  };
+}

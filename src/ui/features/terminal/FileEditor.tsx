@@ -1,0 +1,54 @@
+import { useEffect, useRef } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { Kbd } from '../../kit/Kbd.tsx';
+import { newEditorState, openEditor } from '../editor/code-mirror.ts';
+import styles from './Terminal.module.css';
+import { act } from './terminals.ts';
+import { TEXT } from './text.ts';
+
+interface FileEditorProps {
+  readonly terminal: string;
+  readonly path: string;
+  readonly text: string;
+}
+
+/** What was written and not yet saved, by terminal: it survives a look at another panel. */
+const drafts = new Map<string, { readonly of: string; readonly text: string }>();
+
+function leave(terminal: string, text?: string): void {
+  drafts.delete(terminal);
+  void act({ act: 'leaveEditor', terminal, ...(text !== undefined && { text }) });
+}
+
+/** The page's editor in the place of the terminal, for `vi`, `nano` and `kubectl edit`. */
+export function FileEditor({ terminal, path, text }: FileEditorProps) {
+  const host = useRef<HTMLDivElement>(null);
+  const save = useRef(() => {});
+  useEffect(() => {
+    if (host.current === null) return;
+    const draft = drafts.get(terminal);
+    const of = `${path}\n${text}`;
+    const written = (): string => view.state.doc.toString();
+    // As vi does, it ends the last line.
+    save.current = () => leave(terminal, written().replace(/([^\n])$/, '$1\n'));
+    const hooks = { apply: save.current, changed: () => void drafts.set(terminal, { of, text: written() }) };
+    const view = openEditor(newEditorState(draft?.of === of ? draft.text : text, hooks), host.current);
+    view.focus();
+    return () => view.destroy();
+  }, [terminal, path, text]);
+  return (
+    <section className={styles.editor} aria-label={TEXT.editing(path)}>
+      <div className={styles.toolbar}>
+        <Button small look="primary" onClick={() => save.current()}>
+          {TEXT.save}
+        </Button>
+        <Kbd value={TEXT.saveKeys} />
+        <Button small look="plain" onClick={() => leave(terminal)}>
+          {TEXT.discard}
+        </Button>
+        <code>{path}</code>
+      </div>
+      <div ref={host} className={styles.code} />
+    </section>
+  );
+}

@@ -1,0 +1,144 @@
+import { lazy, Suspense, use, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../kit/Button.tsx';
+import { CommandLine } from './command-line.ts';
+import { download } from './download.ts';
+import { plain } from './paint.ts';
+import { Screen } from './screen.ts';
+import styles from './Terminal.module.css';
+import { followEngine, showTerminal, terminals, type } from './terminals.ts';
+import { TEXT } from './text.ts';
+
+const FileEditor = lazy(() => import('./FileEditor.tsx').then(({ FileEditor }) => ({ default: FileEditor })));
+
+/** xterm.js measures its letters once; without the font it takes the system's. */
+const font = document.fonts.load('1em "JetBrains Mono"').catch(() => []);
+
+interface TerminalProps {
+  /** A regular expression: lines that match it are highlighted. */
+  readonly marked?: string;
+}
+
+/** A shell on the user's computer. It fills its parent. */
+export function Terminal({ marked }: TerminalProps) {
+  use(font);
+  const current = useStore(terminals, (state) => state.current);
+  const editor = useStore(terminals, ({ shown }) => (shown?.id === current ? shown.editor : undefined));
+  useEffect(followEngine, []);
+  return (
+    <div className={styles.panel}>
+      <div className={styles.main}>
+        <Suspense>
+          {editor ? (
+            <FileEditor terminal={current} {...editor} />
+          ) : (
+            <Session key={current} id={current} marked={marked} />
+          )}
+        </Suspense>
+        <Download />
+      </div>
+      <Bar />
+    </div>
+  );
+}
+
+function Session({ id, marked }: TerminalProps & { readonly id: string }) {
+  const host = useRef<HTMLDivElement>(null);
+  const input = useRef<HTMLInputElement>(null);
+  const [note, setNote] = useState('');
+  const isBusy = useStore(terminals, ({ shown }) => shown?.waitsFor === 'nothing' && !shown.isClosed);
+  useEffect(() => {
+    if (host.current === null || input.current === null) return;
+    const screen = new Screen(host.current, marked ? new RegExp(marked) : undefined);
+    const line = new CommandLine(input.current, screen, setNote);
+    input.current.focus();
+    return () => {
+      line.close();
+      screen.close();
+    };
+  }, [marked]);
+  return (
+    <div className={styles.session}>
+      <div ref={host} className={styles.screen} aria-hidden="true" />
+      <Transcript />
+      <input
+        ref={input}
+        className={styles.line}
+        aria-label={`${TEXT.terminal(id)}: ${TEXT.input}`}
+        title={TEXT.help}
+        spellCheck={false}
+        autoComplete="off"
+        autoCorrect="off"
+        autoCapitalize="off"
+        enterKeyHint="send"
+      />
+      <p className="visually-hidden" aria-live="polite">
+        {note}
+      </p>
+      {isBusy && (
+        <Button small className={styles.stop} title={TEXT.stopHint} onClick={() => type('\x03')}>
+          {TEXT.stop}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const LINES_READ = 300;
+
+/** The last lines for a screen reader; each keeps its element, so that only new ones are read aloud. */
+function Transcript() {
+  const shown = useStore(terminals, (state) => state.shown);
+  const edition = useStore(terminals, (state) => state.edition);
+  const { from = 0, text = '' } = shown ?? {};
+  const skipped = Math.max(0, text.length - LINES_READ * 120);
+  const lines = [...text.slice(skipped).matchAll(/.+\n?/g)].slice(-LINES_READ);
+  return (
+    <div key={edition} role="log" aria-label={TEXT.output} className="visually-hidden">
+      {lines.map((line) => (
+        <div key={from + skipped + line.index}>{plain(line[0])}</div>
+      ))}
+    </div>
+  );
+}
+
+/** What the reader has typed is fetched at once; what a link or a saved run waits for, only when they say so or type on. */
+function Download() {
+  const waiting = useStore(terminals, ({ shown }) => (shown?.download === undefined ? undefined : shown));
+  const isOwn = useStore(terminals, (state) => state.isOwn);
+  useEffect(() => {
+    if (isOwn && waiting?.download) void download(waiting.id, waiting.download);
+  }, [isOwn, waiting]);
+  if (isOwn || waiting?.download === undefined) return null;
+  const { id, download: url } = waiting;
+  return (
+    <p className={styles.toolbar}>
+      {TEXT.wantsDownload(url)}
+      <Button small onClick={() => void download(id, url)}>
+        {TEXT.download}
+      </Button>
+    </p>
+  );
+}
+
+function Bar() {
+  const { ids, current } = useStore(terminals);
+  return (
+    <nav className={styles.bar} aria-label={TEXT.terminals}>
+      {ids.length > 1 &&
+        ids.map((id) => (
+          <Button
+            key={id}
+            small
+            look="plain"
+            label={TEXT.terminal(id)}
+            aria-pressed={id === current}
+            onClick={() => showTerminal(id)}
+          >
+            {id}
+          </Button>
+        ))}
+      <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal()} />
+    </nav>
+  );
+}

@@ -1,0 +1,159 @@
+import { cluster } from '../../session/cluster.ts';
+import type { Screen } from './screen.ts';
+import { terminals, type } from './terminals.ts';
+import { TEXT } from './text.ts';
+
+const MOST_PASTED = 1_000_000;
+const MOST_OFFERS = 40;
+
+/** Both outlive the panel. */
+const history: string[] = [];
+let unsent = '';
+
+/**
+ * Edits the line before it is sent. It is an ordinary input, so that screen readers, phones and input methods work as
+ * everywhere; the screen shows what stands in it.
+ */
+export class CommandLine {
+  private readonly listening = new AbortController();
+  /** How far back in the history; 0 is the new line, which is kept meanwhile. */
+  private back = 0;
+  private newLine = '';
+  private note = '';
+  private lastKey = '';
+
+  private readonly keys: Readonly<Record<string, () => void>> = {
+    Enter: () => this.send(`${this.input.value}\n`),
+    ArrowUp: () => this.recall(this.back + 1),
+    ArrowDown: () => this.recall(this.back - 1),
+    PageUp: () => this.screen.xterm.scrollPages(-1),
+    PageDown: () => this.screen.xterm.scrollPages(1),
+    Tab: () => void this.complete(),
+    '^a': () => this.set('', this.input.value),
+    '^c': () => this.send('\x03'),
+    '^d': () => (this.input.value === '' ? type('\x04') : this.set(this.before, this.after.slice(1))),
+    '^e': () => this.set(this.input.value),
+    '^k': () => this.set(this.before),
+    '^l': () => this.screen.xterm.clear(),
+    '^r': () => this.search(),
+    '^u': () => this.set('', this.after),
+  };
+
+  constructor(
+    private readonly input: HTMLInputElement,
+    private readonly screen: Screen,
+    private readonly announce: (note: string) => void,
+  ) {
+    const { signal } = this.listening;
+    const { xterm } = screen;
+    input.addEventListener('keydown', (event) => this.press(event), { signal });
+    for (const name of ['input', 'keyup', 'selectionchange', 'focus', 'blur'])
+      input.addEventListener(name, () => this.show(), { signal });
+    input.parentElement?.addEventListener('paste', (event) => this.paste(event), { signal, capture: true });
+    // Whoever has selected something wants to copy it; any other key belongs to the line.
+    input.parentElement?.addEventListener('click', () => xterm.hasSelection() || input.focus(), { signal });
+    xterm.attachCustomKeyEventHandler((event) => {
+      const isCopying = (event.ctrlKey || event.metaKey) && xterm.hasSelection();
+      if (event.type !== 'keydown' || isCopying) return false;
+      xterm.clearSelection();
+      input.focus();
+      this.press(event);
+      return false;
+    });
+    this.set(unsent);
+  }
+
+  close(): void {
+    unsent = this.input.value;
+    this.listening.abort();
+  }
+
+  private get before(): string {
+    return this.input.value.slice(0, this.input.selectionStart ?? undefined);
+  }
+
+  private get after(): string {
+    return this.input.value.slice(this.input.selectionEnd ?? 0);
+  }
+
+  private set(before: string, after = '', note = ''): void {
+    this.input.value = before + after;
+    this.input.setSelectionRange(before.length, before.length);
+    this.note = note;
+    this.announce(note);
+    this.show();
+  }
+
+  private show(): void {
+    const { input, note } = this;
+    const hasFocus = document.activeElement === input;
+    this.screen.show({ text: input.value, caret: this.before.length, hasFocus, hint: TEXT.hint, note });
+  }
+
+  private press(event: KeyboardEvent): void {
+    const { key, ctrlKey, shiftKey, altKey, isComposing } = event;
+    const isLeaving = key === 'Tab' && (shiftKey || this.input.value === '' || this.lastKey === 'Escape');
+    const action = this.keys[ctrlKey ? `^${key}` : key];
+    this.lastKey = key;
+    this.note = '';
+    if (action === undefined || isLeaving || isComposing || altKey) return;
+    event.preventDefault();
+    action();
+  }
+
+  private send(text: string): void {
+    for (const line of text.split('\n').slice(-101, -1))
+      if (line.trim() !== '' && history.at(-1) !== line) history.push(line);
+    this.back = 0;
+    type(text);
+    this.set('');
+    this.screen.xterm.scrollToBottom();
+  }
+
+  private recall(back: number): void {
+    if (this.back === 0) this.newLine = this.input.value;
+    this.back = Math.min(history.length, Math.max(0, back));
+    this.set(history[history.length - this.back] ?? this.newLine);
+  }
+
+  /** Goes back to the next line that has in it what was typed. */
+  private search(): void {
+    const wanted = this.back === 0 ? this.input.value : this.newLine;
+    const at = history.slice(0, history.length - this.back).findLastIndex((line) => line.includes(wanted));
+    if (at >= 0) this.recall(history.length - at);
+  }
+
+  /** Of several lines all run but the last, which waits for Enter. */
+  private paste(event: ClipboardEvent): void {
+    event.preventDefault();
+    event.stopPropagation();
+    const { before, after } = this;
+    const pasted = event.clipboardData?.getData('text') ?? '';
+    this.input.focus();
+    if (pasted.length > MOST_PASTED) {
+      this.set(before, after, TEXT.tooLong((pasted.length / 1e6).toFixed(1)));
+      return;
+    }
+    const text = before + pasted.replace(/\r\n?/g, '\n').replace(/(?![\n\t])\p{Cc}/gu, '');
+    const end = text.lastIndexOf('\n') + 1;
+    if (end > 0) this.send(text.slice(0, end));
+    this.set(text.slice(end), after);
+  }
+
+  private async complete(): Promise<void> {
+    const line = this.before;
+    const found = await cluster().query({ ask: 'completions', id: terminals.getState().current, line });
+    if (line !== this.before || !found?.length) return;
+    const start = commonStart(found);
+    const space = found.length === 1 && !/[/=]$/.test(start) ? ' ' : '';
+    const more = found.length > MOST_OFFERS ? [TEXT.more(found.length - MOST_OFFERS)] : [];
+    const offers = found.length > 1 ? [...found.slice(0, MOST_OFFERS), ...more].join('  ') : '';
+    this.set(line.slice(0, line.lastIndexOf(' ') + 1) + start + space, this.after, offers);
+  }
+}
+
+function commonStart([first = '', ...others]: readonly string[]): string {
+  let length = first.length;
+  for (const other of others) while (!other.startsWith(first.slice(0, length))) length--;
+  return first.slice(0, length);
+}

@@ -1,0 +1,129 @@
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal } from '@xterm/xterm';
+import '@xterm/xterm/css/xterm.css';
+import { onColoursChanged } from '../../kit/colours.ts';
+import { folded } from './fold.ts';
+import { FAINT, painted, RESET, TYPED, themeNow } from './paint.ts';
+import { openStrictly } from './strict-styles.ts';
+import { terminals } from './terminals.ts';
+
+/** The line that is being written, and what stands beside it. */
+export interface Draft {
+  readonly text: string;
+  readonly caret: number;
+  readonly hasFocus: boolean;
+  /** Behind the cursor, as long as nothing was ever typed. */
+  readonly hint: string;
+  /** Below the line: completions, or why a paste was refused. */
+  readonly note: string;
+}
+
+const [SAVE_CURSOR, RESTORE_CURSOR, ERASE_BELOW, ERASE_ALL] = ['\x1b7', '\x1b8', '\r\x1b[J', '\x1bc'];
+
+/** Draws the current terminal with xterm.js: whole lines once, and the last one anew with what is typed behind it. */
+export class Screen {
+  readonly xterm = new Terminal({
+    convertEol: true,
+    drawBoldTextInBrightColors: false,
+    fontWeightBold: 600,
+    lineHeight: 1.2,
+    scrollback: 5000,
+  });
+  private readonly stops: (() => void)[];
+  private draft: Draft = { text: '', caret: 0, hasFocus: false, hint: '', note: '' };
+  /** How many characters have been drawn for good, and of which edition. */
+  private drawn = { edition: -1, length: 0 };
+  private state: 'idle' | 'drawing' | 'behind' = 'idle';
+
+  constructor(
+    private readonly host: HTMLElement,
+    private readonly marked: RegExp | undefined,
+  ) {
+    const { xterm } = this;
+    const fit = new FitAddon();
+    const fitIn = (): void => this.fitIn(fit);
+    const observer = new ResizeObserver(fitIn);
+    xterm.loadAddon(fit);
+    this.stops = [
+      openStrictly(xterm, host),
+      onColoursChanged(fitIn),
+      terminals.subscribe(() => this.draw()),
+      () => observer.disconnect(),
+    ];
+    // It draws no cursor before it has had the focus once. From then on the keyboard belongs to the command line.
+    xterm.focus();
+    xterm.textarea?.setAttribute('tabindex', '-1');
+    fitIn();
+    observer.observe(host);
+  }
+
+  close(): void {
+    for (const stop of this.stops) stop();
+    this.state = 'idle';
+    // A write that is under way cannot be called back.
+    this.xterm.element?.remove();
+    this.xterm.write('', () => this.xterm.dispose());
+  }
+
+  show(draft: Draft): void {
+    if (draft.text !== this.draft.text) this.xterm.scrollToBottom();
+    this.draft = draft;
+    this.xterm.options.cursorInactiveStyle = draft.hasFocus ? 'block' : 'outline';
+    this.draw();
+  }
+
+  private fitIn(fit: FitAddon): void {
+    const { xterm } = this;
+    const { fontFamily, fontSize } = getComputedStyle(this.host);
+    xterm.options = { theme: themeNow(), fontFamily, fontSize: Number.parseFloat(fontSize) };
+    const { cols, rows } = xterm;
+    fit.fit();
+    if (xterm.cols !== cols || xterm.rows !== rows) this.drawn = { edition: -1, length: 0 };
+    terminals.setState({ size: { columns: xterm.cols, rows: xterm.rows } });
+  }
+
+  /** One write at a time: where the cursor is, is known only when the last one is through. */
+  private draw(): void {
+    if (this.state !== 'idle') {
+      this.state = 'behind';
+      return;
+    }
+    const { shown, edition } = terminals.getState();
+    const { text = '', from = 0, isClosed = true } = shown ?? {};
+    const isNew = edition !== this.drawn.edition;
+    const fresh = text.slice(isNew ? 0 : Math.max(0, this.drawn.length - from));
+    const lineStart = fresh.lastIndexOf('\n') + 1;
+    // What is too long for a prompt is not drawn again with every key.
+    const end = fresh.length - lineStart > this.xterm.cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
+    const whole = painted(folded(fresh.slice(0, end), this.xterm.cols), this.marked) + (end > lineStart ? '\n' : '');
+    const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');
+    this.drawn = { edition, length: from + text.length - (fresh.length - end) };
+    this.state = 'drawing';
+    this.xterm.write((isNew ? ERASE_ALL : this.backToLineStart()) + whole + last, () => {
+      const isBehind = this.state === 'behind';
+      this.state = 'idle';
+      if (isBehind) this.draw();
+    });
+  }
+
+  private backToLineStart(): string {
+    const buffer = this.xterm.buffer.active;
+    let up = 0;
+    while (buffer.getLine(buffer.baseY + buffer.cursorY - up)?.isWrapped) up++;
+    return '\x1b[A'.repeat(up) + ERASE_BELOW;
+  }
+
+  /** It has to fit on the screen, for the cursor cannot go above it. */
+  private lastLine(prompt: string, isFirst: boolean): string {
+    const { text, caret, hint, note } = this.draft;
+    const room = this.xterm.cols * Math.max(1, this.xterm.rows - 3);
+    const before = text.slice(Math.max(0, caret - room), caret);
+    const after = text.slice(caret, caret + room - before.length);
+    const rowsLeft = Math.ceil((room - before.length - after.length) / this.xterm.cols);
+    const rows = note.match(new RegExp(`\\S.{0,${this.xterm.cols - 2}}(?= |$)`, 'g')) ?? [];
+    const below = ['', ...rows.slice(0, rowsLeft)].join('\n');
+    const beside = isFirst && text === '' ? `  ${hint}` : '';
+    // The space takes the cursor to the next row when this one is just full.
+    return `${painted(prompt)}${TYPED}${before} \b${SAVE_CURSOR}${after}${RESET}${FAINT}${beside}${below}${RESTORE_CURSOR}${RESET}`;
+  }
+}

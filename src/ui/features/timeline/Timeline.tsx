@@ -1,0 +1,42 @@
+import type { ReactNode } from 'react';
+import { Icon } from '../../kit/icons.tsx';
+import { mirror } from '../../session/mirror.ts';
+import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
+import { runAct } from '../acts/acts.ts';
+import { Lanes } from './Lanes.tsx';
+import { PastNotice } from './PastNotice.tsx';
+import { Scrubber } from './Scrubber.tsx';
+import styles from './Timeline.module.css';
+import { TEXT } from './text.ts';
+
+/** The run on one line; once something has happened, more of it for those who ask. */
+export function Timeline({ children }: { readonly children?: ReactNode }) {
+  const hasHappened = useMirror('record', () => mirror.record.messages.length > 0);
+  // Two diagrams need the room of the lanes.
+  const isComparing = useComparison((state) => state.what !== null);
+  const lanesOpen = usePreferences((state) => state.lanesOpen) && hasHappened && !isComparing;
+  return (
+    <>
+      {lanesOpen && <Lanes />}
+      <section aria-label={TEXT.timeline} className={styles.line}>
+        <PastNotice />
+        {hasHappened && !isComparing ? (
+          <button
+            type="button"
+            className={styles.more}
+            aria-expanded={lanesOpen}
+            aria-label={lanesOpen ? TEXT.less : TEXT.more}
+            title={lanesOpen ? TEXT.less : TEXT.more}
+            onClick={() => runAct('toggle-lanes')}
+          >
+            <Icon name={lanesOpen ? 'chevronDown' : 'chevronUp'} size={12} />
+          </button>
+        ) : (
+          <span className={styles.more} />
+        )}
+        <Scrubber />
+        {children !== undefined && <div className={styles.panels}>{children}</div>}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+import type { ClusterOptions } from '../../model/cluster.ts';
+import type { LanguageCode } from '../../words/languages.ts';
+import type { Speed } from '../../worker/protocol.ts';
+import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from './address.ts';
+import { TEXT } from './address-text.ts';
+
+/** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
+export interface StartOptions {
+  readonly options: ClusterOptions;
+  readonly playing: boolean;
+  readonly speed: Speed;
+  readonly inPage: boolean;
+  /** What of the address was not understood, in sentences. */
+  readonly problems: readonly string[];
+}
+
+interface Asked {
+  readonly lang?: LanguageCode;
+  readonly seed: number;
+  readonly workers: number | undefined;
+  readonly profile: 'kind' | 'ha' | 'cloud';
+  readonly proxy: 'iptables' | 'nftables';
+  readonly etcd: number | undefined;
+  readonly playing: boolean;
+  readonly speed: Speed;
+  readonly inPage: boolean;
+}
+
+const DEFAULTS: Asked = {
+  seed: 1,
+  workers: undefined,
+  profile: 'kind',
+  proxy: 'iptables',
+  etcd: undefined,
+  playing: true,
+  speed: 'story',
+  inPage: false,
+};
+
+const MOST_WORKERS = 50;
+const MOST_ETCD_MEMBERS = 7;
+/** As the engine makes them when nobody says otherwise. */
+const STANDARD_WORKERS = 3;
+const STANDARD_MEMBERS = { kind: 1, ha: 3, cloud: 1 };
+
+const GRAMMAR: Grammar<Asked> = {
+  seed: SEED,
+  workers: {
+    allowed: TEXT.whole(0, MOST_WORKERS),
+    read: (text) => given('workers', wholeNumber(text, 0, MOST_WORKERS)),
+    inForce: ({ workers }) => `${workers ?? STANDARD_WORKERS}`,
+  },
+  profile: {
+    allowed: TEXT.or('kind, ha', 'cloud'),
+    read: (text) => (text === 'kind' || text === 'ha' || text === 'cloud' ? { profile: text } : undefined),
+    inForce: ({ profile }) => profile,
+  },
+  etcd: {
+    allowed: TEXT.whole(1, MOST_ETCD_MEMBERS),
+    read: (text) => given('etcd', wholeNumber(text, 1, MOST_ETCD_MEMBERS)),
+    inForce: ({ etcd, profile }) => `${etcd ?? STANDARD_MEMBERS[profile]}`,
+  },
+  proxy: {
+    allowed: TEXT.or('iptables', 'nftables'),
+    read: (text) => (text === 'iptables' || text === 'nftables' ? { proxy: text } : undefined),
+    inForce: ({ proxy }) => proxy,
+  },
+  paused: {
+    allowed: TEXT.or('1', '0'),
+    read: (text) => given('playing', wordFor({ '': false, '1': false, true: false, '0': true, false: true }, text)),
+    inForce: ({ playing }) => (playing ? '0' : '1'),
+  },
+  speed: SPEED,
+  lang: LANGUAGE,
+  engine: {
+    allowed: TEXT.or('worker', 'page'),
+    read: (text) => given('inPage', wordFor({ worker: false, page: true }, text)),
+    inForce: ({ inPage }) => (inPage ? 'page' : 'worker'),
+  },
+};
+
+function given<K extends keyof Asked>(name: K, value: Asked[K] | undefined): Partial<Asked> | undefined {
+  return value === undefined ? undefined : ({ [name]: value } as Partial<Asked>);
+}
+
+/** Reads the address of the page. */
+export function startOptions(search: string): StartOptions {
+  const { options: asked, problems } = readAddress(search, GRAMMAR, DEFAULTS);
+  const { seed, workers, profile, proxy, etcd, playing, speed, inPage } = asked;
+  return {
+    options: {
+      seed,
+      workers,
+      ...(profile !== 'kind' && { profile }),
+      ...(proxy === 'nftables' && { proxyConfig: { mode: proxy } }),
+      ...(etcd !== undefined && { etcdMembers: etcd }),
+    },
+    playing,
+    speed,
+    inPage,
+    problems,
+  };
+}

@@ -1,0 +1,134 @@
+import { useEffect, useState } from 'react';
+import { toPayload } from '../../../../worker/payload.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Dialog } from '../../../kit/Dialog.tsx';
+import form from '../../../kit/Form.module.css';
+import { copyText } from '../../../kit/hand-over.ts';
+import { preferences } from '../../../session/preferences.ts';
+import { view } from '../../../session/view.ts';
+import type { Picture } from '../frame/picture.ts';
+import { TEXT } from '../text.ts';
+import styles from './copy.module.css';
+import { Preview } from './Preview.tsx';
+import { embedAddress, type Piece, RECIPES, type Story } from './recipes.ts';
+import { type Offer, offers } from './story.ts';
+
+const HOME = new URL('.', location.href).href;
+
+/** Writes the snippet that shows this run or lesson in somebody's site. */
+export function EmbedDialog() {
+  const [found, setFound] = useState<readonly Offer[] | Error>();
+  const [chosen, choose] = useState(0);
+  useEffect(() => void offers().then(setFound, setFound), []);
+  const all = found instanceof Error ? undefined : found;
+  const offer = all?.[chosen];
+  return (
+    <Dialog title={TEXT.copyEmbed} closeLabel={TEXT.close} onClose={() => view.setState({ dialog: null })}>
+      {found instanceof Error && <p role="alert">{TEXT.noEmbed(found.message)}</p>}
+      {all?.length === 0 && <p>{TEXT.nothingDone}</p>}
+      {all !== undefined && offer !== undefined && (
+        <div className={styles.form}>
+          <Choice label={TEXT.story} names={all.map(({ name }) => name)} value={chosen} onChange={choose} />
+          <Cut key={chosen} offer={offer} />
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
+  const [first, setFirst] = useState(0);
+  const [wantedLast, setLast] = useState(parts.length - 1);
+  const [picture, setPicture] = useState<Picture>();
+  const last = Math.max(first, wantedLast);
+  const names = parts.map(({ name }) => name);
+  const { telling } = preferences.getState();
+  const { lang } = document.documentElement;
+  const story = {
+    ...(first > 0 && { from: parts[first]?.from }),
+    ...(last < parts.length - 1 && { to: parts[last]?.to }),
+    ...(telling !== 'gist' && { level: telling }),
+    ...(lang !== 'en' && { lang }),
+    ...whole,
+  } as Story;
+  const address = embedAddress(HOME, story);
+  return (
+    <>
+      <Choice label={TEXT.from} names={names} value={first} onChange={setFirst} />
+      <Choice label={TEXT.to} names={names} value={last} onChange={setLast} />
+      <Preview key={address} address={address} onPicture={setPicture} />
+      <Snippets story={story} picture={picture} />
+    </>
+  );
+}
+
+function Snippets({ story, picture }: { readonly story: Story; readonly picture: Picture | undefined }) {
+  const [site, setSite] = useState(0);
+  const [ownTitle, setTitle] = useState<string>();
+  const [payload, setPayload] = useState<string>();
+  const title = ownTitle ?? picture?.title ?? '';
+  useEffect(() => {
+    if (picture === undefined) setPayload(undefined);
+    else void toPayload(JSON.stringify({ ...picture, title }), 'picture').then(setPayload);
+  }, [picture, title]);
+  const pieces = Object.values(RECIPES)[site]?.(HOME, {
+    ...(title && { label: title }),
+    ...story,
+    ...(payload && { picture: payload }),
+  });
+  return (
+    <>
+      <Choice label={TEXT.site} names={Object.keys(RECIPES)} value={site} onChange={setSite} />
+      <label className={styles.title}>
+        {TEXT.title}
+        <input className={form.input} value={title} maxLength={80} onChange={({ target }) => setTitle(target.value)} />
+      </label>
+      {pieces?.map((piece) => (
+        <Snippet key={piece.text} {...piece} />
+      ))}
+      <p className={`${form.note} ${styles.wide}`}>{TEXT.loadsFrom(HOME)}</p>
+    </>
+  );
+}
+
+function Snippet({ file, text }: Piece) {
+  const [outcome, setOutcome] = useState<string>();
+  const copy = (): void =>
+    void copyText(text).then(
+      () => setOutcome(TEXT.copied),
+      () => setOutcome(TEXT.copyByHand),
+    );
+  return (
+    <div className={styles.snippet}>
+      <label>
+        {TEXT.into(file)}
+        <textarea readOnly rows={3} className={form.input} value={text} onFocus={({ target }) => target.select()} />
+      </label>
+      <Button look="primary" icon="copy" aria-live="polite" onClick={copy}>
+        {outcome ?? TEXT.copy}
+      </Button>
+    </div>
+  );
+}
+
+interface ChoiceProps {
+  readonly label: string;
+  readonly names: readonly string[];
+  readonly value: number;
+  onChange(value: number): void;
+}
+
+function Choice({ label, names, value, onChange }: ChoiceProps) {
+  return (
+    <label>
+      {label}
+      <select className={form.input} value={value} onChange={({ target }) => onChange(target.selectedIndex)}>
+        {[...names.entries()].map(([place, name]) => (
+          <option key={place} value={place}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,48 @@
+import { say } from '../../../../words/index.ts';
+import { toPayload } from '../../../../worker/payload.ts';
+import { runToPayload } from '../../../../worker/run-file.ts';
+import { lessonStore } from '../../../features/lesson/store.ts';
+import { takeMoment } from '../../../features/moment/moment.ts';
+import { clockText } from '../../../kit/time.ts';
+import { mirror } from '../../../session/mirror.ts';
+import { TEXT } from '../text.ts';
+import type { Story } from './recipes.ts';
+
+/** Something that can be embedded, and the parts at which it can be cut. */
+export interface Offer {
+  readonly name: string;
+  readonly story: Story;
+  /** `to` is absent where the part goes to the end. */
+  readonly parts: readonly { readonly name: string; readonly from: string; readonly to?: string }[];
+}
+
+/** The run, once something was done in it, and the lesson that is open. */
+export async function offers(): Promise<readonly Offer[]> {
+  return (await Promise.all([ofRun(), ofLesson()])).filter((offer) => offer !== undefined);
+}
+
+async function ofRun(): Promise<Offer | undefined> {
+  const { sight: _, ...run } = await takeMoment(true);
+  const times = [...new Set(run.inputs.map(({ at }) => at))];
+  if (times.length === 0) return undefined;
+  const parts = times.map((at, i) => {
+    const next = times[i + 1];
+    const mark = mirror.record.marks.find((one) => one.at >= at && one.at < (next ?? Number.POSITIVE_INFINITY));
+    return {
+      name: `${clockText(at).slice(0, -4)} ${mark === undefined ? '' : say(mark.fact)}`,
+      from: `${Math.ceil(at) / 1000}`,
+      to: next === undefined ? undefined : `${Math.floor(next) / 1000}`,
+    };
+  });
+  return { name: TEXT.thisRun, story: { run: await runToPayload({ ...run, shown: undefined }) }, parts };
+}
+
+async function ofLesson(): Promise<Offer | undefined> {
+  const { lesson, id, text } = lessonStore.getState();
+  if (lesson === undefined) return undefined;
+  return {
+    name: TEXT.theLesson(lesson.title),
+    story: { lesson: id ?? (await toPayload(text ?? JSON.stringify(lesson), 'lesson')) },
+    parts: lesson.stops.map(({ name }, i) => ({ name, from: `${i + 1}`, to: `${i + 1}` })),
+  };
+}

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { translationOf } from '../../../../../scripts/translations.ts';
+import { createCluster, Look } from '../../../../engine/cluster.ts';
+import { filled } from '../../../../lessons/lesson.ts';
+import { ENGLISH } from '../../../../words/en/index.ts';
+import type { Language } from '../../../../words/language.ts';
+import { LANGUAGES } from '../../../../words/languages.ts';
+import { wordsOf } from '../../../../words/say.ts';
+import type { Translation } from '../../../../words/spoken.ts';
+import { groundOf, Performer } from '../../../../worker/lessons/performer.ts';
+import { enter } from '../../../../worker/lessons/stops.ts';
+import { Mirror } from '../../../session/mirror.ts';
+import { pictureOf } from '../player/picture-of.ts';
+import { SCENARIO_NAMES } from '../scenario-names.ts';
+import { readPicture } from './picture.ts';
+
+const fresh = createCluster({ seed: 1 });
+
+function firstBeatOf(name: string) {
+  const { title, stops, files = {} } = lessonAt(`src/lessons/scenarios/${name}.yaml`);
+  const stop = stops[0]!;
+  const ground = groundOf(fresh.fork());
+  const { names } = enter(ground, { stop, files, names: {} });
+  new Performer(ground, files).together(filled(stop.do ?? [], names), 'do');
+  const look = new Look(ground.cluster.fork(), 'gist', ground.cluster.now + 10_000);
+  while (!look.goOn(() => false));
+  const beat = stop.do && look.beats[0];
+  if (beat) ground.advanceTo(beat.to);
+  const mirror = new Mirror();
+  ground.cluster.observe((frame) => mirror.apply(frame, 1));
+  ground.cluster.publish();
+  return ({ tables, phrases }: Translation) => {
+    const { beats } = (tables as { words: Language }).words;
+    const said = (english = '') => phrases[english] ?? english;
+    const words = beat ? wordsOf(beats, beat.fact) : { lead: said(stop.say), rest: '' };
+    return pictureOf(mirror, { ...words, title: said(title) }, beat?.parts ?? []);
+  };
+}
+
+it('before Play a scenario shows the first beat that the engine tells', async () => {
+  const scenarios = SCENARIO_NAMES.map((name) => [name, firstBeatOf(name)] as const);
+  const pictures: Record<string, unknown> = {};
+  for (const code of Object.keys(LANGUAGES)) {
+    const language = code === 'en' ? { tables: { words: ENGLISH }, phrases: {} } : await translationOf(code);
+    pictures[code] = Object.fromEntries(scenarios.map(([name, pictureIn]) => [name, pictureIn(language)]));
+  }
+  await expect(`${JSON.stringify(pictures)}\n`).toMatchFileSnapshot('./generated/pictures.json');
+});
+
+it('whatever a link says becomes a picture', () => {
+  expect(readPicture({ title: 1, lead: 'Hello', nodes: [null], parts: 'all' })).toEqual({
+    title: '',
+    lead: 'Hello',
+    rest: '',
+    parts: [],
+    nodes: [{ name: '', isOff: false, pods: [] }],
+  });
+});

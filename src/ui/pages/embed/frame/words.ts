@@ -1,0 +1,51 @@
+import type { LanguageCode } from '../../../../words/languages.ts';
+
+const ENGLISH = {
+  play: 'Play',
+  goOn: 'Go on',
+  starting: 'Starting…',
+  open: 'Open in Orrery',
+  title: 'A working model of Kubernetes',
+  invitation: 'Press Play, and a cluster runs in this page.',
+  apiserver: 'API server',
+  controllers: 'Controllers',
+  nodes: 'Nodes',
+  off: 'No power',
+  notShown: (why: string) => `This story cannot be shown: ${why}.`,
+  notLoaded: 'its player could not be loaded; check the connection and try again',
+};
+
+export type FrameWords = typeof ENGLISH;
+
+/** What an embed says before Play. It stands here in all languages (machine-translated), as a whole language weighs more than the frame. */
+export const FRAME_WORDS: Readonly<Record<LanguageCode, FrameWords>> = {
+  en: ENGLISH,
+  de: {
+    play: 'Abspielen',
+    goOn: 'Fortsetzen',
+    starting: 'Startet …',
+    open: 'In Orrery öffnen',
+    title: 'Ein laufendes Modell von Kubernetes',
+    invitation: 'Drück auf Abspielen, und auf dieser Seite läuft ein Cluster.',
+    apiserver: 'API-Server',
+    controllers: 'Controller',
+    nodes: 'Nodes',
+    off: 'Kein Strom',
+    notShown: (why) => `Diese Geschichte lässt sich nicht zeigen: ${why}.`,
+    notLoaded: 'Der Player wurde nicht geladen; prüf die Verbindung und versuch es noch einmal',
+  },
+  es: {
+    play: 'Reproducir',
+    goOn: 'Continuar',
+    starting: 'Iniciando…',
+    open: 'Abrir en Orrery',
+    title: 'Un modelo de Kubernetes en marcha',
+    invitation: 'Pulsa Reproducir y un clúster funcionará en esta página.',
+    apiserver: 'Servidor de la API',
+    controllers: 'Controladores',
+    nodes: 'Nodos',
+    off: 'Sin corriente',
+    notShown: (why) => `No se puede mostrar esta historia: ${why}.`,
+    notLoaded: 'no se pudo cargar el reproductor; comprueba la conexión y vuelve a intentarlo',
+  },
+};

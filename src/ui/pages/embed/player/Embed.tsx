@@ -1,0 +1,79 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
+import { Control } from '../../../features/lesson/Control.tsx';
+import { Question } from '../../../features/lesson/Question.tsx';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { AddressNotice } from '../../../kit/AddressNotice.tsx';
+import { Explanation } from '../../../kit/terms/Explanation.tsx';
+import { useMedia } from '../../../kit/use-media.ts';
+import { usePlayback } from '../../../session/selectors.ts';
+import { Diagram } from '../../../stage/Diagram.tsx';
+import type { EmbedOptions } from '../options.ts';
+import { TEXT } from '../text.ts';
+import { Controls } from './Controls.tsx';
+import styles from './Embed.module.css';
+import { Sketch } from './Sketch.tsx';
+import type { Show } from './show.ts';
+
+interface EmbedProps {
+  readonly show: Show;
+  readonly options: EmbedOptions;
+}
+
+/** The diagram without anything around it, for a frame in somebody's page. */
+export function Embed({ show, options }: EmbedProps) {
+  const stop = useStore(lessonStore, (state) => stopOf(state));
+  const isTold = useStore(lessonStore, (state) => state.phase === 'playing');
+  const setback = useStore(lessonStore, (state) => state.problems[0]);
+  const problem = usePlayback((state) => state.stopped) ?? setback;
+  const isInPage = usePlayback((state) => state.fallback !== undefined);
+  const isLow = useMedia('(max-height: 399px)');
+  useEffect(() => listenToKeys(show), [show]);
+  return (
+    <main className={styles.embed} aria-label={show.title}>
+      <h1 className="visually-hidden">{show.title}</h1>
+      <AddressNotice problems={options.problems} close={TEXT.close} />
+      {stop?.control === undefined ? (
+        // The wheel scrolls the page that the frame is in; with Ctrl it zooms.
+        <div className={styles.diagram} onWheelCapture={(event) => event.ctrlKey || event.stopPropagation()}>
+          {isLow ? <Sketch title={show.title} options={options} /> : <Diagram isEmbedded hasWords={options.caption} />}
+        </div>
+      ) : (
+        <div className={styles.control}>
+          <Control />
+        </div>
+      )}
+      {options.caption && (
+        <div className={isLow ? 'visually-hidden' : styles.caption}>
+          <CaptionStrip />
+        </div>
+      )}
+      {stop?.question !== undefined && !isTold && (
+        <div className={styles.question}>
+          <Question />
+        </div>
+      )}
+      {stop?.goal !== undefined && <p className={styles.question}>{TEXT.needsTerminal}</p>}
+      {problem !== undefined && (
+        <p role="alert" className={styles.problem}>
+          {problem}
+        </p>
+      )}
+      <Explanation />
+      <Controls show={show} options={options} />
+      {isInPage && <p className="visually-hidden">{TEXT.inPage}</p>}
+    </main>
+  );
+}
+
+/** The arrows go from beat to beat, where no part of the diagram and no slider has taken them. */
+function listenToKeys(show: Show): () => void {
+  const hear = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
+    if (defaultPrevented || target instanceof HTMLInputElement) return;
+    if (key === 'ArrowRight') show.next();
+    if (key === 'ArrowLeft') show.previous();
+  };
+  addEventListener('keydown', hear);
+  return () => removeEventListener('keydown', hear);
+}

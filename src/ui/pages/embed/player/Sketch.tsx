@@ -1,0 +1,29 @@
+import { useEffect, useRef } from 'react';
+import { lessonStore } from '../../../features/lesson/store.ts';
+import { playback } from '../../../session/playback.ts';
+import { story } from '../../../session/story.ts';
+import { sketchOf } from '../frame/poster.ts';
+import { FRAME_WORDS } from '../frame/words.ts';
+import type { EmbedOptions } from '../options.ts';
+import styles from './Embed.module.css';
+import { pictureNow } from './events.ts';
+
+/** In a frame too low for the diagram the story is told on the picture that stood there before Play. */
+export function Sketch({ title, options }: { readonly title: string; readonly options: EmbedOptions }) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    let drawn = '';
+    const draw = (): void => {
+      const picture = pictureNow(title);
+      if (JSON.stringify(picture) === drawn) return;
+      drawn = JSON.stringify(picture);
+      element.current?.replaceChildren(sketchOf(picture, FRAME_WORDS[options.lang], options.caption).stage);
+    };
+    const stops = [playback, story, lessonStore].map((store) => store.subscribe(draw));
+    draw();
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [title, options]);
+  return <div ref={element} className={styles.sketch} />;
+}

@@ -1,0 +1,79 @@
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
+import { cluster } from '../../../session/cluster.ts';
+import { playback } from '../../../session/playback.ts';
+import { preferences } from '../../../session/preferences.ts';
+import { when } from '../../../session/when.ts';
+import type { Command } from '../protocol.ts';
+import { Embed } from './Embed.tsx';
+import { pictureNow, tellEvents } from './events.ts';
+import { openLessonShow } from './lesson-show.ts';
+import type { Opening, OpenPlayer } from './player.ts';
+import { openRunShow, showFromNow } from './run-show.ts';
+import type { Show } from './show.ts';
+
+/** Starts the engine, sets the stage for the story, and draws it. */
+export const openPlayer: OpenPlayer = async (opening) => {
+  const { options, tell } = opening;
+  // An embed reads and stores no preferences: it is as its address says.
+  preferences.setState({ showMinimap: false, telling: options.level });
+  const first = await Promise.race([openShow(opening), engineFails()]);
+  const root = createRoot(document.getElementById('root') as HTMLElement);
+  let show = first;
+  const present = (next: Show): void => {
+    if (next !== show) show.close();
+    show = next;
+    root.render(
+      <StrictMode>
+        <Embed show={show} options={options} />
+      </StrictMode>,
+    );
+  };
+  present(first);
+  tellEvents(first.title, tell);
+  let isOnScreen = true;
+  const see = (isSeen: boolean): void => {
+    isOnScreen = isSeen;
+    cluster().visible(isSeen && document.visibilityState === 'visible');
+  };
+  // After the engine's own listener for hidden tabs, which knows less.
+  document.addEventListener('visibilitychange', () => see(isOnScreen));
+  return {
+    see,
+    obey: (command) => void obey(show, command, present).catch(({ message }) => tell({ event: 'error', message })),
+    place: () => ({ bookmark: show === first ? show.bookmark() : undefined, picture: pictureNow(show.title) }),
+  };
+};
+
+async function openShow({ options, bookmark }: Opening): Promise<Show> {
+  if (options.run === undefined) return openLessonShow(options, bookmark);
+  return openRunShow(await runFromPayload(options.run), options, bookmark);
+}
+
+async function engineFails(): Promise<never> {
+  const { missing, stopped } = await when(playback, (now) => (now.missing ?? now.stopped) !== undefined);
+  throw new Error(missing ?? stopped);
+}
+
+async function obey(show: Show, said: Command, present: (next: Show) => void): Promise<void> {
+  switch (said.command) {
+    case 'play':
+    case 'pause':
+      return show.setPlaying(said.command === 'play');
+    case 'next':
+    case 'previous':
+      return show[said.command]();
+    case 'seek':
+      return show.seek(said.to);
+    case 'act': {
+      const typed = typeof said.act === 'string' && { act: 'type', terminal: 'page', text: `${said.act}\n` };
+      const outcome = cluster().input(readAct(typed || said.act, 'act'));
+      const next = await showFromNow(show.title);
+      present(next);
+      const { error, results } = await outcome;
+      const refusal = error ?? results?.find(({ verb }) => verb === 'failed')?.status;
+      if (refusal !== undefined) throw new Error(refusal.message);
+    }
+  }
+}

@@ -1,0 +1,241 @@
+import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { listenToKeys } from '../../features/acts/shortcuts.ts';
+import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
+import { DropZone } from '../../features/editor/DropZone.tsx';
+import { useIsDrawing } from '../../features/faults/drawing.ts';
+import { Guide } from '../../features/guide/Guide.tsx';
+import { Timeline } from '../../features/timeline/Timeline.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { Handle } from '../../kit/Handle.tsx';
+import { Sheet } from '../../kit/Sheet.tsx';
+import { Explanation } from '../../kit/terms/Explanation.tsx';
+import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia } from '../../kit/use-media.ts';
+import { preferences, showTheme } from '../../session/preferences.ts';
+import { useComparison, usePreferences, useView } from '../../session/selectors.ts';
+import { view } from '../../session/view.ts';
+import { Diagram } from '../../stage/Diagram.tsx';
+import styles from './App.module.css';
+import { ContextMenu } from './ContextMenu.tsx';
+import { Dialogs } from './Dialogs.tsx';
+import { Dock, DockOnPhone, PanelButtons } from './Dock.tsx';
+import { Notices } from './Notices.tsx';
+import { TopBar } from './TopBar.tsx';
+import { TEXT } from './text.ts';
+
+const Inspector = lazy(() =>
+  import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
+);
+const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
+const DrawingBar = lazy(() =>
+  import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
+);
+const Compare = lazy(() => import('../../features/compare/Compare.tsx').then(({ Compare }) => ({ default: Compare })));
+
+/** The whole page; the embed and the presenter are other arrangements of the same parts. */
+export function App({ addressProblems }: { readonly addressProblems: readonly string[] }) {
+  const isPresenting = useView((state) => state.presenting);
+  const theme = usePreferences((state) => state.theme);
+  const isPhone = useMedia(PHONE);
+  const showsGuide = useShowsGuide();
+  useEffect(() => showTheme(document.documentElement, theme), [theme]);
+  useEffect(() => listenToKeys(document), []);
+  const stage = (
+    <div className={styles.stage}>
+      <Stage />
+      <Notices addressProblems={addressProblems} />
+    </div>
+  );
+  if (isPresenting) {
+    return (
+      <>
+        <Late>
+          <Presenter stage={stage} caption={<Below />} details={<Details isOver />} />
+        </Late>
+        <Dialogs />
+        <ContextMenu />
+        <Explanation />
+      </>
+    );
+  }
+  return (
+    <div className={showsGuide === 'column' ? `${styles.page} ${styles.withGuide}` : styles.page}>
+      <TopBar showsGuide={showsGuide !== undefined} />
+      {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
+      <Dialogs />
+      <ContextMenu />
+      <DropZone />
+      <Explanation />
+    </div>
+  );
+}
+
+/** Where the guide is: beside the diagram, over it on a small screen, or nowhere. */
+function useShowsGuide(): 'column' | 'over' | undefined {
+  const isMedium = useMedia(MEDIUM);
+  const isOpen = usePreferences((state) => state.leftOpen);
+  const sheet = useView((state) => state.sheet);
+  // Two diagrams need the room.
+  const isComparing = useComparison((state) => state.what !== null);
+  if (isMedium && !isComparing) return isOpen ? 'column' : undefined;
+  return sheet === 'guide' ? 'over' : undefined;
+}
+
+interface ArrangementProps {
+  readonly stage: ReactNode;
+}
+
+function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide: 'column' | 'over' | undefined }) {
+  return (
+    <div className={styles.columns}>
+      {showsGuide !== undefined && (
+        <aside
+          className={showsGuide === 'column' ? styles.left : `${styles.left} ${styles.over}`}
+          aria-label={TEXT.guide}
+        >
+          <Guide />
+        </aside>
+      )}
+      <div className={styles.rest}>
+        <div className={styles.upper}>
+          <main className={styles.middle}>
+            {stage}
+            <Below />
+          </main>
+          <Details isOver={useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) === false} />
+        </div>
+        <Dock />
+        <DockedTimeline />
+      </div>
+    </div>
+  );
+}
+
+function DockedTimeline() {
+  const isOpen = usePreferences((state) => state.dockOpen);
+  return (
+    <Timeline>
+      <PanelButtons isOpen={isOpen} />
+    </Timeline>
+  );
+}
+
+const LEAST_WIDTH = 300;
+const MOST_WIDTH = 720;
+
+/** What is selected; it comes and goes with that. */
+function Details({ isOver }: { readonly isOver: boolean }) {
+  const isShown = useView(({ selection, sheet }) => selection !== null || sheet === 'inspector');
+  const width = usePreferences((state) => state.inspectorWidth);
+  const scrolled = useRef<HTMLDivElement>(null);
+  useEffect(
+    () => view.subscribe((now, before) => now.selection === before.selection || scrolled.current?.scrollTo(0, 0)),
+    [],
+  );
+  if (!isShown) return null;
+  return (
+    <aside
+      className={isOver ? `${styles.right} ${styles.over} ${styles.overRight}` : styles.right}
+      aria-label={TEXT.inspector}
+      style={{ width: `${width / 16}rem` }}
+    >
+      <Handle
+        edge="left"
+        label={TEXT.resizeInspector}
+        size={width}
+        least={LEAST_WIDTH}
+        most={MOST_WIDTH}
+        onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
+      />
+      <Button className={styles.closeRight} small look="plain" icon="close" label={TEXT.close} onClick={closeDetails} />
+      <div ref={scrolled} className={styles.scrolls}>
+        <Late>
+          <Inspector />
+        </Late>
+      </div>
+    </aside>
+  );
+}
+
+const closeDetails = (): void => view.setState({ sheet: null, selection: null });
+
+/** The diagram, or two of them. */
+function Stage() {
+  const isComparing = useComparison((state) => state.what !== null);
+  if (!isComparing) return <Diagram />;
+  return (
+    <Late>
+      <Compare />
+    </Late>
+  );
+}
+
+/** What just happened; while a cut is drawn, its sides. */
+function Below() {
+  const isDrawing = useIsDrawing();
+  if (!isDrawing) return <CaptionStrip />;
+  return (
+    <Late>
+      <DrawingBar />
+    </Late>
+  );
+}
+
+function OnPhone({ stage }: ArrangementProps) {
+  const sheet = useView((state) => state.sheet);
+  const hasSelection = useView((state) => state.selection !== null);
+  // What is tapped on the diagram shows itself.
+  const shown = sheet ?? (hasSelection ? 'inspector' : null);
+  return (
+    <div className={styles.phone}>
+      <main className={styles.middle}>
+        {/* The caption is the story: what is read or worked on lies above it, but for what needs all the room. */}
+        <div className={styles.middle}>
+          {stage}
+          {shown === 'guide' && (
+            <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDetails}>
+              <Guide />
+            </Sheet>
+          )}
+          {shown === 'inspector' && (
+            <Sheet title={TEXT.inspector} closeLabel={TEXT.close} onClose={closeDetails}>
+              <Late>
+                <Inspector />
+              </Late>
+            </Sheet>
+          )}
+        </div>
+        <Below />
+        {shown === 'dock' && (
+          <Sheet title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={closeDetails}>
+            <Timeline />
+            <DockOnPhone />
+          </Sheet>
+        )}
+      </main>
+      <nav className={styles.tabBar} aria-label={TEXT.besideDiagram}>
+        {PHONE_TABS.map(({ sheet: tab, icon, label }) => (
+          <Button
+            key={tab}
+            look="plain"
+            icon={icon}
+            aria-expanded={tab === shown}
+            className={styles.phoneTab}
+            onClick={() => (tab === shown ? closeDetails() : view.setState({ sheet: tab }))}
+          >
+            {label}
+          </Button>
+        ))}
+      </nav>
+    </div>
+  );
+}
+
+const PHONE_TABS = [
+  { sheet: 'guide', icon: 'guide', label: TEXT.guide },
+  { sheet: 'dock', icon: 'panel', label: TEXT.panels },
+  { sheet: 'inspector', icon: 'info', label: TEXT.inspector },
+] as const;
+
+function Late({ children }: { readonly children: ReactNode }) {
+  return <Suspense fallback={<p className={styles.loading}>{TEXT.loading}</p>}>{children}</Suspense>;
+}

@@ -1,0 +1,179 @@
+import { lazy, Suspense } from 'react';
+import { brokenText } from '../../../words/index.ts';
+import { LANGUAGES } from '../../../words/languages.ts';
+import { act, runAct } from '../../features/acts/acts.ts';
+import { TEXT as FAULTS } from '../../features/faults/text.ts';
+import { timeLeft, wholeSeconds } from '../../features/faults/time-left.ts';
+import { AppsHealth } from '../../features/health/Apps.tsx';
+import { Health } from '../../features/health/Health.tsx';
+import { ClassButton } from '../../features/teach/ClassButton.tsx';
+import { ActButton } from '../../kit/ActButton.tsx';
+import { Icon } from '../../kit/icons.tsx';
+import { Logo } from '../../kit/Logo.tsx';
+import { chooseLanguage } from '../../kit/language.ts';
+import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
+import { offerOf } from '../../kit/offer.ts';
+import { clockText } from '../../kit/time.ts';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
+import { attempt } from '../../session/cluster.ts';
+import { preferences, THEMES } from '../../session/preferences.ts';
+import { useFaults, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
+import { openBreak } from '../../session/view.ts';
+import { TellMenu } from './TellMenu.tsx';
+import styles from './TopBar.module.css';
+import { TEXT } from './text.ts';
+
+const Connected = lazy(() =>
+  import('../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
+);
+
+/** What one needs for the story; all else is in the menu behind the name. */
+export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
+  const isPhone = useMedia(PHONE);
+  return (
+    <header className={styles.bar}>
+      <div className={styles.home}>
+        <h1 className={styles.name}>
+          <MenuButton label={TEXT.product} className={styles.orrery} items={orreryItems}>
+            <Logo />
+            <span className={isPhone ? 'visually-hidden' : undefined}>{TEXT.product}</span>
+            <Icon name="chevronDown" size={12} />
+          </MenuButton>
+        </h1>
+        {!isPhone && (
+          <a className={styles.word} href="learn/index.html">
+            {TEXT.learn}
+          </a>
+        )}
+        {!isPhone && (
+          <button
+            type="button"
+            className={styles.word}
+            aria-pressed={showsGuide}
+            title={TEXT.guideHint}
+            onClick={() => runAct('toggle-guide')}
+          >
+            {TEXT.guide}
+          </button>
+        )}
+        <Suspense>{!isPhone && offerOf('bridge') && <Connected />}</Suspense>
+        {!isPhone && <ClassButton />}
+      </div>
+      <TimeControls />
+      <div className={styles.end}>
+        <Health />
+        <AppsHealth />
+        <Faults />
+        {!isPhone && (
+          <>
+            <ActButton id="break" look="word" />
+            <ActButton id="present" look="word" />
+          </>
+        )}
+      </div>
+    </header>
+  );
+}
+
+function TimeControls() {
+  const isPlaying = usePlayback((state) => state.playing);
+  return (
+    <fieldset className={styles.time}>
+      <legend className="visually-hidden">{TEXT.time}</legend>
+      <ActButton
+        id="play-pause"
+        look="word"
+        icon={isPlaying ? 'pause' : 'play'}
+        iconOnly
+        aria-label={isPlaying ? TEXT.pause : TEXT.play}
+        title={`${isPlaying ? TEXT.pause : TEXT.play} (Space)`}
+      />
+      <Clock />
+      <TellMenu className={styles.word} />
+    </fieldset>
+  );
+}
+
+function Clock() {
+  const isPhone = useMedia(PHONE);
+  const now = useNow(1000);
+  const text = clockText(now).slice(0, -4);
+  return (
+    <span className={styles.clock} title={TEXT.clock}>
+      {isPhone ? text.replace(/^T\+(00:)?/, '') : text}
+    </span>
+  );
+}
+
+function Faults() {
+  const faults = useFaults();
+  const planned = usePlannedFaults();
+  const now = useNow(1000);
+  if (faults.length + planned.length === 0) return null;
+  const label = TEXT.activeFaults(faults.length, planned.length);
+  return (
+    <MenuButton
+      label={label}
+      className={styles.word}
+      align="end"
+      items={() => [
+        ...faults.map((fault) => ({
+          id: fault.id,
+          label: FAULTS.healOf(brokenText(fault)),
+          hint: timeLeft(fault, now),
+          run: () => void attempt({ act: 'heal', id: fault.id }),
+        })),
+        ...planned.map((fault) => ({
+          id: fault.id,
+          label: `${FAULTS.callOff}: ${brokenText(fault)}`,
+          hint: FAULTS.inTime(wholeSeconds(fault.since - now)),
+          run: () => void attempt({ act: 'heal', id: fault.id }),
+        })),
+        { id: 'heal-all', label: TEXT.healAll, run: () => runAct('heal-all') },
+        { id: 'all', label: TEXT.allFaults, run: () => openBreak(null) },
+      ]}
+    >
+      <Icon name="bolt" size={14} />
+      {label}
+    </MenuButton>
+  );
+}
+
+/** On a phone, also what else stands in the bar. */
+const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
+  [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
+  [TEXT.menu.run, ['copy-link', 'copy-embed', 'save-run', 'open-run', 'history']],
+  [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'make-lesson', 'open-lesson']],
+  [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],
+];
+
+/** Whatever is not the story. */
+function orreryItems(): readonly MenuItem[] {
+  const { theme } = preferences.getState();
+  const acts = menuOf(matchMedia(PHONE).matches).flatMap(([group, ids]) =>
+    ids.map(act).map(({ id, label, keys, enabled, run }) => ({
+      id,
+      group,
+      label,
+      keyHint: keys?.[0],
+      disabled: !enabled(null),
+      run: () => run(null),
+    })),
+  );
+  const themes = THEMES.map((option) => ({
+    id: option,
+    group: TEXT.theme,
+    label: TEXT.themes[option],
+    checked: option === theme,
+    run: () => preferences.setState({ theme: option }),
+  }));
+  const languages = Object.entries(LANGUAGES).map(([code, label]) => ({
+    id: code,
+    group: TEXT.language,
+    label,
+    hint: code === 'en' ? undefined : TEXT.machineTranslated,
+    checked: code === document.documentElement.lang,
+    run: () => chooseLanguage(code),
+  }));
+  return [...acts, ...themes, ...languages];
+}

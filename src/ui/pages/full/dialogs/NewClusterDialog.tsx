@@ -1,0 +1,155 @@
+import { type FormEvent, type InputHTMLAttributes, useId, useRef, useState } from 'react';
+import { Button } from '../../../kit/Button.tsx';
+import { Dialog } from '../../../kit/Dialog.tsx';
+import parts from '../../../kit/Form.module.css';
+import { cluster } from '../../../session/cluster.ts';
+import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
+import { playback } from '../../../session/playback.ts';
+import { view } from '../../../session/view.ts';
+import { TEXT } from '../text.ts';
+import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
+
+const close = (): void => view.setState({ dialog: null });
+
+type Switch = 'addons' | 'cloud' | 'cloudController' | 'nftables';
+
+/** Options of another cluster; making it throws the current one away. */
+export function NewClusterDialog() {
+  const [form, setForm] = useState({ ...lastForm });
+  const [errors, setErrors] = useState<FormErrors>({});
+  const element = useRef<HTMLFormElement>(null);
+  const change = (changed: Partial<NewClusterForm>): void => {
+    const last = { ...Object.assign(lastForm, changed) };
+    setForm(last);
+    // While it is corrected a sentence may go, but none comes.
+    const read = readForm(last);
+    const now = 'errors' in read ? read.errors : {};
+    setErrors((old) => Object.fromEntries(Object.entries(old).filter(([name]) => name in now)));
+  };
+  const onSubmit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const read = readForm(form);
+    if ('errors' in read) {
+      setErrors(read.errors);
+      const [first] = Object.keys(read.errors);
+      element.current?.querySelector<HTMLInputElement>(`[name="${first}"]`)?.focus();
+      return;
+    }
+    cluster().create(read.options, { playing: true, speed: playback.getState().speed });
+    close();
+  };
+  const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile'>) => ({
+    name,
+    value: form[name],
+    error: errors[name],
+    onValue: (value: string) => change({ [name]: value }),
+  });
+  const check = (name: Switch) => (
+    <label className={parts.check}>
+      <input
+        type="checkbox"
+        name={name}
+        checked={form[name]}
+        onChange={(event) => change({ [name]: event.target.checked })}
+      />
+      {TEXT[name]}
+    </label>
+  );
+  return (
+    <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={close}>
+      <form ref={element} noValidate onSubmit={onSubmit} className={parts.form}>
+        <Profile value={form.profile} onValue={(profile) => change({ profile })} />
+        {check('cloud')}
+        {form.cloud && check('cloudController')}
+        <Field
+          {...field('controlPlanes')}
+          label={TEXT.controlPlanes}
+          inputMode="numeric"
+          placeholder={form.profile === 'ha' ? '3' : '1'}
+          hint={form.cloud ? TEXT.managedHint : TEXT.controlPlanesHint}
+        />
+        <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={TEXT.workersHint(MOST_WORKERS)} />
+        <Field
+          {...field('etcdMembers')}
+          label={TEXT.etcdMembers}
+          inputMode="numeric"
+          placeholder={form.profile === 'ha' ? '3' : form.controlPlanes || '1'}
+          hint={TEXT.etcdMembersHint}
+        />
+        <Field {...field('cpu')} label={TEXT.cpuPerNode} />
+        <Field {...field('memory')} label={TEXT.memoryPerNode} />
+        <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" />
+        <Field {...field('seed')} label={TEXT.seed} inputMode="numeric" />
+        {check('addons')}
+        {check('nftables')}
+        <p className={parts.note}>{TEXT.newClusterNote}</p>
+        <div className={parts.buttons}>
+          <Button onClick={close}>{TEXT.cancel}</Button>
+          <Button type="submit" look="primary">
+            {TEXT.create}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+interface ProfileProps {
+  readonly value: NewClusterForm['profile'];
+  onValue(profile: NewClusterForm['profile']): void;
+}
+
+function Profile({ value, onValue }: ProfileProps) {
+  const id = useId();
+  return (
+    <div className={parts.field}>
+      <label htmlFor={id}>{TEXT.profile}</label>
+      <select
+        id={id}
+        name="profile"
+        className={parts.input}
+        value={value}
+        onChange={(event) => onValue(event.target.value === 'ha' ? 'ha' : 'kind')}
+      >
+        <option value="kind">{TEXT.profiles.kind}</option>
+        <option value="ha">{TEXT.profiles.ha}</option>
+      </select>
+    </div>
+  );
+}
+
+interface FieldProps extends Pick<InputHTMLAttributes<HTMLInputElement>, 'placeholder' | 'inputMode'> {
+  readonly name: string;
+  readonly label: string;
+  readonly value: string;
+  readonly error?: string;
+  readonly hint?: string;
+  onValue(value: string): void;
+}
+
+function Field({ name, label, error, hint, onValue, ...rest }: FieldProps) {
+  const id = useId();
+  const note = error ?? hint;
+  return (
+    <div className={parts.field}>
+      <label htmlFor={id}>{label}</label>
+      <div>
+        <input
+          id={id}
+          name={name}
+          className={parts.input}
+          autoComplete="off"
+          aria-invalid={error !== undefined}
+          aria-describedby={note === undefined ? undefined : `${id}-note`}
+          onChange={(event) => onValue(event.target.value)}
+          {...rest}
+        />
+        {note !== undefined && (
+          <p id={`${id}-note`} className={error === undefined ? parts.note : parts.error}>
+            {note}
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}

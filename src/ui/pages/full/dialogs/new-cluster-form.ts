@@ -1,0 +1,102 @@
+import type { ClusterOptions } from '../../../../model/cluster.ts';
+import type { NewClusterForm } from '../../../session/cluster-form.ts';
+import { TEXT } from '../text.ts';
+
+export type FormErrors = Partial<Record<keyof NewClusterForm, string>>;
+
+export const MOST_WORKERS = 50;
+const MOST_CONTROL_PLANES = 7;
+const MOST_ETCD_MEMBERS = 7;
+const MOST_SEED = 2 ** 32 - 1;
+const MOST_CPU_MILLIS = 1_024_000;
+const BYTES: Readonly<Record<string, number>> = {
+  '': 1,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  T: 1e12,
+  Ki: 2 ** 10,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+  Ti: 2 ** 40,
+};
+const LEAST_MEMORY = 512 * 2 ** 20;
+const MOST_MEMORY = 64 * 2 ** 40;
+/** A label value, as zones become one on each node. */
+const ZONE = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
+
+/** What the form asks for, or a sentence for each field that is wrong. */
+export function readForm(form: NewClusterForm): { readonly options: ClusterOptions } | { readonly errors: FormErrors } {
+  const zones = form.zones
+    .split(',')
+    .map((zone) => zone.trim())
+    .filter((zone) => zone !== '');
+  const errors: FormErrors = withoutUndefined({
+    workers: wrongWhole(form.workers, 1, MOST_WORKERS),
+    controlPlanes: wrongIfAny(form.controlPlanes, form.cloud ? 0 : 1, MOST_CONTROL_PLANES),
+    etcdMembers: wrongIfAny(
+      form.etcdMembers,
+      1,
+      form.cloud && numberOf(form.controlPlanes) === 0 ? 1 : MOST_ETCD_MEMBERS,
+    ),
+    cpu: wrongCpu(form.cpu.trim()),
+    memory: wrongMemory(form.memory.trim()),
+    zones: wrongZones(zones),
+    seed: wrongWhole(form.seed, 0, MOST_SEED),
+  });
+  if (Object.keys(errors).length > 0) return { errors };
+  return {
+    options: {
+      seed: Number(form.seed),
+      workers: Number(form.workers),
+      profile: form.cloud ? 'cloud' : form.profile === 'kind' ? undefined : form.profile,
+      controlPlanes: numberOf(form.controlPlanes) ?? (form.cloud && form.profile === 'ha' ? 3 : undefined),
+      ...(form.cloud && !form.cloudController && { cloudController: false }),
+      ...(form.nftables && { proxyConfig: { mode: 'nftables' } }),
+      etcdMembers: numberOf(form.etcdMembers),
+      zones: zones.length > 0 ? zones : undefined,
+      nodeResources: { cpu: form.cpu.trim(), memory: form.memory.trim() },
+      addons: form.addons ? undefined : false,
+    },
+  };
+}
+
+const numberOf = (text: string): number | undefined => (text.trim() === '' ? undefined : Number(text));
+
+function wrongIfAny(text: string, least: number, most: number): string | undefined {
+  return text.trim() === '' ? undefined : wrongWhole(text, least, most);
+}
+
+function wrongWhole(text: string, least: number, most: number): string | undefined {
+  if (!/^\d+$/.test(text.trim())) return TEXT.wrong.whole(least, most);
+  const value = Number(text);
+  if (value < least) return TEXT.wrong.atLeast(least);
+  return value > most ? TEXT.wrong.atMost(most) : undefined;
+}
+
+function wrongCpu(text: string): string | undefined {
+  const match = /^(\d+(?:\.\d+)?)(m?)$/.exec(text);
+  if (match === null) return TEXT.wrong.cpu;
+  const millis = Number(match[1]) * (match[2] === 'm' ? 1 : 1000);
+  if (millis < 1000) return TEXT.wrong.tooSmall('1');
+  return millis > MOST_CPU_MILLIS ? TEXT.wrong.atMost('1024') : undefined;
+}
+
+function wrongMemory(text: string): string | undefined {
+  const match = /^(\d+(?:\.\d+)?)([kMGT]|[KMGT]i)?$/.exec(text);
+  if (match === null) return TEXT.wrong.memory;
+  const bytes = Number(match[1]) * (BYTES[match[2] ?? ''] ?? 0);
+  if (bytes < LEAST_MEMORY) return TEXT.wrong.tooSmall('512Mi');
+  return bytes > MOST_MEMORY ? TEXT.wrong.atMost('64Ti') : undefined;
+}
+
+function wrongZones(zones: readonly string[]): string | undefined {
+  const bad = zones.find((zone) => !ZONE.test(zone) || zone.length > 63);
+  if (bad !== undefined) return TEXT.wrong.label(bad);
+  const twice = zones.find((zone, i) => zones.indexOf(zone) !== i);
+  return twice === undefined ? undefined : TEXT.wrong.twice(twice);
+}
+
+function withoutUndefined(errors: FormErrors): FormErrors {
+  return Object.fromEntries(Object.entries(errors).filter(([, sentence]) => sentence !== undefined));
+}

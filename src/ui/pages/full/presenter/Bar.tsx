@@ -1,0 +1,79 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { lessonStore } from '../../../features/lesson/store.ts';
+import { ClassButton } from '../../../features/teach/ClassButton.tsx';
+import { wall } from '../../../features/teach/wall.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { clockText } from '../../../kit/time.ts';
+import { useNow, usePlayback } from '../../../session/selectors.ts';
+import styles from './Presenter.module.css';
+import { TEXT } from './text.ts';
+import { TOOLS } from './tools.ts';
+
+/** How long the tools are seen at the start, and after the pointer has moved. */
+const AWAKE_MS = 4_000;
+
+/** Where in the lesson this is and, while somebody reaches for them, the tools. */
+export function Bar() {
+  const tool = useStore(wall, (state) => state.tool);
+  return (
+    <div className={styles.bar}>
+      <Status />
+      <nav className={styles.tools} aria-label={TEXT.tools} data-awake={useIsAwake()}>
+        {TOOLS.map(({ id, key, icon, run }) => (
+          <Button
+            key={id}
+            small
+            look={id === tool ? 'primary' : 'plain'}
+            icon={icon}
+            label={TEXT.withKey(TEXT.labels[id], key)}
+            aria-pressed={id === 'pen' || id === 'spotlight' ? id === tool : undefined}
+            onClick={run}
+            // With the focus in it, the bar would stay on the wall.
+            onMouseDown={(event) => event.preventDefault()}
+          >
+            {icon === undefined ? (
+              <>
+                {TEXT.labels[id]} <kbd>{key}</kbd>
+              </>
+            ) : undefined}
+          </Button>
+        ))}
+      </nav>
+      <ClassButton />
+    </div>
+  );
+}
+
+function Status() {
+  const now = useNow();
+  const isPlaying = usePlayback((state) => state.playing);
+  const { lesson, index, auto } = useStore(lessonStore);
+  const isAiming = useStore(wall, ({ tool, spot }) => tool === 'spotlight' && spot === undefined);
+  const isPaused = lesson === undefined ? !isPlaying : auto === 'nothing';
+  const stop = lesson && `${index + 1}/${lesson.stops.length} ${lesson.stops[index]?.name}`;
+  return (
+    <p className={styles.status}>
+      {isAiming ? TEXT.aim : [clockText(now), isPaused && TEXT.paused, stop].filter(Boolean).join(' · ')}
+    </p>
+  );
+}
+
+function useIsAwake(): boolean {
+  const [isAwake, setAwake] = useState(true);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout>;
+    const wake = (): void => {
+      clearTimeout(timer);
+      setAwake(true);
+      timer = setTimeout(() => setAwake(false), AWAKE_MS);
+    };
+    wake();
+    addEventListener('pointermove', wake);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener('pointermove', wake);
+    };
+  }, []);
+  return isAwake;
+}

@@ -1,0 +1,54 @@
+import { useEffect, useState } from 'react';
+import { COURSE, type Shelf } from '../../../../lessons/course.ts';
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import { closeLesson, openLesson } from '../../../features/lesson/runner.ts';
+import { lessonNamed } from '../../../features/lesson/source.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Dialog } from '../../../kit/Dialog.tsx';
+import form from '../../../kit/Form.module.css';
+import { chooseFile } from '../../../kit/hand-over.ts';
+import { view } from '../../../session/view.ts';
+import styles from './Presenter.module.css';
+import { TEXT } from './text.ts';
+
+const close = (): void => view.setState({ dialog: null });
+
+function present(source?: Lesson | string, id?: string): void {
+  close();
+  if (source === undefined) closeLesson();
+  else void openLesson(source, { id });
+}
+
+/** Puts another lesson on the wall, without leaving the presentation or the class. */
+export function LessonsDialog() {
+  return (
+    <Dialog title={TEXT.lessons.title} closeLabel={TEXT.lessons.close} onClose={close}>
+      {Object.entries(COURSE).map(([shelf, ids]) => (
+        <section key={shelf} className={form.section}>
+          <h3 className={form.heading}>{TEXT.lessons.shelves[shelf as Shelf]}</h3>
+          <div className={styles.shelf}>
+            {ids.map((id) => (
+              <Offer key={id} id={id} />
+            ))}
+          </div>
+        </section>
+      ))}
+      <div className={form.buttons}>
+        <Button onClick={() => present()}>{TEXT.lessons.none}</Button>
+        <Button onClick={() => chooseFile('.yaml,.yml', (file) => void file.text().then(present))}>
+          {TEXT.lessons.file}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
+
+function Offer({ id }: { readonly id: string }) {
+  const [lesson, setLesson] = useState<Lesson>();
+  useEffect(() => void lessonNamed(id).then(setLesson), [id]);
+  return (
+    <Button small disabled={lesson === undefined} title={lesson?.tagline} onClick={() => present(lesson, id)}>
+      {lesson?.title ?? id}
+    </Button>
+  );
+}

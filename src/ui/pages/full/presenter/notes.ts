@@ -1,0 +1,90 @@
+import type { Question } from '../../../../lessons/lesson.ts';
+import { beatText } from '../../../../words/index.ts';
+import { verdictOf } from '../../../features/lesson/Asking.tsx';
+import { goTo } from '../../../features/lesson/runner.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { feedStage } from '../../../features/teach/feed.ts';
+import { type FromNotes, type Notes, openNotesLine, type ToNotes } from '../../../features/teach/notes-line.ts';
+import { letterOf } from '../../../features/teach/Poll.tsx';
+import { room } from '../../../features/teach/room.ts';
+import { countsOf, questionNow } from '../../../features/teach/scene.ts';
+import { NOTES, ROOM } from '../../../features/teach/text.ts';
+import { wall } from '../../../features/teach/wall.ts';
+import { store, stored } from '../../../kit/stored.ts';
+import { cluster } from '../../../session/cluster.ts';
+import { say } from '../../../session/said.ts';
+import { story } from '../../../session/story.ts';
+import { move, setBlank } from './moves.ts';
+
+/** The window finds this tab again after a reload. */
+const KEY = 'orrery.stage';
+const STAGE = stored('sessionStorage', KEY) ?? Date.now().toString(36);
+let opened: Window | null = null;
+
+export const hasNotesWindow = (): boolean => opened?.closed === false;
+
+/** Opens the teacher's second window, or brings it to the front. */
+export function openNotes(): void {
+  store('sessionStorage', KEY, STAGE);
+  if (!hasNotesWindow()) opened = open(`class.html#notes=${STAGE}`, `notes-${STAGE}`, 'popup,width=1280,height=800');
+  if (opened === null) say(NOTES.blocked);
+  else opened.focus();
+}
+
+/** Keeps that window informed while there is one, and does what it asks for; what comes back ends this. */
+export function serveNotes(): () => void {
+  let ends: (() => void)[] = [];
+  const hush = (): void => {
+    for (const end of ends.splice(0)) end();
+  };
+  const tell = (): void => line.say({ type: 'notes', notes: notesNow() });
+  const line = openNotesLine<FromNotes, ToNotes>(STAGE, (message) => {
+    // On a single screen the notes may cover the stage, which is to go on all the same.
+    cluster().visible(!wall.getState().isBlank);
+    if (message.type === 'move') move(message.move);
+    else if (message.type === 'stop') {
+      setBlank(false);
+      void goTo(message.index);
+    } else hush();
+    if (message.type !== 'hello') return;
+    ends = [lessonStore, story, wall, room].map((one) => one.subscribe(tell));
+    ends.push(feedStage((news) => line.say({ type: 'news', news })));
+    tell();
+  });
+  return () => {
+    hush();
+    line.close();
+  };
+}
+
+function notesNow(): Notes {
+  const lesson = lessonStore.getState();
+  const stop = stopOf(lesson);
+  const question = questionNow();
+  const right = stop?.question?.answers.findIndex((answer) => answer.right);
+  const { name, state, students } = room.getState();
+  return {
+    stops: lesson.lesson?.stops.map((one) => one.name) ?? [],
+    index: lesson.index,
+    text: [stop?.notes, ...mistakesIn(stop?.question)].filter(Boolean).join('\n\n') || undefined,
+    coming: comingNow()?.replaceAll('`', ''),
+    question: question && { ...question, right, counts: countsOf(question) },
+    room: name && (state === 'live' ? ROOM.following(students) : ROOM.states[state]),
+  };
+}
+
+/** What lies behind each wrong answer, by its letter. */
+const mistakesIn = (question: Question | undefined): string[] =>
+  question?.answers.flatMap(({ right }, i) => (right ? [] : `${letterOf(i)} · ${verdictOf(question, i)[1]}`)) ?? [];
+
+function comingNow(): string | undefined {
+  const state = lessonStore.getState();
+  if (state.lesson === undefined) {
+    const { story: present, told } = story.getState();
+    const beat = told && present?.beats[told.beat + 1];
+    return beat && beatText(beat.fact).lead;
+  }
+  if (state.phase !== 'reached') return stopOf(state)?.say ?? stopOf(state)?.name;
+  const stop = stopOf(state, state.index + 1);
+  return stop && [stop.name, stop.question?.ask ?? stop.intro ?? stop.say].filter(Boolean).join(' · ');
+}

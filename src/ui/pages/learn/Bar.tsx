@@ -1,0 +1,42 @@
+import type { ReactNode } from 'react';
+import { LANGUAGES } from '../../../words/languages.ts';
+import { Logo } from '../../kit/Logo.tsx';
+import { chooseLanguage } from '../../kit/language.ts';
+import { TEXT } from './text.ts';
+
+/** The bar of Learn; without children it offers free play. */
+export function Bar({ isHome, children }: { readonly isHome?: boolean; readonly children?: ReactNode }) {
+  return (
+    <header className="bar">
+      <a className="product" href="../index.html">
+        <Logo /> {TEXT.product}
+      </a>
+      <a href="index.html" aria-current={isHome ? 'page' : undefined}>
+        {TEXT.learn}
+      </a>
+      {children ?? (
+        <>
+          <a href="../index.html">{TEXT.freePlay}</a>
+          <Language />
+        </>
+      )}
+    </header>
+  );
+}
+
+function Language() {
+  // The build writes this bar too, without a document.
+  const spoken = globalThis.document?.documentElement.lang ?? 'en';
+  return (
+    <div className="language">
+      <select aria-label={TEXT.language} value={spoken} onChange={({ target }) => chooseLanguage(target.value)}>
+        {Object.entries(LANGUAGES).map(([code, name]) => (
+          <option key={code} value={code} lang={code}>
+            {name}
+          </option>
+        ))}
+      </select>
+      {spoken !== 'en' && <small>{TEXT.machineTranslated}</small>}
+    </div>
+  );
+}

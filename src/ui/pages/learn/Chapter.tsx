@@ -1,0 +1,141 @@
+import { useEffect } from 'react';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { Control } from '../../features/lesson/Control.tsx';
+import { Onward } from '../../features/lesson/Onward.tsx';
+import { Printed } from '../../features/lesson/Printed.tsx';
+import { Problems } from '../../features/lesson/Problems.tsx';
+import { Question } from '../../features/lesson/Question.tsx';
+import { answer, goTo, next, previous } from '../../features/lesson/runner.ts';
+import { Said } from '../../features/lesson/Said.tsx';
+import { isAtEnd, lessonStore, stopOf } from '../../features/lesson/store.ts';
+import { TEXT as LESSON } from '../../features/lesson/text.ts';
+import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { Icon } from '../../kit/icons.tsx';
+import { durationText } from '../../kit/time.ts';
+import { useNow } from '../../session/selectors.ts';
+import { Diagram } from '../../stage/Diagram.tsx';
+import styles from './playing.module.css';
+import { beatSentence } from './Spoken.tsx';
+import { TEXT } from './text.ts';
+import { useFocus } from './use-focus.ts';
+
+/** One stop at a time: its words and its picture above, its question and what came of it below. */
+export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinish(): void }) {
+  const state = useLesson((all) => all);
+  const isPreparing = state.preparing !== undefined;
+  const index = state.preparing ?? state.index;
+  const phase = isPreparing ? 'before' : state.phase;
+  const stop = stopOf(state, index);
+  const visit = isPreparing ? undefined : state.visits[index];
+  const printed = visit?.leg?.printed ?? [];
+  useFocus(visit ? `${index} ${phase}` : '');
+  useEffect(() => listenToKeys(onFinish), [onFinish]);
+  return (
+    <div className={styles.chapter}>
+      <Steps lesson={lesson} present={index} />
+      <main className={styles.stop} data-control={stop?.control !== undefined}>
+        <div key={index} className={styles.words} ref={toTop}>
+          <h1>{stop?.name}</h1>
+          <Said text={visit && stop?.intro} />
+          {phase !== 'before' && !stop?.control && <Said className={styles.asked} text={stop?.question?.ask} />}
+          {phase !== 'before' && (
+            <Printed
+              lines={
+                phase === 'reached' ? printed : printed.slice(0, 1).filter(({ text }) => !text.startsWith('sleep'))
+              }
+            />
+          )}
+          {phase !== 'before' && visit?.leg && <Passed since={visit.leg.since} />}
+          <Problems />
+        </div>
+        <div className={styles.picture}>
+          {visit && stop?.control ? (
+            <Control />
+          ) : visit ? (
+            <Diagram isEmbedded hasWords={false} />
+          ) : (
+            state.isBusy && <p className="starting">{isPreparing ? LESSON.preparing : TEXT.starting}</p>
+          )}
+        </div>
+        {visit && (
+          <div className={styles.band}>
+            <div className={styles.outcome}>
+              <Question />
+              {phase === 'before' && stop?.control && !stop.question && (
+                <p className={styles.beat}>{LESSON.tryFirst}</p>
+              )}
+              {phase !== 'before' && (
+                <Said
+                  className={phase === 'playing' ? styles.beat : styles.say}
+                  text={phase === 'playing' ? beatSentence(state) : stop?.say}
+                />
+              )}
+            </div>
+            <Onward onFinish={onFinish} />
+          </div>
+        )}
+      </main>
+    </div>
+  );
+}
+
+/** Long waits are shortened, and how long they are is often the lesson. */
+function Passed({ since }: { readonly since: number }) {
+  const seconds = Math.round((useNow(250) - since) / 1000);
+  if (seconds < 2) return null;
+  return (
+    <p className={styles.passed}>
+      <Icon name="clock" />{' '}
+      {LESSON.passed(seconds < 60 ? LESSON.timeline.seconds(seconds) : durationText(seconds * 1000))}
+    </p>
+  );
+}
+
+const toTop = (): void => void scrollTo(0, 0);
+
+function Steps({ lesson: { stops, title }, present }: { readonly lesson: Lesson; readonly present: number }) {
+  return (
+    <header className={styles.head}>
+      <a href="index.html">
+        <Icon name="chevronLeft" size={14} /> {TEXT.learn}
+      </a>
+      <nav aria-label={TEXT.steps}>
+        {stops.map(({ name }, i) => {
+          const label = LESSON.place(i + 1, stops.length, name);
+          return (
+            <button
+              key={label}
+              type="button"
+              title={label}
+              aria-label={label}
+              aria-current={i === present ? 'step' : undefined}
+              data-full={i <= present}
+              onClick={() => void goTo(i)}
+            />
+          );
+        })}
+      </nav>
+      <b>{title}</b>
+    </header>
+  );
+}
+
+/** Digits answer, arrows and a clicker go on and back; an open question has to be answered first. */
+function listenToKeys(onFinish: () => void): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    const state = lessonStore.getState();
+    if (state.preparing !== undefined) return;
+    const question = state.phase === 'before' ? stopOf(state)?.question : undefined;
+    if (question && /^\d$/.test(key) && Number(key) <= question.answers.length) void answer(Number(key) - 1);
+    else if ((target as Element).closest('input, section[tabindex]')) return;
+    else if (key === 'ArrowLeft' || key === 'PageUp') void previous();
+    else if (question || (key !== 'ArrowRight' && key !== 'PageDown')) return;
+    else if (isAtEnd(state)) onFinish();
+    else if (!state.isBusy) void next();
+    event.preventDefault();
+  };
+  addEventListener('keydown', onKey);
+  return () => removeEventListener('keydown', onKey);
+}

@@ -1,0 +1,56 @@
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { Prose } from '../../features/lesson/Prose.tsx';
+import { type LessonState, stopOf } from '../../features/lesson/store.ts';
+import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { addressOf, type PageData, standingOf } from './catalogue.ts';
+import { Sheet } from './Sheet.tsx';
+import { TEXT } from './text.ts';
+import { useFocus } from './use-focus.ts';
+
+/** The stops whose questions were not answered rightly. */
+export const missedOf = ({ lesson, answers }: LessonState): number[] =>
+  lesson?.stops.flatMap(({ question }, i) => (question && !question.answers[answers[i] ?? -1]?.right ? i : [])) ?? [];
+
+/** What a lesson has shown, and where to go next. */
+export function End({ data, lesson }: { readonly data: PageData; readonly lesson: Lesson }) {
+  const state = useLesson((all) => all);
+  const answered = Object.keys(state.answers).map(Number);
+  const right = answered.filter((index) => !missedOf(state).includes(index));
+  useFocus('end');
+  return (
+    <Sheet title={TEXT.end.title(lesson.title)}>
+      <p className="about">
+        {answered.length > 0 && TEXT.end.score(right.length, answered.length)} {data.id && TEXT.end.comesBack}
+      </p>
+      <Ways data={data} />
+      <div className="recap">
+        {lesson.stops.map((_, i) => {
+          const { name, say } = stopOf(state, i) ?? {};
+          return (
+            say && (
+              <section key={name}>
+                <h2>{name}</h2>
+                <p>
+                  <Prose text={say} />
+                </p>
+              </section>
+            )
+          );
+        })}
+      </div>
+    </Sheet>
+  );
+}
+
+/** On to the next lesson of the course, or back. */
+export function Ways({ data }: { readonly data: PageData }) {
+  const { after } = standingOf(data);
+  return (
+    <p className="ways">
+      <a className="press" href={after ? addressOf(after.id) : 'index.html'} data-focus="">
+        {after ? TEXT.end.next(after.title) : TEXT.end.home}
+      </a>
+      {after && <a href="index.html">{TEXT.end.home}</a>}
+    </p>
+  );
+}

@@ -1,0 +1,136 @@
+import { createElement, useState } from 'react';
+import { useStore } from 'zustand';
+import { MAX_LESSON_BYTES } from '../../../lessons/lesson.ts';
+import { TEXT as LESSON } from '../../features/lesson/text.ts';
+import { chooseFile, saveFile } from '../../kit/hand-over.ts';
+import { Bar } from './Bar.tsx';
+import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
+import { Done, Parts } from './Parts.tsx';
+import { keepProgress, type Progress, progress, progressText, takeIn } from './progress.ts';
+import { TEXT } from './text.ts';
+
+interface HomeProps {
+  readonly catalogue: Catalogue;
+  /** Plays the text of a lesson file. */
+  onOpen?(text: string): void;
+}
+
+export function Home({ catalogue, onOpen }: HomeProps) {
+  const lessons = useStore(progress, (state) => state.lessons);
+  const [lit, setLit] = useState<Listing['parts']>();
+  const [chapters, challenges] = [onShelf(catalogue, 'chapters'), onShelf(catalogue, 'challenges')];
+  const doneOf = (shelf: Catalogue): number => shelf.filter(({ id }) => lessons[id]?.isDone).length;
+  const due = catalogue.find(({ id }) => (lessons[id]?.dueAt ?? Number.POSITIVE_INFINITY) <= Date.now());
+  return (
+    <>
+      <Bar isHome />
+      <main className="home">
+        <section>
+          <h1>{TEXT.title}</h1>
+          <p className="about">{TEXT.known(doneOf(chapters), chapters.length)}</p>
+          <Parts chapters={chapters} progress={lessons} lit={lit} />
+        </section>
+        <section className="paths">
+          <h2>{TEXT.paths}</h2>
+          {onShelf(catalogue, 'paths').map((path) => (
+            <Path key={path.id} path={path} lessons={lessons} onPoint={setLit} />
+          ))}
+          <a className="path" href="#fix-it">
+            <b>{TEXT.fixIt}</b>
+            <span className="rings">
+              {challenges.map(({ id }) => (
+                <i key={id} data-done={lessons[id]?.isDone} />
+              ))}
+            </span>
+            <small>{TEXT.count(doneOf(challenges), challenges.length)}</small>
+          </a>
+          {due && (
+            <a className="card" href={`${due.id}.html#review`}>
+              <b>{TEXT.review.title(due.title)}</b> <span>{TEXT.review.about}</span>
+            </a>
+          )}
+        </section>
+        <Challenges challenges={challenges} lessons={lessons} />
+      </main>
+      <Own onOpen={onOpen} />
+    </>
+  );
+}
+
+interface PathProps {
+  readonly path: Listing;
+  readonly lessons: Progress;
+  onPoint(parts: Listing['parts']): void;
+}
+
+function Path({ path: { id, title, parts = [], minutes = 0 }, lessons, onPoint }: PathProps) {
+  const point = (): void => onPoint(parts);
+  const leave = (): void => onPoint(undefined);
+  return (
+    <a
+      className="path"
+      href={addressOf(id, lessons[id]?.stop)}
+      onPointerEnter={point}
+      onFocus={point}
+      onPointerLeave={leave}
+      onBlur={leave}
+    >
+      <b>
+        {title} {lessons[id]?.isDone && <Done />}
+      </b>
+      {createElement('span', { className: 'dots' }, ...parts.map((part) => createElement('i', { 'data-part': part })))}
+      <small>{TEXT.minutes(minutes)}</small>
+    </a>
+  );
+}
+
+function Challenges({ challenges, lessons }: { readonly challenges: Catalogue; readonly lessons: Progress }) {
+  return (
+    <section id="fix-it" className="challenges">
+      <h2>{TEXT.fixIt}</h2>
+      <p className="about">{TEXT.fixItAbout}</p>
+      <div>
+        {challenges.map(({ id, title, description }, i) => (
+          <a key={id} className="card" href={addressOf(id)}>
+            <b>{title}</b> <small>{lessons[id]?.isDone ? <Done /> : i + 1}</small>{' '}
+            <span>{lessons[id]?.moves === undefined ? description : LESSON.goal.met(lessons[id].moves)}</span>
+          </a>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** Enough of a file to tell that it is too large, whatever its letters. */
+const textOf = (file: File): Promise<string> => file.slice(0, 4 * MAX_LESSON_BYTES).text();
+
+/** The reader's own files: progress, and lessons. */
+function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
+  const isKept = useStore(progress, (state) => state.isKept);
+  const [said, setSaid] = useState('');
+  const load = async (file: File): Promise<void> => {
+    setSaid(takeIn(await textOf(file)) ? TEXT.own.loaded : TEXT.own.notProgress(file.name));
+    keepProgress();
+  };
+  return (
+    <footer className="own">
+      <p>
+        {isKept ? TEXT.own.kept : TEXT.own.notKept}
+        <button type="button" onClick={() => saveFile('orrery-progress.json', progressText())}>
+          {TEXT.own.save}
+        </button>
+        <button type="button" onClick={() => chooseFile('.json', (file) => void load(file))}>
+          {TEXT.own.load}
+        </button>
+        <b role="status">{said}</b>
+      </p>
+      <p>
+        {TEXT.own.teachers}
+        <button type="button" onClick={() => chooseFile('.yaml,.yml', (file) => void textOf(file).then(onOpen))}>
+          {TEXT.own.open}
+        </button>
+        <a href="../index.html?lesson=controller-manager#edit">{TEXT.own.write}</a>
+      </p>
+    </footer>
+  );
+}

@@ -1,0 +1,49 @@
+import { useState } from 'react';
+import { Yaml } from '../../features/inspector/object/Yaml.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { splitKey } from '../../session/keys.ts';
+import { mirror } from '../../session/mirror.ts';
+import { useNow } from '../../session/selectors.ts';
+import { commandFor } from './commands.ts';
+import styles from './playing.module.css';
+import { TEXT } from './text.ts';
+
+const KINDS = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'Service',
+  'ConfigMap',
+  'NetworkPolicy',
+  'ResourceQuota',
+  'Pod',
+  'Node',
+];
+const BUILT_IN = ['Service/default/kubernetes', 'ConfigMap/default/kube-root-ca.crt'];
+
+/** The objects of the broken app as they are now, each with the command that edits it. */
+export function Manifests({ onRun }: { onRun(line: string): void }) {
+  useNow(1000);
+  const [chosen, setChosen] = useState<string>();
+  const keys = KINDS.flatMap((kind) => mirror.keysOfKind(kind)).filter(
+    (key) => ['default', ''].includes(splitKey(key).namespace) && !BUILT_IN.includes(key),
+  );
+  const shown = keys.find((key) => key === chosen) ?? keys[0];
+  if (shown === undefined) return null;
+  const edit = commandFor('edit', shown);
+  return (
+    <div className={styles.manifests}>
+      <header>
+        <select aria-label={TEXT.panels.object} value={shown} onChange={({ target }) => setChosen(target.value)}>
+          {keys.map((key) => (
+            <option key={key} value={key}>{`${splitKey(key).kind} ${splitKey(key).name}`}</option>
+          ))}
+        </select>
+        <Button small look="primary" onClick={() => onRun(edit)}>
+          {edit}
+        </Button>
+      </header>
+      <Yaml objectKey={shown} />
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+import { beatText } from '../../../words/index.ts';
+import { verdictOf } from '../../features/lesson/Asking.tsx';
+import { onwardLabel } from '../../features/lesson/Onward.tsx';
+import { type LessonState, stopOf } from '../../features/lesson/store.ts';
+import { TEXT as LESSON } from '../../features/lesson/text.ts';
+import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { durationText } from '../../kit/time.ts';
+import { TEXT } from './text.ts';
+
+/** The sentence of the beat that the lesson tells just now. */
+export function beatSentence({ beat }: LessonState): string {
+  if (beat === undefined) return LESSON.watch;
+  const { lead, rest } = beatText(beat.fact);
+  return `${beat.laterMs === undefined ? '' : `${LESSON.later(durationText(beat.laterMs))}: `}${lead} ${rest}`;
+}
+
+/** All that a lesson says and asks, with the keys that lead on: enough to finish it without the picture. */
+export function Spoken({ isOver }: { readonly isOver: boolean }) {
+  const text = useLesson((state) =>
+    isOver ? TEXT.end.title(state.lesson?.title ?? '') : piecesOf(state).filter(Boolean).join(' '),
+  );
+  return (
+    <p className="visually-hidden" role="status">
+      {text.replaceAll('`', '')}
+    </p>
+  );
+}
+
+function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
+  const { lesson, index, phase, visits, answers, moves = 0 } = state;
+  const stop = stopOf(state);
+  if (stop === undefined || visits[index] === undefined || state.preparing !== undefined) return [];
+  if (phase === 'playing') return [beatSentence(state)];
+  const { name, intro, question, control, goal, say } = stop;
+  const label = onwardLabel(state);
+  const press = label && LESSON.spoken.press(label);
+  const opening = [
+    LESSON.place(index + 1, lesson?.stops.length ?? 0, name).replace(/[^?]$/, '$&.'),
+    intro,
+    control && LESSON.spoken.control(control.label),
+    goal?.text,
+  ];
+  if (phase === 'before') {
+    const keys = question?.answers.map(({ text }, i) => LESSON.spoken.answer(i + 1, text)) ?? [];
+    return [...opening, question?.ask, ...keys, question && LESSON.spoken.dontKnow, press];
+  }
+  if (goal) return [LESSON.goal.met(moves), say];
+  const wasOpened = control !== undefined || (intro !== undefined && visits[index].leg !== undefined);
+  return [...(question ? verdictOf(question, answers[index]) : wasOpened ? [] : opening), say, press];
+}

@@ -1,0 +1,36 @@
+import type { Shelf } from '../../../lessons/course.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { TEXT } from './text.ts';
+
+/** What lists say of a lesson of the course. */
+export interface Listing extends Pick<Lesson, 'title' | 'tagline' | 'description' | 'minutes' | 'parts'> {
+  readonly id: string;
+  readonly shelf: Shelf;
+}
+
+export type Catalogue = readonly Listing[];
+
+/** What the build writes into each page of Learn; the home page has no lesson. */
+export interface PageData {
+  readonly catalogue: Catalogue;
+  readonly id?: string;
+  readonly lesson?: Lesson;
+}
+
+export const titleOf = ({ lesson }: PageData): string =>
+  TEXT.pageTitle(lesson ? [lesson.title, lesson.tagline].filter(Boolean).join(': ') : TEXT.title);
+
+export const onShelf = (catalogue: Catalogue, shelf: Shelf): Catalogue =>
+  catalogue.filter((one) => one.shelf === shelf);
+
+/** The address that plays a lesson from a stop on. */
+export const addressOf = (id: string, index = 0): string => `${id}.html#${index + 1}`;
+
+/** Where a lesson stands in the course, and which comes after it. */
+export function standingOf({ catalogue, id }: PageData): { readonly place?: string; readonly after?: Listing } {
+  const index = catalogue.findIndex((one) => one.id === id);
+  const own = catalogue[index];
+  if (own === undefined) return {};
+  const shelf = onShelf(catalogue, own.shelf);
+  return { place: TEXT.place[own.shelf](shelf.indexOf(own) + 1, shelf.length), after: catalogue[index + 1] };
+}

@@ -1,0 +1,99 @@
+import { createStore } from 'zustand/vanilla';
+import type { Telling } from '../../model/story.ts';
+
+export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
+
+export const THEMES: readonly Theme[] = ['system', 'light', 'dark', 'contrast', 'projector'];
+
+/** How fast the reader reads. */
+export type Pace = 'calm' | 'normal' | 'quick';
+
+export const PACES: readonly Pace[] = ['calm', 'normal', 'quick'];
+export const TELLINGS: readonly Telling[] = ['gist', 'parts', 'messages'];
+
+export interface Preferences {
+  readonly theme: Theme;
+  readonly pace: Pace;
+  /** How much of a story is told. */
+  readonly telling: Telling;
+  readonly leftOpen: boolean;
+  readonly dockOpen: boolean;
+  readonly dockHeight: number;
+  readonly inspectorWidth: number;
+  /** The timeline's lanes, above its one line. */
+  readonly lanesOpen: boolean;
+  /** Heartbeats and other periodic traffic on the diagram. */
+  readonly showPeriodic: boolean;
+  readonly showMinimap: boolean;
+  /** The first visit was finished or sent away. */
+  readonly visited: boolean;
+}
+
+const DEFAULTS: Preferences = {
+  theme: 'system',
+  pace: 'normal',
+  telling: 'gist',
+  leftOpen: true,
+  dockOpen: false,
+  dockHeight: 240,
+  inspectorWidth: 360,
+  lanesOpen: false,
+  showPeriodic: false,
+  showMinimap: true,
+  visited: false,
+};
+
+/** Those that are one of a few words. */
+const CHOICES: Readonly<Partial<Record<string, readonly unknown[]>>> = {
+  theme: THEMES,
+  pace: PACES,
+  telling: TELLINGS,
+};
+
+/** Of what is kept; see `chosen`. */
+const VERSION = 2;
+const STORAGE_KEY = 'orrery.preferences';
+
+export const preferences = createStore<Preferences>(() => DEFAULTS);
+
+/** Reads what the browser kept and keeps what changes. An embed never calls this: it stores nothing. */
+export function keepPreferences(storage: () => Storage): void {
+  preferences.setState(readPreferences(storage));
+  preferences.subscribe((state) => {
+    try {
+      storage().setItem(STORAGE_KEY, JSON.stringify({ ...state, version: VERSION }));
+    } catch {
+      // Storage may be forbidden (private mode, a sandboxed frame) or full; preferences then last as long as the page.
+    }
+  });
+}
+
+/** What of the kept preferences has the type that it should have. */
+export function readPreferences(storage: () => Storage): Partial<Preferences> {
+  try {
+    const kept: unknown = JSON.parse(storage().getItem(STORAGE_KEY) ?? '{}');
+    if (typeof kept !== 'object' || kept === null) return {};
+    const entries = Object.entries(chosen(kept)).filter(([name, value]) => {
+      if (!Object.hasOwn(DEFAULTS, name)) return false;
+      const choices = CHOICES[name];
+      if (choices !== undefined) return choices.includes(value);
+      return typeof value === typeof DEFAULTS[name as keyof Preferences];
+    });
+    return Object.fromEntries(entries);
+  } catch {
+    return {};
+  }
+}
+
+/** The first version opened the dock by itself on a high screen and kept that as if it had been chosen. */
+function chosen(kept: object): object {
+  if ('version' in kept) return kept;
+  const { dockOpen: _, ...rest } = kept as Partial<Preferences>;
+  return rest;
+}
+
+/** Puts the theme where tokens.css looks for it. */
+export function showTheme(root: HTMLElement, theme: Theme): void {
+  if (theme === 'system') root.removeAttribute('data-theme');
+  else root.setAttribute('data-theme', theme);
+}

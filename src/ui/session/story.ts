@@ -1,0 +1,195 @@
+import { createStore } from 'zustand/vanilla';
+import type { Beat, Telling, Told } from '../../model/story.ts';
+import type { BeatFact } from '../../words/beat-facts.ts';
+import { beatText } from '../../words/index.ts';
+import type { StoryNews } from '../../worker/client.ts';
+import { cluster } from './cluster.ts';
+import { mirror } from './mirror.ts';
+import { past } from './past.ts';
+import { playback } from './playback.ts';
+import { type Pace, preferences } from './preferences.ts';
+import { seek } from './seek.ts';
+import { type KnownStory, ToldStories } from './told-stories.ts';
+
+/** A line in the list of what was told; it leads back to its moment. */
+export interface ToldBeat {
+  readonly story: number;
+  /** Its place in that story. */
+  readonly beat: number;
+  readonly fact: BeatFact;
+  /** Virtual time at which all of it has happened. */
+  readonly at: number;
+  /** Virtual time at which its story begins: when something was done. */
+  readonly since: number;
+  readonly laterMs?: number;
+}
+
+export interface StoryState {
+  /** What is told just now; undefined as long as nothing has happened, and at fixed speeds. */
+  readonly story: KnownStory | undefined;
+  /** Where in it the cluster is; its `beat` is -1 before the first. */
+  readonly told: Told | undefined;
+  /** The beat that is told. */
+  readonly beat: Beat | undefined;
+  /** All that was told in this branch, several stories after each other, the newest last. */
+  readonly list: readonly ToldBeat[];
+  /** How long the present sentence stands, in real ms, before it goes by itself. */
+  readonly standsMs: number;
+}
+
+const NOTHING: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
+
+export const story = createStore<StoryState>(() => NOTHING);
+
+// --- what the reader asks for ----------------------------------------------------------------------------------------
+
+/** Motion that the reader's system asks to leave out. */
+export const isStill = (): boolean => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
+
+export const nextBeat = (): void => cluster().beat('next', isStill());
+
+export function previousBeat(): void {
+  const state = story.getState();
+  const before = lastBefore(state);
+  if (before !== undefined && before.story !== state.told?.story) goToTold(before);
+  else cluster().beat('previous', isStill());
+}
+
+/** To the beat at that place of the present story. */
+export const goToBeat = (place: number): void => cluster().beat(place, isStill());
+
+/** Back to the moment of something that was told, in whichever story. */
+export function goToTold({ story: id, beat, at }: ToldBeat): void {
+  if (story.getState().story?.id === id) goToBeat(beat);
+  else seek(at);
+}
+
+/** Also while nothing of the story has been found yet; and in the past, where another story comes after this one. */
+export function hasNextBeat({ story: present, told, list }: StoryState): boolean {
+  if (told === undefined) return false;
+  if (present === undefined || !present.isWhole || told.beat < present.beats.length - 1) return true;
+  return list.some(({ since }) => since > present.since);
+}
+
+/** Whether the newest story is told, wherever in it the cluster is. */
+export const isNewestStory = ({ story: present, list }: StoryState): boolean =>
+  present !== undefined && list.every(({ since }) => since <= present.since);
+
+export const hasPreviousBeat = (state: StoryState): boolean => lastBefore(state) !== undefined;
+
+/** What was told before the present beat, in this story or in the one before it. */
+function lastBefore({ told, story: present, list }: StoryState): ToldBeat | undefined {
+  if (told === undefined || present === undefined) return undefined;
+  return list.findLast(({ story: id, beat, since }) => (id === told.story ? beat < told.beat : since < present.since));
+}
+
+/** How much is told, from now on; remembered. */
+export function tell(telling: Telling): void {
+  preferences.setState({ telling });
+  cluster().tell(telling);
+}
+
+// --- how long a sentence stands --------------------------------------------------------------------------------------
+
+/** Real ms for a sentence, and for each of its words. Nobody reads with less than a quarter of a second a word. */
+const READING: Readonly<Record<Pace, { readonly onceMs: number; readonly wordMs: number }>> = {
+  calm: { onceMs: 1_500, wordMs: 420 },
+  normal: { onceMs: 800, wordMs: 270 },
+  quick: { onceMs: 300, wordMs: 250 },
+};
+
+/** How long something that comes and goes has to stand to be read. */
+export function readingMs(text: string, pace: Pace = preferences.getState().pace): number {
+  const { onceMs, wordMs } = READING[pace];
+  return onceMs + wordMs * (text.match(/\S+/g)?.length ?? 0);
+}
+
+function standsMs({ fact, laterMs, meanwhile }: Beat): number {
+  const { lead, rest } = beatText(fact);
+  // "47 seconds later" is read too, and what became of the requests meanwhile.
+  const aside = (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6);
+  return readingMs(`${lead} ${rest}`) + aside * READING[preferences.getState().pace].wordMs;
+}
+
+// --- what the engine says --------------------------------------------------------------------------------------------
+
+const stories = new ToldStories();
+
+/** Virtual time from which on stories are told. */
+let since = 0;
+
+/** What was done before is not told: it only sets the stage. */
+export function tellSince(at: number): void {
+  since = at;
+  update();
+}
+
+/** Takes in beats that the engine has found by looking ahead. */
+export function hearStory(news: StoryNews): void {
+  stories.hear(news);
+  update();
+}
+
+past.subscribe(({ view }) => {
+  if (view === undefined) return;
+  stories.know(view.branches);
+  update();
+});
+
+playback.subscribe(({ told }) => {
+  const before = story.getState().told;
+  if (isSamePlace(told, before) && where === `${mirror.run} ${mirror.branch}`) return;
+  update();
+});
+
+const isSamePlace = (one: Told | undefined, other: Told | undefined): boolean =>
+  one?.story === other?.story && one?.beat === other?.beat && one?.isShown === other?.isShown;
+
+/** The run and branch that the list is of. */
+let where = '';
+
+function update(): void {
+  const { newest, told: position } = playback.getState();
+  where = `${mirror.run} ${mirror.branch}`;
+  const known = mirror.run === stories.run ? stories.of(mirror.branch) : [];
+  const all = known.filter((one) => one.since >= since);
+  // Of one that has just begun nothing may be known yet.
+  const told = known.length > all.length && !all.some(({ id }) => id === position?.story) ? undefined : position;
+  const present = all.find(({ id }) => id === told?.story);
+  const beat = told && present?.beats[told.beat];
+  const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
+    at <= newest || (id === told?.story && place <= told.beat);
+  const list = all.flatMap(linesOf).filter(hasHappened);
+  const { beat: before } = story.getState();
+  story.setState({ story: present, told, beat, list, standsMs: beat === undefined ? 0 : standsMs(beat) });
+  if (beat !== before) beganAt = performance.now();
+  goOnInTime();
+}
+
+const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
+  beats.map(({ fact, to, laterMs }, place) => ({ story: id, beat: place, fact, at: to, since, laterMs }));
+
+// --- going on by itself ----------------------------------------------------------------------------------------------
+
+/** What the motion has come to is there to be seen, however long the sentence stood by then. */
+const AFTER_MOTION_MS = 800;
+
+/** Real time at which the present sentence came. */
+let beganAt = 0;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** While it plays, the next beat comes when this one has been there for long enough. */
+function goOnInTime(): void {
+  clearTimeout(timer);
+  const state = story.getState();
+  const { playing, speed } = playback.getState();
+  if (!playing || speed !== 'story' || !state.told?.isShown || !hasNextBeat(state)) return;
+  timer = setTimeout(nextBeat, Math.max(beganAt + state.standsMs - performance.now(), AFTER_MOTION_MS));
+}
+
+playback.subscribe((now, before) => {
+  if (now.playing !== before.playing || now.speed !== before.speed) goOnInTime();
+});
+preferences.subscribe((now, before) => {
+  if (now.pace !== before.pace) update();
+});

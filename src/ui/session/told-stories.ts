@@ -1,0 +1,51 @@
+import type { Story } from '../../model/story.ts';
+import type { StoryNews } from '../../worker/client.ts';
+import type { BranchView } from '../../worker/protocol.ts';
+
+/** A story, and the virtual time at which it begins. */
+export interface KnownStory extends Story {
+  readonly since: number;
+}
+
+/** Stories of a run by branch, in the order of time. Whatever is done in the middle of one ends it, and begins another. */
+export class ToldStories {
+  readonly #byBranch = new Map<number, readonly KnownStory[]>();
+  /** Of which run. */
+  run = -1;
+
+  of(branch: number): readonly KnownStory[] {
+    return this.#byBranch.get(branch) ?? [];
+  }
+
+  hear({ run, branch, id, telling, since, first, beats, isWhole }: StoryNews): void {
+    if (run !== this.run) {
+      this.run = run;
+      this.#byBranch.clear();
+    }
+    const known = this.of(branch);
+    const same = known.find((story) => story.id === id);
+    const story = { id, telling, since, isWhole, beats: [...(same?.beats.slice(0, first) ?? []), ...beats] };
+    const before = known.filter((one) => one.id !== id && one.since < since).map((one) => endedAt(one, since));
+    this.#byBranch.set(branch, [...before, story]);
+  }
+
+  /** A branch that is new has the past of the one that it left; one that is gone needs none. */
+  know(branches: readonly BranchView[]): void {
+    for (const { id, parent, forkedAt } of branches) {
+      if (parent === undefined || this.#byBranch.has(id)) continue;
+      const past = this.of(parent).filter(({ since }) => since < forkedAt);
+      this.#byBranch.set(
+        id,
+        past.map((story) => endedAt(story, forkedAt)),
+      );
+    }
+    const known = new Set(branches.map(({ id }) => id));
+    for (const id of this.#byBranch.keys()) if (!known.has(id)) this.#byBranch.delete(id);
+  }
+}
+
+/** What would have come later in a story did not come. */
+function endedAt(story: KnownStory, at: number): KnownStory {
+  if (story.beats.every(({ from }) => from < at)) return story;
+  return { ...story, beats: story.beats.filter(({ from }) => from < at) };
+}
