@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
+import { compiledMessages } from './scripts/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
@@ -57,6 +58,7 @@ export default defineConfig(({ command }) => ({
   base: './',
   plugins: [
     react(),
+    compiledMessages(),
     contentSecurityPolicy(),
     lessonFiles(),
     learnPages(),

@@ -1,4 +1,5 @@
 import type { Plugin, UserConfig } from 'vite';
+import { compiledMessages } from './compiled-messages.ts';
 
 /** Keeps each script's names to itself; src/worker/parts.ts is the other half. */
 function wrapped(): Plugin {
@@ -29,7 +30,7 @@ function wrapped(): Plugin {
  */
 export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
-  plugins: () => [wrapped()],
+  plugins: () => [compiledMessages(), wrapped()],
   rolldownOptions: {
     output: { dynamicImportInCjs: false, chunkFileNames: 'assets/[name].worker-[hash].js' },
   },

@@ -41,7 +41,6 @@ interface English {
   readonly 'teach/student': typeof import('../ui/features/teach/text.ts').STUDENT;
   readonly terminal: typeof import('../ui/features/terminal/text.ts').TEXT;
   readonly timeline: typeof import('../ui/features/timeline/text.ts').TEXT;
-  readonly trace: typeof import('../ui/features/trace/text.ts').TEXT;
 }
 
 /** The same in another language. */

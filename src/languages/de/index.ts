@@ -2,6 +2,7 @@
 import { install } from '../install.ts';
 
 install(
+  'de',
+  import.meta.glob('./**/*.json', { eager: true, import: 'default' }),
   import.meta.glob('./tables/*.ts', { eager: true, import: 'TABLES' }),
-  import.meta.glob('./phrases/*.json', { eager: true, import: 'default' }),
 );

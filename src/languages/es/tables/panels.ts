@@ -1,6 +1,6 @@
 import { by } from '../../../words/en/numbers.ts';
 import type { Tables } from '../../tables.ts';
-import { a, agree, counted, listed, several } from '../words/grammar.ts';
+import { a, counted, listed, several } from '../words/grammar.ts';
 
 export const TABLES: Tables = {
   caption: {
@@ -220,26 +220,5 @@ export const TABLES: Tables = {
     spokenMark: (text, at) => `${text.replace(/\.$/, '')}, ${at}`,
     markHint: 'Pulsa para ver qué causó',
     spoken: (label, from, to, at) => `${label}, de ${from} a ${to}, ${at}`,
-  },
-  trace: {
-    none: 'Selecciona un pod, otro objeto o un mensaje: su traza muestra quién le dedicó cuánto tiempo.',
-    wait: 'Siguiendo las causas…',
-    tooOld: 'Ya no se sabe nada de esto: sus mensajes son anteriores al historial guardado.',
-    of: 'Traza de',
-    message: (id) => `mensaje ${id}`,
-    selection: 'Trazar la selección',
-    refresh: 'Actualizar',
-    again: 'De nuevo, con lo ocurrido desde entonces',
-    everything: 'Todo lo que siguió',
-    exportAs: 'Exportar JSON OpenTelemetry',
-    zoomIn: 'Acercar',
-    zoomOut: 'Alejar',
-    fit: 'Ver todo',
-    spans: (count) => counted(count, 'span'),
-    dropped: (count) => `${counted(count, 'mensaje')} no ${agree(count, 'cabe')}`,
-    waits: (who) => `${who}, en espera`,
-    took: (text) => `tardó ${text}`,
-    help: 'Spans de la traza. Arriba y abajo pasan de span en span, Enter muestra el mensaje, más y menos hacen zoom, izquierda y derecha mueven el tiempo, 0 muestra todo.',
-    kinds: { act: 'acción', request: 'petición', serve: 'atender una petición', message: 'mensaje', wait: 'espera' },
   },
 };
