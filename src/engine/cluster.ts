@@ -3,8 +3,9 @@
  * programs in Node it is index.ts.
  */
 
-import { Refusal, type Stage } from '../model/act.ts';
+import { Refusal } from '../model/act.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
+import type { RestRequest, RestResponse } from '../model/api/rest.ts';
 import type {
   ActiveFault,
   ApplyResult,
@@ -29,6 +30,7 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
+import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
 import { lineOf } from './api/line-of.ts';
@@ -38,12 +40,12 @@ import type { YamlDocument } from './api/yaml.ts';
 import type { Store } from './components/etcd/state.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
 import type { Connect } from './components/network/messages.ts';
-import type { SchedulingDecision } from './components/scheduler/index.ts';
+import type { Stage } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { Course, type Position } from './inputs/acts/course.ts';
 import { Deeds } from './inputs/acts/deeds.ts';
 import { followGroupChange, submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
-import { callOf, type RestRequest, type RestResponse, responseOf } from './inputs/acts/rest.ts';
+import { callOf, responseOf } from './inputs/acts/rest.ts';
 import { type Crash, SafetyNet } from './inputs/acts/safety-net.ts';
 import { Calls } from './inputs/calls/calls.ts';
 import { LAPTOP, type Plan } from './inputs/setup/machines.ts';
@@ -71,15 +73,16 @@ import { isAskingAt } from './traffic/users/scripts.ts';
 import { checkUsers } from './traffic/users/target.ts';
 import { viewUsers } from './traffic/users/viewing.ts';
 
-export type { Act, Outcome, Take } from '../model/act.ts';
+export type { Act, Outcome } from '../model/act.ts';
+export type { RestRequest, RestResponse } from '../model/api/rest.ts';
 export type * from '../model/cluster.ts';
+export type { SchedulingDecision } from '../model/views/scheduler.ts';
 export type { WatchEvent } from './api/client/messages.ts';
 export { lineOfField } from './api/yaml.ts';
-export type { SchedulingDecision } from './components/scheduler/index.ts';
+export type { Take } from './inputs/acts/act-target.ts';
 export { perform } from './inputs/acts/acts.ts';
 export type { Position } from './inputs/acts/course.ts';
 export { GroupError } from './inputs/acts/group-changes.ts';
-export type { RestRequest, RestResponse } from './inputs/acts/rest.ts';
 export type { Crash } from './inputs/acts/safety-net.ts';
 export { Aside } from './inputs/calls/aside.ts';
 export { unanswered } from './inputs/calls/calls.ts';

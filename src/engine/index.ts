@@ -4,6 +4,7 @@
  */
 
 import type { KubernetesObject } from '../model/api/object.ts';
+import type { RestRequest, RestResponse } from '../model/api/rest.ts';
 import type {
   ApplyResult,
   ClusterOptions,
@@ -18,7 +19,6 @@ import type {
 } from '../model/cluster.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
-import type { RestRequest, RestResponse } from './inputs/acts/rest.ts';
 import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
 import type { Moment } from './kernel/moment.ts';
 import type { PackedSnapshot } from './kernel/pack.ts';

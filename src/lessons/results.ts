@@ -1,8 +1,8 @@
 /** What the runner asks of the engine about a lesson, and what it is answered. */
 
-import type { SchedulingDecision } from '../engine/components/scheduler/index.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { SecondTally } from '../model/cluster.ts';
+import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Conditions, Files, Names, Stop } from './lesson.ts';
 
 /** A stop with all that it refers to. */

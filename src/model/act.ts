@@ -1,10 +1,8 @@
-import type { Call } from '../engine/api/client/messages.ts';
-import type { Manifests } from '../engine/api/manifests.ts';
-import type { YamlDocument } from '../engine/api/yaml.ts';
-import type { RawOutcome } from '../engine/components/kubectl/state.ts';
-import type { RestRequest } from '../engine/inputs/acts/rest.ts';
-import type { KubernetesObject } from './api/object.ts';
-import type { ActiveFault, ApplyResult, EtcdCommand, Fault, ObjectRef, TerminalSize } from './cluster.ts';
+import type { Status } from './api/generated/types.ts';
+import type { KubernetesObject, ObjectRef } from './api/object.ts';
+import type { RestRequest } from './api/rest.ts';
+import type { ActiveFault, Fault } from './faults.ts';
+import type { TerminalSize } from './terminal.ts';
 import type { UsersSpec } from './views/users.ts';
 
 /**
@@ -44,6 +42,20 @@ export type Act =
   /** They stop; without a name, all. What is on its way comes to its end. */
   | { readonly act: 'stopAsking'; readonly name?: string };
 
+/** A change of who is in etcd's group, as with etcdctl. Without a name, `add` takes a new machine. */
+export interface EtcdCommand {
+  readonly do: 'add' | 'promote' | 'remove' | 'lead';
+  readonly member?: string;
+  readonly learner?: boolean;
+}
+
+export interface ApplyResult {
+  readonly object?: KubernetesObject;
+  readonly verb: 'created' | 'configured' | 'unchanged' | 'failed';
+  readonly status?: Status;
+  readonly warnings?: readonly string[];
+}
+
 /** What came of an act: results of an apply, the fault, or a sentence that says what was wrong. */
 export interface Outcome {
   readonly results?: readonly ApplyResult[];
@@ -58,32 +70,3 @@ export interface Outcome {
 export class Refusal extends Error {
   override name = 'Refusal';
 }
-
-/** What acts need of a cluster: to start what they do, and to ask, once, for what came of it. */
-export interface Stage {
-  readonly calls: {
-    open(request: RestRequest): number;
-    type(id: number, text?: string): void;
-    close(id: number): void;
-  };
-  parse(text: string): Manifests;
-  submitApply(objects: readonly KubernetesObject[], namespace: string): number;
-  applied(id: number): ApplyResult[] | undefined;
-  lineOf(result: ApplyResult, source: YamlDocument | undefined): number;
-  pathOf(ref: ObjectRef): string | undefined;
-  /** `act`: the command that a mark on the timeline names; without it there is none. */
-  submitRequest(call: Call, act: string | undefined): number;
-  answered(id: number): RawOutcome | undefined;
-  submitGroupChange(command: EtcdCommand): number;
-  groupChanged(id: number): string | undefined;
-  submitTyped(terminal: string, text: string, size?: TerminalSize): void;
-  submitDownload(terminal: string, status: number, text: string): void;
-  submitEdited(terminal: string, text?: string): void;
-  startFault(fault: Fault): ActiveFault;
-  heal(id?: string): void;
-  ask(users: UsersSpec): void;
-  stopAsking(name?: string): void;
-}
-
-/** Asks a cluster in which the act is under way for its outcome, once; undefined as long as there is none. */
-export type Take = (stage: Stage) => Outcome | undefined;

@@ -1,6 +1,6 @@
-import type { Address } from '../engine/kernel/types.ts';
 import type { BeatFact, Counted } from '../words/beat-facts.ts';
-import type { MessageView } from './cluster.ts';
+import type { Address } from './address.ts';
+import type { MessageView } from './frame.ts';
 
 /** How much of a story is told: the gist of it, what every part does, or every message. */
 export type Telling = 'gist' | 'parts' | 'messages';

@@ -1,6 +1,7 @@
 /** What the bridge and a cluster say to each other about the requests of real programs. */
-import type { RestRequest } from '../engine/inputs/acts/rest.ts';
+
 import type { Piece } from '../engine/inputs/calls/pieces.ts';
+import type { RestRequest } from '../model/api/rest.ts';
 
 export type Visit = { readonly id: number } & (
   | { readonly do: 'open'; readonly request: RestRequest }

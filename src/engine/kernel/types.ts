@@ -2,8 +2,9 @@
  * What a component and the kernel say to each other. Components import only types from here.
  */
 
-/** `<component>@<host>`, for example `kubelet@kind-worker` or `apiserver@kind-control-plane`. */
-export type Address = string;
+import type { Address } from '../../model/address.ts';
+
+export { type Address, componentOf, hostOf } from '../../model/address.ts';
 
 /** What a message carries. Every component declares its own bodies as a union of interfaces with a `type`. */
 export interface Body {
@@ -191,9 +192,6 @@ export const cancel = (key: string): Effect => ({ effect: 'cancel', key });
 /** A request for which a connection may have to be made first. */
 export const isRequest = (body: Body): body is Body & { readonly requestId: number } =>
   body.requestId !== undefined && !body.reply && body.type !== 'connectionRefused';
-
-export const hostOf = (address: Address): string => address.slice(address.indexOf('@') + 1);
-export const componentOf = (address: Address): string => address.slice(0, address.indexOf('@'));
 
 export function assert(condition: unknown, text: string): asserts condition {
   if (!condition) throw new EngineError(text);

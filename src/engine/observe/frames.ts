@@ -9,6 +9,7 @@ import { LAPTOP } from '../inputs/setup/machines.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MAX_FRAME_HAPPENED, MAX_FRAME_IN_FLIGHT } from '../kernel/limits.ts';
 import type { Machine, Message } from '../kernel/types.ts';
+import { componentView } from './component-view.ts';
 import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
 import { narrate } from './narrate/index.ts';
@@ -217,20 +218,8 @@ export class FrameBuilder {
   }
 
   private components(full: boolean): ComponentView[] {
-    const views: ComponentView[] = [];
     const addresses = full ? this.everRun() : this.touched;
-    for (const address of addresses) {
-      const process = this.kernel.processes.get(address);
-      const [component = '', host = ''] = address.split('@');
-      if (process === undefined) {
-        views.push({ address, component, host, running: false, startedAt: 0, view: {} });
-        continue;
-      }
-      const view = this.kernel.definition(component).view?.(process.state, this.kernel.now);
-      if (view !== undefined)
-        views.push({ address, component, host, running: true, startedAt: process.startedAt, view });
-    }
-    return views;
+    return [...addresses].flatMap((address) => componentView(this.kernel, address) ?? []);
   }
 
   /** Every process that shows something of itself, and where one has run and is down: that is a part of the cluster too. */

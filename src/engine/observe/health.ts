@@ -1,4 +1,5 @@
 import type { HealthLine } from '../../model/cluster.ts';
+import type { EtcdView } from '../../model/views/etcd.ts';
 import type { Elected, Fact } from '../../words/facts.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import type { ElectionState } from '../api/client/leader-election.ts';
@@ -7,6 +8,7 @@ import type { ApiServerProcess, ApiServerState } from '../components/apiserver/s
 import type { ControllerManagerState } from '../components/controllers/state.ts';
 import { TICK_MS } from '../components/etcd/raft/state.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
+import { view as viewEtcd } from '../components/etcd/view.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
 import type { LoadBalancerState } from '../components/load-balancer/state.ts';
 import type { MachineConfig } from '../components/machine/messages.ts';
@@ -23,12 +25,6 @@ const STUCK_MS = 2_000;
 /** An election takes a second or two; etcd itself gives its watches up after so long without a leader. */
 const ELECTION_MS = 3_000;
 
-interface Quorum {
-  readonly voters: number;
-  readonly needed: number;
-  readonly inTouch: number;
-}
-
 interface Standing {
   readonly address: string;
   readonly election: ElectionState;
@@ -40,7 +36,7 @@ class Findings {
   readonly schedulers: Standing[] = [];
   readonly managers: Standing[] = [];
   readonly cloudManagers: Standing[] = [];
-  readonly members: { readonly role?: string; readonly quorum?: Quorum }[] = [];
+  readonly members: EtcdView[] = [];
   /** When a member of etcd last knew of a leader. */
   led = Number.NEGATIVE_INFINITY;
   /** The latest revision of any member, and whether somebody has led for a while: nobody can have seen a later one then. */
@@ -75,7 +71,7 @@ class Findings {
           this.candidate(this.cloudManagers, address, (state as ControllerManagerState).manager.election);
           break;
         case 'etcd':
-          this.members.push((kernel.definition('etcd').view?.(state, kernel.now) ?? {}) as Findings['members'][number]);
+          this.members.push(viewEtcd(state as EtcdState, kernel.now));
           this.led = Math.max(this.led, ledAt(state as EtcdState));
           this.revision = Math.max(this.revision, (state as EtcdState).store.revision);
           this.isSettled ||= hasSettled(state as EtcdState, kernel.now);

@@ -1,6 +1,7 @@
 import type { CustomResourceDefinition, EndpointSlice, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Cause, Consequences, MessageView, ObjectRef, Trace } from '../../model/cluster.ts';
+import type { SchedulingDecision } from '../../model/views/scheduler.ts';
 import type { Fact } from '../../words/facts.ts';
 import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
@@ -14,7 +15,7 @@ import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { podLog } from '../components/runtime/logs.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
-import { type SchedulingDecision, schedulingDecision } from '../components/scheduler/index.ts';
+import { schedulingDecision } from '../components/scheduler/index.ts';
 import type { SchedulerState } from '../components/scheduler/state.ts';
 import { FaultError } from '../inputs/faults/catalogue.ts';
 import type { Plan } from '../inputs/setup/machines.ts';

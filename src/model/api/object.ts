@@ -9,6 +9,13 @@ export interface KubernetesObject {
   metadata: ObjectMeta;
 }
 
+export interface ObjectRef {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly namespace?: string;
+  readonly name: string;
+}
+
 /** The group of an apiVersion: '' for `v1`, `apps` for `apps/v1`. */
 export function groupOf(apiVersion: string): string {
   const slash = apiVersion.indexOf('/');

@@ -1,4 +1,3 @@
-import type { LookUp } from '../../engine/traffic/packets/name-server.ts';
 import type { Match, Obstacle, Packet } from '../packet.ts';
 
 /**
@@ -133,7 +132,19 @@ export interface Stop {
   readonly matches: readonly Match[];
 }
 
-export type { LookUp };
+/** Answers of a name server: `records` as `dig +short` prints them. */
+export interface LookUp {
+  readonly server: string;
+  /** The full name that exists; absent when there is none, or no answer. */
+  readonly name?: string;
+  readonly records: readonly string[];
+  /** Names that were asked for, one after the other; 0 when the client has kept an earlier answer. */
+  readonly queries: number;
+  /** For how many seconds the answer may be kept. */
+  readonly ttl: number;
+  /** The server had to ask the world outside. */
+  readonly isForwarded?: true;
+}
 
 /** Which request is meant: the newest for that endpoint, or the newest that got no good answer. */
 export interface RequestLike {

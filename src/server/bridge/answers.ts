@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { dump } from 'js-yaml';
-import type { RestRequest, RestResponse } from '../../engine/inputs/acts/rest.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
+import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
 import { OPENAPI_V2, openApiV2 } from './protobuf.ts';
 import { messageOf } from './refusal.ts';
 

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { RestRequest } from '../../engine/inputs/acts/rest.ts';
+import type { RestRequest } from '../../model/api/rest.ts';
 import { messageOf } from './refusal.ts';
 import { Spdy, streamTo } from './spdy.ts';
 import type { Switchboard } from './switchboard.ts';

@@ -1,7 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import { PROTOBUF } from '../../engine/api/client/messages.ts';
 import { parseJson } from '../../engine/api/json.ts';
-import { callOf, type RestRequest } from '../../engine/inputs/acts/rest.ts';
+import { callOf } from '../../engine/inputs/acts/rest.ts';
+import type { RestRequest } from '../../model/api/rest.ts';
 import { decodeProtobuf } from './protobuf.ts';
 import { messageOf, Refusal } from './refusal.ts';
 

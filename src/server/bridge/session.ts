@@ -1,8 +1,8 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
 import { isFlagSet } from '../../engine/api/strconv.ts';
-import type { RestRequest, RestResponse } from '../../engine/inputs/acts/rest.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
+import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
 import { type Copying, copyingOf } from './copying.ts';
 import { lineDiscipline } from './line-discipline.ts';
 import { messageOf, Refusal, refusalOf } from './refusal.ts';

@@ -1,5 +1,5 @@
-import type { RestRequest } from '../../engine/inputs/acts/rest.ts';
 import { type Hear, isLastPiece } from '../../engine/inputs/calls/pieces.ts';
+import type { RestRequest } from '../../model/api/rest.ts';
 import type { Visit, VisitPiece } from '../../worker/visit.ts';
 import { Refusal } from './refusal.ts';
 

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
-import type { RestRequest } from '../../engine/inputs/acts/rest.ts';
 import { isLastPiece } from '../../engine/inputs/calls/pieces.ts';
+import type { RestRequest } from '../../model/api/rest.ts';
 import { forwardOverChannels, forwardOverSpdy } from './port-forward.ts';
 import { Refusal } from './refusal.ts';
 import { headOf, MAX_BODY_BYTES, valuesOf } from './requests.ts';

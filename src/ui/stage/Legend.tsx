@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import type { PodLook } from '../../model/pod-status.ts';
 import { Button } from '../kit/Button.tsx';
 import type { IconName } from '../kit/icons.tsx';
 import { useOutside } from '../kit/use-outside.ts';
@@ -7,7 +8,6 @@ import { usePreferences } from '../session/selectors.ts';
 import faultStyles from './FaultLayer.module.css';
 import styles from './Legend.module.css';
 import { PodGlyph } from './nodes/PodGlyph.tsx';
-import type { PodLook } from './pod-status.ts';
 import { TEXT } from './text.ts';
 
 const TRAFFIC = [

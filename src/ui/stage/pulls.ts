@@ -1,16 +1,10 @@
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { ComponentView } from '../../model/cluster.ts';
-
-/** A pull as containerd's view lists it. */
-interface Pull {
-  readonly image: string;
-  /** Quarters of it that have arrived; -1 before the first bytes. */
-  readonly quarter?: number;
-}
+import { viewOf } from '../../model/views/components.ts';
 
 /** How much of an image that the pod waits for has arrived: 0 to 1, -1 when unknown; undefined when nothing is pulled for it. */
 export function pullOf(containerd: ComponentView | undefined, pod: Pod): number | undefined {
-  const pulls = (containerd?.view as { pulls?: readonly Pull[] } | undefined)?.pulls;
+  const pulls = viewOf(containerd, 'containerd')?.pulls;
   if (pulls === undefined || pulls.length === 0) return undefined;
   const all = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
   const pull = pulls.find(({ image }) => all.some((container) => isSameImage(container.image ?? '', image)));

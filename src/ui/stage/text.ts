@@ -1,6 +1,6 @@
+import type { PodLook } from '../../model/pod-status.ts';
 import type { Counted } from '../../words/beat-facts.ts';
 import { spoken } from '../../words/spoken.ts';
-import type { PodLook } from './pod-status.ts';
 
 const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`;
 

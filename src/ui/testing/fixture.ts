@@ -2,6 +2,7 @@ import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, MachineView, MessageView, Traffic } from '../../model/cluster.ts';
 import { keyOf } from '../session/keys.ts';
+import { API_SERVER, CONTAINERD, CONTROLLER_MANAGER, ETCD, KUBE_PROXY, KUBELET, SCHEDULER } from './views.ts';
 
 /** A made-up cluster for developing and testing the page without an engine; never part of the product. */
 export interface FixtureOptions {
@@ -301,23 +302,17 @@ function machine(name: string, role: MachineView['role'], powered: boolean): Mac
 }
 
 function components(workers: readonly string[]): ComponentView[] {
-  const make = (component: string, host: string, view: object): ComponentView => ({
-    address: `${component}@${host}`,
-    component,
-    host,
-    running: true,
-    startedAt: 0,
-    view,
-  });
+  const on = (component: string, host: string) =>
+    ({ address: `${component}@${host}`, host, running: true, startedAt: 0 }) as const;
   return [
-    make('etcd', CONTROL_PLANE, { term: 2, keys: 312, members: [{ name: CONTROL_PLANE, role: 'leader' }] }),
-    make('apiserver', CONTROL_PLANE, { watchers: 37 }),
-    make('scheduler', CONTROL_PLANE, { leading: true, counts: { active: 1, backoff: 0, unschedulable: 0 } }),
-    make('controller-manager', CONTROL_PLANE, { leading: true }),
-    ...[CONTROL_PLANE, ...workers].flatMap((host) => [
-      make('kubelet', host, {}),
-      make('containerd', host, {}),
-      make('kube-proxy', host, { rules: 51 }),
+    { ...on('etcd', CONTROL_PLANE), component: 'etcd', view: ETCD },
+    { ...on('apiserver', CONTROL_PLANE), component: 'apiserver', view: API_SERVER },
+    { ...on('scheduler', CONTROL_PLANE), component: 'scheduler', view: SCHEDULER },
+    { ...on('controller-manager', CONTROL_PLANE), component: 'controller-manager', view: CONTROLLER_MANAGER },
+    ...[CONTROL_PLANE, ...workers].flatMap((host): ComponentView[] => [
+      { ...on('kubelet', host), component: 'kubelet', view: KUBELET },
+      { ...on('containerd', host), component: 'containerd', view: CONTAINERD },
+      { ...on('kube-proxy', host), component: 'kube-proxy', view: KUBE_PROXY },
     ]),
   ];
 }

@@ -1,50 +1,10 @@
+import type { BalancerSpec } from '../../../model/views/cloud.ts';
 import type { Body } from '../../kernel/types.ts';
 import type { Answer, Call } from './messages.ts';
 
 /** The cloud as a place: the kernel knows it as one machine with one process. */
 export const CLOUD_HOST = 'cloud';
 export const CLOUD = 'cloud@cloud';
-
-/** A virtual machine. */
-export interface Instance {
-  readonly name: string;
-  readonly type: string;
-  readonly region: string;
-  readonly zone: string;
-  readonly privateIP: string;
-  readonly publicIP?: string;
-  readonly state: 'running' | 'stopped' | 'gone';
-}
-
-/** What a load balancer is ordered with. */
-export interface BalancerSpec {
-  readonly ports: readonly { readonly protocol: string; readonly port: number }[];
-  readonly machines: readonly string[];
-  /** Who may ask; empty: everybody. */
-  readonly sourceRanges: readonly string[];
-  /** Where each machine is asked whether it wants traffic. */
-  readonly healthPort: number;
-  /** A client always goes to the same machine. */
-  readonly isSticky: boolean;
-  /** The address that it must have. */
-  readonly wantedAddress?: string;
-}
-
-/** Packets for a range of pods, which is its name, go to that machine. */
-export interface CloudRoute {
-  readonly name: string;
-  readonly machine: string;
-  /** Its machine does not exist any more. */
-  readonly isBlackhole?: true;
-}
-
-/** A block device: it lives in one zone, and is attached to one machine at most. */
-export interface Disk {
-  readonly name: string;
-  readonly zone: string;
-  readonly sizeGiB: number;
-  readonly machine?: string;
-}
 
 /** What the cloud can be asked for. Each is answered when it is done, and may be asked for twice. */
 export type CloudOperation =

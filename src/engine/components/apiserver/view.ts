@@ -1,3 +1,4 @@
+import type { ApiServerView } from '../../../model/views/api-server.ts';
 import type { Address } from '../../kernel/types.ts';
 import { etcdOf } from './etcd-requests.ts';
 import type { ApiServerProcess } from './state.ts';
@@ -12,7 +13,7 @@ export function peers({ server: state }: ApiServerProcess): Address[] {
 }
 
 /** For the inspector: what it serves, holds and waits for. */
-export function view({ server: state }: ApiServerProcess, _now: number): object {
+export function view({ server: state }: ApiServerProcess, _now: number): ApiServerView {
   const watches: Record<string, number> = {};
   for (const { prefix } of state.watchers.values()) watches[prefix] = (watches[prefix] ?? 0) + 1;
   return {

@@ -1,4 +1,4 @@
-import type { Instance } from '../../api/client/cloud-api.ts';
+import type { Instance } from '../../../model/views/cloud.ts';
 import type { Body } from '../../kernel/types.ts';
 
 /** What a quota limits. */

@@ -1,4 +1,5 @@
-import type { CloudAction, CloudOperation, CloudRoute } from '../../api/client/cloud-api.ts';
+import type { CloudRoute } from '../../../model/views/cloud.ts';
+import type { CloudAction, CloudOperation } from '../../api/client/cloud-api.ts';
 import { DISKS_PER_MACHINE } from '../../api/volumes.ts';
 import type { Limited } from './messages.ts';
 import { type CloudState, instanceOf, QUOTAS, type Refused, troublesOf } from './state.ts';

@@ -1,4 +1,5 @@
-import type { BalancerSpec, CloudRequest, CloudRoute, Disk, Instance } from '../../api/client/cloud-api.ts';
+import type { BalancerSpec, CloudRoute, Disk, Instance } from '../../../model/views/cloud.ts';
+import type { CloudRequest } from '../../api/client/cloud-api.ts';
 import { type Limiter, newLimiter } from '../../api/client/limiter.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';

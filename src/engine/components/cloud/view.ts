@@ -1,37 +1,6 @@
-import type { BalancerSpec, CloudRoute, Disk, Instance } from '../../api/client/cloud-api.ts';
+import type { BalancerView, CloudView, Instance } from '../../../model/views/cloud.ts';
 import { routesOf } from './operations.ts';
-import {
-  type Balancer,
-  type Check,
-  type CloudState,
-  healthOf,
-  instanceOf,
-  outageOf,
-  QUOTAS,
-  troublesOf,
-} from './state.ts';
-
-export interface BalancerView extends Pick<BalancerSpec, 'ports' | 'sourceRanges' | 'healthPort'> {
-  readonly name: string;
-  readonly service: string;
-  readonly address: string;
-  readonly phase: Balancer['phase'] | 'stopped';
-  readonly backends: readonly { readonly machine: string; readonly health: Check['health'] }[];
-  readonly healthy: number;
-  readonly machines: number;
-}
-
-/** What the cloud's console shows: of long lists the first rows, and in `counts` how many there are. */
-export interface CloudView {
-  readonly api: 'works' | 'failing' | 'quota' | 'slow';
-  readonly lastRefusal: CloudState['lastRefusal'];
-  readonly instances: readonly Instance[];
-  readonly balancers: readonly BalancerView[];
-  readonly routes: readonly CloudRoute[];
-  readonly disks: readonly Disk[];
-  readonly counts: Readonly<Record<'machines' | 'stopped' | 'routes' | 'disks', number>>;
-  readonly quotas: typeof QUOTAS;
-}
+import { type Balancer, type CloudState, healthOf, instanceOf, outageOf, QUOTAS, troublesOf } from './state.ts';
 
 const ROWS = 50;
 

@@ -1,3 +1,4 @@
+import type { CniView } from '../../../model/views/node.ts';
 import { type Effect, type Step, send } from '../../kernel/types.ts';
 import type { CniAdd, CniResult } from '../cri/cni.ts';
 import type { CniMessage, CniState } from './state.ts';
@@ -50,6 +51,6 @@ function numbered(base: string, n: number): string {
   return `${value >>> 24}.${(value >>> 16) & 255}.${(value >>> 8) & 255}.${value & 255}`;
 }
 
-export function view(state: CniState): object {
+export function view(state: CniState): CniView {
   return { addresses: state.addresses.size, lastReserved: state.lastReserved };
 }

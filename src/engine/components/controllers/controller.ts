@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { ControllerDetails } from '../../../model/views/controller-manager.ts';
 import type { Involved } from '../../api/client/events.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
 import type { Delta } from '../../api/client/state.ts';
@@ -106,5 +107,5 @@ export interface Controller<State extends object = object> {
   timer?(state: State, name: string, context: ControllerContext): void;
   answered?(state: State, tag: Progress, answer: Answer, context: ControllerContext): void;
   /** Small, bounded, for the inspector. */
-  view?(state: State): object;
+  view?(state: State): ControllerDetails;
 }

@@ -1,3 +1,4 @@
+import type { ControllerManagerView, ControllerView } from '../../../model/views/controller-manager.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import type { Controller, ControllerManagerConfig } from './controller.ts';
 import { Crew } from './crew.ts';
@@ -31,11 +32,11 @@ export function controllerManager(
 }
 
 /** For the inspector: who leads, and per controller the queue, what it works on and its last look at a key. */
-function view(crew: Crew, { manager }: ControllerManagerState): object {
+function view(crew: Crew, { manager }: ControllerManagerState): ControllerManagerView {
   return {
     leading: manager.election.leading,
     running: manager.running,
-    controllers: crew.controllers.flatMap((controller): object => {
+    controllers: crew.controllers.flatMap((controller): ControllerView | [] => {
       const own = manager.controllers[controller.name];
       if (manager.config.disabled?.includes(controller.name)) return [];
       if (own === undefined) return { name: controller.name };

@@ -1,3 +1,4 @@
+import type { CoreDnsView } from '../../../model/views/addons.ts';
 import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import type { Body, Step } from '../../kernel/types.ts';
 import type { CoreDnsState } from './state.ts';
@@ -6,7 +7,7 @@ import type { CoreDnsState } from './state.ts';
 export const step: Step<CoreDnsState, Body> = ({ client }, message, env) =>
   message.body.type === 'start' ? startInformers(client, env) : (receive(client, message, env)?.effects ?? []);
 
-export function view(state: CoreDnsState): object {
+export function view(state: CoreDnsState): CoreDnsView {
   return {
     synced: hasSynced(state.client),
     services: state.client.informers.services?.objects.size ?? 0,

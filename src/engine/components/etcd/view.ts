@@ -1,3 +1,4 @@
+import type { EtcdLogEntry, EtcdView } from '../../../model/views/etcd.ts';
 import type { TxnRequest } from './messages.ts';
 import { inTouch, isInTouch } from './peers.ts';
 import { type ConfChange, type Entry, type Log, quorumOf, type Raft } from './raft/state.ts';
@@ -6,7 +7,7 @@ import { type EtcdState, FSYNC_MS } from './state.ts';
 const SHOWN_ENTRIES = 24;
 
 /** For the inspector and the diagram: the member, its log's end, its group as it sees it, and how much it holds. */
-export function view(state: EtcdState, now: number): object {
+export function view(state: EtcdState, now: number): EtcdView {
   const { store, raft, config } = state;
   const common = {
     name: config.name,
@@ -59,7 +60,7 @@ function newest(log: Log): Entry[] {
   return entries;
 }
 
-function viewEntry(raft: Raft, { index, term, command }: Entry): object {
+function viewEntry(raft: Raft, { index, term, command }: Entry): EtcdLogEntry {
   const acks = raft.voters.filter((id) => (raft.progress[id]?.match ?? 0) >= index).length;
   const isElsewhere = raft.role === 'leader' ? acks > 1 : index <= raft.stable;
   const pending = isElsewhere ? 'replicated' : 'proposed';

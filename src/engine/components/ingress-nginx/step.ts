@@ -1,4 +1,5 @@
 import type { Ingress } from '../../../model/api/generated/types.ts';
+import type { IngressNginxView } from '../../../model/views/addons.ts';
 import { call, type Delta, hasSynced, receive, recordEvent, startInformers } from '../../api/client/index.ts';
 import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../../kernel/types.ts';
 import { isOurs } from './routes.ts';
@@ -57,6 +58,6 @@ function publish(state: IngressNginxState, env: Env): Effect[] {
   });
 }
 
-export function view({ client }: IngressNginxState): object {
+export function view({ client }: IngressNginxState): IngressNginxView {
   return { synced: hasSynced(client), ingresses: client.informers.ingresses?.objects.size ?? 0 };
 }

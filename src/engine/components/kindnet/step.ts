@@ -1,4 +1,5 @@
 import type { Node } from '../../../model/api/generated/types.ts';
+import type { KindnetView } from '../../../model/views/node.ts';
 import { receive, startInformers } from '../../api/client/index.ts';
 import { plain } from '../../kernel/plain.ts';
 import { type Body, type Effect, type Env, type Step, send, type TimerBody, timer } from '../../kernel/types.ts';
@@ -66,6 +67,6 @@ function newRoute({ routes }: KindnetState, route: NodeRoute | undefined): NodeR
   return [route];
 }
 
-export function view({ podCIDR, routes, ownNodeOnly }: KindnetState): object {
+export function view({ podCIDR, routes, ownNodeOnly }: KindnetState): KindnetView {
   return ownNodeOnly ? { podCIDR } : { podCIDR, routes: routes.size };
 }

@@ -1,4 +1,5 @@
 import type { EndpointSlice, Node, Service } from '../../../model/api/generated/types.ts';
+import type { KubeProxyView } from '../../../model/views/node.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../../api/client/index.ts';
 import { plain } from '../../kernel/plain.ts';
 import { type Body, type Effect, type Env, type Message, type Step, send, timer } from '../../kernel/types.ts';
@@ -194,7 +195,7 @@ function restored(state: KubeProxyState, message: Message, env: Env): Effect[] {
 }
 
 /** What the inspector shows: how current the rules are, and what the last sync changed in them. */
-export function view(state: KubeProxyState, now: number): object {
+export function view(state: KubeProxyState, now: number): KubeProxyView {
   const node = nodeOf(state);
   const { last } = state;
   const added: string[] = [];

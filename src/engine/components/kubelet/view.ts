@@ -1,13 +1,14 @@
+import type { KubeletPod, KubeletView } from '../../../model/views/kubelet.ts';
 import { type KubeletState, NO_SUM, type PodWorker } from './state.ts';
 
 /** More pods than a node takes by default. */
 const MAX_ROWS = 250;
 
 /** What the inspector shows of a kubelet. */
-export function view(state: KubeletState, now: number): object {
+export function view(state: KubeletState, now: number): KubeletView {
   const { node, pulls, probes, pods } = state;
   const used = state.sums.get('node') ?? NO_SUM;
-  const shown: object[] = [];
+  const shown: KubeletPod[] = [];
   for (const worker of pods.values()) {
     if (shown.length === MAX_ROWS) break;
     shown.push(podView(worker));
@@ -46,7 +47,7 @@ export function view(state: KubeletState, now: number): object {
   };
 }
 
-function podView({ key, stage, status, syncedAt, task, isStatic, runs, reasons }: PodWorker): object {
+function podView({ key, stage, status, syncedAt, task, isStatic, runs, reasons }: PodWorker): KubeletPod {
   return {
     key,
     phase: status.phase ?? 'Pending',

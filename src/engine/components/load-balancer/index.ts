@@ -1,3 +1,4 @@
+import type { LoadBalancerView } from '../../../model/views/api-server.ts';
 import type { Address, ComponentDefinition } from '../../kernel/types.ts';
 import { createLoadBalancer, type LoadBalancerConfig, type LoadBalancerState } from './state.ts';
 import { step } from './step.ts';
@@ -19,7 +20,7 @@ function peers({ connections }: LoadBalancerState): Address[] {
 }
 
 /** For the inspector: each server with its health and how many connections it carries. */
-function view({ backends, connections }: LoadBalancerState): object {
+function view({ backends, connections }: LoadBalancerState): LoadBalancerView {
   return {
     backends: backends.map(({ address, up, contrary, since, served }) => {
       return { address, up, contrary, since, served, connections: connections.keysBy('backend', address).size };

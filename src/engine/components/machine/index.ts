@@ -1,3 +1,4 @@
+import type { SystemView } from '../../../model/views/node.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import { newRoutes, routeText } from '../network/routes.ts';
 import type { MachineConfig } from './messages.ts';
@@ -19,7 +20,7 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
     counters: newCounters(),
   }),
   step,
-  view: ({ booted, services, packetFilterAt, routes, config }) => ({
+  view: ({ booted, services, packetFilterAt, routes, config }): SystemView => ({
     booted,
     services,
     packetFilterAt,

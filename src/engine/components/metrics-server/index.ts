@@ -1,3 +1,4 @@
+import type { MetricsServerView } from '../../../model/views/addons.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import { createMetricsServer, type MetricsServerConfig, type MetricsServerState } from './state.ts';
 import { step } from './step.ts';
@@ -8,5 +9,5 @@ export const definition: ComponentDefinition<MetricsServerState, never, MetricsS
   create: createMetricsServer,
   step,
   peers: ({ client }) => [client.server],
-  view: ({ nodes, round }) => ({ nodes: nodes.size, rounds: round }),
+  view: ({ nodes, round }): MetricsServerView => ({ nodes: nodes.size, rounds: round }),
 };

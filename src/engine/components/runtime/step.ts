@@ -1,3 +1,4 @@
+import type { ContainerdView } from '../../../model/views/node.ts';
 import {
   type Address,
   type Body,
@@ -254,7 +255,7 @@ function fullName(image: string): string {
 }
 
 /** What the inspector shows. */
-export function view(state: ContainerdState): object {
+export function view(state: ContainerdState): ContainerdView {
   const running = state.containers.keysBy('running', 'yes').size;
   return {
     images: [...state.images.keys()].slice(0, VIEW_MAX),

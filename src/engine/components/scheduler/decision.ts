@@ -1,3 +1,4 @@
+import type { NodeDecision, Preemption, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import type { FilterStatus } from './framework.ts';
 
 /** One attempt as it is kept: columns over nodes, plain data. */
@@ -10,18 +11,6 @@ export interface RecordedDecision {
   readonly preemption?: Preemption;
   /** Absent once newer decisions needed the room. */
   readonly table?: DecisionTable;
-}
-
-/** A node that would have room without these pods. */
-export interface Candidate {
-  readonly node: string;
-  readonly victims: readonly { readonly pod: string; readonly priority: number; readonly breaksBudget: boolean }[];
-}
-
-/** Who had to go for a pod of this priority, and the next best choices. */
-export interface Preemption extends Candidate {
-  readonly priority: number;
-  readonly others: readonly Candidate[];
 }
 
 export interface DecisionTable {
@@ -40,27 +29,6 @@ export interface ScoreColumn {
   readonly raw: readonly number[];
   /** Absent when the plugin's scores need no scaling. */
   readonly normalized?: readonly number[];
-}
-
-/** What the engine's door and the inspector show of one attempt. */
-export interface SchedulingDecision {
-  readonly pod: string;
-  readonly attemptedAt: number;
-  readonly node?: string;
-  readonly message?: string;
-  readonly preemption?: Preemption;
-  readonly nodes: readonly NodeDecision[];
-}
-
-export interface NodeDecision {
-  readonly node: string;
-  readonly filter:
-    | { readonly ok: true }
-    | { readonly ok: false; readonly plugin: string; readonly reasons: readonly string[] };
-  readonly scores?: Readonly<
-    Record<string, { readonly raw: number; readonly normalized: number; readonly weighted: number }>
-  >;
-  readonly total?: number;
 }
 
 /** Spells a recorded decision out; `nodeNames` are the nodes there are, for those that were not looked at. */

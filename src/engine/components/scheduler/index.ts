@@ -1,5 +1,6 @@
+import type { SchedulerView, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import { describeDecision, type SchedulingDecision } from './decision.ts';
+import { describeDecision } from './decision.ts';
 import type { QueuedPod } from './queue.ts';
 import { createScheduler, type SchedulerConfig, type SchedulerState } from './state.ts';
 import { step } from './step.ts';
@@ -27,7 +28,7 @@ export function schedulingDecision(
 }
 
 /** For the inspector: who leads, who waits where and for what, and the last decision. */
-function view({ core, election, client }: SchedulerState, now: number): object {
+function view({ core, election, client }: SchedulerState, now: number): SchedulerView {
   const { queue, bindings } = core;
   const { latest } = core.decisions;
   const last = latest && describeDecision(latest, client.informers.nodes!.objects.keys());
@@ -56,5 +57,4 @@ function view({ core, election, client }: SchedulerState, now: number): object {
   };
 }
 
-export type { SchedulingDecision } from './decision.ts';
 export type { SchedulerConfig, SchedulerState } from './state.ts';

@@ -1,9 +1,9 @@
 import type { Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
 import { selects } from '../../../model/api/selectors.ts';
+import type { Candidate, Preemption } from '../../../model/views/scheduler.ts';
 import { timeOf } from '../../api/time.ts';
 import { isEmptySelector } from '../../api/validation/labels.ts';
 import { type PlacedPod, podKeyOf } from './cache.ts';
-import type { Candidate, Preemption } from './decision.ts';
 import { type Diagnosis, fitErrorMessage } from './fit-error.ts';
 import type { Cycle, FilterStatus } from './framework.ts';
 

@@ -1,8 +1,9 @@
-import { type Act, type Outcome, Refusal, type Stage, type Take } from '../../../model/act.ts';
+import { type Act, type Outcome, Refusal } from '../../../model/act.ts';
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { EtcdCommand, ObjectRef } from '../../../model/cluster.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { withRemarks } from '../../api/manifests.ts';
+import type { Stage, Take } from './act-target.ts';
 
 /** One kind of act: what a user would type for it, and how it is done. */
 interface ActKind<A extends Act> {

@@ -1,22 +1,8 @@
 import type { Status } from '../../../model/api/generated/types.ts';
+import type { RestRequest, RestResponse } from '../../../model/api/rest.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { badRequest } from '../../api/status.ts';
 import type { RawOutcome } from '../../components/kubectl/state.ts';
-
-export interface RestRequest {
-  readonly method: string;
-  /** With or without a query. */
-  readonly path: string;
-  readonly query?: Readonly<Record<string, string>>;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: unknown;
-}
-
-export interface RestResponse {
-  readonly status: number;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: unknown;
-}
 
 /** The call that kubectl makes of a request; a Status where the address cannot be read. */
 export function callOf({ method, path, query, headers, body }: RestRequest): Call | Status {

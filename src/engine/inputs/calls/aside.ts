@@ -1,6 +1,6 @@
+import type { RestRequest } from '../../../model/api/rest.ts';
 import type { MessageView } from '../../../model/cluster.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { RestRequest } from '../acts/rest.ts';
 import { type Calls, GIVE_UP_MS, unanswered } from './calls.ts';
 import { isLastPiece, type Piece } from './pieces.ts';
 import { type Tail, takeTail } from './tails.ts';

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { RestRequest } from '../../../model/api/rest.ts';
 import type { Mark, MessageView } from '../../../model/cluster.ts';
 import type { StreamData } from '../../api/client/kubelet-api.ts';
 import type { Answer, ApiResponse, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
@@ -7,7 +8,7 @@ import { connectionStatus } from '../../components/kubectl/step.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Body, Message } from '../../kernel/types.ts';
 import { viewMessage } from '../../observe/labels.ts';
-import { callOf, type RestRequest, responseOf } from '../acts/rest.ts';
+import { callOf, responseOf } from '../acts/rest.ts';
 import { LAPTOP } from '../setup/machines.ts';
 import { type Hear, isLastPiece, type Piece } from './pieces.ts';
 

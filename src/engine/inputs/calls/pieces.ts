@@ -1,5 +1,5 @@
+import type { RestResponse } from '../../../model/api/rest.ts';
 import type { WatchEvent } from '../../api/client/messages.ts';
-import type { RestResponse } from '../acts/rest.ts';
 
 /** What a program outside the cluster hears of its request, piece by piece. */
 export type Piece =

@@ -1,6 +1,7 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { CLOUD_HOST, type Instance, UNINITIALIZED } from '../../api/client/cloud-api.ts';
+import type { Instance } from '../../../model/views/cloud.ts';
+import { CLOUD_HOST, UNINITIALIZED } from '../../api/client/cloud-api.ts';
 import { cloudControllerManifest } from '../../components/kubeadm/manifests.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 

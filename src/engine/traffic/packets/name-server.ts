@@ -1,3 +1,4 @@
+import type { LookUp } from '../../../model/views/users.ts';
 import { hasSynced } from '../../api/client/index.ts';
 import { isOwnName, recordsOf } from '../../components/coredns/records.ts';
 import { shuffled } from '../../components/coredns/shuffle.ts';
@@ -11,20 +12,6 @@ export interface Question {
   readonly server: string;
   readonly names: readonly string[];
   readonly type: RecordType;
-}
-
-/** Answers of a name server: `records` as `dig +short` prints them. */
-export interface LookUp {
-  readonly server: string;
-  /** The full name that exists; absent when there is none, or no answer. */
-  readonly name?: string;
-  readonly records: readonly string[];
-  /** Names that were asked for, one after the other; 0 when the client has kept an earlier answer. */
-  readonly queries: number;
-  /** For how many seconds the answer may be kept. */
-  readonly ttl: number;
-  /** The server had to ask the world outside. */
-  readonly isForwarded?: true;
 }
 
 /** `ttl 30` and `cache 30` of kubeadm's Corefile; that cache leaves the cluster's own names out. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { BalancerView, CloudView, ComponentView } from '../../../model/cluster.ts';
+import type { BalancerView, CloudView, RunningComponent } from '../../../model/cluster.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { Facts, Note, ObjectLink, Section } from '../inspector/parts.tsx';
@@ -12,8 +12,8 @@ const More = ({ all, shown }: { readonly all: number; readonly shown: readonly u
   all > shown.length && <Note>{TEXT.andMore(all - shown.length)}</Note>;
 
 /** The cloud's console: its API, and all that the cluster rents. */
-export function CloudPanel({ process }: { readonly process: ComponentView }): ReactNode {
-  const cloud = process.view as CloudView;
+export function CloudPanel({ process }: { readonly process: RunningComponent<'cloud'> }): ReactNode {
+  const cloud = process.view;
   const { api, lastRefusal, balancers, quotas } = cloud;
   return (
     <>

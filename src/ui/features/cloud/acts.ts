@@ -1,4 +1,5 @@
 import type { CloudView, Fault } from '../../../model/cluster.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import type { CloudFaultName } from '../../../words/cloud-facts.ts';
 import { faultWords } from '../../../words/index.ts';
 import { attempt } from '../../session/cluster.ts';
@@ -36,8 +37,8 @@ const AIMS: Readonly<Record<CloudFaultName, Aim>> = {
 };
 
 function faultFor(kind: string, aim: Aim, selected: Selection | null): Fault | undefined {
-  const cloud = mirror.component(CLOUD);
-  const aimed = cloud?.running ? aim(selected, cloud.view as CloudView) : undefined;
+  const cloud = viewOf(mirror.component(CLOUD), 'cloud');
+  const aimed = cloud && aim(selected, cloud);
   const isBroken = mirror.faults.some(({ fault }) => fault.kind === kind && fault.target === aimed?.target);
   return aimed === undefined || isBroken ? undefined : { kind, ...aimed };
 }

@@ -1,4 +1,5 @@
 import type { CloudView } from '../../../model/cluster.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import { useComponent } from '../../session/selectors.ts';
 
 /** The cloud among the machines, and among the components. */
@@ -7,6 +8,5 @@ export const CLOUD = 'cloud@cloud';
 
 /** What the cloud has; undefined in a cluster without one. */
 export function useCloud(): CloudView | undefined {
-  const cloud = useComponent(CLOUD);
-  return cloud?.running ? (cloud.view as CloudView) : undefined;
+  return viewOf(useComponent(CLOUD), 'cloud');
 }

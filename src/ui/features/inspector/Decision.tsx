@@ -1,25 +1,8 @@
+import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import styles from './Decision.module.css';
 import { whenText } from './numbers.ts';
 import { Note, ObjectLink } from './parts.tsx';
 import { TEXT } from './text.ts';
-
-/** A scheduling decision, as `schedulingDecision` answers and the scheduler's view has it. */
-export interface DecisionFields {
-  readonly pod: string;
-  readonly attemptedAt: number;
-  readonly node?: string;
-  readonly message?: string;
-  readonly nodes?: readonly NodeFields[];
-}
-
-export interface NodeFields {
-  readonly node: string;
-  readonly filter:
-    | { readonly ok: true }
-    | { readonly ok: false; readonly plugin: string; readonly reasons: readonly string[] };
-  readonly scores?: Readonly<Record<string, Score>>;
-  readonly total?: number;
-}
 
 interface Score {
   readonly raw: number;
@@ -31,7 +14,7 @@ interface Score {
 const MAX_COLUMNS = 4;
 
 /** Which nodes passed the filters and what each plugin gave them. */
-export function Decision({ decision, withPod }: { readonly decision: DecisionFields; readonly withPod?: boolean }) {
+export function Decision({ decision, withPod }: { readonly decision: SchedulingDecision; readonly withPod?: boolean }) {
   const { pod, node, message, nodes = [], attemptedAt } = decision;
   const passed = nodes.filter(({ filter }) => filter.ok);
   const refused = nodes.filter(({ filter }) => !filter.ok);
@@ -75,7 +58,7 @@ function Funnel({ all, passed, chose }: { readonly all: number; readonly passed:
   );
 }
 
-function Refused({ nodes }: { readonly nodes: readonly NodeFields[] }) {
+function Refused({ nodes }: { readonly nodes: readonly NodeDecision[] }) {
   if (nodes.length === 0) return null;
   return (
     <table className={`${styles.table} ${styles.refused}`} aria-label={TEXT.filters}>
@@ -104,7 +87,7 @@ function Refused({ nodes }: { readonly nodes: readonly NodeFields[] }) {
   );
 }
 
-function Scores({ nodes, chosen }: { readonly nodes: readonly NodeFields[]; readonly chosen?: string }) {
+function Scores({ nodes, chosen }: { readonly nodes: readonly NodeDecision[]; readonly chosen?: string }) {
   if (nodes.length === 0) return null;
   if (nodes.every(({ scores }) => scores === undefined)) {
     return nodes.length === 1 ? <Note>{TEXT.onlyOne}</Note> : null;
@@ -177,7 +160,7 @@ function ScoreCell({ score }: { readonly score: Score | undefined }) {
 }
 
 /** The weight, from a node that got any points. */
-function weightText(nodes: readonly NodeFields[], plugin: string): string {
+function weightText(nodes: readonly NodeDecision[], plugin: string): string {
   for (const { scores } of nodes) {
     const score = scores?.[plugin];
     if (score !== undefined && score.normalized !== 0) return TEXT.weight(score.weighted / score.normalized);

@@ -1,8 +1,8 @@
 import type { EtcdCommand } from '../../../model/cluster.ts';
+import type { EtcdMember } from '../../../model/views/etcd.ts';
 import { Button } from '../../kit/Button.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { mirror } from '../../session/mirror.ts';
-import type { MemberRow } from './EtcdMembers.tsx';
 import styles from './etcd.module.css';
 import { ETCD as T } from './etcd-text.ts';
 
@@ -17,12 +17,12 @@ export function EtcdChanges({
   own,
   leader,
 }: {
-  readonly members: readonly MemberRow[];
+  readonly members: readonly EtcdMember[];
   readonly own: string;
   readonly leader: string;
 }) {
   const learner = members.find(({ voter }) => !voter);
-  const isRunning = ({ host }: MemberRow): boolean => mirror.component(`etcd@${host}`)?.running === true;
+  const isRunning = ({ host }: EtcdMember): boolean => mirror.component(`etcd@${host}`)?.running === true;
   const canLead = own !== leader && members.some((member) => member.name === own && member.voter && isRunning(member));
   const changes: (Change | false)[] = [
     { label: T.add, command: { do: 'add' } },

@@ -1,20 +1,12 @@
+import type { EtcdLogEntry } from '../../../model/views/etcd.ts';
 import styles from './etcd.module.css';
 import { ETCD as T } from './etcd-text.ts';
 import { Note } from './parts.tsx';
 
-export interface LogEntry {
-  readonly index: number;
-  readonly term: number;
-  readonly kind: string;
-  readonly label: string;
-  readonly state: 'proposed' | 'replicated' | 'committed' | 'applied';
-  readonly acks?: number;
-}
-
 const STATES = ['proposed', 'replicated', 'committed', 'applied'] as const;
 
 /** The end of a member's log, one cell for each entry; its mark says how far it has come. */
-export function EtcdLog({ entries }: { readonly entries: readonly LogEntry[] }) {
+export function EtcdLog({ entries }: { readonly entries: readonly EtcdLogEntry[] }) {
   if (entries.length === 0) return <Note>{T.emptyLog}</Note>;
   return (
     <>
@@ -42,9 +34,9 @@ export function EtcdLog({ entries }: { readonly entries: readonly LogEntry[] }) 
           </li>
         ))}
       </ul>
-      <p className={styles.newest}>{textOf(entries[entries.length - 1] as LogEntry)}</p>
+      <p className={styles.newest}>{textOf(entries[entries.length - 1] as EtcdLogEntry)}</p>
     </>
   );
 }
 
-const textOf = ({ index, term, label, state, acks }: LogEntry): string => T.entry(index, term, label, state, acks);
+const textOf = ({ index, term, label, state, acks }: EtcdLogEntry): string => T.entry(index, term, label, state, acks);

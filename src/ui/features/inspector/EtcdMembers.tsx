@@ -1,3 +1,5 @@
+import { viewOf } from '../../../model/views/components.ts';
+import type { EtcdMember } from '../../../model/views/etcd.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { mirror } from '../../session/mirror.ts';
@@ -8,18 +10,8 @@ import { spaced } from './numbers.ts';
 import parts from './parts.module.css';
 import { TEXT } from './text.ts';
 
-export interface MemberRow {
-  readonly name: string;
-  readonly host: string;
-  readonly voter: boolean;
-  readonly active?: boolean;
-  /** Last entry that it is known to have; only a leader knows that of others. */
-  readonly match?: number;
-  readonly progress?: 'probe' | 'replicate' | 'snapshot';
-}
-
 /** Who is in the group, what each is, and how far its log is. */
-export function EtcdMembers({ members, own }: { readonly members: readonly MemberRow[]; readonly own: string }) {
+export function EtcdMembers({ members, own }: { readonly members: readonly EtcdMember[]; readonly own: string }) {
   return (
     <Table
       label={TEXT.members}
@@ -41,7 +33,7 @@ export function EtcdMembers({ members, own }: { readonly members: readonly Membe
 }
 
 /** Leads to the panel of another member, once it was seen running. */
-function MemberLink({ name, host }: Pick<MemberRow, 'name' | 'host'>) {
+function MemberLink({ name, host }: Pick<EtcdMember, 'name' | 'host'>) {
   const address = `etcd@${host}`;
   if (mirror.component(address) === undefined) return name;
   return (
@@ -51,15 +43,15 @@ function MemberLink({ name, host }: Pick<MemberRow, 'name' | 'host'>) {
   );
 }
 
-function matchText({ match, progress }: MemberRow): string {
+function matchText({ match, progress }: EtcdMember): string {
   if (match === undefined) return T.notKnown;
   return progress === undefined || progress === 'replicate' ? spaced(match) : `${spaced(match)} (${progress})`;
 }
 
 /** What the member says itself, as long as it runs. */
-function Role({ member: { host, voter } }: { readonly member: MemberRow }) {
+function Role({ member: { host, voter } }: { readonly member: EtcdMember }) {
   const process = mirror.component(`etcd@${host}`);
-  const { role = '', term } = (process?.view ?? {}) as { role?: string; term?: number };
+  const { role = '', term } = viewOf(process, 'etcd') ?? {};
   if (process?.running !== true) {
     return (
       <span className={styles.down}>

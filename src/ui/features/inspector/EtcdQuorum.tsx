@@ -1,13 +1,8 @@
+import type { Quorum } from '../../../model/views/etcd.ts';
 import { Table } from '../../kit/Table.tsx';
 import styles from './etcd.module.css';
 import { ETCD as T } from './etcd-text.ts';
 import { Note } from './parts.tsx';
-
-export interface Quorum {
-  readonly voters: number;
-  readonly needed: number;
-  readonly inTouch: number;
-}
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7];
 

@@ -1,4 +1,5 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText, quantity } from '../../kit/quantity.ts';
 import { mirror } from '../../session/mirror.ts';
@@ -7,7 +8,7 @@ import { becauseOf } from '../health/apps/refusals.ts';
 import { surroundingsIn } from '../health/apps/surroundings.ts';
 import { whyPod } from '../health/apps/why-pod.ts';
 import { requestedOn, requestsOf } from '../kinds/requests.ts';
-import { Decision, type DecisionFields, type NodeFields } from './Decision.tsx';
+import { Decision } from './Decision.tsx';
 import { Facts, Folded, Lead, Note, Section } from './parts.tsx';
 import { TEXT } from './text.ts';
 import { useAnswer } from './use-answer.ts';
@@ -36,7 +37,7 @@ function NoPlace({ pod }: { readonly pod: Pod }) {
   const now = useSecond();
   const { namespace = '', name = '' } = pod.metadata;
   const decision = useAnswer({ ask: 'schedulingDecision', namespace, pod: name }, now) as
-    | DecisionFields
+    | SchedulingDecision
     | null
     | undefined;
   if (decision === undefined) return null;
@@ -59,7 +60,7 @@ function NoPlace({ pod }: { readonly pod: Pod }) {
 }
 
 /** What a node lacks, in a few words. */
-function refusalOf({ node, filter }: NodeFields, pod: Pod): string {
+function refusalOf({ node, filter }: NodeDecision, pod: Pod): string {
   if (filter.ok) return TEXT.fits;
   const [reason = filter.plugin] = filter.reasons;
   const because = becauseOf(reason);

@@ -1,10 +1,12 @@
 import type { Container, ContainerState, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
+import type { PodLook } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pod-status.ts';
+import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { phrase } from '../../../words/spoken.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useObject } from '../../session/selectors.ts';
-import { type PodLook, podState } from '../../stage/pod-status.ts';
-import { Decision, type DecisionFields } from '../inspector/Decision.tsx';
+import { Decision } from '../inspector/Decision.tsx';
 import { Conditions } from '../inspector/object/Conditions.tsx';
 import styles from '../inspector/object/object.module.css';
 import { Code, Facts, Folded, Note, ObjectLink, Section } from '../inspector/parts.tsx';
@@ -198,7 +200,10 @@ function endText({ terminated }: ContainerState): string {
 
 /** How the scheduler came to its choice. */
 function Scheduling({ namespace, pod, node }: { namespace: string; pod: string; node: string }) {
-  const decision = useAnswer({ ask: 'schedulingDecision', namespace, pod }, node) as DecisionFields | null | undefined;
+  const decision = useAnswer({ ask: 'schedulingDecision', namespace, pod }, node) as
+    | SchedulingDecision
+    | null
+    | undefined;
   if (decision === undefined || decision === null) return null;
   return (
     <Section title={TEXT.placement}>

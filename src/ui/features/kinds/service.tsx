@@ -1,4 +1,5 @@
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
@@ -101,10 +102,7 @@ function RuleLag({ service }: { readonly service: string }) {
 function ProxyLag({ address, service }: { readonly address: string; readonly service: string }) {
   const process = useSlowComponent(address);
   const machine = useMachine(hostOf(address));
-  const { waiting = [], lagMs = 0 } = (process?.view ?? {}) as {
-    readonly waiting?: readonly string[];
-    readonly lagMs?: number;
-  };
+  const { waiting = [], lagMs = 0 } = viewOf(process, 'kube-proxy') ?? {};
   const isWaiting = waiting.includes(service);
   return (
     <li>

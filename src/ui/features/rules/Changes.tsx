@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { NodeRules } from '../../../model/cluster.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import panel from '../../kit/Panel.module.css';
 import { useSecond, useSlowComponent } from '../inspector/use-slow.ts';
 import { found, Lines } from './Lines.tsx';
@@ -7,19 +8,11 @@ import styles from './Rules.module.css';
 import { TEXT } from './text.ts';
 import { useRules } from './use-rules.ts';
 
-interface Sync {
-  readonly at: number;
-  readonly services: number;
-  readonly added: readonly string[];
-  readonly removed: readonly string[];
-  readonly isCut: boolean;
-}
-
 /** What kube-proxy has written and taken out the last time. */
 export function LastSync({ node, find }: { readonly node: string; readonly find: string }): ReactNode {
   const proxy = useSlowComponent(`kube-proxy@${node}`);
   const now = useSecond();
-  const { lastSync } = (proxy?.running ? proxy.view : {}) as { readonly lastSync?: Sync | null };
+  const lastSync = viewOf(proxy, 'kube-proxy')?.lastSync;
   if (!lastSync) return <p className={panel.none}>{TEXT.noSync}</p>;
   const { at, services, added, removed, isCut } = lastSync;
   return (

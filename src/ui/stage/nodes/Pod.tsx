@@ -1,10 +1,12 @@
 import { memo } from 'react';
 import type { Pod as PodObject } from '../../../model/api/generated/types.ts';
+import type { PodLook } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pod-status.ts';
 import { mirror } from '../../session/mirror.ts';
 import { useMirror, useObject } from '../../session/selectors.ts';
 import { isNotHeardOf } from '../node-status.ts';
 import { Part } from '../Part.tsx';
-import { type PodLook, podColour, podLabel, podState, shortPodName, tagOf } from '../pod-status.ts';
+import { podColour, podLabel, shortPodName, tagOf } from '../pod-status.ts';
 import { pullOf } from '../pulls.ts';
 import { useIsRelated } from '../related.ts';
 import type { PodMode } from '../slots.ts';

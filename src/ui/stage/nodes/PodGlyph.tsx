@@ -1,4 +1,4 @@
-import type { PodLook } from '../pod-status.ts';
+import type { PodLook } from '../../../model/pod-status.ts';
 import styles from './PodGlyph.module.css';
 
 interface PodGlyphProps {

@@ -1,12 +1,13 @@
 import { type MouseEvent, memo, useEffect, useRef } from 'react';
 import type { Pod as PodObject } from '../../../model/api/generated/types.ts';
+import { podState } from '../../../model/pod-status.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { mirror } from '../../session/mirror.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import type { Rect } from '../geometry.ts';
 import { isNotHeardOf } from '../node-status.ts';
-import { podLabel, podState } from '../pod-status.ts';
+import { podLabel } from '../pod-status.ts';
 import type { Seats } from '../seats.ts';
 import type { PodMode } from '../slots.ts';
 import { TEXT } from '../text.ts';

@@ -1,7 +1,9 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import type { PodLook } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pod-status.ts';
 import { colour } from '../../kit/colours.ts';
 import { mirror } from '../../session/mirror.ts';
-import { type PodLook, podColour, podState } from '../pod-status.ts';
+import { podColour } from '../pod-status.ts';
 import type { PodGrid, Slots } from '../slots.ts';
 
 interface Dots {

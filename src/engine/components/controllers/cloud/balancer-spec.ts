@@ -1,5 +1,5 @@
 import type { Node, Service } from '../../../../model/api/generated/types.ts';
-import type { BalancerSpec } from '../../../api/client/cloud-api.ts';
+import type { BalancerSpec } from '../../../../model/views/cloud.ts';
 import { deepEqual } from '../../../api/share.ts';
 
 /** What a Service and the nodes mean to a load balancer. Source: staging/src/k8s.io/cloud-provider/controllers/service/controller.go */

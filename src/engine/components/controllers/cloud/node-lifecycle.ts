@@ -1,5 +1,6 @@
 import type { Node } from '../../../../model/api/generated/types.ts';
-import { cloudCall, errorOf, type Instance, SHUTDOWN } from '../../../api/client/cloud-api.ts';
+import type { Instance } from '../../../../model/views/cloud.ts';
+import { cloudCall, errorOf, SHUTDOWN } from '../../../api/client/cloud-api.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';

@@ -1,5 +1,6 @@
 import type { Node } from '../../../../model/api/generated/types.ts';
-import { cloudCall, errorOf, type Instance, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
+import type { Instance } from '../../../../model/views/cloud.ts';
+import { cloudCall, errorOf, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { hasTaint } from '../node-lifecycle/taints.ts';

@@ -1,5 +1,6 @@
 import type { Node } from '../../../../model/api/generated/types.ts';
-import { type CloudRoute, cloudCall, errorOf } from '../../../api/client/cloud-api.ts';
+import type { CloudRoute } from '../../../../model/views/cloud.ts';
+import { cloudCall, errorOf } from '../../../api/client/cloud-api.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';

@@ -1,5 +1,6 @@
 import type { PersistentVolume } from '../../../../model/api/generated/types.ts';
-import { cloudCall, type Disk } from '../../../api/client/cloud-api.ts';
+import type { Disk } from '../../../../model/views/cloud.ts';
+import { cloudCall } from '../../../api/client/cloud-api.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { creating, deleting, failureOf } from '../../../api/client/writes.ts';
 import { DISK_DRIVER, diskOf, requestOf } from '../../../api/volumes.ts';

@@ -1,5 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../../model/api/generated/types.ts';
-import { cloudCall, type Disk } from '../../../api/client/cloud-api.ts';
+import type { Disk } from '../../../../model/views/cloud.ts';
+import { cloudCall } from '../../../api/client/cloud-api.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { isSuccess } from '../../../api/client/messages.ts';
 import { patchingStatus, replacing } from '../../../api/client/writes.ts';

@@ -1,3 +1,4 @@
+import { viewOf } from '../../../../model/views/components.ts';
 import { componentOf, hostOf } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppLine } from './line.ts';
@@ -6,9 +7,7 @@ import type { AppLine } from './line.ts';
 export function oldRules(mirror: Mirror): readonly AppLine[] {
   const nodes = mirror.addresses().flatMap((address) => {
     if (componentOf(address) !== 'kube-proxy') return [];
-    const process = mirror.component(address);
-    const hears = (process?.view as { readonly hears?: boolean } | undefined)?.hears;
-    return process?.running === true && hears === false ? [hostOf(address)] : [];
+    return viewOf(mirror.component(address), 'kube-proxy')?.hears === false ? [hostOf(address)] : [];
   });
   const [first] = nodes;
   if (first === undefined) return [];

@@ -1,4 +1,5 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import { createElement } from 'react';
+import type { ComponentName, ComponentView, RunningComponent } from '../../../../model/cluster.ts';
 import { Badge } from '../../../kit/Badge.tsx';
 import { COMPONENTS } from '../../../kit/components.ts';
 import { componentName } from '../../../kit/hues.ts';
@@ -23,10 +24,11 @@ import { Kubelet } from './kubelet.tsx';
 import { lastActOf } from './last-act.ts';
 import { Scheduler } from './scheduler.tsx';
 
-/** Gets the component's `view`, of which any field may be missing. */
-type Internals = (props: { readonly process: ComponentView }) => React.ReactNode;
+type InternalsOf = {
+  readonly [Name in ComponentName]?: (props: { readonly process: RunningComponent<Name> }) => React.ReactNode;
+};
 
-const INTERNALS: Readonly<Record<string, Internals>> = {
+const INTERNALS: InternalsOf = {
   apiserver: ApiServer,
   etcd: Etcd,
   scheduler: Scheduler,
@@ -49,7 +51,6 @@ export function ComponentPanel({ address }: { readonly address: string }) {
   const host = hostOf(address);
   const about = COMPONENTS[component];
   const target: Selection = { type: 'component', address };
-  const Inside = INTERNALS[component];
   return (
     <>
       <Head
@@ -68,8 +69,8 @@ export function ComponentPanel({ address }: { readonly address: string }) {
         <Section title={TEXT.status}>
           <Note>{TEXT.unknownComponent}</Note>
         </Section>
-      ) : process.running && Inside !== undefined ? (
-        <Inside process={process} />
+      ) : process.running ? (
+        <Internals process={process} />
       ) : component === 'etcd' ? (
         <EtcdDown address={address} />
       ) : null}
@@ -78,6 +79,11 @@ export function ComponentPanel({ address }: { readonly address: string }) {
       {process?.running === true && address !== CLOUD && <Origin process={process} />}
     </>
   );
+}
+
+function Internals<Name extends ComponentName>({ process }: { readonly process: RunningComponent<Name> }) {
+  const Panel: InternalsOf[Name] = INTERNALS[process.component];
+  return Panel === undefined ? null : createElement(Panel, { process });
 }
 
 function State({ process }: { readonly process: ComponentView | undefined }) {
@@ -89,7 +95,7 @@ function State({ process }: { readonly process: ComponentView | undefined }) {
       </Badge>
     );
   }
-  const { leading } = process.view as { readonly leading?: unknown };
+  const leading = 'leading' in process.view ? process.view.leading : undefined;
   const text = leading === true ? TEXT.leading : leading === false ? TEXT.standby : TEXT.running;
   return (
     <Badge tone={leading === false ? 'neutral' : 'good'}>

@@ -1,3 +1,5 @@
+import { viewOf } from '../../../../model/views/components.ts';
+import type { ControllerView } from '../../../../model/views/controller-manager.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { componentOf, hostOf } from '../../../session/keys.ts';
 import { mirror } from '../../../session/mirror.ts';
@@ -7,7 +9,6 @@ import { Facts, Head, Lead, Note, Section } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import { useSlowComponent, useSlowMirror } from '../use-slow.ts';
 import { Why } from '../Why.tsx';
-import type { ControllerFields, ManagerFields } from './controller-manager.tsx';
 import { aboutController } from './controllers.ts';
 import { lastActOf } from './last-act.ts';
 
@@ -21,9 +22,9 @@ interface ControllerPanelProps {
 /** One controller: what it is for, and what it is busy with. */
 export function ControllerPanel({ address, controller }: ControllerPanelProps) {
   const process = useSlowComponent(address);
-  const { leading, controllers = [] } = (process?.view ?? {}) as Partial<ManagerFields>;
+  const manager = viewOf(process, 'controller-manager', 'cloud-controller-manager', 'local-path-provisioner');
   const { name, does } = aboutController(controller);
-  const fields = controllers.find((one) => one.name === controller);
+  const fields = manager?.controllers.find((one) => one.name === controller);
   return (
     <>
       <Head
@@ -36,7 +37,7 @@ export function ControllerPanel({ address, controller }: ControllerPanelProps) {
       <Section title={TEXT.busyWith}>
         {process?.running !== true ? (
           <Note icon="warning">{TEXT.managerDown}</Note>
-        ) : leading === false ? (
+        ) : manager?.leading === false ? (
           <Note icon="pause">{TEXT.notLeading}</Note>
         ) : fields === undefined ? (
           <Note>{TEXT.noInternals}</Note>
@@ -52,7 +53,7 @@ export function ControllerPanel({ address, controller }: ControllerPanelProps) {
   );
 }
 
-function Work({ fields }: { readonly fields: ControllerFields }) {
+function Work({ fields }: { readonly fields: ControllerView }) {
   const { queued = 0, working = [], failing = 0, syncs = 0, lastSync } = fields;
   return (
     <Facts

@@ -1,31 +1,12 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
 import { bytesText } from '../../../kit/quantity.ts';
 import { spaced } from '../numbers.ts';
-import { ComponentLink, Facts, Folded, Meter, Note, Section, Sure } from '../parts.tsx';
+import { ComponentLink, Facts, Folded, Meter, Section, Sure } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import styles from './component.module.css';
 
-interface ContainerdFields {
-  readonly images: readonly string[];
-  readonly sandboxes: number;
-  readonly containers: number;
-  readonly running: number;
-  /** `quarter`: quarters of the image that are here. */
-  readonly pulls: readonly { readonly image: string; readonly quarter: number }[];
-  readonly network: string;
-  readonly memoryUsedBytes: number;
-}
-
-export function Containerd({ process }: { readonly process: ComponentView }) {
-  const {
-    images = [],
-    sandboxes,
-    containers,
-    running,
-    pulls = [],
-    network,
-    memoryUsedBytes,
-  } = process.view as Partial<ContainerdFields>;
+export function Containerd({ process }: { readonly process: RunningComponent<'containerd'> }) {
+  const { images, sandboxes, containers, running, pulls, network, memoryUsedBytes } = process.view;
   return (
     <>
       <Section title={TEXT.status}>
@@ -34,8 +15,8 @@ export function Containerd({ process }: { readonly process: ComponentView }) {
             [TEXT.sandboxes, spaced(sandboxes)],
             [TEXT.containers, spaced(containers)],
             [TEXT.containersRunning, spaced(running)],
-            memoryUsedBytes !== undefined && [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
-            network !== undefined && [TEXT.network, network],
+            [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
+            [TEXT.network, network],
           ]}
         />
       </Section>
@@ -66,8 +47,8 @@ function CodeList({ lines }: { readonly lines: readonly string[] }) {
   );
 }
 
-export function Cni({ process }: { readonly process: ComponentView }) {
-  const { addresses } = process.view as { readonly addresses?: number };
+export function Cni({ process }: { readonly process: RunningComponent<'cni'> }) {
+  const { addresses } = process.view;
   return (
     <Section title={TEXT.status}>
       <Facts
@@ -80,13 +61,13 @@ export function Cni({ process }: { readonly process: ComponentView }) {
   );
 }
 
-export function Kindnet({ process }: { readonly process: ComponentView }) {
-  const { podCIDR, routes } = process.view as { readonly podCIDR?: string; readonly routes?: number };
+export function Kindnet({ process }: { readonly process: RunningComponent<'kindnet'> }) {
+  const { podCIDR, routes } = process.view;
   return (
     <Section title={TEXT.status}>
       <Facts
         rows={[
-          [TEXT.podCIDR, podCIDR ?? '–'],
+          [TEXT.podCIDR, podCIDR || '–'],
           routes !== undefined && [TEXT.routesKnown, spaced(routes)],
           routes !== undefined && [TEXT.routesKept, <ComponentLink key="" address={`machine@${process.host}`} short />],
         ]}
@@ -95,8 +76,8 @@ export function Kindnet({ process }: { readonly process: ComponentView }) {
   );
 }
 
-export function CoreDns({ process }: { readonly process: ComponentView }) {
-  const { services, answered } = process.view as { readonly services?: number; readonly answered?: number };
+export function CoreDns({ process }: { readonly process: RunningComponent<'coredns'> }) {
+  const { services, answered } = process.view;
   return (
     <Section title={TEXT.status}>
       <Facts
@@ -109,17 +90,8 @@ export function CoreDns({ process }: { readonly process: ComponentView }) {
   );
 }
 
-interface MachineFields {
-  readonly booted: boolean;
-  readonly services: Readonly<Record<string, string>>;
-  readonly boots: number;
-  /** As `ip route` shows them. */
-  readonly routes?: readonly string[];
-}
-
-export function MachineProcess({ process }: { readonly process: ComponentView }) {
-  const { booted, services = {}, boots, routes = [] } = process.view as Partial<MachineFields>;
-  if (booted === undefined) return <Note>{TEXT.noInternals}</Note>;
+export function MachineProcess({ process }: { readonly process: RunningComponent<'machine'> }) {
+  const { booted, services, boots, routes = [] } = process.view;
   return (
     <>
       <Section title={TEXT.systemServices}>

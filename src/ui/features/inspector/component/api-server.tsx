@@ -1,22 +1,12 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
 import { Table } from '../../../kit/Table.tsx';
 import { spaced } from '../numbers.ts';
 import { Facts, Section } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import styles from './component.module.css';
 
-interface ApiServerFields {
-  readonly phase: string;
-  readonly revision: number;
-  readonly served: number;
-  readonly objects: number;
-  /** Open watches by the etcd prefix that they follow. */
-  readonly watches: Readonly<Record<string, number>>;
-  readonly waiting: number;
-}
-
-export function ApiServer({ process }: { readonly process: ComponentView }) {
-  const { phase, revision, served, objects, watches = {}, waiting } = process.view as Partial<ApiServerFields>;
+export function ApiServer({ process }: { readonly process: RunningComponent<'apiserver'> }) {
+  const { phase, revision, served, objects, watches, waiting } = process.view;
   const rows = Object.entries(watches).sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1));
   const total = rows.reduce((sum, [, count]) => sum + count, 0);
   return (
@@ -24,7 +14,7 @@ export function ApiServer({ process }: { readonly process: ComponentView }) {
       <Section title={TEXT.status}>
         <Facts
           rows={[
-            phase !== undefined && [TEXT.apiPhase, phase],
+            [TEXT.apiPhase, phase],
             [TEXT.waitingRequests, spaced(waiting)],
             [TEXT.served, spaced(served)],
             [TEXT.watchCount, spaced(total)],

@@ -1,4 +1,5 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
+import type { ControllerView } from '../../../../model/views/controller-manager.ts';
 import { select } from '../../../session/view.ts';
 import { whenText } from '../numbers.ts';
 import { Note, Section } from '../parts.tsx';
@@ -6,22 +7,12 @@ import { TEXT } from '../text.ts';
 import styles from './component.module.css';
 import { aboutController } from './controllers.ts';
 
-export interface ControllerFields {
-  readonly name: string;
-  readonly queued?: number;
-  readonly working?: readonly string[];
-  readonly failing?: number;
-  readonly syncs?: number;
-  readonly lastSync?: { readonly key: string; readonly at: number; readonly asked: number } | null;
-}
-
-export interface ManagerFields {
-  readonly leading: boolean;
-  readonly controllers: readonly ControllerFields[];
-}
-
-export function ControllerManager({ process }: { readonly process: ComponentView }) {
-  const { leading, controllers = [] } = process.view as Partial<ManagerFields>;
+export function ControllerManager({
+  process,
+}: {
+  readonly process: RunningComponent<'controller-manager' | 'cloud-controller-manager'>;
+}) {
+  const { leading, controllers } = process.view;
   return (
     <Section title={TEXT.controllers}>
       {leading === false && <Note icon="pause">{TEXT.notLeading}</Note>}
@@ -46,7 +37,7 @@ export function ControllerManager({ process }: { readonly process: ComponentView
   );
 }
 
-function Controller({ controller, address }: { readonly controller: ControllerFields; readonly address: string }) {
+function Controller({ controller, address }: { readonly controller: ControllerView; readonly address: string }) {
   const { name, queued = 0, working = [], failing = 0, syncs = 0, lastSync } = controller;
   const doing = working[0];
   return (

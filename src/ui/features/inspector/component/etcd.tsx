@@ -1,45 +1,24 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
+import { viewOf } from '../../../../model/views/components.ts';
+import type { EtcdMember, EtcdView } from '../../../../model/views/etcd.ts';
 import { componentOf, hostOf } from '../../../session/keys.ts';
 import { mirror } from '../../../session/mirror.ts';
 import { isLeading, shownOf } from '../../../stage/nodes/use-process.ts';
 import { EtcdChanges } from '../EtcdChanges.tsx';
-import { EtcdLog, type LogEntry } from '../EtcdLog.tsx';
-import { EtcdMembers, type MemberRow } from '../EtcdMembers.tsx';
-import { type Quorum, QuorumMeter, Survival } from '../EtcdQuorum.tsx';
+import { EtcdLog } from '../EtcdLog.tsx';
+import { EtcdMembers } from '../EtcdMembers.tsx';
+import { QuorumMeter, Survival } from '../EtcdQuorum.tsx';
 import { ETCD as T } from '../etcd-text.ts';
 import { spaced } from '../numbers.ts';
 import { Facts, Note, Section, Warn } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import { useSecond } from '../use-slow.ts';
 
-interface EtcdFields {
-  readonly name: string;
-  readonly role: string;
-  readonly term: number;
-  readonly vote: string;
-  readonly leader: string;
-  readonly commit: number;
-  readonly applied: number;
-  readonly firstIndex: number;
-  readonly lastIndex: number;
-  readonly log: readonly LogEntry[];
-  readonly members: readonly MemberRow[];
-  readonly quorum: Quorum;
-  readonly election: { readonly round: number; readonly votes: Readonly<Record<string, boolean>> };
-  readonly waitingProposals: number;
-  readonly fsyncMs: number;
-  readonly revision: number;
-  readonly compactRevision: number;
-  readonly keys: number;
-  readonly watchers: number;
-  readonly served: Readonly<Record<string, number>>;
-}
-
 /** One member of etcd: its part in the group, the group as it sees it, the end of its log, and what it stores. */
-export function Etcd({ process }: { readonly process: ComponentView }) {
+export function Etcd({ process }: { readonly process: RunningComponent<'etcd'> }) {
   useSecond();
-  const view = process.view as Partial<EtcdFields>;
-  const { members = [], served = {}, log = [], role = '', election } = view;
+  const view = process.view;
+  const { members, served, log, role, election } = view;
   const leading = leaderOf(view);
   const quorum = leading?.quorum ?? view.quorum;
   const isAlone = members.length <= 1;
@@ -53,7 +32,7 @@ export function Etcd({ process }: { readonly process: ComponentView }) {
             !isAlone && [T.leader, view.leader || T.nobody],
             !isAlone && [T.vote, view.vote || T.nobody],
             [T.fsync, `${view.fsyncMs} ms`],
-            (view.waitingProposals ?? 0) > 0 && [T.waiting, spaced(view.waitingProposals)],
+            view.waitingProposals > 0 && [T.waiting, spaced(view.waitingProposals)],
           ]}
         />
         {election !== undefined && (
@@ -62,8 +41,8 @@ export function Etcd({ process }: { readonly process: ComponentView }) {
         {!isAlone && view.leader === '' && election === undefined && <Warn>{T.leaderless}</Warn>}
       </Section>
       <Section title={TEXT.members}>
-        <EtcdMembers members={leading?.members ?? members} own={view.name ?? ''} />
-        <EtcdChanges members={leading?.members ?? members} own={view.name ?? ''} leader={view.leader ?? ''} />
+        <EtcdMembers members={leading?.members ?? members} own={view.name} />
+        <EtcdChanges members={leading?.members ?? members} own={view.name} leader={view.leader ?? ''} />
         {!isAlone && mirror.component(`apiserver@${process.host}`)?.running === true && (
           <Note icon="info">{T.askedBy(process.host)}</Note>
         )}
@@ -111,24 +90,24 @@ export function EtcdDown({ address }: { readonly address: string }) {
     <Section title={TEXT.members}>
       {own === undefined && <Warn>{T.wasRemoved}</Warn>}
       <EtcdMembers members={members} own={own?.name ?? ''} />
-      {own !== undefined && <EtcdChanges members={members} own={own.name} leader={leading.leader} />}
-      <QuorumMeter quorum={quorum} />
+      {own !== undefined && <EtcdChanges members={members} own={own.name} leader={leading.name} />}
+      {quorum !== undefined && <QuorumMeter quorum={quorum} />}
     </Section>
   );
 }
 
 /** What the leader of the newest term says, whoever that is. */
-function leaderOfAll(): EtcdFields | undefined {
+function leaderOfAll(): EtcdView | undefined {
   const shown = shownOf(mirror.addresses().filter((address) => componentOf(address) === 'etcd'));
-  return isLeading(shown) ? (shown?.view as EtcdFields) : undefined;
+  return isLeading(shown) ? viewOf(shown, 'etcd') : undefined;
 }
 
 /** The leader knows how far each member is: its view, if this member follows it. */
-function leaderOf({ leader, members = [], term }: Partial<EtcdFields>): EtcdFields | undefined {
+function leaderOf({ leader, members, term }: EtcdView): EtcdView | undefined {
   const host = members.find(({ name }) => name === leader)?.host;
   const process = host === undefined ? undefined : mirror.component(`etcd@${host}`);
-  const view = process?.view as EtcdFields | undefined;
-  return process?.running === true && view?.role === 'leader' && view.term === term ? view : undefined;
+  const view = viewOf(process, 'etcd');
+  return view?.role === 'leader' && view.term === term ? view : undefined;
 }
 
 function Election({
@@ -136,8 +115,8 @@ function Election({
   members,
   isAsking,
 }: {
-  readonly election: EtcdFields['election'];
-  readonly members: readonly MemberRow[];
+  readonly election: NonNullable<EtcdView['election']>;
+  readonly members: readonly EtcdMember[];
   /** A PreVote: nobody's term or vote changes by it. */
   readonly isAsking: boolean;
 }) {

@@ -1,4 +1,4 @@
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { durationText } from '../../../kit/time.ts';
 import { showTab } from '../../acts/acts.ts';
@@ -7,31 +7,14 @@ import { Facts, Note, ObjectLink, Section, Sure } from '../parts.tsx';
 import { TEXT } from '../text.ts';
 import styles from './component.module.css';
 
-interface KubeProxyFields {
-  readonly mode: string;
-  readonly synced: boolean;
-  readonly services: number;
-  readonly endpoints: number;
-  readonly waiting: readonly string[];
-  readonly lagMs: number;
-  readonly lastSync: {
-    readonly at: number;
-    readonly full: boolean;
-    readonly services: number;
-    readonly added: readonly string[];
-    readonly removed: readonly string[];
-  } | null;
-}
-
-export function KubeProxy({ process }: { readonly process: ComponentView }) {
-  const fields = process.view as Partial<KubeProxyFields>;
-  const { mode, services, endpoints, waiting = [], lagMs = 0, lastSync } = fields;
+export function KubeProxy({ process }: { readonly process: RunningComponent<'kube-proxy'> }) {
+  const { mode, services, endpoints, waiting, lagMs, lastSync } = process.view;
   return (
     <>
       <Section title={TEXT.rules}>
         <Facts
           rows={[
-            mode !== undefined && [TEXT.mode, mode],
+            [TEXT.mode, mode],
             [TEXT.services, spaced(services)],
             [TEXT.endpoints, spaced(endpoints)],
             [TEXT.lag, lagMs > 0 || waiting.length > 0 ? durationText(lagMs) : <Sure key="" is yes={TEXT.inSync} />],

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import type { ComponentView } from '../../../../model/cluster.ts';
+import type { RunningComponent } from '../../../../model/cluster.ts';
+import type { KubeletPod } from '../../../../model/views/kubelet.ts';
 import { Badge } from '../../../kit/Badge.tsx';
 import { bytesText } from '../../../kit/quantity.ts';
 import { Table } from '../../../kit/Table.tsx';
@@ -12,67 +13,20 @@ import { TEXT } from '../text.ts';
 import { useSecond } from '../use-slow.ts';
 import styles from './component.module.css';
 
-interface KubeletFields {
-  readonly registered: boolean;
-  readonly runtimeReady: boolean;
-  readonly networkReady: boolean;
-  readonly memoryPressure: boolean;
-  readonly pods: readonly PodFields[];
-  readonly podCount: number;
-  readonly pulls: readonly {
-    readonly image: string;
-    readonly container: string;
-    readonly pod: string;
-    readonly pulling: boolean;
-    readonly doneBytes: number;
-    readonly totalBytes: number;
-  }[];
-  readonly probes: readonly {
-    readonly pod: string;
-    readonly container: string;
-    readonly type: string;
-    readonly result: string;
-    readonly last: string;
-    readonly run: number;
-    readonly output: string;
-  }[];
-  readonly requested: { readonly cpuMillis: number; readonly memoryBytes: number; readonly pods: number };
-}
-
-interface PodFields {
-  readonly key: string;
-  readonly phase: string;
-  readonly stage: string;
-  readonly isStatic: boolean;
-  readonly doing: string;
-  readonly containers: readonly { readonly name: string; readonly state: string; readonly attempt: number }[];
-  readonly waiting: readonly { readonly container: string; readonly reason: string }[];
-}
-
-export function Kubelet({ process }: { readonly process: ComponentView }) {
-  const fields = process.view as Partial<KubeletFields>;
-  const {
-    registered,
-    runtimeReady,
-    networkReady,
-    memoryPressure,
-    requested,
-    pods = [],
-    pulls = [],
-    probes = [],
-  } = fields;
-  if (registered === undefined) return <Note>{TEXT.noInternals}</Note>;
+export function Kubelet({ process }: { readonly process: RunningComponent<'kubelet'> }) {
+  const { registered, runtimeReady, networkReady, memoryPressure, requested, pods, podCount, pulls, probes } =
+    process.view;
   return (
     <>
       <Section title={TEXT.status}>
         <Facts
           rows={[
             [TEXT.registered, <Sure key="" is={registered} />],
-            [TEXT.runtime, <Sure key="" is={runtimeReady === true} yes={TEXT.ready} no={TEXT.notReady} />],
-            [TEXT.network, <Sure key="" is={networkReady === true} yes={TEXT.ready} no={TEXT.notReady} />],
-            memoryPressure === true && [TEXT.memoryPressure, <Sure key="" is good={false} />],
+            [TEXT.runtime, <Sure key="" is={runtimeReady} yes={TEXT.ready} no={TEXT.notReady} />],
+            [TEXT.network, <Sure key="" is={networkReady} yes={TEXT.ready} no={TEXT.notReady} />],
+            memoryPressure && [TEXT.memoryPressure, <Sure key="" is good={false} />],
             [TEXT.lease, <LeaseAge key="" host={process.host} />],
-            requested && [
+            [
               TEXT.requestedHere,
               `${cpuText(requested.cpuMillis)} CPU, ${bytesText(requested.memoryBytes)}, ${requested.pods} pods`,
             ],
@@ -92,7 +46,7 @@ export function Kubelet({ process }: { readonly process: ComponentView }) {
           ))}
         </Section>
       )}
-      <Section title={`${TEXT.pods} (${fields.podCount ?? pods.length})`}>
+      <Section title={`${TEXT.pods} (${podCount})`}>
         <Table
           label={TEXT.pods}
           rows={pods.slice(0, SHOWN)}
@@ -146,7 +100,7 @@ function toneOf(result: string): 'good' | 'bad' | 'unknown' {
   return result === 'success' ? 'good' : result === 'unknown' || result === '' ? 'unknown' : 'bad';
 }
 
-function PodState({ pod: { containers, waiting, doing, stage, isStatic } }: { readonly pod: PodFields }) {
+function PodState({ pod: { containers, waiting, doing, stage, isStatic } }: { readonly pod: KubeletPod }) {
   const reasons = waiting.filter(({ reason }) => reason !== '');
   return (
     <>

@@ -1,5 +1,5 @@
-import type { Candidate, SchedulingDecision } from '../../../../engine/components/scheduler/decision.ts';
 import type { Event, Pod } from '../../../../model/api/generated/types.ts';
+import type { Candidate, SchedulingDecision } from '../../../../model/views/scheduler.ts';
 import { splitKey } from '../../../session/keys.ts';
 import { mirror } from '../../../session/mirror.ts';
 import { useKeysOfKind } from '../../../session/selectors.ts';

@@ -1,7 +1,7 @@
 import type { Job, Pod } from '../../../../model/api/generated/types.ts';
+import { podState } from '../../../../model/pod-status.ts';
 import { type Column, Table } from '../../../kit/Table.tsx';
 import { useObject } from '../../../session/selectors.ts';
-import { podState } from '../../../stage/pod-status.ts';
 import { Note, ObjectLink, Section } from '../../inspector/parts.tsx';
 import { TEXT } from '../../inspector/text.ts';
 import { jobStatusWord } from '../../summaries/status.ts';

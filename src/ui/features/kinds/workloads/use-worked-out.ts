@@ -1,4 +1,5 @@
 import type { Scaling } from '../../../../model/api/autoscalers.ts';
+import { viewOf } from '../../../../model/views/components.ts';
 import { componentOf } from '../../../session/keys.ts';
 import { mirror } from '../../../session/mirror.ts';
 import { useSlowMirror } from '../../inspector/use-slow.ts';
@@ -9,16 +10,12 @@ interface WorkedOut {
   readonly nextRuns: number;
 }
 
-interface ManagerView {
-  readonly controllers?: readonly { readonly [Field in keyof WorkedOut]?: Readonly<Record<string, unknown>> }[];
-}
-
 /** From the controller manager that leads; undefined while none does, or before its first look at the object. */
 export function useWorkedOut<Field extends keyof WorkedOut>(field: Field, key: string): WorkedOut[Field] | undefined {
   return useSlowMirror('now', () => {
     const managers = mirror.addresses().filter((address) => componentOf(address) === 'controller-manager');
     const controllers = managers.flatMap(
-      (address) => (mirror.component(address)?.view as ManagerView | undefined)?.controllers ?? [],
+      (address) => viewOf(mirror.component(address), 'controller-manager')?.controllers ?? [],
     );
     return (controllers.find((one) => one[field])?.[field]?.[key.slice(key.indexOf('/') + 1)] ?? undefined) as
       | WorkedOut[Field]

@@ -1,5 +1,5 @@
-import type { SchedulingDecision } from '../../../../engine/components/scheduler/index.ts';
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
+import type { SchedulingDecision } from '../../../../model/views/scheduler.ts';
 import { quantity } from '../../../kit/quantity.ts';
 import { requestsOf } from '../../kinds/requests.ts';
 import { TEXT } from '../text.ts';

@@ -1,7 +1,8 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
+import { podState } from '../../../../model/pod-status.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { PodGlyph } from '../../../stage/nodes/PodGlyph.tsx';
-import { podState, shortPodName } from '../../../stage/pod-status.ts';
+import { shortPodName } from '../../../stage/pod-status.ts';
 import { TEXT } from '../text.ts';
 import styles from './figures.module.css';
 import { type FigureProps, Row } from './Row.tsx';

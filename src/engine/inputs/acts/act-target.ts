@@ -1,0 +1,39 @@
+import type { ApplyResult, EtcdCommand, Outcome } from '../../../model/act.ts';
+import type { KubernetesObject, ObjectRef } from '../../../model/api/object.ts';
+import type { RestRequest } from '../../../model/api/rest.ts';
+import type { ActiveFault, Fault } from '../../../model/faults.ts';
+import type { TerminalSize } from '../../../model/terminal.ts';
+import type { UsersSpec } from '../../../model/views/users.ts';
+import type { Call } from '../../api/client/messages.ts';
+import type { Manifests } from '../../api/manifests.ts';
+import type { YamlDocument } from '../../api/yaml.ts';
+import type { RawOutcome } from '../../components/kubectl/state.ts';
+
+/** What acts need of a cluster: to start what they do, and to ask, once, for what came of it. */
+export interface Stage {
+  readonly calls: {
+    open(request: RestRequest): number;
+    type(id: number, text?: string): void;
+    close(id: number): void;
+  };
+  parse(text: string): Manifests;
+  submitApply(objects: readonly KubernetesObject[], namespace: string): number;
+  applied(id: number): ApplyResult[] | undefined;
+  lineOf(result: ApplyResult, source: YamlDocument | undefined): number;
+  pathOf(ref: ObjectRef): string | undefined;
+  /** `act`: the command that a mark on the timeline names; without it there is none. */
+  submitRequest(call: Call, act: string | undefined): number;
+  answered(id: number): RawOutcome | undefined;
+  submitGroupChange(command: EtcdCommand): number;
+  groupChanged(id: number): string | undefined;
+  submitTyped(terminal: string, text: string, size?: TerminalSize): void;
+  submitDownload(terminal: string, status: number, text: string): void;
+  submitEdited(terminal: string, text?: string): void;
+  startFault(fault: Fault): ActiveFault;
+  heal(id?: string): void;
+  ask(users: UsersSpec): void;
+  stopAsking(name?: string): void;
+}
+
+/** Asks a cluster in which the act is under way for its outcome, once; undefined as long as there is none. */
+export type Take = (stage: Stage) => Outcome | undefined;

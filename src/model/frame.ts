@@ -1,0 +1,105 @@
+import type { Fact, HealthName, MessageFact } from '../words/facts.ts';
+import type { Address } from './address.ts';
+import type { KubernetesObject } from './api/object.ts';
+import type { ActiveFault } from './faults.ts';
+import type { MachineRole } from './options.ts';
+import type { ComponentView } from './views/components.ts';
+import type { UsersView } from './views/users.ts';
+
+/** Everything that changed since the last frame; applying all frames in order rebuilds the cluster's visible state. */
+export interface Frame {
+  readonly now: number;
+  /** True: forget what you have, this is all there is. */
+  readonly full: boolean;
+  /** Objects as the API server's store has them, by `Kind/namespace/name`; null: deleted. Each key once. */
+  readonly objects: readonly (readonly [key: string, object: KubernetesObject | null])[];
+  readonly machines: readonly MachineView[];
+  readonly components: readonly ComponentView[];
+  /** Messages on their way now, periodic ones included (flagged); at most 600, non-periodic first. */
+  readonly inFlight: readonly MessageView[];
+  /** Non-periodic messages delivered since the last frame, oldest first; at most 400, then the newest. */
+  readonly happened: readonly MessageView[];
+  readonly captions: readonly Caption[];
+  readonly marks: readonly Mark[];
+  readonly faults: readonly ActiveFault[];
+  /** Faults that will start later (`inMs`), at `since`. */
+  readonly planned: readonly ActiveFault[];
+  /** True when only periodic traffic is left. */
+  readonly settled: boolean;
+  /** Virtual time of the next thing that matters (not periodic), when known. */
+  readonly nextAt?: number;
+  readonly etcdRevision: number;
+  /** What works now; absent: as in the last frame. */
+  readonly health?: readonly HealthLine[];
+  /** Everybody who asks or has asked; absent: nobody ever did. */
+  readonly users?: readonly UsersView[];
+}
+
+export interface MachineView {
+  readonly name: string;
+  readonly role: MachineRole;
+  readonly powered: boolean;
+  readonly boots: number;
+  readonly internalIP: string;
+  readonly zone?: string;
+  /** Components that have a running process on it. */
+  readonly running: readonly string[];
+  /** Millicores and bytes; used = requested by bound pods is computed by the page, this is the machine's size. */
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+}
+
+/** What kind of traffic a message is; the diagram chooses edge and colour by it. */
+export type Traffic = 'request' | 'response' | 'watch' | 'etcd' | 'cri' | 'cni' | 'packet-filter' | 'user' | 'signal';
+
+/** A message as the page sees it. */
+export interface MessageView {
+  readonly id: number;
+  readonly from: Address;
+  readonly to: Address;
+  readonly sentAt: number;
+  readonly dueAt: number;
+  readonly cause: number;
+  readonly periodic: boolean;
+  readonly traffic: Traffic;
+  /** Short, monospaced on the diagram: `POST pods/web-q2x/binding`, `WATCH ADDED pod/web-q2x`, `200`. */
+  readonly label: string;
+  /** What it says, for a label in a few words; absent when it is to its own sender. */
+  readonly fact?: MessageFact;
+  /** `deployment-controller`, when a controller inside the controller manager speaks or is spoken to. */
+  readonly actor?: string;
+  /** Keys (`Kind/namespace/name`) of the objects that it is about. */
+  readonly objects?: readonly string[];
+  /** True for an answer that says no. */
+  readonly failed?: boolean;
+}
+
+/** What just happened and why, made from the message that it describes. */
+export interface Caption {
+  readonly at: number;
+  readonly messageId: number;
+  /** Component whose hue it takes. */
+  readonly component: string;
+  readonly fact: Fact;
+  readonly objects: readonly string[];
+}
+
+/** A user's act or a fault, for the timeline. */
+export interface Mark {
+  readonly at: number;
+  readonly kind: 'act' | 'fault' | 'heal';
+  readonly fact: Fact;
+  /** What it began with: ask `why` or `effects` of it. */
+  readonly messageId?: number;
+  /** Id of the fault that began or healed. */
+  readonly fault?: string;
+}
+
+/** One thing that a cluster does for its users: does it, now? Derived from what the parts have seen. */
+export interface HealthLine {
+  readonly id: HealthName;
+  readonly state: 'works' | 'degraded' | 'stopped';
+  readonly fact: Fact;
+  /** When it last worked, as far as anybody saw; absent while it works. Virtual ms. */
+  readonly lastAt?: number;
+}

@@ -1,0 +1,27 @@
+/** How many characters fit in a terminal's window. */
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** A terminal of the user's computer. */
+export interface TerminalView {
+  readonly id: string;
+  /** How many characters it had shown before this text; the first ones are forgotten when there are too many. */
+  readonly from: number;
+  readonly text: string;
+  /** What it waits for: a command, more of one, a line for the program that runs, an editor to be left, or nothing. */
+  readonly waitsFor: 'command' | 'more' | 'line' | 'editor' | 'nothing';
+  /** The file that an editor shows at it. */
+  readonly editor?: { readonly path: string; readonly text: string };
+  /** An address outside the model that a command waits for; the act `download` brings it. */
+  readonly download?: string;
+  /** The node on which its shell runs, after `ssh`. */
+  readonly host?: string;
+  /** All terminals that have been opened. */
+  readonly all: readonly string[];
+  /** How the last command ended. */
+  readonly status: number;
+  /** The shell has ended; whoever types opens another one. */
+  readonly isClosed: boolean;
+}
