@@ -243,6 +243,11 @@ export type MicroTime = string;
 export type IntOrString = number | string;
 /** Metadata of a template: as ObjectMeta, but nothing is always there. */
 export type TemplateMeta = Partial<ObjectMeta>;
+/** The kinds that the API server stores. */
+export type KindName =
+${KINDS.map(({ kind }) => `  | '${kind}'`)
+  .sort()
+  .join('\n')};
 
 ${body.join('\n')}`;
   writeFileSync(resolve(TYPES), text);

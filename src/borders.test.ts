@@ -203,7 +203,7 @@ function wrongArrows(file: string, source: string): string[] {
 
 function whyWrong(file: string, { specifier, target, isType }: Import): string | undefined {
   const [area = ''] = file.split('/');
-  if (area === 'model') return undefined;
+  if (area === 'model' || target === 'model/address') return undefined;
   if (target?.startsWith('languages/en/') && area !== 'engine' && area !== 'worker') return undefined;
   if (file === 'words/catalogue.ts' && specifier.startsWith('icu-minify/')) return undefined;
   if (target !== undefined && isIn(target, 'model') && area !== 'words' && !file.startsWith('engine/kernel/'))

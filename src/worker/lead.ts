@@ -1,4 +1,3 @@
-import type { ClusterOptions } from '../model/cluster.ts';
 import type { Telling } from '../model/story.ts';
 
 /** Real time between two of the virtual times of a `Lead`. */
@@ -15,13 +14,4 @@ export interface Lead {
     readonly beat: number;
     readonly isShown: boolean;
   };
-}
-
-/** The inputs of a branch from some place on. */
-export interface Acts<Entered> {
-  /** Another one for another run or branch. */
-  readonly branch: string;
-  readonly options: ClusterOptions;
-  readonly from: number;
-  readonly inputs: readonly Entered[];
 }

@@ -2,203 +2,24 @@
  * What the page and the worker say to each other: one union per direction, switched exhaustively on both sides.
  */
 
-import type { LessonCall, LessonReply } from '../lessons/results.ts';
 import type { Act as Input, Outcome } from '../model/act.ts';
-import type { KubernetesObject } from '../model/api/object.ts';
-import type {
-  Caption,
-  Cause,
-  ClusterOptions,
-  Consequences,
-  FaultKind,
-  FollowedRequest,
-  Frame,
-  Mark,
-  MessageView,
-  NodeRules,
-  ObjectRef,
-  RequestLike,
-  RuleCounts,
-  SecondTally,
-  TerminalView,
-  Trace,
-} from '../model/cluster.ts';
-import type { Beat, Telling, Told } from '../model/story.ts';
+import type { ClusterOptions, Frame } from '../model/cluster.ts';
+import type { CompareWith, Difference } from '../model/comparison.ts';
+import type { HistoryView, Place, Playback, Speed } from '../model/playback.ts';
+import type { Query, QueryAnswers } from '../model/query.ts';
+import type { LedRun, Missed, Run, RunRecord } from '../model/run.ts';
+import type { Beat, Telling } from '../model/story.ts';
 import type { Fact } from '../words/facts.ts';
-import type { Acts, Lead } from './lead.ts';
+import type { Lead } from './lead.ts';
 import type { Visit, VisitPiece } from './visit.ts';
 
-/** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
-export type Speed = number | 'story';
-
-export interface Playback {
-  readonly playing: boolean;
-  readonly speed: Speed;
-  /** Virtual per real time just now; 0 while time stands still. */
-  readonly rate: number;
-  /** Virtual time that was skipped just now, by a story or a step; for "42 s skipped". */
-  readonly skipped?: { readonly from: number; readonly to: number };
-  /** Where in the newest story that was sent the cluster is; absent when this time is told by none. */
-  readonly told?: Told;
-  /** It follows another page; `roughly` when that runs another version of the engine. */
-  readonly led?: 'exactly' | 'roughly';
-}
-
+export type * from '../model/comparison.ts';
+export type * from '../model/playback.ts';
+export type * from '../model/query.ts';
+export type * from '../model/run.ts';
 export type { ToPage, Visit, VisitPiece } from './visit.ts';
 /** The user's acts: they replay, so each is plain data. */
 export type { Input };
-
-/** A question to the engine; it costs no virtual time. */
-export type Query =
-  | { readonly ask: 'why'; readonly target: ObjectRef | number }
-  | { readonly ask: 'effects'; readonly target: ObjectRef | number }
-  | { readonly ask: 'trace'; readonly target: ObjectRef | number }
-  | { readonly ask: 'message'; readonly id: number }
-  | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
-  | { readonly ask: 'rules'; readonly node: string }
-  | { readonly ask: 'ruleCounts'; readonly node: string }
-  | { readonly ask: 'events'; readonly ref: ObjectRef }
-  | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
-  /** A request of users with its whole way; without an id the newest that is over. */
-  | { readonly ask: 'follow'; readonly id?: number; readonly like?: RequestLike }
-  /** What a terminal has shown since so many characters. */
-  | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
-  /** For the runner of lessons; only these may act, and move time. */
-  | ({ readonly ask: 'lesson' } & LessonCall)
-  /** What the last word of a line may become there. */
-  | { readonly ask: 'completions'; readonly id: string; readonly line: string }
-  | { readonly ask: 'faultKinds' }
-  /** Inputs from that place on, if that is still the branch; otherwise all. */
-  | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
-  /** `isQuick`: without the digest of its end. */
-  | { readonly ask: 'run'; readonly isQuick?: boolean }
-  | { readonly ask: 'digest' };
-
-export interface MessageDetail {
-  readonly message: MessageView;
-  readonly body: unknown;
-  readonly fact: Fact;
-}
-
-/** Answers by question; `null` when what was asked for does not exist (any more). */
-export interface QueryAnswers {
-  readonly why: readonly Cause[];
-  readonly effects: Consequences;
-  readonly trace: Trace | null;
-  readonly message: MessageDetail | null;
-  readonly schedulingDecision: object | null;
-  readonly rules: NodeRules | null;
-  readonly ruleCounts: RuleCounts;
-  readonly events: readonly KubernetesObject[];
-  readonly logs: string;
-  readonly lesson: LessonReply | null;
-  readonly follow: FollowedRequest | null;
-  readonly terminal: TerminalView;
-  readonly completions: readonly string[];
-  /** What can be broken, and how, by name. */
-  readonly faultKinds: Readonly<Record<string, FaultKind>>;
-  /** Options, seed and inputs with their times: enough to replay the run. */
-  readonly run: Run;
-  readonly acts: RunActs;
-  readonly digest: string;
-}
-
-/** An input and its place in the run: after so many messages, at that time. */
-export interface RunInput {
-  readonly at: number;
-  readonly after: number;
-  readonly input: Input;
-  /** The cluster did not do it, or not all of it. */
-  readonly refused?: boolean;
-}
-
-export interface Run {
-  readonly format: 'orrery-run';
-  readonly version: 2;
-  readonly name: string;
-  readonly options: ClusterOptions;
-  readonly inputs: readonly RunInput[];
-  readonly until: { readonly at: number; readonly after: number };
-  /** Virtual time that was shown when it was saved, where that was not the end. */
-  readonly shown?: number;
-  /** Of the cluster at `until`; absent when the engine could not go there any more. */
-  readonly digest?: string;
-}
-
-export type RunActs = Acts<RunInput>;
-
-/** What a follower needs of a run. */
-export type LedRun = Pick<Run, 'options' | 'inputs'>;
-
-/** An act of a saved run that cannot be done any more. */
-export interface Missed {
-  readonly act: string;
-  readonly why: string;
-}
-
-/** One of the futures of a run. */
-export interface BranchView {
-  readonly id: number;
-  readonly name: string;
-  /** The branch that it left, and when. */
-  readonly parent?: number;
-  readonly forkedAt: number;
-  readonly end: number;
-  /** Inputs of its own. */
-  readonly acts: number;
-}
-
-export interface HistoryView {
-  readonly branches: readonly BranchView[];
-  readonly current: number;
-  /** The branch that the last act began, when it was done in the past. */
-  readonly begun?: number;
-  /** Moments since then are quick to reach; earlier ones take longer. */
-  readonly keptFrom: number;
-  /** Memory that the kept moments take, about, and at most. */
-  readonly bytes: number;
-  readonly limit: number;
-}
-
-/** What has happened so far in a run that was loaded. */
-export interface RunRecord {
-  readonly messages: readonly MessageView[];
-  readonly captions: readonly Caption[];
-  readonly marks: readonly Mark[];
-  /** Of all users. */
-  readonly seconds?: readonly SecondTally[];
-}
-
-/** What the shown cluster is compared with: another future, or the same acts done to a cluster with one difference. */
-export type CompareWith =
-  | { readonly with: 'branch'; readonly branch: number }
-  /** `readinessProbe` and `preStop` are in seconds; 0 takes them away. */
-  | {
-      readonly with: 'etcdMembers' | 'seed' | 'maxSurge' | 'replicas' | 'readinessProbe' | 'preStop';
-      readonly value: number;
-    };
-
-/** Something that two clusters do not have in common. */
-export interface Difference {
-  readonly kind: 'object' | 'machine' | 'component' | 'fault';
-  /** `Pod/default/web-1`, a machine's name, an address, a fault as JSON. */
-  readonly key: string;
-  /** Only in the shown cluster, only in the other one, or in both but not the same. */
-  readonly what: 'here' | 'there' | 'differs';
-  /** For `differs`: paths with both values as text, at most four. */
-  readonly fields: readonly (readonly [path: string, here: string, there: string])[];
-}
-
-/** Where in which run a frame is. */
-export interface Place {
-  /** Grows with every new or loaded cluster. */
-  readonly run: number;
-  readonly branch: number;
-  /** The newest moment of the branch; later than the frame's time when that is in the past. */
-  readonly newest: number;
-  /** What this frame tells of happened for the first time: it is no replay. */
-  readonly fresh: boolean;
-}
 
 export type ToWorker =
   | { readonly type: 'create'; readonly options: ClusterOptions; readonly playing: boolean; readonly speed: Speed }

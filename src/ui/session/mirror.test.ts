@@ -227,7 +227,7 @@ function machineView(name: string, powered: boolean): MachineView {
 
 function componentView(address: string, running: boolean): ComponentView {
   const [component = '', host = ''] = address.split('@');
-  return { address, component, host, running, startedAt: 0, view: {} };
+  return { address, component, host, running, startedAt: 0, view: {} } as ComponentView;
 }
 
 /** Everything that the mirror answers. */

@@ -261,8 +261,8 @@ export class Mirror {
   /** A process that died with its machine's power had no last word: the machine knows what runs on it. */
   #correctRunning({ name, running }: MachineView): void {
     for (const component of this.#components.values()) {
-      if (component.host !== name || component.running === running.includes(component.component)) continue;
-      this.#components.set(component.address, { ...component, running: !component.running });
+      if (component.host !== name || !component.running || running.includes(component.component)) continue;
+      this.#components.set(component.address, { ...component, running: false });
       this.#topics.changed(`component:${component.address}`);
     }
   }

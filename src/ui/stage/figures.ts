@@ -1,5 +1,5 @@
 import type { Pod } from '../../model/api/generated/types.ts';
-import { quantity } from '../kit/quantity.ts';
+import { bytes, cpuMillis as millicores } from '../../model/api/quantity.ts';
 import { mirror } from '../session/mirror.ts';
 
 export interface Requested {
@@ -29,8 +29,8 @@ function requestOf(pod: Pod): Requested {
     asked = { cpuMillis: 0, memoryBytes: 0 };
     for (const { resources } of pod.spec?.containers ?? []) {
       asked = {
-        cpuMillis: asked.cpuMillis + quantity(resources?.requests?.cpu) * 1000,
-        memoryBytes: asked.memoryBytes + quantity(resources?.requests?.memory),
+        cpuMillis: asked.cpuMillis + millicores(resources?.requests?.cpu),
+        memoryBytes: asked.memoryBytes + bytes(resources?.requests?.memory),
       };
     }
     requests.set(pod, asked);

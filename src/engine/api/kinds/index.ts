@@ -92,13 +92,6 @@ export const kinds = {
 };
 
 export type Plural = keyof typeof kinds;
-/** `Pod`, `Deployment`: the names of the kinds themselves. */
-export type KindName = (typeof kinds)[Plural] extends infer Each
-  ? Each extends Kind<infer Object>
-    ? Object['kind']
-    : never
-  : never;
-
 export const KINDS: readonly Kind[] = Object.values(kinds) as readonly unknown[] as readonly Kind[];
 
 const FIRST_GROUPS = ['', 'apiregistration.k8s.io', 'apps'];

@@ -171,9 +171,7 @@ describe('kube-proxy', () => {
     cluster.advance(5000);
     cluster.put(SLICES, slice([]));
     cluster.advance(200);
-    const { lastSync } = view(cluster.state, cluster.kernel.now) as {
-      lastSync: { added: string[]; removed: string[] };
-    };
+    const lastSync = view(cluster.state, cluster.kernel.now).lastSync!;
     expect(lastSync.added).toEqual([
       '-A KUBE-SERVICES -d 10.96.20.5/32 -p tcp -m comment --comment "shop/web has no endpoints" -m tcp --dport 80 -j REJECT --reject-with icmp-port-unreachable',
     ]);

@@ -1,5 +1,5 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Run, readFile, writeFile } from '../laptop/program.ts';
 import { configDelete } from './config.ts';

@@ -1,6 +1,6 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { without } from '../../api/share.ts';
 import { type Run, readFile } from '../laptop/program.ts';
 import { joined, wrong } from './failure.ts';

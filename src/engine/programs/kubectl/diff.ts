@@ -1,5 +1,5 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { put, without } from '../../api/share.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { unifiedDiff } from '../../api/unified-diff.ts';

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { goJson } from '../../api/go-json.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { without } from '../../api/share.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Run } from '../laptop/program.ts';

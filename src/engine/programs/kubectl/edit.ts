@@ -1,6 +1,6 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { goJson } from '../../api/go-json.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { parseYaml } from '../../api/yaml.ts';

@@ -1,6 +1,6 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { goJson } from '../../api/go-json.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import type { Run } from '../laptop/program.ts';
 import { fullName, groupVersion, type Resource, resources } from './discovery.ts';
 import { wrong } from './failure.ts';

@@ -1,7 +1,7 @@
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { goJson } from '../../api/go-json.ts';
-import { goYaml } from '../../api/go-yaml.ts';
 import { parseJson } from '../../api/json.ts';
 import { deepEqual } from '../../api/share.ts';
 import { LAST_APPLIED, withLastApplied } from '../../components/kubectl/last-applied.ts';

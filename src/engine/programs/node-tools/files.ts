@@ -1,4 +1,4 @@
-import { goYaml } from '../../api/go-yaml.ts';
+import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { dnsAddress } from '../../inputs/setup/machines.ts';
 import { adminConfig, pem } from '../laptop/credentials.ts';

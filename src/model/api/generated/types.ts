@@ -11,6 +11,51 @@ export type MicroTime = string;
 export type IntOrString = number | string;
 /** Metadata of a template: as ObjectMeta, but nothing is always there. */
 export type TemplateMeta = Partial<ObjectMeta>;
+/** The kinds that the API server stores. */
+export type KindName =
+  | 'APIService'
+  | 'CSIDriver'
+  | 'CertificateSigningRequest'
+  | 'ClusterRole'
+  | 'ClusterRoleBinding'
+  | 'ConfigMap'
+  | 'ControllerRevision'
+  | 'CronJob'
+  | 'CustomResourceDefinition'
+  | 'DaemonSet'
+  | 'Deployment'
+  | 'EndpointSlice'
+  | 'Endpoints'
+  | 'Event'
+  | 'HorizontalPodAutoscaler'
+  | 'Ingress'
+  | 'IngressClass'
+  | 'Job'
+  | 'Lease'
+  | 'LimitRange'
+  | 'MutatingWebhookConfiguration'
+  | 'Namespace'
+  | 'NetworkPolicy'
+  | 'Node'
+  | 'PersistentVolume'
+  | 'PersistentVolumeClaim'
+  | 'Pod'
+  | 'PodDisruptionBudget'
+  | 'PodTemplate'
+  | 'PriorityClass'
+  | 'ReplicaSet'
+  | 'ReplicationController'
+  | 'ResourceQuota'
+  | 'Role'
+  | 'RoleBinding'
+  | 'RuntimeClass'
+  | 'Secret'
+  | 'Service'
+  | 'ServiceAccount'
+  | 'StatefulSet'
+  | 'StorageClass'
+  | 'ValidatingWebhookConfiguration'
+  | 'VolumeAttachment';
 
 export interface APIService {
   apiVersion: 'apiregistration.k8s.io/v1';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { MachineView } from '../../../model/cluster.ts';
+import type { ComponentView, MachineView } from '../../../model/cluster.ts';
 import type { Input, Speed } from '../../../worker/protocol.ts';
 import { connectCluster, type InputResult } from '../../session/cluster.ts';
 import { mirror } from '../../session/mirror.ts';
@@ -62,14 +62,15 @@ describe('acts', () => {
   });
 
   it('cut the wires that are meant by a process without any', () => {
-    const component = (name: string) => ({
-      address: `${name}@kind-worker`,
-      component: name,
-      host: 'kind-worker',
-      running: true,
-      startedAt: 0,
-      view: {},
-    });
+    const component = (name: string) =>
+      ({
+        address: `${name}@kind-worker`,
+        component: name,
+        host: 'kind-worker',
+        running: true,
+        startedAt: 0,
+        view: {},
+      }) as ComponentView;
     mirror.apply({ ...EMPTY_FRAME, full: true, components: [component('cni'), component('machine')] });
     runAct('cut-off', { type: 'component', address: 'cni@kind-worker' });
     runAct('cut-off', { type: 'component', address: 'machine@kind-worker' });

@@ -1,7 +1,8 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { say } from '../../../words/index.ts';
-import { bytesText, quantity } from '../../kit/quantity.ts';
+import { bytesText } from '../../kit/quantity.ts';
 import { mirror } from '../../session/mirror.ts';
 import { isReady } from '../health/apps/conditions.ts';
 import { becauseOf } from '../health/apps/refusals.ts';
@@ -70,8 +71,8 @@ function refusalOf({ node, filter }: NodeDecision, pod: Pod): string {
   const taken = requestedOn(node, mirror);
   const { cpu, memory } = mirror.object<Node>(`Node//${node}`)?.status?.allocatable ?? {};
   return because === 'cpu'
-    ? TEXT.cpuShort((asked.cpuMillis + taken.cpuMillis) / 1000 - quantity(cpu))
-    : TEXT.short(bytesText(asked.memoryBytes + taken.memoryBytes - quantity(memory)));
+    ? TEXT.cpuShort((asked.cpuMillis + taken.cpuMillis) / 1000 - millicores(cpu) / 1000)
+    : TEXT.short(bytesText(asked.memoryBytes + taken.memoryBytes - bytes(memory)));
 }
 
 const isPlane = (name: string): boolean =>

@@ -28,7 +28,7 @@ metadata:
 spec:
   containers:
   - args:
-    - "-c"
+    - -c
     - sleep 1
     env: []
     image: nginx:1.27
@@ -110,7 +110,7 @@ describe('read back by js-yaml, it is the same', () => {
     '--- a',
     'a\n---\nb\n',
   ])('%j', (text) => {
-    expect(load(toYaml(text))).toBe(text);
+    expect(load(toYaml([text]))).toEqual([text]);
     expect(load(toYaml({ a: { [text]: text, list: [text, [text]] } }))).toEqual({
       a: { [text]: text, list: [text, [text]] },
     });

@@ -1,4 +1,4 @@
-import type { KindName } from '../../../engine/api/kinds/index.ts';
+import type { KindName } from '../../../model/api/generated/types.ts';
 import { apiService } from './apiservice.tsx';
 import { certificateSigningRequest } from './certificatesigningrequest.ts';
 import { clusterRole } from './clusterrole.ts';

@@ -1,9 +1,10 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
+import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
-import { bytesText, quantity } from '../../kit/quantity.ts';
+import { bytesText } from '../../kit/quantity.ts';
 import { splitKey } from '../../session/keys.ts';
 import { mirror } from '../../session/mirror.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
@@ -133,9 +134,9 @@ function Room({ node, name }: { readonly node: Node; readonly name: string }) {
   const requested = useRequested(name);
   const { cpu, memory, pods } = node.status?.allocatable ?? {};
   const rows = [
-    { label: TEXT.cpu, used: requested.cpuMillis, all: quantity(cpu) * 1000, text: cpuText },
-    { label: TEXT.memory, used: requested.memoryBytes, all: quantity(memory), text: bytesText },
-    { label: TEXT.pods, used: requested.pods, all: quantity(pods), text: spaced },
+    { label: TEXT.cpu, used: requested.cpuMillis, all: millicores(cpu), text: cpuText },
+    { label: TEXT.memory, used: requested.memoryBytes, all: bytes(memory), text: bytesText },
+    { label: TEXT.pods, used: requested.pods, all: bytes(pods), text: spaced },
   ];
   return (
     <Section title={TEXT.capacity}>

@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
-import { quantity } from '../../kit/quantity.ts';
+import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { Mirror } from '../../session/mirror.ts';
 
 export interface Requests {
@@ -13,7 +13,7 @@ export interface Requests {
  * Source: staging/src/k8s.io/component-helpers/resource/helpers.go, PodRequests
  */
 export function requestsOf({ spec }: Pod): Requests {
-  const of = (resource: 'cpu' | 'memory'): number => {
+  const of = (resource: 'cpu' | 'memory', quantity: (text: string | undefined) => number): number => {
     const request = (container: Container): number => quantity(container.resources?.requests?.[resource]);
     let sum = (spec?.containers ?? []).reduce((total, container) => total + request(container), 0);
     let sidecars = 0;
@@ -27,7 +27,7 @@ export function requestsOf({ spec }: Pod): Requests {
     sum = Math.max(sum + sidecars, start);
     return sum + quantity(spec?.overhead?.[resource]);
   };
-  return { cpuMillis: Math.round(of('cpu') * 1000), memoryBytes: of('memory') };
+  return { cpuMillis: of('cpu', millicores), memoryBytes: of('memory', bytes) };
 }
 
 /** What the pods of a node reserve together. */

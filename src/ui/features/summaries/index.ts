@@ -1,4 +1,4 @@
-import type { KindName } from '../../../engine/api/kinds/index.ts';
+import type { KindName } from '../../../model/api/generated/types.ts';
 import { copies, daemons } from './copies.ts';
 import type { GlanceOfKind } from './glance.ts';
 import { guarded, routes } from './network.ts';

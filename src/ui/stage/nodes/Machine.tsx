@@ -1,10 +1,10 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
+import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { MachineView } from '../../../model/cluster.ts';
 import { hueOf } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
-import { quantity } from '../../kit/quantity.ts';
 import { componentOf } from '../../session/keys.ts';
 import { useComponent, useFaults, useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { useDrawn, useMachineBox } from '../context.ts';
@@ -221,8 +221,8 @@ function Figures({ name, place }: { readonly name: string; readonly place: React
   const allocatable = node?.status?.allocatable as Record<string, string> | undefined;
   return (
     <div className={styles.figures} style={place}>
-      <Figure label={TEXT.cpu} used={cpuMillis} size={quantity(allocatable?.cpu) * 1000} />
-      <Figure label={TEXT.memory} used={memoryBytes} size={quantity(allocatable?.memory)} />
+      <Figure label={TEXT.cpu} used={cpuMillis} size={millicores(allocatable?.cpu)} />
+      <Figure label={TEXT.memory} used={memoryBytes} size={bytes(allocatable?.memory)} />
     </div>
   );
 }

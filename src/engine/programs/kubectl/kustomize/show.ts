@@ -1,4 +1,4 @@
-import { goYaml } from '../../../api/go-yaml.ts';
+import { goYaml } from '../../../../model/api/go-yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Run, writeFile } from '../../laptop/program.ts';
 import { wrong } from '../failure.ts';
@@ -9,7 +9,7 @@ import { kustomize } from './build.ts';
 export function* showKustomized(kubectl: Kubectl): Run {
   const { args, flags, invocation } = kubectl;
   if (args.length > 1) throw wrong('specify one path to kustomization.yaml');
-  const text = (yield* kustomize(invocation, args[0] ?? '.')).map(goYaml).join('---\n');
+  const text = (yield* kustomize(invocation, args[0] ?? '.')).map((object) => goYaml(object)).join('---\n');
   const file = flags.text('output');
   if (file === '') kubectl.out(text);
   else if (!(yield* writeFile(absolute(invocation, file), text)))

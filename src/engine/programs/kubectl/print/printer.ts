@@ -1,7 +1,7 @@
+import { goYaml } from '../../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { goJson } from '../../../api/go-json.ts';
 import { goValue } from '../../../api/go-value.ts';
-import { goYaml } from '../../../api/go-yaml.ts';
 import { findAll, type JsonPath, JsonPathError, parseJsonPath, printJsonPath } from '../../../api/jsonpath.ts';
 import { without } from '../../../api/share.ts';
 import { absolute } from '../../laptop/paths.ts';

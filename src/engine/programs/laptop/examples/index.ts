@@ -1,4 +1,4 @@
-import { goYaml } from '../../../api/go-yaml.ts';
+import { goYaml } from '../../../../model/api/go-yaml.ts';
 import { APPLICATIONS } from './applications.ts';
 import { PODS } from './pods.ts';
 

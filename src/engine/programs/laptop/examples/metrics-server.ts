@@ -1,4 +1,4 @@
-import { goYaml } from '../../../api/go-yaml.ts';
+import { goYaml } from '../../../../model/api/go-yaml.ts';
 
 /** Where every guide has its install file from; that server does not let web pages read. */
 export const METRICS_SERVER_RELEASE =

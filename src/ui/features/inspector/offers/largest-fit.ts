@@ -1,5 +1,5 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
-import { quantity } from '../../../kit/quantity.ts';
+import { cpuMillis as millicores } from '../../../../model/api/quantity.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { requestedOn, requestsOf } from '../../kinds/requests.ts';
 
@@ -13,7 +13,7 @@ export function largestFit(pod: Pod, mirror: Mirror): string | undefined {
   const free = mirror.keysOfKind('Node').map((key) => {
     const { metadata, spec, status } = mirror.object<Node>(key) as Node;
     const isOpen = spec?.unschedulable !== true && !spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
-    return isOpen ? quantity(status?.allocatable?.cpu) * 1000 - requestedOn(metadata.name ?? '', mirror).cpuMillis : 0;
+    return isOpen ? millicores(status?.allocatable?.cpu) - requestedOn(metadata.name ?? '', mirror).cpuMillis : 0;
   });
   const most = Math.max(0, ...free);
   if (most < 100 || most >= requestsOf(pod).cpuMillis) return undefined;

@@ -1,5 +1,5 @@
 import type { Event, Pod } from '../../../../model/api/generated/types.ts';
-import type { Candidate, SchedulingDecision } from '../../../../model/views/scheduler.ts';
+import type { Candidate } from '../../../../model/views/scheduler.ts';
 import { splitKey } from '../../../session/keys.ts';
 import { mirror } from '../../../session/mirror.ts';
 import { useKeysOfKind } from '../../../session/selectors.ts';
@@ -10,8 +10,7 @@ import { TEXT } from './text.ts';
 /** Who had to go for a pod. */
 export function Victims({ pod: { metadata } }: { readonly pod: Pod }) {
   const question = { ask: 'schedulingDecision', namespace: metadata.namespace ?? '', pod: metadata.name } as const;
-  const preemption = (useAnswer(question, metadata.resourceVersion) as SchedulingDecision | null | undefined)
-    ?.preemption;
+  const preemption = useAnswer(question, metadata.resourceVersion)?.preemption;
   if (preemption === undefined) return null;
   const { node, priority, victims, others } = preemption;
   const names = victims.map((victim) => (

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
+import { cpuMillis as millicores } from '../../../../model/api/quantity.ts';
 import type { SchedulingDecision } from '../../../../model/views/scheduler.ts';
-import { quantity } from '../../../kit/quantity.ts';
 import { requestsOf } from '../../kinds/requests.ts';
 import { TEXT } from '../text.ts';
 import styles from './figures.module.css';
@@ -16,10 +16,10 @@ export function Room({ trial }: FigureProps) {
   const nodes = trial.nodes as readonly Node[];
   const made = pods.find(({ metadata }) => metadata.name === trial.made[0]);
   const asked = made === undefined ? 0 : cpuOf(made);
-  const scale = Math.max(...nodes.map(({ status }) => quantity(status?.allocatable?.cpu)));
+  const scale = Math.max(...nodes.map(({ status }) => millicores(status?.allocatable?.cpu) / 1000));
   return nodes.map(({ metadata: { name }, status }) => {
     const others = pods.filter((pod) => pod !== made && pod.spec?.nodeName === name && cpuOf(pod) > 0);
-    const free = others.reduce((left, pod) => left - cpuOf(pod), quantity(status?.allocatable?.cpu));
+    const free = others.reduce((left, pod) => left - cpuOf(pod), millicores(status?.allocatable?.cpu) / 1000);
     const isChosen = trial.decision?.node === name;
     const between = (from: number, to: number) => ({ left: percent(from, scale), width: percent(to - from, scale) });
     return (

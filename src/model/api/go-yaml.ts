@@ -1,9 +1,14 @@
+export interface YamlOptions {
+  /** False keeps the keys in the order in which the value has them. */
+  readonly sortKeys?: boolean;
+}
+
 /**
  * YAML as kubectl prints it: keys in order, lists not indented, long texts folded behind column 80.
  * Source: go.yaml.in/yaml/v2 (encode.go, emitterc.go, sorter.go)
  */
-export function goYaml(value: unknown): string {
-  if (isBranch(value)) return `${block(value, 0).join('\n')}\n`;
+export function goYaml(value: unknown, { sortKeys = true }: YamlOptions = {}): string {
+  if (isBranch(value)) return `${block(value, 0, sortKeys).join('\n')}\n`;
   return `${scalar(value, 0, 0)}\n`;
 }
 
@@ -18,21 +23,21 @@ const isBranch = (value: unknown): value is Branch =>
 const fieldsOf = (value: object): [string, unknown][] =>
   Object.entries(value).filter(([, inner]) => inner !== undefined);
 
-function block(value: Branch, indent: number): string[] {
+function block(value: Branch, indent: number, sortKeys: boolean): string[] {
   const margin = ' '.repeat(indent);
   if (Array.isArray(value)) {
     return (value as readonly unknown[]).flatMap((item) => {
       if (!isBranch(item)) return `${margin}- ${scalar(item, indent + 2, indent)}`;
-      const [first = '', ...rest] = block(item, indent + 2);
+      const [first = '', ...rest] = block(item, indent + 2, sortKeys);
       return [`${margin}- ${first.slice(indent + 2)}`, ...rest];
     });
   }
   return fieldsOf(value)
-    .sort(([a], [b]) => compareKeys(a, b))
+    .sort(([a], [b]) => (sortKeys ? compareKeys(a, b) : 0))
     .flatMap(([key, inner]) => {
       const name = `${margin}${keyText(key)}:`;
       if (!isBranch(inner)) return `${name} ${scalar(inner, name.length + 1, indent)}`;
-      return [name, ...block(inner, Array.isArray(inner) ? indent : indent + 2)];
+      return [name, ...block(inner, Array.isArray(inner) ? indent : indent + 2, sortKeys)];
     });
 }
 

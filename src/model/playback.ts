@@ -1,0 +1,52 @@
+import type { Told } from './story.ts';
+
+/** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
+export type Speed = number | 'story';
+
+export interface Playback {
+  readonly playing: boolean;
+  readonly speed: Speed;
+  /** Virtual per real time just now; 0 while time stands still. */
+  readonly rate: number;
+  /** Virtual time that was skipped just now, by a story or a step; for "42 s skipped". */
+  readonly skipped?: { readonly from: number; readonly to: number };
+  /** Where in the newest story that was sent the cluster is; absent when this time is told by none. */
+  readonly told?: Told;
+  /** It follows another page; `roughly` when that runs another version of the engine. */
+  readonly led?: 'exactly' | 'roughly';
+}
+
+/** Where in which run a frame is. */
+export interface Place {
+  /** Grows with every new or loaded cluster. */
+  readonly run: number;
+  readonly branch: number;
+  /** The newest moment of the branch; later than the frame's time when that is in the past. */
+  readonly newest: number;
+  /** What this frame tells of happened for the first time: it is no replay. */
+  readonly fresh: boolean;
+}
+
+/** One of the futures of a run. */
+export interface BranchView {
+  readonly id: number;
+  readonly name: string;
+  /** The branch that it left, and when. */
+  readonly parent?: number;
+  readonly forkedAt: number;
+  readonly end: number;
+  /** Inputs of its own. */
+  readonly acts: number;
+}
+
+export interface HistoryView {
+  readonly branches: readonly BranchView[];
+  readonly current: number;
+  /** The branch that the last act began, when it was done in the past. */
+  readonly begun?: number;
+  /** Moments since then are quick to reach; earlier ones take longer. */
+  readonly keptFrom: number;
+  /** Memory that the kept moments take, about, and at most. */
+  readonly bytes: number;
+  readonly limit: number;
+}

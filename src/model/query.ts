@@ -1,0 +1,66 @@
+import type { LessonCall, LessonReply } from '../lessons/results.ts';
+import type { Fact } from '../words/facts.ts';
+import type { KubernetesObject, ObjectRef } from './api/object.ts';
+import type { Cause, Consequences, Trace } from './causes.ts';
+import type { FaultKind } from './faults.ts';
+import type { MessageView } from './frame.ts';
+import type { NodeRules, RuleCounts } from './node-rules.ts';
+import type { Run, RunActs } from './run.ts';
+import type { TerminalView } from './terminal.ts';
+import type { SchedulingDecision } from './views/scheduler.ts';
+import type { FollowedRequest, RequestLike } from './views/users.ts';
+
+/** A question to the engine; it costs no virtual time. */
+export type Query =
+  | { readonly ask: 'why'; readonly target: ObjectRef | number }
+  | { readonly ask: 'effects'; readonly target: ObjectRef | number }
+  | { readonly ask: 'trace'; readonly target: ObjectRef | number }
+  | { readonly ask: 'message'; readonly id: number }
+  | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
+  | { readonly ask: 'rules'; readonly node: string }
+  | { readonly ask: 'ruleCounts'; readonly node: string }
+  | { readonly ask: 'events'; readonly ref: ObjectRef }
+  | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
+  /** A request of users with its whole way; without an id the newest that is over. */
+  | { readonly ask: 'follow'; readonly id?: number; readonly like?: RequestLike }
+  /** What a terminal has shown since so many characters. */
+  | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
+  /** For the runner of lessons; only these may act, and move time. */
+  | ({ readonly ask: 'lesson' } & LessonCall)
+  /** What the last word of a line may become there. */
+  | { readonly ask: 'completions'; readonly id: string; readonly line: string }
+  | { readonly ask: 'faultKinds' }
+  /** Inputs from that place on, if that is still the branch; otherwise all. */
+  | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
+  /** `isQuick`: without the digest of its end. */
+  | { readonly ask: 'run'; readonly isQuick?: boolean }
+  | { readonly ask: 'digest' };
+
+export interface MessageDetail {
+  readonly message: MessageView;
+  readonly body: unknown;
+  readonly fact: Fact;
+}
+
+/** Answers by question; `null` when what was asked for does not exist (any more). */
+export interface QueryAnswers {
+  readonly why: readonly Cause[];
+  readonly effects: Consequences;
+  readonly trace: Trace | null;
+  readonly message: MessageDetail | null;
+  readonly schedulingDecision: SchedulingDecision | null;
+  readonly rules: NodeRules | null;
+  readonly ruleCounts: RuleCounts;
+  readonly events: readonly KubernetesObject[];
+  readonly logs: string;
+  readonly lesson: LessonReply | null;
+  readonly follow: FollowedRequest | null;
+  readonly terminal: TerminalView;
+  readonly completions: readonly string[];
+  /** What can be broken, and how, by name. */
+  readonly faultKinds: Readonly<Record<string, FaultKind>>;
+  /** Options, seed and inputs with their times: enough to replay the run. */
+  readonly run: Run;
+  readonly acts: RunActs;
+  readonly digest: string;
+}
