@@ -1,0 +1,100 @@
+/** Which way the imports of everything below the page may point: see ARCHITECTURE.md. */
+
+import { describe, expect, it } from 'vitest';
+import { whyWrong } from './test-engine-rules.ts';
+import {
+  circleIn,
+  isForTests,
+  isOfPage,
+  readSource,
+  sourceFiles,
+  targetsOf,
+  withoutEnding,
+  wrongImports,
+} from './test-imports.ts';
+
+describe('imports below the page', () => {
+  it('point one way', () => {
+    const files = sourceFiles().filter((file) => !isOfPage(file));
+    expect(files.flatMap((file) => wrongImports(whyWrong, file))).toEqual([]);
+  });
+
+  it.each([
+    ['worker/host.ts', "import { view } from '../ui/session/view';", 'ui'],
+    ['worker/host.ts', "import { etcd } from '../engine/components/etcd/step';", 'engine/cluster'],
+    ['worker/host.ts', "import { createCluster } from '../engine/index';", 'engine/cluster'],
+    ['worker/host.ts', "import { createStore } from 'zustand';", 'zustand'],
+    ['engine/kernel/queue.ts', "import { post } from '../../worker/protocol';", 'engine'],
+    ['engine/kernel/queue.ts', "import { inflate } from 'fflate';", 'fflate'],
+    ['engine/components/kubectl/step.ts', "import { load } from 'js-yaml';", 'js-yaml'],
+    ['engine/components/kubelet/step.ts', "import { start } from '../runtime/step.ts';", 'components'],
+    ['engine/components/kubelet/step.ts', "type Start = import('../runtime/state').Start;", 'components'],
+    ['engine/components/kubelet/step.ts', "import '../index';", 'components'],
+    ['engine/components/apiserver/step.ts', "import { txn } from '../etcd/messages';", 'components'],
+    ['engine/api/client/informer.ts', "import type { Put } from '../../components/etcd/state';", 'client'],
+    ['engine/kernel/queue.ts', "import type { Pod } from '../api/object';", 'Kubernetes'],
+    ['engine/components/network/addresses.ts', "import { step } from '../kube-proxy/step';", 'knows none'],
+    ['engine/observe/health.ts', "import { say } from '../../words';", 'itself'],
+    ['engine/observe/health.ts', "import { frame } from '../sentences';", 'facts'],
+    ['worker/host.ts', "import { say } from '../words/index.ts';", 'sentences'],
+    ['words/en/news.ts', "import type { Message } from '../../engine/kernel/types.ts';", 'words'],
+    ['engine/api/lists.ts', "import { informer } from './client/informer';", 'api'],
+    ['engine/api/lists.ts', "import { KINDS } from './kinds';", 'no kind'],
+    [
+      'engine/api/kinds/job.ts',
+      "import { reconcile } from '../../components/controllers/job/reconcile';",
+      'functions on objects',
+    ],
+    ['engine/api/kinds/job.ts', "import type { Call } from '../client/messages';", 'functions on objects'],
+    ['model/frame.ts', "import type { Message } from '../engine/kernel/types.ts';", 'model'],
+    ['model/query.ts', "import type { ToWorker } from '../worker/protocol.ts';", 'model'],
+    ['model/pod-status.ts', "import { TEXT } from '../ui/stage/text.ts';", 'model'],
+    ['model/frame.ts', "import { say } from '../words/index.ts';", 'model'],
+    ['model/source.ts', "import { createStore } from 'zustand';", 'model'],
+    ['engine/kernel/queue.ts', "import type { Pod } from '../../model/api/generated/types.ts';", 'Kubernetes'],
+    [
+      'engine/api/kinds/job.ts',
+      "import { meaningOf } from '../../observe/message-types/index.ts';",
+      'functions on objects',
+    ],
+    ['engine/api/lists.ts', "import { why } from '../observe/why.ts';", 'api'],
+    ['engine/components/kubelet/step.ts', "import { why } from '../../observe/why.ts';", 'observed'],
+    ['lessons/course.ts', "import type { Fault } from '../engine/cluster.ts';", 'reader'],
+    ['lessons/read.ts', "import { post } from '../worker/host.ts';", 'lessons'],
+  ])('a wrong import in %s is seen: %s', (file, source, reason) => {
+    const found = wrongImports(whyWrong, file, source);
+    expect(found).toHaveLength(1);
+    expect(found[0]).toContain(reason);
+  });
+
+  it.each([
+    ['worker/host.ts', "import { createCluster } from '../engine/cluster.ts';"],
+    ['engine/components/index.ts', "import { step } from './etcd/step';"],
+    ['engine/components/apiserver/step.ts', "import type { Txn } from '../etcd/messages';"],
+    ['engine/api/yaml.ts', "import { load } from 'js-yaml';"],
+    [
+      'engine/components/kubelet/sync-pod.ts',
+      "import { produce } from 'immer'; import { key } from '../../api/object';",
+    ],
+    ['engine/components/controllers/job/reconcile.ts', "import { owned } from '../owners';"],
+    ['engine/components/controllers/job/reconcile.ts', "import { KINDS } from '../../../api/kinds';"],
+    ['engine/api/kinds/job.ts', "import { fill } from '../share';"],
+    ['model/frame.ts', "import type { Fact } from '../words/facts.ts';"],
+    ['engine/kernel/types.ts', "import { hostOf } from '../../model/address.ts';"],
+  ])('a right import in %s is let through: %s', (file, source) => {
+    expect(wrongImports(whyWrong, file, source)).toEqual([]);
+  });
+});
+
+describe('files of the model, the engine and the worker', () => {
+  it('build on each other, and never in a circle', () => {
+    const files = sourceFiles().filter((file) => /^(model|engine|worker)\//.test(file) && !isForTests(file));
+    const uses = new Map(files.map((file) => [withoutEnding(file), targetsOf(file, readSource(file))]));
+    expect(circleIn(uses)).toEqual([]);
+  });
+
+  it('a circle is seen, and named', () => {
+    const uses = { a: ['b', 'd'], b: ['c'], c: ['b'], d: [] };
+    expect(circleIn(new Map(Object.entries(uses)))).toEqual(['b', 'c', 'b']);
+  });
+});

@@ -1,0 +1,128 @@
+/** What each folder below the page may import. */
+
+import { type Import, isIn, type Rule } from './test-imports.ts';
+
+const COMPONENTS = [
+  'etcd',
+  'etcdctl',
+  'apiserver',
+  'scheduler',
+  'kubelet',
+  'runtime',
+  'kube-proxy',
+  'kubectl',
+  'controllers',
+  'kubeadm',
+  'load-balancer',
+  'machine',
+  'cloud',
+  'cni',
+  'kindnet',
+  'coredns',
+  'ingress-nginx',
+  'metrics-server',
+];
+
+/** Folders that several components share. */
+const SHARED = ['cri', 'network', 'shell', 'laptop'];
+
+/** The types of facts, which are the same in every language. */
+const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', 'words/workload-facts']);
+
+const PAGE_PACKAGES = /^(react|react-dom|zustand|codemirror|@xyflow|@codemirror|@fontsource)/;
+
+/** They run only in the worker and in Node, where they check a lesson against the engine's own tables. */
+const LESSON_READER = ['lessons/read.ts', 'lessons/schema.ts'];
+
+export const whyWrong: Rule = (file, arrow) => {
+  const [area = ''] = file.split('/');
+  const rule = RULES[area];
+  if (rule === undefined) throw new Error(`there is no rule for the folder ${area}`);
+  return rule(file, arrow);
+};
+
+const isAmong = (target: string | undefined, ...areas: readonly string[]): boolean =>
+  target !== undefined && areas.some((area) => isIn(target, area));
+
+const RULES: Readonly<Record<string, Rule>> = {
+  words: (file, { specifier, target }) =>
+    isAmong(target, 'words', 'languages/en') || (file === 'words/catalogue.ts' && specifier.startsWith('icu-minify/'))
+      ? undefined
+      : 'words know only words',
+  languages: (_file, { target, isType }) =>
+    isType || isAmong(target, 'languages', 'words', 'model') ? undefined : 'a translation knows only types of the page',
+  model: (_file, { target, isType }) =>
+    isAmong(target, 'model') || (isType && (FACTS.has(target ?? '') || target === 'lessons/results'))
+      ? undefined
+      : 'the model imports only itself and the types of facts',
+  lessons(file, { target }) {
+    if (isAmong(target, 'engine'))
+      return LESSON_READER.includes(file) ? undefined : 'only the reader of lessons knows the engine';
+    return isAmong(target, 'lessons', 'model', 'words', 'languages/en')
+      ? undefined
+      : 'lessons know no worker and no page';
+  },
+  classroom: (_file, { target, isType }) =>
+    target === undefined || isType || isAmong(target, 'classroom', 'model')
+      ? undefined
+      : 'a classroom knows only the types of what it carries',
+  server: (_file, { target }) => (isAmong(target, 'ui', 'scene') ? 'a server does not know ui' : undefined),
+  worker: whyWrongInWorker,
+  engine: whyWrongInEngine,
+};
+
+function whyWrongInWorker(file: string, { specifier, target, isType }: Import): string | undefined {
+  if (target === undefined)
+    return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
+  if (isAmong(target, 'worker', 'model', 'lessons') || FACTS.has(target)) return undefined;
+  // The digests of saved runs contain English.
+  if (target === 'words/en/faults' && file === 'worker/digest.ts') return undefined;
+  if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';
+  if (!isIn(target, 'engine')) return 'the worker does not know ui';
+  // The terminal is a script of its own, loaded when it is needed.
+  return isType || target === 'engine/cluster' || target === 'engine/terminal'
+    ? undefined
+    : 'the worker uses the engine only through engine/cluster';
+}
+
+function whyWrongInEngine(file: string, { specifier, target, isType }: Import): string | undefined {
+  if (target === undefined) {
+    if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
+    if (specifier === '@marcbachmann/cel-js' && file === 'engine/api/kinds/custom/rules.ts') return undefined;
+    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/rules.ts, and no other package: not ${specifier}`;
+  }
+  if (FACTS.has(target)) return isType ? undefined : 'facts are types';
+  // Only the entry for Node adds English sentences to the facts.
+  if (isIn(target, 'words') && file === 'engine/sentences.ts') return undefined;
+  if (target === 'engine/sentences' && file !== 'engine/index.ts') return 'the engine emits facts, not sentences';
+  if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
+  if (isIn(file, 'engine/kernel'))
+    return isIn(target, 'engine/kernel') || target === 'model/address' ? undefined : 'the kernel knows no Kubernetes';
+  return isIn(target, 'model') ? undefined : whyWrongBetweenParts(partOf(file), target, isType);
+}
+
+function whyWrongBetweenParts(from: string, target: string, isType: boolean): string | undefined {
+  const to = partOf(target);
+  if (to === from) return undefined;
+  if (COMPONENTS.includes(from)) {
+    // A component's messages are its interface: others may know their types, and nothing else.
+    if (isType && COMPONENTS.includes(to) && target.endsWith('/messages')) return undefined;
+    if (COMPONENTS.includes(to) || to === 'components' || ['engine', 'engine/index', 'engine/cluster'].includes(target))
+      return 'components do not import each other; they meet through messages';
+    if (to === 'observe') return 'a component does not know how it is observed';
+  }
+  if (SHARED.includes(from) && COMPONENTS.includes(to)) return `${from} is shared by components; it knows none of them`;
+  if (from === 'kinds' && to !== 'api') return 'a kind is data and functions on objects; it knows api and no more';
+  if (from === 'api' && to === 'kinds') return 'api is what kinds are made of; it knows no kind';
+  if (from === 'api' && to !== 'kernel') return 'api is objects and functions on them; it knows only the kernel';
+  if (from === 'client' && !['kernel', 'api', 'kinds'].includes(to))
+    return 'client is what components use; it knows only the kernel and the API';
+  return undefined;
+}
+
+/** The folder that a rule is about: `kubelet` for a file in engine/components/kubelet, `api` for a helper in engine/api. */
+function partOf(path: string): string {
+  const [, group = '', inner = '', file] = path.split('/');
+  if (group === 'api') return inner === 'kinds' || inner === 'client' ? inner : group;
+  return (group === 'components' || group === 'programs') && file !== undefined ? inner : group;
+}

@@ -1,0 +1,133 @@
+/** Reads the imports of the source files, for the tests in this folder. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseSync } from 'vite';
+
+const SOURCES = new URL('../', import.meta.url);
+
+/** Says why a file may not have an import; undefined when it may. */
+export type Rule = (file: string, arrow: Import) => string | undefined;
+
+/** The imports of one file that break the rule. */
+export function wrongImports(rule: Rule, file: string, source = readSource(file)): string[] {
+  // A test may look at both sides of a border: it is what checks that they agree.
+  if (isForTests(file)) return [];
+  return importsOf(file, source).flatMap((arrow) => {
+    const reason = rule(file, arrow);
+    return reason === undefined ? [] : [`${file} imports ${arrow.specifier}: ${reason}`];
+  });
+}
+
+/** Whether a file belongs to the page: everything that engine.test.ts has no rule for. */
+export const isOfPage = (file: string): boolean =>
+  !/^(model|words|languages|engine|worker|lessons|server|classroom)\//.test(file);
+
+export interface Import {
+  /** What is written between the quotes. */
+  specifier: string;
+  /** Path below src/ without extension; undefined for a package. */
+  target: string | undefined;
+  isType: boolean;
+}
+
+export interface SyntaxNode {
+  type: string;
+  [field: string]: unknown;
+}
+
+export function sourceFiles(): string[] {
+  const root = fileURLToPath(SOURCES);
+  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /\.tsx?$/.test(path) && !path.endsWith('.d.ts') && !path.startsWith('borders/'))
+    .sort();
+}
+
+export function readSource(file: string): string {
+  return readFileSync(new URL(file, SOURCES), 'utf8');
+}
+
+export function isForTests(file: string): boolean {
+  return /\.test\.tsx?$|\/test-[^/]*\.ts$/.test(file) || file.startsWith('engine/testing/');
+}
+
+export const withoutEnding = (file: string): string => file.replace(/\.tsx?$/, '');
+
+export function targetsOf(file: string, source: string): string[] {
+  return importsOf(file, source).flatMap(({ target }) => target ?? []);
+}
+
+/** The files of an import cycle, in order; empty when there is none. */
+export function circleIn(uses: ReadonlyMap<string, readonly string[]>): string[] {
+  const done = new Set<string>();
+  const visit = (file: string, way: readonly string[]): string[] => {
+    if (way.includes(file)) return [...way.slice(way.indexOf(file)), file];
+    if (done.has(file)) return [];
+    for (const target of uses.get(file) ?? []) {
+      const circle = visit(target, [...way, file]);
+      if (circle.length > 0) return circle;
+    }
+    done.add(file);
+    return [];
+  };
+  for (const file of uses.keys()) {
+    const circle = visit(file, []);
+    if (circle.length > 0) return circle;
+  }
+  return [];
+}
+
+export function isIn(target: string, area: string): boolean {
+  return target === area || target.startsWith(`${area}/`);
+}
+
+export function importsOf(file: string, source: string): Import[] {
+  const imports: Import[] = [];
+  for (const node of syntax(file, source)) {
+    switch (node.type) {
+      case 'ImportDeclaration':
+      case 'ExportAllDeclaration':
+      case 'ExportNamedDeclaration':
+        // `import { type A }` still loads the module; only `import type` does not.
+        if (isNode(node.source)) add(node.source, node.importKind === 'type' || node.exportKind === 'type');
+        break;
+      case 'ImportExpression':
+        if (isNode(node.source)) add(node.source, false);
+        break;
+      case 'TSImportType':
+        if (isNode(node.source)) add(node.source, true);
+        break;
+    }
+  }
+  return imports;
+
+  function add(literal: SyntaxNode, isType: boolean): void {
+    const specifier = String(literal.value);
+    const target = specifier.startsWith('.')
+      ? posix.join(posix.dirname(file), specifier).replace(/\.(tsx?|js)$/, '')
+      : undefined;
+    imports.push({ specifier, target, isType });
+  }
+}
+
+/** Every node of a file's syntax tree, parents before their children. */
+export function syntax(file: string, source: string): SyntaxNode[] {
+  const { program, errors } = parseSync(file, source);
+  if (errors.length > 0) throw new Error(`${file} cannot be parsed: ${errors[0]?.message}`);
+  const nodes: SyntaxNode[] = [];
+  const visit = (value: unknown): void => {
+    if (Array.isArray(value)) value.forEach(visit);
+    else if (isNode(value)) {
+      nodes.push(value);
+      Object.values(value).forEach(visit);
+    }
+  };
+  visit(program);
+  return nodes;
+}
+
+export function isNode(value: unknown): value is SyntaxNode {
+  return typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
+}
