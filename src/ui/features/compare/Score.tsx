@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { UsersView } from '../../../model/cluster.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import { otherUsers } from '../../session/comparison.ts';
-import { unansweredOf } from '../requests/tallies.ts';
 import { useUsers } from '../requests/users.ts';
 import styles from './Compare.module.css';
 import { TEXT } from './text.ts';

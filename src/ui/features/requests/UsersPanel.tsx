@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { durationText } from '../../kit/time.ts';
@@ -14,7 +15,6 @@ import { Facts, Head, Lead, ObjectLink, Section } from '../inspector/parts.tsx';
 import { followOne } from './following.ts';
 import styles from './requests.module.css';
 import { someAddress } from './some-address.ts';
-import { unansweredOf } from './tallies.ts';
 import { TEXT } from './text.ts';
 import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from './users.ts';
 

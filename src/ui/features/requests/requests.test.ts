@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
+import { percentNow } from '../../../model/tallies.ts';
 import { mirror } from '../../session/mirror.ts';
 import { withRequests } from '../../session/request-spans.ts';
 import { cutBy } from '../../stage/hands/cut-by.ts';
@@ -10,7 +11,6 @@ import { endsOf } from '../../stage/requests/ends.ts';
 import { strandsOf } from '../../stage/requests/strands.ts';
 import { structureOf } from '../../stage/structure.ts';
 import { stepsOf } from './steps.ts';
-import { percentNow } from './tallies.ts';
 
 const secondsOf = (...lost: number[]): SecondTally[] =>
   lost.map((count, i) => ({ at: i * 1_000, sent: 10, answered: 10 - count, lost: count, failed: 0, refused: 0 }));

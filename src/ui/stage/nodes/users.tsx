@@ -1,8 +1,8 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { UsersView } from '../../../model/cluster.ts';
+import { percentNow, unansweredOf } from '../../../model/tallies.ts';
 import { followOne } from '../../features/requests/following.ts';
-import { percentNow, unansweredOf } from '../../features/requests/tallies.ts';
 import { letUsersIn, mainUsers } from '../../features/requests/users.ts';
 import { Button } from '../../kit/Button.tsx';
 import { hueOf } from '../../kit/hues.ts';

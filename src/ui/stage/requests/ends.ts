@@ -1,6 +1,6 @@
 import type { EndpointSlice } from '../../../model/api/generated/types.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import { unansweredOf } from '../../features/requests/tallies.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import { entryOf } from '../../features/requests/users.ts';
 import { splitKey } from '../../session/keys.ts';
 import { mirror } from '../../session/mirror.ts';

@@ -1,7 +1,7 @@
 import type { UsersView } from '../../../../model/cluster.ts';
+import { percentNow } from '../../../../model/tallies.ts';
 import { splitKey } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { percentNow } from '../../requests/tallies.ts';
 import type { AppLine } from './line.ts';
 
 /** Services whose users get no answer, or not always. */

@@ -1,4 +1,4 @@
-import type { SecondTally, Tally } from '../../../model/cluster.ts';
+import type { SecondTally, Tally } from './cluster.ts';
 
 /** Requests that were lost, refused, or answered with an error. */
 export const unansweredOf = ({ failed, refused, lost }: Tally): number => failed + refused + lost;
