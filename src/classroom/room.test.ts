@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { Aedes } from 'aedes';
 import mqtt from 'mqtt';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -119,3 +119,69 @@ it('a phone that has slept calls again, and catches up', async () => {
   teacher.tell(news(1));
   await eventually(() => expect(acts()).toEqual([0, 1]));
 });
+
+/** A way to a broker on which whatever is large gets stuck halfway, until `release` is called. */
+async function slowWayTo(port: number) {
+  const held: (() => void)[] = [];
+  const counts = { connections: 0, bytes: 0 };
+  let isSlow = true;
+  const server = createServer((near) => {
+    const far = connect(port, '127.0.0.1');
+    counts.connections++;
+    near.pipe(far);
+    far.on('data', (piece) => {
+      const passing = isSlow ? Math.max(0, 10_000 - counts.bytes) : piece.length;
+      counts.bytes += piece.length;
+      near.write(piece.subarray(0, passing));
+      if (passing < piece.length) held.push(() => near.write(piece.subarray(passing)));
+    });
+    for (const end of [near, far]) end.on('error', () => {});
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => void server.close());
+  const release = (): void => {
+    isSlow = false;
+    for (const pass of held.splice(0)) pass();
+  };
+  return { url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}/classroom`, counts, release };
+}
+
+it.each(['a new act', 'the run so far'])(
+  'a student waits for %s that is slow to arrive, and gets it once',
+  async (what) => {
+    const { url, port } = await embedded();
+    const way = await slowWayTo(port);
+    vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const teacher = teach(url);
+    const text = 'x'.repeat(1_000_000);
+    const large = {
+      ...news(1),
+      acts: { ...news(1).acts, inputs: [{ at: 1, after: 1, input: { act: 'apply', text } }] },
+    };
+    const heard: News<string>[] = [];
+    if (what === 'the run so far') teacher.tell(large as News<string>);
+    await eventually(() => expect(teacher.state).toBe('live'));
+    const student = new Student<string>({
+      broker: way.url,
+      room: teacher.room,
+      id: 'a',
+      onNews: (one) => heard.push(one),
+    });
+    onTestFinished(() => student.leave());
+    if (what === 'a new act') {
+      await eventually(() => expect(student.state).toBe('live'));
+      teacher.tell(large as News<string>);
+    }
+    await eventually(() => expect(way.counts.bytes).toBeGreaterThan(text.length));
+    // The teacher hears this vote after all that the student has said during the wait.
+    teacher.seats.tally('q', 1);
+    vi.advanceTimersByTime(30_000);
+    student.vote({ question: 'q', answer: 0 });
+    await eventually(() => expect(teacher.seats.tally('q', 1)).toEqual([1]));
+    way.release();
+    await eventually(() => expect(heard.at(-1)?.acts.inputs).toHaveLength(2));
+    expect(way.counts.connections).toBe(1);
+    expect(way.counts.bytes).toBeLessThan(1.5 * text.length);
+  },
+);

@@ -1,7 +1,17 @@
 import type { MqttClient } from 'mqtt';
 import { dial } from './dial.ts';
 import { unseal } from './seal.ts';
-import { type Bulletin, HEARTBEAT_MS, joined, type News, SEAT_MS, type Seat, topicOf, type Vote } from './wire.ts';
+import {
+  type Announcement,
+  type Bulletin,
+  HEARTBEAT_MS,
+  joined,
+  type News,
+  SEAT_MS,
+  type Seat,
+  topicOf,
+  type Vote,
+} from './wire.ts';
 
 /** `waiting`: the broker is there, the teacher is not. */
 export type StudentState = 'calling' | 'waiting' | 'behind' | 'live' | 'offline' | 'over';
@@ -18,6 +28,8 @@ export interface Enrolment<Scene> {
 }
 
 const SILENCE_MS = 4 * HEARTBEAT_MS;
+/** The slowest connection that is waited for: 128 kbit/s. */
+const SLOWEST_BYTES_PER_MS = 16;
 
 /** A student's end of a room: takes what the teacher has signed, in order, and asks for what it has missed. */
 export class Student<Scene> {
@@ -30,6 +42,8 @@ export class Student<Scene> {
   private ownVote: Vote | undefined;
   private isBehind = false;
   private heardAt = 0;
+  /** The size of the bulletin that was announced and has not arrived yet. */
+  private expectedBytes = 0;
   private spokeAt = 0;
 
   constructor(enrolment: Enrolment<Scene>) {
@@ -59,20 +73,34 @@ export class Student<Scene> {
     const client = dial(broker, { topic: topicOf(room, 'seats'), payload: JSON.stringify({ id, isGone: true }) });
     client.on('connect', () => {
       this.heardAt = Date.now();
+      this.expectedBytes = 0;
       this.become('calling');
       client.subscribe(topicOf(room, 'stage'));
       this.askForRun();
     });
     client.on('message', (_topic, payload) => {
-      const bulletin = open(payload, room) as Bulletin<Scene> | undefined;
-      if (Array.isArray(bulletin?.acts?.inputs)) this.take(bulletin);
+      const said = Object(open(payload, room));
+      if (Array.isArray(said.acts?.inputs)) this.take(said);
+      else if (said.bytes > 0) this.expect(said);
     });
     return client.on('close', this.onClose);
   }
 
+  private isNew(term: number, seq: number): boolean {
+    return term > this.newest.term || (term === this.newest.term && seq > this.newest.seq);
+  }
+
+  private expect({ term, seq, bytes }: Announcement): void {
+    if (!this.isNew(term, seq)) return;
+    this.heardAt = Date.now();
+    this.expectedBytes = bytes;
+    if (this.isBehind) this.become('behind');
+  }
+
   private take({ term, seq, isOver, ...news }: Bulletin<Scene>): void {
     const { newest } = this;
-    if (!(term > newest.term || (term === newest.term && seq > newest.seq))) return;
+    if (!this.isNew(term, seq)) return;
+    this.expectedBytes = 0;
     this.newest = { term, seq };
     this.heardAt = Date.now();
     if (term > newest.term) this.known = undefined;
@@ -97,7 +125,7 @@ export class Student<Scene> {
 
   private lookAround(): void {
     if (!this.client.connected) return;
-    const silentMs = Date.now() - this.heardAt;
+    const silentMs = Date.now() - this.heardAt - this.expectedBytes / SLOWEST_BYTES_PER_MS;
     if (this.state === 'calling' && silentMs > HEARTBEAT_MS) this.become('waiting');
     else if ((this.state === 'live' || this.state === 'behind') && silentMs > SILENCE_MS) {
       // A phone that has slept holds a connection that only looks alive.
@@ -109,7 +137,8 @@ export class Student<Scene> {
 
   private speak(): void {
     const { room, id } = this.enrolment;
-    const seat: Seat = { id, vote: this.ownVote, isBehind: this.isBehind };
+    // Asking again while the run is arriving would put a second copy behind the first.
+    const seat: Seat = { id, vote: this.ownVote, isBehind: this.isBehind && this.expectedBytes === 0 };
     this.spokeAt = Date.now();
     if (this.client.connected) this.client.publish(topicOf(room, 'seats'), JSON.stringify(seat));
   }

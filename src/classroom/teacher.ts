@@ -3,7 +3,17 @@ import type { RunActs } from '../worker/protocol.ts';
 import { dial } from './dial.ts';
 import { roomOf, seal, unseal } from './seal.ts';
 import { Seats } from './seats.ts';
-import { type Bulletin, HEARTBEAT_MS, joined, MAX_BULLETIN_BYTES, type News, repeated, topicOf } from './wire.ts';
+import {
+  type Announcement,
+  type Bulletin,
+  HEARTBEAT_MS,
+  joined,
+  LARGE_BYTES,
+  MAX_BULLETIN_BYTES,
+  type News,
+  repeated,
+  topicOf,
+} from './wire.ts';
 
 /** `replaced`: another page with the same secret teaches. `unheard`: the broker does not pass on what this one says. */
 export type TeacherState = 'calling' | 'live' | 'offline' | 'unheard' | 'replaced' | 'too-large';
@@ -94,9 +104,18 @@ export class Teacher<Scene> {
   private send(part: 'stage' | 'run', news: Omit<Bulletin<Scene>, 'term' | 'seq' | 'sceneNumber'> | undefined): void {
     if (news === undefined || this.line !== 'live') return;
     const sealed = seal({ ...news, term: this.term, seq: ++this.seq, sceneNumber: this.sceneNumber }, this.secret);
+    if (sealed.length > MAX_BULLETIN_BYTES) {
+      this.isTooLarge = true;
+      return;
+    }
+    const announcement: Announcement = { term: this.term, seq: this.seq, bytes: sealed.length };
+    if (sealed.length > LARGE_BYTES) this.publish('stage', seal(announcement, this.secret));
+    this.publish(part, sealed);
+  }
+
+  private publish(part: 'stage' | 'run', sealed: Uint8Array): void {
     if (part === 'stage') this.underWay.add(markOf(sealed));
-    if (sealed.length > MAX_BULLETIN_BYTES) this.isTooLarge = true;
-    else this.client.publish(topicOf(this.room, part), sealed as Parameters<MqttClient['publish']>[1]);
+    this.client.publish(topicOf(this.room, part), sealed as Parameters<MqttClient['publish']>[1]);
   }
 
   private overhear(payload: Uint8Array): void {

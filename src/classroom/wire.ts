@@ -31,6 +31,19 @@ export interface Bulletin<Scene> extends Omit<News<Scene>, 'scene'> {
   readonly isOver?: boolean;
 }
 
+/** A bulletin of more bytes is announced. */
+export const LARGE_BYTES = 32 * 1024;
+
+/**
+ * Goes ahead of a large bulletin, with that one's term and number. A browser learns of a message only when all of it has
+ * arrived, so students could not otherwise tell a slow connection from a dead one.
+ */
+export interface Announcement {
+  readonly term: number;
+  readonly seq: number;
+  readonly bytes: number;
+}
+
 export interface Vote {
   readonly question: string;
   readonly answer: number;
