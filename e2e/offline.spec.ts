@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { deploy } from './deploy.ts';
 import { someHost } from './some-host.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -20,4 +21,25 @@ test('with its server gone the page opens again, and a reload brings cluster and
   ).toBeVisible();
   await page.keyboard.press('y');
   await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeVisible();
+});
+
+test('after a new deployment the new page works offline, while the worker of the old one is still active', async ({
+  page,
+}) => {
+  const folder = test.info().outputPath('site');
+  deploy(folder, 'a');
+  const host = await someHost('/', { folder });
+  await page.goto(host.url);
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated');
+  deploy(folder, 'b');
+  await page.reload();
+  const isWaiting = async () => (await navigator.serviceWorker.ready).waiting !== null;
+  await expect.poll(() => page.evaluate(isWaiting)).toBe(true);
+  host.close();
+  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await page.keyboard.press('n');
+  await expect(page.getByRole('dialog', { name: 'New cluster' })).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await expect(page.locator('script[data-main]')).toHaveAttribute('data-main', /-b\.js/);
 });

@@ -18,11 +18,17 @@ worker.addEventListener('fetch', (event) => {
     .replace(/[?#].*/, '')
     .replace(/\/$/, '/index.html')
     .replace(scope, '');
-  if (method === 'GET' && BUILD.files.includes(file)) event.respondWith(answer(event.request, file));
+  // A page of a newer build is served by this worker too, and asks for assets that this build does not have.
+  if (method === 'GET' && (neverChanges(file) || BUILD.files.includes(file)))
+    event.respondWith(answer(event.request, file));
 });
 
 /** An asset has its content's hash in its name. */
 const neverChanges = (file: string): boolean => file.startsWith('assets/');
+
+/** Of all builds that were seen here, the newest first. */
+const cacheNames = async (): Promise<string[]> =>
+  (await caches.keys()).filter((name) => name.startsWith(OWN)).reverse();
 
 async function keepAll(): Promise<void> {
   const cache = await caches.open(cacheName);
@@ -32,15 +38,28 @@ async function keepAll(): Promise<void> {
 }
 
 async function takeOver(): Promise<void> {
-  const old = (await caches.keys()).filter((name) => name.startsWith(OWN) && name !== cacheName);
+  const { installing, waiting } = worker.registration;
+  // One of the others belongs to a successor, if there is one already. That worker will clear up.
+  const old = (installing ?? waiting) ? [] : (await cacheNames()).filter((name) => name !== cacheName);
   await Promise.all(old.map((name) => caches.delete(name)));
   await worker.clients.claim();
 }
 
+/** A build's cache is filled all at once, so the newest page that is found has all of its assets too. */
+async function newestKept(file: string): Promise<Response | undefined> {
+  for (const name of await cacheNames()) {
+    const kept = await caches.match(file, { cacheName: name, ignoreVary: true });
+    if (kept !== undefined) return kept;
+  }
+  return undefined;
+}
+
 /** Pages come from the server while it answers, so that a new version is seen at once. */
 async function answer(request: Request, file: string): Promise<Response> {
-  const kept = await caches.match(file, { cacheName, ignoreVary: true });
+  const kept = await newestKept(file);
   if (kept === undefined) return fetch(request);
+  if (neverChanges(file)) return kept;
+  const fresh = await fetch(request).catch(() => undefined);
   // A copy, as a browser opens no page from an answer that was redirected.
-  return neverChanges(file) ? kept : fetch(request).catch(() => new Response(kept.body, kept));
+  return fresh === undefined || fresh.status >= 500 ? new Response(kept.body, kept) : fresh;
 }
