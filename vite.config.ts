@@ -26,15 +26,24 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
+/**
+ * In a sandboxed frame WebKit matches nothing with 'self' (its bug 316847), and the build does not know where it will be
+ * served. The embed narrows this policy to its own server when it starts: src/ui/pages/embed/frame/policy.ts.
+ */
+const EMBED_POLICY = CONTENT_SECURITY_POLICY.replace(/'self'(?! http:)/g, "'self' http: https:");
+
 /** Only in the build: the dev server puts scripts of its own into the page. */
 function contentSecurityPolicy(): Plugin {
   return {
     name: 'content-security-policy',
     apply: 'build',
-    transformIndexHtml: () => [
+    transformIndexHtml: (_html, { path }) => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
+        attrs: {
+          'http-equiv': 'Content-Security-Policy',
+          content: path === '/embed.html' ? EMBED_POLICY : CONTENT_SECURITY_POLICY,
+        },
         injectTo: 'head-prepend',
       },
     ],

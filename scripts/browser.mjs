@@ -56,6 +56,11 @@ export function findFirefox() {
   return process.env.FIREFOX_PATH || firstOf(['firefox', 'firefox-esr'], FIREFOX_PLACES);
 }
 
+/** The driver of WebKitGTK, if this machine has it and also Xvfb: that browser cannot run without a display. */
+export function findWebKitDriver() {
+  return firstOf(['xvfb-run'], []) && firstOf(['WebKitWebDriver'], []);
+}
+
 /** In the order of the commands, not of PATH. */
 function firstOf(commands, places) {
   const directories = (process.env.PATH ?? '').split(delimiter).filter((directory) => directory !== '');
