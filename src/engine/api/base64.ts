@@ -50,7 +50,9 @@ export function utf8(text: string): number[] {
 }
 
 /** The text behind base64 (UTF-8), as a Secret's data holds it. */
-export function decodeBase64(text: string): string {
+export const decodeBase64 = (text: string): string => fromUtf8(base64Bytes(text));
+
+export function base64Bytes(text: string): number[] {
   const bytes: number[] = [];
   let bits = 0;
   let count = 0;
@@ -63,10 +65,10 @@ export function decodeBase64(text: string): string {
     count -= 8;
     bytes.push((bits >> count) & 0xff);
   }
-  return fromUtf8(bytes);
+  return bytes;
 }
 
-function fromUtf8(bytes: readonly number[]): string {
+export function fromUtf8(bytes: readonly number[]): string {
   let out = '';
   for (let i = 0; i < bytes.length; ) {
     const first = bytes[i++] as number;

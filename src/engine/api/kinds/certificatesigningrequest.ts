@@ -1,6 +1,7 @@
 import type { CertificateSigningRequest as Request } from '../../../model/api/generated/types.ts';
 import { checkPathSegment } from '../../../model/api/names.ts';
 import { decodeBase64 } from '../base64.ts';
+import { type CertificateSubject, subjectOf } from '../certificate-subject.ts';
 import { put } from '../share.ts';
 import { duplicate, type Errors, forbidden, invalid, oneOf, required } from '../validation/field.ts';
 import { humanDuration } from './age.ts';
@@ -40,6 +41,9 @@ export const certificateSigningRequest = kind<Request>('certificates.k8s.io/v1',
     },
   },
 });
+
+export const requestedSubject = ({ spec }: Request): CertificateSubject =>
+  subjectOf(blocksOf(decodeBase64(spec.request ?? ''))[0]?.content ?? '');
 
 const has = ({ status }: Request, type: string): boolean =>
   status?.conditions?.some((one) => one.type === type) === true;

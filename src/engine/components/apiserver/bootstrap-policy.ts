@@ -2,18 +2,37 @@ import type { PolicyRule } from '../../../model/api/generated/types.ts';
 
 /**
  * Rules in short: `verbs group/resource,resource` parted by semicolons; several groups are parted by `|`, the core group
- * is empty, and paths stand behind `~`. g get, l list, w watch, c create, u update, p patch, d delete, D deletecollection, * all.
+ * is empty, and paths stand behind `~`. g get, l list, w watch, c create, u update, p patch, d delete, D deletecollection,
+ * i impersonate, a approve, s sign, * all.
  * Source: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy}.go, for what is modelled here
  */
 const EVENTS = 'cpu |events.k8s.io/events';
-const WORKLOADS =
-  'apps/daemonsets,deployments,deployments/scale,replicasets,replicasets/scale,statefulsets,statefulsets/scale';
-const VIEW = `glw /configmaps,endpoints,events,limitranges,namespaces,namespaces/status,persistentvolumeclaims,pods,pods/log,pods/status,replicationcontrollers,resourcequotas,resourcequotas/status,serviceaccounts,services,services/status;glw ${WORKLOADS},controllerrevisions;glw policy/poddisruptionbudgets,poddisruptionbudgets/status;glw discovery.k8s.io/endpointslices;glw batch/cronjobs,cronjobs/status,jobs,jobs/status;glw autoscaling/horizontalpodautoscalers,horizontalpodautoscalers/status`;
-const EDIT = `${VIEW};glw /secrets,pods/attach,pods/exec,pods/portforward,pods/proxy,services/proxy;cuddDp /configmaps,events,persistentvolumeclaims,pods,pods/attach,pods/exec,pods/portforward,pods/proxy,replicationcontrollers,secrets,serviceaccounts,services,services/proxy;c /pods/eviction,serviceaccounts/token;cudDp ${WORKLOADS};cudDp policy/poddisruptionbudgets;cudDp batch/cronjobs,jobs;cudDp autoscaling/horizontalpodautoscalers`;
+const VIEW = [
+  'glw /configmaps,endpoints,persistentvolumeclaims,persistentvolumeclaims/status,pods,replicationcontrollers,replicationcontrollers/scale,serviceaccounts,services,services/status',
+  'glw /bindings,limitranges,namespaces/status,pods/log,pods/status,replicationcontrollers/status,resourcequotas,resourcequotas/status',
+  'glw /namespaces;glw |events.k8s.io/events;glw discovery.k8s.io/endpointslices',
+  'glw apps/controllerrevisions,daemonsets,daemonsets/status,deployments,deployments/scale,deployments/status,replicasets,replicasets/scale,replicasets/status,statefulsets,statefulsets/scale,statefulsets/status',
+  'glw autoscaling/horizontalpodautoscalers,horizontalpodautoscalers/status;glw batch/cronjobs,cronjobs/status,jobs,jobs/status',
+  'glw extensions/daemonsets,daemonsets/status,deployments,deployments/scale,deployments/status,ingresses,ingresses/status,networkpolicies,replicasets,replicasets/scale,replicasets/status,replicationcontrollers/scale',
+  'glw policy/poddisruptionbudgets,poddisruptionbudgets/status;glw networking.k8s.io/ingresses,ingresses/status,networkpolicies',
+  'glw resource.k8s.io/resourceclaims,resourceclaims/status,resourceclaimtemplates',
+].join(';');
+const EDIT = [
+  'glw /pods/attach,pods/exec,pods/portforward,pods/proxy,secrets,services/proxy;i /serviceaccounts',
+  'cdDpu /pods,pods/attach,pods/exec,pods/portforward,pods/proxy;c /pods/eviction',
+  'cdDpu /configmaps,persistentvolumeclaims,replicationcontrollers,replicationcontrollers/scale,secrets,serviceaccounts,services,services/proxy',
+  'c /serviceaccounts/token;cdDpu |events.k8s.io/events',
+  'cdDpu apps/daemonsets,deployments,deployments/rollback,deployments/scale,replicasets,replicasets/scale,statefulsets,statefulsets/scale',
+  'cdDpu autoscaling/horizontalpodautoscalers;cdDpu batch/cronjobs,jobs',
+  'cdDpu extensions/daemonsets,deployments,deployments/rollback,deployments/scale,ingresses,networkpolicies,replicasets,replicasets/scale,replicationcontrollers/scale',
+  'cdDpu policy/poddisruptionbudgets;cdDpu networking.k8s.io/ingresses,networkpolicies;cdDglpuw coordination.k8s.io/leases',
+  'cdDpu resource.k8s.io/resourceclaims,resourceclaimtemplates',
+  VIEW,
+].join(';');
 
 export const CLUSTER_ROLES: Readonly<Record<string, string>> = {
   'cluster-admin': '* */*;* ~*',
-  admin: `${EDIT};cgludDpw rbac.authorization.k8s.io/roles,rolebindings`,
+  admin: `${EDIT};c authorization.k8s.io/localsubjectaccessreviews;cdDglpuw rbac.authorization.k8s.io/rolebindings,roles`,
   edit: EDIT,
   view: VIEW,
   'system:basic-user':
@@ -28,7 +47,7 @@ export const CLUSTER_ROLES: Readonly<Record<string, string>> = {
 
 /** What each controller may do with its own service account. */
 export const CONTROLLER_ROLES: Readonly<Record<string, string>> = {
-  'certificate-controller': `dglw certificates.k8s.io/certificatesigningrequests;u certificates.k8s.io/certificatesigningrequests/approval,certificatesigningrequests/status;${EVENTS}`,
+  'certificate-controller': `dglw certificates.k8s.io/certificatesigningrequests;u certificates.k8s.io/certificatesigningrequests/approval,certificatesigningrequests/status;a certificates.k8s.io/signers=kubernetes.io/kube-apiserver-client-kubelet;s certificates.k8s.io/signers=kubernetes.io/kube-apiserver-client,kubernetes.io/kube-apiserver-client-kubelet,kubernetes.io/kubelet-serving,kubernetes.io/legacy-unknown;${EVENTS}`,
   'cronjob-controller': `gluw batch/cronjobs;cdglpuw batch/jobs;u batch/cronjobs/status,cronjobs/finalizers;dl /pods;${EVENTS}`,
   'daemon-set-controller': `glw apps/daemonsets;u apps/daemonsets/status,daemonsets/finalizers;lw /nodes;cdlpw /pods;c /pods/binding;cdglpuw apps/controllerrevisions;${EVENTS}`,
   'deployment-controller': `gluw apps/deployments;u apps/deployments/status,deployments/finalizers;cdglpuw apps/replicasets;glwu /pods;${EVENTS}`,
@@ -82,6 +101,9 @@ const VERBS: Readonly<Record<string, string>> = {
   p: 'patch',
   d: 'delete',
   D: 'deletecollection',
+  i: 'impersonate',
+  a: 'approve',
+  s: 'sign',
   '*': '*',
 };
 

@@ -24,6 +24,7 @@ import { admit, review } from './admission/index.ts';
 import type { Admission } from './admission/plugin.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForCreate } from './allocation.ts';
+import { escalationRefusal } from './authorization/escalation.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import {
   answer,
@@ -102,6 +103,8 @@ export function createObject(handling: Handling, sent: KubernetesObject, track: 
   const admission: Admission = admit(handling, 'create', object, undefined);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
+  const escalation = escalationRefusal(handling, admission.object, undefined);
+  if (escalation !== undefined) return refuse(escalation);
   const sentVersion = sent.metadata.resourceVersion;
   object = withTimes(prepareForCreate(withName(admission.object, env), resource), env);
   const allocated = allocateForCreate(state, env, object);

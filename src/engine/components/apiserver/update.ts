@@ -10,6 +10,7 @@ import type { Operation } from '../etcd/messages.ts';
 import { admit, review } from './admission/index.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForUpdate } from './allocation.ts';
+import { escalationRefusal } from './authorization/escalation.ts';
 import { createObject, decodeBody } from './create.ts';
 import { trackUpdate } from './managed-fields.ts';
 import {
@@ -116,6 +117,8 @@ export function replaceObject(
   const admission = admit(handling, 'update', object, live);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
+  const escalation = escalationRefusal(handling, admission.object, live);
+  if (escalation !== undefined) return refuse(escalation);
   object = prepareForUpdate(admission.object, live, subresource, resource);
   if (resource.kind === 'Service' && !resource.custom && subresource === '') {
     const allocated = allocateForUpdate(state, env, object, live);

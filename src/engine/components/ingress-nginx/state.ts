@@ -11,8 +11,14 @@ export interface IngressNginxConfig {
   /** It looks after Ingresses whose class names it: `k8s.io/ingress-nginx`. */
   readonly controllerClass: string;
   readonly watchesWithoutClass: boolean;
-  /** What it writes into the status of Ingresses; empty: nothing. */
+  /** What it writes into the status of Ingresses. Empty: the addresses of `publishedService`, or else of its nodes. */
   readonly publishedAddress: string;
+  /** `namespace/name`. */
+  readonly publishedService?: string;
+  /** `--update-status=false`. */
+  readonly leavesStatus?: boolean;
+  /** By this it finds its own pod. */
+  readonly containerId?: string;
 }
 
 /** The NGINX Ingress Controller: its rules are made from what it watches. */
@@ -29,6 +35,7 @@ export interface IngressNginxState {
 const newIngresses = defineTable<KubernetesObject>('ingress-nginx/ingresses');
 const newClasses = defineTable<KubernetesObject>('ingress-nginx/ingressclasses');
 const newServices = defineTable<KubernetesObject>('ingress-nginx/services');
+const newPods = defineTable<KubernetesObject>('ingress-nginx/pods');
 const newSlices = defineTable<KubernetesObject>('ingress-nginx/endpointslices', {
   service: (object) => serviceOf(object as unknown as EndpointSlice),
 });
@@ -40,11 +47,13 @@ function serviceOf({ metadata }: Pick<EndpointSlice, 'metadata'>): string | unde
 
 export function createIngressNginx(config: IngressNginxConfig): IngressNginxState {
   const account = `system:serviceaccount:${config.namespace}:ingress-nginx`;
+  const publishesNodes = !config.publishedAddress && !config.publishedService && !config.leavesStatus;
   const client = newClient(config.server, account, 'nginx-ingress-controller', {
     ingresses: { path: '/apis/networking.k8s.io/v1/ingresses', table: newIngresses },
     ingressclasses: { path: '/apis/networking.k8s.io/v1/ingressclasses', table: newClasses },
     services: { path: '/api/v1/services', table: newServices },
     endpointslices: { path: '/apis/discovery.k8s.io/v1/endpointslices', table: newSlices },
+    ...(publishesNodes && { pods: { path: `/api/v1/namespaces/${config.namespace}/pods`, table: newPods } }),
   });
   return {
     client,

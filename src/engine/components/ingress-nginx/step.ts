@@ -1,7 +1,10 @@
 import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { IngressNginxView } from '../../../model/views/addons.ts';
 import { call, type Delta, hasSynced, receive, recordEvent, startInformers } from '../../api/client/index.ts';
+import { replacing } from '../../api/client/writes.ts';
+import { deepEqual } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../../kernel/types.ts';
+import { publishedAddresses } from './addresses.ts';
 import { isOurs } from './routes.ts';
 import type { IngressNginxState } from './state.ts';
 
@@ -24,38 +27,52 @@ export const step: Step<IngressNginxState, Body> = (state, message, env) => {
   if (received === undefined) return [];
   if (!hasSynced(state.client)) return received.effects;
   const news = received.deltas.filter(({ informer, type }) => informer === 'ingresses' && type !== 'delete');
-  const all = [...(state.client.informers.ingresses?.objects.values() ?? [])];
-  const changed = state.isInTouch ? news.filter(isNews).map(({ object }) => object) : all;
+  const isFirst = !state.isInTouch;
+  const changed = isFirst ? ingressesOf(state) : news.filter(isNews).map(({ object }) => object as Ingress);
   state.isInTouch = true;
-  return [...received.effects, ...changed.flatMap((object) => take(state, object as unknown as Ingress, env))];
+  const mayBeStale = isFirst || received.deltas.some((delta) => concernsAddresses(state, delta));
+  return [
+    ...received.effects,
+    ...changed.flatMap((ingress) => take(state, ingress, env)),
+    ...(mayBeStale && !state.isPublishing && statusUpdates(state).length > 0 ? nextRound(state, env) : []),
+  ];
 };
 
 const isNews = ({ object, old }: Delta): boolean => object.metadata.generation !== old?.metadata.generation;
+
+const ingressesOf = ({ client }: IngressNginxState): Ingress[] =>
+  [...(client.informers.ingresses?.objects.values() ?? [])] as Ingress[];
+
+const concernsAddresses = ({ config }: IngressNginxState, { informer, object: { metadata } }: Delta): boolean =>
+  informer === 'services'
+    ? `${metadata.namespace}/${metadata.name}` === config.publishedService
+    : informer !== 'endpointslices';
 
 function take(state: IngressNginxState, ingress: Ingress, env: Env): Effect[] {
   if (!isOurs(state, ingress)) return [];
   const { namespace, name, uid } = ingress.metadata;
   const about = { apiVersion: ingress.apiVersion, kind: 'Ingress', namespace, name, uid };
-  const told = recordEvent(state.recorder, state.client, env, about, 'Normal', 'Sync', 'Scheduled for sync');
-  if (state.isPublishing || !isUnpublished(state, ingress)) return told;
-  state.isPublishing = true;
-  return [...told, timer(PUBLISH, PUBLISH_MS - (env.now % PUBLISH_MS), { periodic: true })];
+  return recordEvent(state.recorder, state.client, env, about, 'Normal', 'Sync', 'Scheduled for sync');
 }
 
-const isUnpublished = ({ config }: IngressNginxState, { status }: Ingress): boolean =>
-  config.publishedAddress !== '' && !status?.loadBalancer?.ingress?.length;
+function nextRound(state: IngressNginxState, env: Env): Effect[] {
+  state.isPublishing = true;
+  return [timer(PUBLISH, PUBLISH_MS - (env.now % PUBLISH_MS), { periodic: true })];
+}
 
+/** The Ingresses whose status has other addresses than it should, each with the right ones. */
+function statusUpdates(state: IngressNginxState): Ingress[] {
+  if (state.config.leavesStatus) return [];
+  const addresses = publishedAddresses(state);
+  return ingressesOf(state)
+    .filter((one) => isOurs(state, one) && !deepEqual(one.status?.loadBalancer?.ingress ?? [], addresses))
+    .map((one) => ({ ...one, status: { loadBalancer: addresses.length > 0 ? { ingress: addresses } : {} } }));
+}
+
+/** The controller's own roles allow `update` on the status, and not `patch`. The next round repeats what failed. */
 function publish(state: IngressNginxState, env: Env): Effect[] {
-  const { client, config } = state;
-  const ingresses = [...(client.informers.ingresses?.objects.values() ?? [])] as unknown as Ingress[];
-  const place = /^[\d.]+$/.test(config.publishedAddress) ? 'ip' : 'hostname';
-  return ingresses.flatMap((ingress) => {
-    if (!isOurs(state, ingress) || !isUnpublished(state, ingress)) return [];
-    const { namespace, name } = ingress.metadata;
-    const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`;
-    const body = { status: { loadBalancer: { ingress: [{ [place]: config.publishedAddress }] } } };
-    return call(client, env, { method: 'PATCH', path, contentType: 'application/merge-patch+json', body }, undefined);
-  });
+  const calls = statusUpdates(state).flatMap((one) => call(state.client, env, replacing(one, '/status'), undefined));
+  return calls.length > 0 ? [...calls, ...nextRound(state, env)] : [];
 }
 
 export function view({ client }: IngressNginxState): IngressNginxView {

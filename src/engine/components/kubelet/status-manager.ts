@@ -31,12 +31,24 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
   if (target === undefined || worker.base === null) return worker;
-  const status = statusPatch(worker.base, worker.status);
+  const status = statusPatch(worker.base, publishable(worker, worker.base));
   if (status === undefined) return finishDeletion(k, worker, target);
   const body = { metadata: { uid: target.metadata.uid }, status };
   const path = `${pathOf(target)}/status`;
   ask(k, { method: 'PATCH', path, contentType: PATCH_TYPE, body }, { to: 'status', uid: worker.uid });
   return update(k, worker, { publishing: true });
+}
+
+const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
+
+/**
+ * A pod keeps its old phase until its sandbox has stopped. The scheduler gives away the place of a pod that has ended,
+ * and the kubelet would reject the next pod while this one still has it. Source: status_manager.go (mergePodStatus)
+ */
+function publishable({ stage, status }: PodWorker, base: PodStatus): PodStatus {
+  if (stage === 'terminated' || !hasEnded(status) || hasEnded(base)) return status;
+  const conditions = status.conditions?.filter(({ type }) => type !== 'DisruptionTarget');
+  return { ...status, phase: base.phase, reason: base.reason, message: base.message, conditions };
 }
 
 function finishDeletion(k: Kubelet, worker: PodWorker, pod: Pod): PodWorker {

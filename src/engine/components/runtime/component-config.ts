@@ -101,6 +101,9 @@ export function componentProcess(
           controllerClass: flag('controller-class', 'k8s.io/ingress-nginx'),
           watchesWithoutClass: flag('watch-ingress-without-class', 'false') === 'true',
           publishedAddress: flag('publish-status-address', ''),
+          publishedService: flag('publish-service', ''),
+          leavesStatus: flag('update-status', 'true') === 'false',
+          containerId,
         },
       };
     default:

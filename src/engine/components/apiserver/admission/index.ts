@@ -1,7 +1,7 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { Handling } from '../server.ts';
-import { certificates } from './certificates.ts';
+import { certificates, signerPermissions } from './certificates.ts';
 import { defaultIngressClass } from './default-ingress-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { featureGates } from './feature-gates.ts';
@@ -38,7 +38,7 @@ const MUTATING: readonly Plugin[] = [
 ];
 
 /** Plugins that look at the object as it would be stored; ResourceQuota comes after them, with the write. */
-const VALIDATING: readonly Plugin[] = [limitRangerChecks, podSecurity, persistentVolumeClaimResize];
+const VALIDATING: readonly Plugin[] = [limitRangerChecks, podSecurity, persistentVolumeClaimResize, signerPermissions];
 
 /** Runs every mutating plugin on an object that is created or replaced. */
 export function admit(

@@ -164,6 +164,9 @@ function rulesOf(
   { roleRef }: BindingObject,
   namespace: string,
 ): readonly PolicyRule[] {
-  const key = roleRef.kind === 'ClusterRole' ? CLUSTER_ROLES + roleRef.name : `${ROLES}${namespace}/${roleRef.name}`;
-  return (objects.get(key) as RoleObject | undefined)?.rules ?? [];
+  return (objects.get(roleKey(roleRef, namespace)) as RoleObject | undefined)?.rules ?? [];
 }
+
+/** Where the role of a binding is stored. */
+export const roleKey = ({ kind, name }: BindingObject['roleRef'], namespace: string): string =>
+  kind === 'ClusterRole' ? CLUSTER_ROLES + name : `${ROLES}${namespace}/${name}`;

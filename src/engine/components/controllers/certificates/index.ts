@@ -1,16 +1,11 @@
 import type { CertificateSigningRequest } from '../../../../model/api/generated/types.ts';
 import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
-import { signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
+import { requestedSubject, signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
 import { timeOf } from '../../../api/time.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { deleteCall, statusCall } from '../object-calls.ts';
+import { SIGNERS } from './signers.ts';
 
-/** The cluster's own signers, and what their certificates are for. */
-const SIGNERS: Readonly<Record<string, string>> = {
-  'kubernetes.io/kube-apiserver-client': 'client',
-  'kubernetes.io/kube-apiserver-client-kubelet': 'client',
-  'kubernetes.io/kubelet-serving': 'server',
-};
 const HOUR_MS = 3_600_000;
 
 /**
@@ -29,8 +24,11 @@ export const certificateController: Controller = {
     const request = context.store<CertificateSigningRequest>('certificatesigningrequests').get(key);
     if (request === undefined) return DONE;
     const standing = signingStatus(request);
-    const use = SIGNERS[request.spec.signerName];
-    if (standing === 'Approved' && use !== undefined) return { calls: [statusCall(request, sign(request, use))] };
+    const check = SIGNERS.get(request.spec.signerName);
+    if (standing === 'Approved' && check !== undefined) {
+      const problem = check(requestedSubject(request), request.spec.usages ?? []);
+      return { calls: [statusCall(request, sign(request, problem))] };
+    }
     const since = timeOf(request.status?.conditions?.[0]?.lastUpdateTime ?? request.metadata.creationTimestamp) ?? 0;
     const leftMs = since + (standing === 'Pending' || standing === 'Approved' ? 24 : 1) * HOUR_MS - context.wallNow;
     if (leftMs <= 0) return { calls: [deleteCall(request)] };
@@ -39,18 +37,12 @@ export const certificateController: Controller = {
   },
 };
 
-function sign({ spec, status }: CertificateSigningRequest, use: string): object {
-  const usages: readonly string[] = spec.usages ?? [];
-  const needed = `${use} auth`;
-  const odd = usages.find((usage) => ![needed, 'digital signature', 'key encipherment'].includes(usage));
-  if (odd === undefined && usages.includes(needed))
+function sign({ spec, status }: CertificateSigningRequest, message: string | undefined): object {
+  if (message === undefined)
     return {
       ...status,
       certificate: encodeBase64(decodeBase64(spec.request).replaceAll('CERTIFICATE REQUEST', 'CERTIFICATE')),
     };
-  const message = odd
-    ? `invalid usage for ${use} certificate: ${odd}`
-    : `missing required usage for ${use} certificate: ${needed}`;
   return {
     conditions: [
       ...(status?.conditions ?? []),

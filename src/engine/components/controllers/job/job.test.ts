@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Job } from '../../../../model/api/generated/types.ts';
 import { endOf } from '../../../api/jobs.ts';
 import type { SimulatedCluster } from '../../../index.ts';
+import { createCluster } from '../../../index.ts';
 import { clusterWith, cronJob, job, namesOf, podsIn, told } from '../../../testing/workloads.ts';
 
 const jobIn = (cluster: SimulatedCluster): Job => cluster.get('Job', 'default', 'j') as Job;
@@ -127,4 +128,12 @@ test.each([
   [cronJob('c', 'true', { timeZone: 'PST' }), 'spec.timeZone: Invalid value: "PST": unknown time zone PST'],
 ])('refusal %#', (object, sentence) => {
   expect(() => clusterWith(object)).toThrow(sentence);
+});
+
+test('pods for which the node has no place wait, and none is rejected', () => {
+  const cluster = createCluster({ workers: 1, controlPlanes: 0, addons: false });
+  cluster.apply([job('many', 'sleep 5', { parallelism: 150, completions: 300 })]);
+  cluster.advance(120_000);
+  expect(cluster.get('Job', 'default', 'many')).toMatchObject({ status: { succeeded: 300 } });
+  expect(podsIn(cluster).filter(({ status }) => status?.phase !== 'Succeeded')).toEqual([]);
 });

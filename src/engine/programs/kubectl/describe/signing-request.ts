@@ -1,10 +1,8 @@
 import type { CertificateSigningRequest } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { decodeBase64 } from '../../../api/base64.ts';
 import { humanDuration } from '../../../api/kinds/age.ts';
-import { signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
+import { requestedSubject, signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
 import { labelsText } from '../../../api/kinds/columns.ts';
-import { blocksOf } from '../../../api/kinds/tls.ts';
 import { longTime, type Sheet } from './sheet.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/describe/describe.go (describeCertificateSigningRequest) */
@@ -19,9 +17,15 @@ export function describeSigningRequest(sheet: Sheet, object: KubernetesObject): 
   sheet.field('Signer', spec.signerName);
   if (spec.expirationSeconds) sheet.field('Requested Duration', humanDuration(spec.expirationSeconds * 1000));
   sheet.field('Status', signingStatus(request));
-  const subject = decodeBase64(blocksOf(decodeBase64(spec.request))[0]?.content ?? '').split(',');
-  const valuesOf = (key: string): string[] =>
-    subject.filter((part) => part.startsWith(key)).map((part) => part.slice(key.length));
-  sheet.line(0, `Subject:\n\tCommon Name:\t${valuesOf('CN=').join()}\n\tSerial Number:\t`);
-  if (valuesOf('O=').length > 0) sheet.line(0, `\tOrganization:\t${valuesOf('O=').join('\n\t\t')}`);
+  const { commonName, organizations, names } = requestedSubject(request);
+  const list = (label: string, values: readonly string[]): void => {
+    if (values.length > 0) sheet.line(0, `\t${label}:\t${values.join('\n\t\t')}`);
+  };
+  sheet.line(0, `Subject:\n\tCommon Name:\t${commonName}\n\tSerial Number:\t`);
+  list('Organization', organizations);
+  if (Object.values(names).flat().length > 0) sheet.line(0, 'Subject Alternative Names:');
+  list('DNS Names', names.DNS);
+  list('Email Addresses', names.email);
+  list('URIs', names.URI);
+  list('IP Addresses', names.IP);
 }

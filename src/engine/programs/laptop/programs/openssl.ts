@@ -26,7 +26,8 @@ export function* openssl(invocation: Invocation): Run {
   const file = option('-in') ?? option('-key');
   const text = file === undefined ? (invocation.input ?? '') : yield* readFile(absolute(invocation, file));
   if (text === undefined) return fail(`Could not open file or uri for loading from ${file}`);
-  const subject = option('-subj')?.split('/').filter(Boolean).join() ?? subjectIn(text);
+  const [named = '', ...inherited] = subjectIn(text).split('\n');
+  const subject = option('-subj')?.split('/').filter(Boolean).join() ?? named;
   if (!/^\w+=/.test(subject)) return fail('openssl: no subject was found; name one as in -subj "/CN=name/O=group".');
   const spaced = subject.replaceAll('=', ' = ').replaceAll(',', ', ');
   if (argv.includes('-subject')) return yield* put(undefined, `subject=${spaced}\n`);
@@ -34,5 +35,17 @@ export function* openssl(invocation: Invocation): Run {
     return yield* put(undefined, `Subject: ${spaced}\nCertificates in this model hold a subject and nothing else.\n`);
   if (argv.includes('-keyout') && (yield* put(option('-keyout'), KEY)) !== 0) return 1;
   const isRequest = verb === 'req' && !argv.includes('-x509');
-  return yield* put(option('-out'), pem(isRequest ? 'CERTIFICATE REQUEST' : 'CERTIFICATE', subject));
+  const configFile = option('-config') ?? option('-extfile');
+  const config = configFile === undefined ? '' : ((yield* readFile(absolute(invocation, configFile))) ?? '');
+  const content = [subject, ...inherited, ...alternativeNames([...argv, ...config.split('\n')])].join('\n');
+  return yield* put(option('-out'), pem(isRequest ? 'CERTIFICATE REQUEST' : 'CERTIFICATE', content));
+}
+
+/** `DNS:a` for each name in `-addext subjectAltName=DNS:a` or in a configuration's line `DNS.1 = a`. */
+function alternativeNames(lines: readonly string[]): string[] {
+  return lines.flatMap((line) => {
+    const [, kind, value] = /^\s*(subjectAltName|DNS|IP|email|URI)(?:\.\d+)?\s*=\s*([^@\s].*)/.exec(line) ?? [];
+    if (value === undefined) return [];
+    return kind === 'subjectAltName' ? value : `${kind}:${value}`;
+  });
 }
