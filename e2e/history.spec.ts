@@ -86,7 +86,8 @@ test('an act in the past begins a branch; both futures stay, side by side too', 
   const both = page.getByRole('region', { name: 'Two clusters side by side' });
   await expect(both.getByRole('heading', { name: 'Shown: without worker 2' })).toBeVisible();
   await expect(both).toContainText('powered: false │ true');
-  const other = page.frameLocator('iframe[title^="Diagram of"]');
+  const other = both.getByRole('region', { name: /^Diagram of/ });
+  await expect(page.locator('iframe')).toHaveCount(0);
   await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
   expect(await findings(page)).toEqual([]);
   // On a phone one stands behind the other.

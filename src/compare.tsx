@@ -1,6 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { OtherDiagram } from './ui/features/compare/OtherDiagram.tsx';
+import { NoComparison } from './ui/features/compare/NoComparison.tsx';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
 import './ui/kit/styles/base.css';
@@ -10,6 +10,6 @@ if (root === null) throw new Error('The page has no element #root.');
 
 createRoot(root).render(
   <StrictMode>
-    <OtherDiagram />
+    <NoComparison />
   </StrictMode>,
 );

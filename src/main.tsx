@@ -8,9 +8,10 @@ import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { startOptions } from './ui/kit/start.ts';
 import { App } from './ui/pages/full/App.tsx';
-import { connectEngine } from './ui/session/connect.ts';
+import { SessionContext } from './ui/session/context.ts';
 import { keepPreferences, preferences } from './ui/session/preferences.ts';
-import { view } from './ui/session/view.ts';
+import { createSession } from './ui/session/session.ts';
+import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
 import './ui/kit/styles/base.css';
@@ -20,27 +21,30 @@ if (root === null) throw new Error('The page has no element #root.');
 
 const start = startOptions(location.search);
 keepPreferences(() => localStorage);
-// Where the guide is no column, a first visitor would not find it.
-if (!preferences.getState().visited) view.setState({ sheet: 'guide' });
 // The development server can show a made-up cluster: index.html#fixture.
-if (import.meta.env.DEV && location.hash.startsWith('#fixture')) {
-  const { playFixture } = await import('./ui/testing/play-fixture.ts');
-  playFixture(location.hash);
-} else {
-  connectEngine(start);
-  if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge());
-  resumeClass();
+const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
+const session = createSession(
+  isFixture ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash) : createWorkerSource(start),
+);
+// Where the guide is no column, a first visitor would not find it.
+if (!preferences.getState().visited) session.view.setState({ sheet: 'guide' });
+if (!isFixture) {
+  session.source.create(start.options, { playing: start.playing, speed: start.speed });
+  if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
+  resumeClass(session);
   const before = momentBeforeReload();
-  if (before === undefined) void loadRunOfAddress();
-  void keepForReload(before);
+  if (before === undefined) void loadRunOfAddress(session);
+  void keepForReload(session, before);
   keepForOffline();
-  followLessonOfAddress(before === undefined);
+  followLessonOfAddress(session, before === undefined);
   // Also when another run's link is put into the address of this page.
-  addEventListener('hashchange', () => void loadRunOfAddress());
+  addEventListener('hashchange', () => void loadRunOfAddress(session));
 }
 
 createRoot(root).render(
   <StrictMode>
-    <App addressProblems={start.problems} />
+    <SessionContext value={session}>
+      <App addressProblems={start.problems} />
+    </SessionContext>
   </StrictMode>,
 );

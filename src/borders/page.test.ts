@@ -33,7 +33,7 @@ describe('imports of the page', () => {
 });
 
 const SHARED = ['ui', 'scene', 'model', 'words', 'lessons', 'classroom', 'languages/en'];
-const OF_WORKER = ['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload', 'worker/lead'];
+const OF_WORKER = ['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'];
 
 function whyWrong(file: string, { target }: Import): string | undefined {
   if (target === undefined) return undefined;

@@ -1,5 +1,5 @@
 /** What travels between a teacher and a class: MQTT 3.1.1 at QoS 0, with nothing retained. See docs/teaching.md. */
-import type { Lead } from '../worker/lead.ts';
+import type { Lead } from '../model/lead.ts';
 import type { RunActs } from '../worker/protocol.ts';
 
 /**

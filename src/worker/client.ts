@@ -1,128 +1,101 @@
-import { type LineListeners, openLine } from './line.ts';
-import type { FromWorker, HistoryView, Input, Query, QueryAnswers, ToWorker, VisitPiece } from './protocol.ts';
+import type { ClusterSource, SourceEvent } from '../model/source.ts';
+import { type Line, openLine } from './line.ts';
+import type { FromWorker, ToWorker } from './protocol.ts';
 import { isRecorded, recordedFrame } from './recorded.ts';
 
 type Create = Extract<ToWorker, { type: 'create' }>;
-type InputDone = Extract<FromWorker, { type: 'inputDone' }>;
-export type Frames = Extract<FromWorker, { type: 'frame' }>;
-export type OtherFrame = Extract<FromWorker, { type: 'otherFrame' }>;
-export type Compared = Extract<FromWorker, { type: 'compared' }>;
-export type Loading = Extract<FromWorker, { type: 'loading' | 'loaded' }>;
-export type StoryNews = Extract<FromWorker, { type: 'story' }>;
-export type Crashed = Extract<FromWorker, { type: 'crashed' }>;
-export type Stopped = Extract<FromWorker, { type: 'stopped' }>;
 
-export interface EngineListeners extends Omit<LineListeners, 'hear'> {
-  frame(message: Frames): void;
-  /** A component has failed; the cluster goes on. */
-  crashed(message: Crashed): void;
-  /** The engine failed an assertion and stopped. */
-  stopped(message: Stopped): void;
-  /** Beats that were found by looking ahead. */
-  story(message: StoryNews): void;
-  history(view: HistoryView): void;
-  loading(message: Loading): void;
-  /** Of the other cluster of a comparison. */
-  otherFrame(message: OtherFrame): void;
-  compared(message: Compared): void;
-  /** For a real program that talks to the cluster. */
-  visited?(piece: VisitPiece): void;
+export interface WorkerSourceOptions {
+  /** Run the engine in this thread, without a worker. */
+  readonly inPage?: boolean;
 }
 
-/** The page's end of the line to the engine. */
-export interface Engine {
-  send(message: Exclude<ToWorker, { type: 'input' } | { type: 'query' }>): void;
-  /** Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. */
-  input(input: Input, still?: boolean): Promise<InputDone>;
-  query<Q extends Query>(query: Q): Promise<QueryAnswers[Q['ask']]>;
-  close(): void;
-}
+/** Whether the reader's system asks to leave out motion. */
+export const prefersReducedMotion = (): boolean =>
+  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
 
 /**
- * Starts the engine in a worker; where that is not possible, in this thread, and says so through `fallback`.
- * `?engine=page` in the address asks for this thread at once.
+ * A source whose engine runs in a worker or, where none can start, in this thread. The engine is loaded when it is
+ * first needed, so a page that waits for a class or rejects a lesson does not pay for it.
  */
-export function startEngine(listeners: EngineListeners, inPage = false): Engine {
-  const pending = new Map<number, (message: never) => void>();
-  let next = 1;
-  /** Whether the engine has said anything, here or in a worker. */
-  let isThere = false;
-  /** How many clusters were asked for. */
-  let asked = 0;
+export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {}): ClusterSource {
+  const listeners = new Set<(event: SourceEvent) => void>();
+  const pending = new Map<number, (answer: never) => void>();
+  /** Settings that were made before the engine was needed. */
+  const settings: ToWorker[] = [];
+  let line: Line | undefined;
+  let nextId = 1;
+  let hasAnswered = false;
+  let clustersRequested = 0;
 
-  /** The default cluster as the build recorded it, until the engine says the same. */
-  const foresee = async ({ options, playing, speed }: Create): Promise<void> => {
-    const turn = ++asked;
-    if (isThere || !isRecorded(options)) return;
+  const emit = (event: SourceEvent): void => {
+    for (const listener of listeners) listener(event);
+  };
+
+  /** Shows the default cluster as the build recorded it, until the engine reports the same. */
+  const showRecorded = async ({ options, playing, speed }: Create): Promise<void> => {
+    const turn = ++clustersRequested;
+    if (hasAnswered || !isRecorded(options)) return;
     const recorded = await recordedFrame();
-    // Without it the engine will say it later.
-    if (recorded === undefined || isThere || asked !== turn) return;
+    if (recorded === undefined || hasAnswered || clustersRequested !== turn) return;
     const playback = { playing, speed, rate: 0 };
-    listeners.frame({ ...recorded, epoch: 0, playback, place: { ...recorded.place, run: 0 } });
+    emit({ ...recorded, type: 'frame', epoch: 0, playback, place: { ...recorded.place, run: 0 } });
   };
 
-  const receive = (message: FromWorker): void => {
-    isThere = true;
-    switch (message.type) {
-      case 'frame':
-        listeners.frame(message);
-        break;
-      case 'story':
-        listeners.story(message);
-        break;
-      case 'history':
-        listeners.history(message.history);
-        break;
-      case 'otherFrame':
-        listeners.otherFrame(message);
-        break;
-      case 'compared':
-        listeners.compared(message);
-        break;
-      case 'loading':
-      case 'loaded':
-        listeners.loading(message);
-        break;
-      case 'visited':
-        listeners.visited?.(message);
-        break;
-      case 'crashed':
-        listeners.crashed(message);
-        break;
-      case 'stopped':
-        listeners.stopped(message);
-        break;
-      case 'inputDone':
-        pending.get(message.id)?.(message as never);
-        pending.delete(message.id);
-        break;
-      case 'answer':
-        pending.get(message.id)?.(message.answer as never);
-        pending.delete(message.id);
-        break;
-    }
+  const hear = (message: FromWorker): void => {
+    hasAnswered = true;
+    if (message.type === 'inputDone' || message.type === 'answer') {
+      pending.get(message.id)?.((message.type === 'answer' ? message.answer : message) as never);
+      pending.delete(message.id);
+    } else if (message.type !== 'alive') emit(message);
   };
 
-  const line = openLine({ ...listeners, hear: receive }, inPage);
   const send = (message: ToWorker): void => {
-    if (message.type === 'create') void foresee(message);
-    line.post(message);
+    const fallback = (reason: string): void => emit({ type: 'fallback', reason });
+    const missing = (reason: string): void => emit({ type: 'missing', reason });
+    line ??= openLine({ hear, fallback, missing }, inPage);
+    if (message.type === 'create') void showRecorded(message);
+    for (const one of [message, ...settings.splice(0)]) line.post(one);
   };
+
+  const configure = (message: ToWorker): void => {
+    if (line === undefined) settings.push(message);
+    else send(message);
+  };
+
+  const request = <Answer>(message: (id: number) => ToWorker): Promise<Answer> =>
+    new Promise((resolve) => {
+      pending.set(nextId, resolve);
+      send(message(nextId++));
+    });
 
   return {
-    send,
-    input: (input, still) =>
-      new Promise((resolve) => {
-        const id = next++;
-        pending.set(id, resolve as (message: never) => void);
-        send({ type: 'input', id, input, still });
-      }),
-    query: (query) =>
-      new Promise((resolve) => {
-        const id = next++;
-        pending.set(id, resolve as (message: never) => void);
-        send({ type: 'query', id, query });
-      }),
-    close: () => line.close(),
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    isConnected: () => line !== undefined,
+    create: (options, start) => send({ type: 'create', options, ...start }),
+    load: (run) => send({ type: 'load', run }),
+    input: (input) => request((id) => ({ type: 'input', id, input, still: prefersReducedMotion() })),
+    query: (query) => request((id) => ({ type: 'query', id, query })),
+    play: () => send({ type: 'play' }),
+    pause: () => send({ type: 'pause' }),
+    speed: (speed) => send({ type: 'speed', speed }),
+    step: (component) => send({ type: 'step', component }),
+    runUntilIdle: () => send({ type: 'runUntilIdle' }),
+    tell: (telling) => configure({ type: 'tell', telling }),
+    beat: (to, still) => send({ type: 'beat', to, still }),
+    visible: (visible) => configure({ type: 'visible', visible }),
+    seek: (at, branch) => send({ type: 'seek', at, branch }),
+    renameBranch: (branch, name) => send({ type: 'renameBranch', branch, name }),
+    deleteBranch: (branch) => send({ type: 'deleteBranch', branch }),
+    compare: (what) => send({ type: 'compare', what }),
+    follow: (lead, run) => send({ type: 'follow', lead, run }),
+    visit: (visit) => send({ type: 'visit', visit }),
+    close() {
+      listeners.clear();
+      line?.close();
+    },
   };
 }

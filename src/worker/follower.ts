@@ -1,6 +1,6 @@
 import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
+import { type Lead, SAMPLE_MS } from '../model/lead.ts';
 import type { History } from './history.ts';
-import { type Lead, SAMPLE_MS } from './lead.ts';
 import { isBefore } from './playhead.ts';
 import type { LedRun, Playback, RunInput } from './protocol.ts';
 import type { Storyteller } from './storyteller.ts';

@@ -3,21 +3,21 @@
  */
 
 import type { Act as Input, Outcome } from '../model/act.ts';
-import type { ClusterOptions, Frame } from '../model/cluster.ts';
-import type { CompareWith, Difference } from '../model/comparison.ts';
-import type { HistoryView, Place, Playback, Speed } from '../model/playback.ts';
+import type { ClusterOptions } from '../model/cluster.ts';
+import type { CompareWith } from '../model/comparison.ts';
+import type { Lead } from '../model/lead.ts';
+import type { Speed } from '../model/playback.ts';
 import type { Query, QueryAnswers } from '../model/query.ts';
-import type { LedRun, Missed, Run, RunRecord } from '../model/run.ts';
-import type { Beat, Telling } from '../model/story.ts';
-import type { Fact } from '../words/facts.ts';
-import type { Lead } from './lead.ts';
-import type { Visit, VisitPiece } from './visit.ts';
+import type { LedRun, Run } from '../model/run.ts';
+import type { EngineEvent } from '../model/source.ts';
+import type { Telling } from '../model/story.ts';
+import type { Visit } from '../model/visit.ts';
 
 export type * from '../model/comparison.ts';
 export type * from '../model/playback.ts';
 export type * from '../model/query.ts';
 export type * from '../model/run.ts';
-export type { ToPage, Visit, VisitPiece } from './visit.ts';
+export type { ToPage, Visit, VisitPiece } from '../model/visit.ts';
 /** The user's acts: they replay, so each is plain data. */
 export type { Input };
 
@@ -59,59 +59,6 @@ export type ToWorker =
 export type FromWorker =
   /** Said first: it has started, and hears. */
   | { readonly type: 'alive' }
-  | {
-      readonly type: 'frame';
-      /** Another one after a seek, in another branch, and for another cluster. */
-      readonly epoch: number;
-      readonly frame: Frame;
-      readonly playback: Playback;
-      readonly place: Place;
-      /** With the first frame of a loaded run. */
-      readonly record?: RunRecord;
-    }
-  /**
-   * Beats of a story that is being looked at ahead, `first` is the place of the first of them; or, after `tell` and after
-   * a seek, of one that is told anew.
-   */
-  | {
-      readonly type: 'story';
-      readonly run: number;
-      readonly branch: number;
-      readonly id: number;
-      readonly telling: Telling;
-      /** Virtual time at which it begins. */
-      readonly since: number;
-      readonly first: number;
-      readonly beats: readonly Beat[];
-      /** There are no more. */
-      readonly isWhole: boolean;
-    }
-  /** Of the other cluster of a comparison. */
-  | { readonly type: 'otherFrame'; readonly epoch: number; readonly frame: Frame }
-  | {
-      readonly type: 'compared';
-      readonly at?: number;
-      readonly list?: readonly Difference[];
-      readonly more?: number;
-      /** The other cluster is still on its way to this time; 0 to 1. */
-      readonly catchingUp?: number;
-      readonly error?: string;
-    }
-  | ({ readonly type: 'visited' } & VisitPiece)
-  | { readonly type: 'history'; readonly history: HistoryView }
-  /** How far a run is loaded (0 to 1), or what came of it. */
-  | { readonly type: 'loading'; readonly done: number }
-  | {
-      readonly type: 'loaded';
-      readonly name: string;
-      /** From then on the run went another way than the one that was saved. */
-      readonly differsAt?: number;
-      readonly missed?: readonly Missed[];
-      readonly error?: string;
-    }
+  | EngineEvent
   | ({ readonly type: 'inputDone'; readonly id: number } & Outcome)
-  | { readonly type: 'answer'; readonly id: number; readonly answer: QueryAnswers[keyof QueryAnswers] }
-  /** A component has failed, which was the model's fault, and is started again; `error` is for whoever mends it. */
-  | { readonly type: 'crashed'; readonly fact: Fact; readonly error: string }
-  /** The engine failed an assertion and stopped; `run` reproduces it. */
-  | { readonly type: 'stopped'; readonly message: string; readonly run: Run };
+  | { readonly type: 'answer'; readonly id: number; readonly answer: QueryAnswers[keyof QueryAnswers] };

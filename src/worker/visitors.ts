@@ -6,13 +6,13 @@ import {
   type SimulatedCluster,
   unanswered,
 } from '../engine/cluster.ts';
+import type { Visit, VisitPiece } from '../model/visit.ts';
 import { Echoes } from './echoes.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { Input } from './protocol.ts';
 import { type Clock, Pulse } from './real-time.ts';
 import { MAX_FILE_CHARS, MAX_INPUTS } from './run-file.ts';
-import type { Visit, VisitPiece } from './visit.ts';
 
 /** What visitors need of whoever runs the cluster. */
 interface House {

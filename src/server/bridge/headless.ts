@@ -1,6 +1,6 @@
 import { isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
+import type { Visit } from '../../model/visit.ts';
 import { type Clock, Pulse } from '../../worker/real-time.ts';
-import type { Visit } from '../../worker/visit.ts';
 import type { Switchboard } from './switchboard.ts';
 
 export { createCluster } from '../../engine/cluster.ts';

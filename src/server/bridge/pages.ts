@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { ToPage, VisitPiece } from '../../worker/visit.ts';
+import type { ToPage, VisitPiece } from '../../model/visit.ts';
 import type { Extension } from '../extension.ts';
 import type { Api } from './api.ts';
 import { isLocal, refuseUpgrade } from './guards.ts';

@@ -1,6 +1,6 @@
 import { type Hear, isLastPiece } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
-import type { Visit, VisitPiece } from '../../worker/visit.ts';
+import type { Visit, VisitPiece } from '../../model/visit.ts';
 import { Refusal } from './refusal.ts';
 
 /** Requests of which nothing has been heard yet: upstream's `--max-mutating-requests-inflight`. */

@@ -1,5 +1,3 @@
-import { createStore } from 'zustand/vanilla';
-
 /** Where somebody has zoomed to, for any screen: the middle of the view as shares of the diagram, and how much larger it is. */
 export interface Camera {
   readonly x: number;
@@ -7,11 +5,9 @@ export interface Camera {
   readonly zoom: number;
 }
 
-interface Cameras {
+export interface Cameras {
   /** Undefined while the diagram is shown as it was laid out. */
   readonly shown?: Camera;
   /** A link has asked for it; it holds until the reader moves the diagram. */
   readonly wanted?: Camera;
 }
-
-export const camera = createStore<Cameras>(() => ({}));

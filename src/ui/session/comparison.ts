@@ -1,11 +1,15 @@
-import { createStore } from 'zustand/vanilla';
-import type { Frame, UsersView } from '../../model/cluster.ts';
 import type { CompareWith, Difference } from '../../worker/protocol.ts';
+import { createImmerStore } from '../kit/immer-store.ts';
+import { perSession } from './per-session.ts';
+import { createReadOnlySource } from './read-only-source.ts';
+import { createSession, type Session } from './session.ts';
 
 export interface Comparison {
   /** Null when nothing is compared. */
   readonly what: CompareWith | null;
   readonly title: string;
+  /** The second cluster, which can only be looked at. */
+  readonly other: Session | undefined;
   /** Time at which the list was made; undefined before the first. */
   readonly at: number | undefined;
   readonly list: readonly Difference[];
@@ -18,6 +22,7 @@ export interface Comparison {
 const NOTHING: Comparison = {
   what: null,
   title: '',
+  other: undefined,
   at: undefined,
   list: [],
   more: 0,
@@ -25,46 +30,31 @@ const NOTHING: Comparison = {
   error: undefined,
 };
 
-export const comparison = createStore<Comparison>(() => NOTHING);
+export const comparisonStore = perSession(() => createImmerStore(NOTHING));
 
-/** The users of the other cluster. */
-export const otherUsers = createStore<{ readonly users: readonly UsersView[] }>(() => ({ users: [] }));
-
-type Listener = (frame: Frame, epoch: number) => void;
-
-/** The other cluster's frames since its last full one, for a diagram that is still loading. */
-let frames: { readonly frame: Frame; readonly epoch: number }[] = [];
-let listener: Listener | undefined;
-/** Whether frames went to a diagram that is gone by now. */
-let isIncomplete = false;
-
-export function beginComparison(what: CompareWith, title: string): void {
-  frames = [];
-  isIncomplete = false;
-  comparison.setState({ ...NOTHING, what, title });
+/** Gets ready for the frames of a second cluster, which the session's own engine runs on the same clock. */
+export function beginComparison(session: Session, what: CompareWith, title: string): void {
+  endComparison(session);
+  const store = comparisonStore(session);
+  const source = createReadOnlySource();
+  const other = createSession(source);
+  const { run } = session.mirror;
+  const stop = session.source.subscribe((event) => {
+    if (event.type === 'otherFrame') {
+      const { playing, speed, rate } = session.playback.getState();
+      source.emit({ ...event, type: 'frame', playback: { playing, speed, rate } });
+    } else if (event.type === 'compared') {
+      const { type: _, ...news } = event;
+      store.setState({ catchingUp: undefined, ...news });
+    } else if (session.mirror.run !== run) endComparison(session);
+  });
+  other.closed.addEventListener('abort', stop);
+  session.closed.addEventListener('abort', other.close, { signal: other.closed });
+  store.setState({ what, title, other });
 }
 
-export function endComparison(): void {
-  frames = [];
-  comparison.setState(NOTHING);
-}
-
-export function tellOther(frame: Frame, epoch: number): void {
-  otherUsers.setState({ users: frame.users ?? [] });
-  listener?.(frame, epoch);
-  if (frame.full) frames = [];
-  isIncomplete = listener !== undefined && !frame.full;
-  if (!isIncomplete) frames.push({ frame, epoch });
-}
-
-/** Gives the other cluster's frames to the diagram that shows it; false when some are missing: compare anew then. */
-export function listenToOther(told: Listener): boolean {
-  listener = told;
-  if (isIncomplete) return false;
-  for (const { frame, epoch } of frames) told(frame, epoch);
-  return true;
-}
-
-export function stopListening(): void {
-  listener = undefined;
+export function endComparison(session: Session): void {
+  const store = comparisonStore(session);
+  store.getState().other?.close();
+  store.setState(NOTHING);
 }

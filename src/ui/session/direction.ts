@@ -1,5 +1,4 @@
-import { createStore } from 'zustand/vanilla';
-
+import type { Session } from './session.ts';
 /**
  * What a lesson asks of the diagram. Parts are named `kubectl`, `apiserver`, `etcd`, `scheduler`, `controller-manager`,
  * `cloud`, `users`, `workers`, `control-planes`, `services`, `dns`,
@@ -15,7 +14,5 @@ export interface Direction {
   readonly says?: { readonly lead: string; readonly rest?: string };
 }
 
-export const direction = createStore<Direction>(() => ({}));
-
 /** Takes the place of what was asked before; `{}` gives the diagram back to the story. */
-export const direct = (wanted: Direction): void => direction.setState(wanted, true);
+export const direct = (session: Session, wanted: Direction): void => session.direction.setState(wanted, true);

@@ -324,6 +324,3 @@ function sameMachine(one: MachineView, other: MachineView): boolean {
 function sameFaults(one: readonly ActiveFault[], other: readonly ActiveFault[]): boolean {
   return one.length === other.length && one.every((fault, i) => fault.id === other[i]?.id);
 }
-
-/** The page's one mirror. */
-export const mirror = new Mirror();

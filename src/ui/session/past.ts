@@ -1,5 +1,4 @@
-import { createStore } from 'zustand/vanilla';
-import type { Loading } from '../../worker/client.ts';
+import type { LoadedEvent } from '../../model/source.ts';
 import type { HistoryView } from '../../worker/protocol.ts';
 
 export interface Past {
@@ -8,13 +7,12 @@ export interface Past {
   readonly begun: number | undefined;
   /** How far a run is loaded, 0 to 1. */
   readonly loading: number | undefined;
-  readonly loaded: Extract<Loading, { type: 'loaded' }> | undefined;
+  readonly loaded: LoadedEvent | undefined;
 }
 
-/** Branches of the run, and what is known of its past beside the records. */
-export const past = createStore<Past>(() => ({
+export const NO_PAST: Past = {
   view: undefined,
   begun: undefined,
   loading: undefined,
   loaded: undefined,
-}));
+};

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { MAX_EXTRAPOLATION_WALL_MS, playback, virtualNow } from './playback.ts';
+import { INITIAL_PLAYBACK, MAX_EXTRAPOLATION_WALL_MS, virtualNow } from './playback.ts';
 
-const state = { ...playback.getState(), playing: true, rate: 2, frameWallMs: 1000, frameNow: 500 };
+const state = { ...INITIAL_PLAYBACK, playing: true, rate: 2, frameWallMs: 1000, frameNow: 500 };
 
 it('goes on from the newest frame at the playback rate', () => {
   expect(virtualNow(state, 1000)).toBe(500);

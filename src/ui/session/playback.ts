@@ -1,6 +1,5 @@
-import { createStore } from 'zustand/vanilla';
 import type { Fact } from '../../words/facts.ts';
-import type { Playback } from '../../worker/protocol.ts';
+import type { Playback, Run } from '../../worker/protocol.ts';
 
 export interface PlaybackState extends Playback {
   /** Wall time at which the newest frame arrived, and its virtual time: what `virtualNow` extrapolates from. */
@@ -20,9 +19,11 @@ export interface PlaybackState extends Playback {
   readonly crashed: Fact | undefined;
   /** The engine failed an assertion and stopped. */
   readonly stopped: string | undefined;
+  /** The run up to that failure, to copy. */
+  readonly stoppedRun?: Run;
 }
 
-export const playback = createStore<PlaybackState>(() => ({
+export const INITIAL_PLAYBACK: PlaybackState = {
   playing: false,
   speed: 'story',
   rate: 0,
@@ -35,7 +36,7 @@ export const playback = createStore<PlaybackState>(() => ({
   making: false,
   crashed: undefined,
   stopped: undefined,
-}));
+};
 
 /** More are not kept. */
 export const KEPT_SKIPS = 300;

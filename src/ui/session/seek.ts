@@ -1,50 +1,58 @@
-import { cluster } from './cluster.ts';
-import { mirror } from './mirror.ts';
-import { isPast, playback } from './playback.ts';
+import { perSession } from './per-session.ts';
+import { isPast } from './playback.ts';
+import type { Session } from './session.ts';
 
-/** Where the playhead was last asked to go; only one such wish is under way at a time. */
-let wanted: number | undefined;
-let underWay = false;
-let epochThen = -1;
+interface Seeking {
+  /** Where the playhead was last asked to go; only one such wish is under way at a time. */
+  wanted?: number;
+  underWay: boolean;
+  epochThen: number;
+}
+
+const seekingOf = perSession((): Seeking => ({ underWay: false, epochThen: -1 }), subscribe);
+
+function subscribe(session: Session): void {
+  // After the frame that a seek asked for has been drawn the next wish goes out.
+  session.playback.subscribe(() => {
+    if (!seekingOf(session).underWay || session.mirror.epoch === seekingOf(session).epochThen) return;
+    seekingOf(session).underWay = false;
+    if (seekingOf(session).wanted !== undefined) requestAnimationFrame(() => send(session));
+  });
+}
 
 /** Shows another time of the branch; of many in a row the last one counts. */
-export function seek(at: number): void {
-  wanted = Math.max(0, Math.min(at, playback.getState().newest));
-  if (!underWay) send();
+export function seek(session: Session, at: number): void {
+  const seeking = seekingOf(session);
+  seeking.wanted = Math.max(0, Math.min(at, session.playback.getState().newest));
+  if (!seeking.underWay) send(session);
 }
 
-function send(): void {
-  if (wanted === undefined) return;
-  underWay = true;
-  epochThen = mirror.epoch;
-  const { newest } = playback.getState();
-  cluster().seek(wanted >= newest ? Number.MAX_VALUE : wanted);
-  wanted = undefined;
+function send(session: Session): void {
+  const seeking = seekingOf(session);
+  if (seeking.wanted === undefined) return;
+  seeking.underWay = true;
+  seeking.epochThen = session.mirror.epoch;
+  const { newest } = session.playback.getState();
+  session.source.seek(seeking.wanted >= newest ? Number.MAX_VALUE : seeking.wanted);
+  seeking.wanted = undefined;
 }
 
-// After the frame that a seek asked for has been drawn the next wish goes out.
-playback.subscribe(() => {
-  if (!underWay || mirror.epoch === epochThen) return;
-  underWay = false;
-  if (wanted !== undefined) requestAnimationFrame(send);
-});
-
-export function returnToNewest(): void {
-  seek(Number.MAX_VALUE);
+export function returnToNewest(session: Session): void {
+  seek(session, Number.MAX_VALUE);
 }
 
 /** To the moment at which the last visible message before this one arrived. */
-export function stepBack(): void {
-  const { frameNow } = playback.getState();
-  const before = mirror.record.messages.findLast(({ dueAt }) => dueAt < frameNow);
-  seek(before?.dueAt ?? frameNow - 1000);
+export function stepBack(session: Session): void {
+  const { frameNow } = session.playback.getState();
+  const before = session.mirror.record.messages.findLast(({ dueAt }) => dueAt < frameNow);
+  seek(session, before?.dueAt ?? frameNow - 1000);
 }
 
 /** To the moment at which the next visible message after this one arrived, as far as that is known. */
-export function stepOn(): void {
-  const { frameNow } = playback.getState();
-  const next = mirror.record.messages.find(({ dueAt }) => dueAt > frameNow);
-  if (next !== undefined) seek(next.dueAt);
+export function stepOn(session: Session): void {
+  const { frameNow } = session.playback.getState();
+  const next = session.mirror.record.messages.find(({ dueAt }) => dueAt > frameNow);
+  if (next !== undefined) seek(session, next.dueAt);
 }
 
-export const isInPast = (): boolean => isPast(playback.getState());
+export const isInPast = (session: Session): boolean => isPast(session.playback.getState());

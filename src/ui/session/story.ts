@@ -1,14 +1,11 @@
-import { createStore } from 'zustand/vanilla';
+import type { StoryEvent } from '../../model/source.ts';
 import type { Beat, Telling, Told } from '../../model/story.ts';
 import type { BeatFact } from '../../words/beat-facts.ts';
 import { beatText } from '../../words/index.ts';
-import type { StoryNews } from '../../worker/client.ts';
-import { cluster } from './cluster.ts';
-import { mirror } from './mirror.ts';
-import { past } from './past.ts';
-import { playback } from './playback.ts';
+import { perSession } from './per-session.ts';
 import { type Pace, preferences } from './preferences.ts';
 import { seek } from './seek.ts';
+import type { Session } from './session.ts';
 import { type KnownStory, ToldStories } from './told-stories.ts';
 
 /** A line in the list of what was told; it leads back to its moment. */
@@ -37,31 +34,29 @@ export interface StoryState {
   readonly standsMs: number;
 }
 
-const NOTHING: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
-
-export const story = createStore<StoryState>(() => NOTHING);
+export const NO_STORY: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
 
 // --- what the reader asks for ----------------------------------------------------------------------------------------
 
 /** Motion that the reader's system asks to leave out. */
 export const isStill = (): boolean => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
 
-export const nextBeat = (): void => cluster().beat('next', isStill());
+export const nextBeat = (session: Session): void => session.source.beat('next', isStill());
 
-export function previousBeat(): void {
-  const state = story.getState();
+export function previousBeat(session: Session): void {
+  const state = session.story.getState();
   const before = lastBefore(state);
-  if (before !== undefined && before.story !== state.told?.story) goToTold(before);
-  else cluster().beat('previous', isStill());
+  if (before !== undefined && before.story !== state.told?.story) goToTold(session, before);
+  else session.source.beat('previous', isStill());
 }
 
 /** To the beat at that place of the present story. */
-export const goToBeat = (place: number): void => cluster().beat(place, isStill());
+export const goToBeat = (session: Session, place: number): void => session.source.beat(place, isStill());
 
 /** Back to the moment of something that was told, in whichever story. */
-export function goToTold({ story: id, beat, at }: ToldBeat): void {
-  if (story.getState().story?.id === id) goToBeat(beat);
-  else seek(at);
+export function goToTold(session: Session, { story: id, beat, at }: ToldBeat): void {
+  if (session.story.getState().story?.id === id) goToBeat(session, beat);
+  else seek(session, at);
 }
 
 /** Also while nothing of the story has been found yet; and in the past, where another story comes after this one. */
@@ -84,9 +79,9 @@ function lastBefore({ told, story: present, list }: StoryState): ToldBeat | unde
 }
 
 /** How much is told, from now on; remembered. */
-export function tell(telling: Telling): void {
+export function tell(session: Session, telling: Telling): void {
   preferences.setState({ telling });
-  cluster().tell(telling);
+  session.source.tell(telling);
 }
 
 // --- how long a sentence stands --------------------------------------------------------------------------------------
@@ -113,46 +108,63 @@ function standsMs({ fact, laterMs, meanwhile }: Beat): number {
 
 // --- what the engine says --------------------------------------------------------------------------------------------
 
-const stories = new ToldStories();
+/** What is needed to keep the story store up to date, and is not shown itself. */
+interface Narrator {
+  readonly stories: ToldStories;
+  /** Virtual time from which on stories are told. */
+  since: number;
+  /** The run and branch that the list is of. */
+  where: string;
+  /** Real time at which the present sentence came. */
+  beganAt: number;
+  timer?: ReturnType<typeof setTimeout>;
+}
 
-/** Virtual time from which on stories are told. */
-let since = 0;
+const narratorOf = perSession((): Narrator => ({ stories: new ToldStories(), since: 0, where: '', beganAt: 0 }));
+
+/** Keeps the story store in step with playback, the branches and the reading pace. */
+export function followStories(session: Session): void {
+  session.past.subscribe(({ view }) => {
+    if (view === undefined) return;
+    narratorOf(session).stories.know(view.branches);
+    update(session);
+  });
+  session.playback.subscribe(({ told }) => {
+    const before = session.story.getState().told;
+    if (isSamePlace(told, before) && narratorOf(session).where === `${session.mirror.run} ${session.mirror.branch}`)
+      return;
+    update(session);
+  });
+  session.playback.subscribe((now, before) => {
+    if (now.playing !== before.playing || now.speed !== before.speed) goOnInTime(session);
+  });
+  const stop = preferences.subscribe((now, before) => {
+    if (now.pace !== before.pace) update(session);
+  });
+  session.closed.addEventListener('abort', stop);
+}
 
 /** What was done before is not told: it only sets the stage. */
-export function tellSince(at: number): void {
-  since = at;
-  update();
+export function tellSince(session: Session, at: number): void {
+  narratorOf(session).since = at;
+  update(session);
 }
 
 /** Takes in beats that the engine has found by looking ahead. */
-export function hearStory(news: StoryNews): void {
-  stories.hear(news);
-  update();
+export function hearStory(session: Session, news: StoryEvent): void {
+  narratorOf(session).stories.hear(news);
+  update(session);
 }
-
-past.subscribe(({ view }) => {
-  if (view === undefined) return;
-  stories.know(view.branches);
-  update();
-});
-
-playback.subscribe(({ told }) => {
-  const before = story.getState().told;
-  if (isSamePlace(told, before) && where === `${mirror.run} ${mirror.branch}`) return;
-  update();
-});
 
 const isSamePlace = (one: Told | undefined, other: Told | undefined): boolean =>
   one?.story === other?.story && one?.beat === other?.beat && one?.isShown === other?.isShown;
 
-/** The run and branch that the list is of. */
-let where = '';
-
-function update(): void {
-  const { newest, told: position } = playback.getState();
-  where = `${mirror.run} ${mirror.branch}`;
-  const known = mirror.run === stories.run ? stories.of(mirror.branch) : [];
-  const all = known.filter((one) => one.since >= since);
+function update(session: Session): void {
+  const narrator = narratorOf(session);
+  const { newest, told: position } = session.playback.getState();
+  narrator.where = `${session.mirror.run} ${session.mirror.branch}`;
+  const known = session.mirror.run === narrator.stories.run ? narrator.stories.of(session.mirror.branch) : [];
+  const all = known.filter((one) => one.since >= narrator.since);
   // Of one that has just begun nothing may be known yet.
   const told = known.length > all.length && !all.some(({ id }) => id === position?.story) ? undefined : position;
   const present = all.find(({ id }) => id === told?.story);
@@ -160,10 +172,10 @@ function update(): void {
   const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);
-  const { beat: before } = story.getState();
-  story.setState({ story: present, told, beat, list, standsMs: beat === undefined ? 0 : standsMs(beat) });
-  if (beat !== before) beganAt = performance.now();
-  goOnInTime();
+  const { beat: before } = session.story.getState();
+  session.story.setState({ story: present, told, beat, list, standsMs: beat === undefined ? 0 : standsMs(beat) });
+  if (beat !== before) narrator.beganAt = performance.now();
+  goOnInTime(session);
 }
 
 const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
@@ -174,22 +186,15 @@ const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
 /** What the motion has come to is there to be seen, however long the sentence stood by then. */
 const AFTER_MOTION_MS = 800;
 
-/** Real time at which the present sentence came. */
-let beganAt = 0;
-let timer: ReturnType<typeof setTimeout> | undefined;
-
 /** While it plays, the next beat comes when this one has been there for long enough. */
-function goOnInTime(): void {
-  clearTimeout(timer);
-  const state = story.getState();
-  const { playing, speed } = playback.getState();
+function goOnInTime(session: Session): void {
+  const narrator = narratorOf(session);
+  clearTimeout(narrator.timer);
+  const state = session.story.getState();
+  const { playing, speed } = session.playback.getState();
   if (!playing || speed !== 'story' || !state.told?.isShown || !hasNextBeat(state)) return;
-  timer = setTimeout(nextBeat, Math.max(beganAt + state.standsMs - performance.now(), AFTER_MOTION_MS));
+  narrator.timer = setTimeout(
+    () => nextBeat(session),
+    Math.max(narrator.beganAt + state.standsMs - performance.now(), AFTER_MOTION_MS),
+  );
 }
-
-playback.subscribe((now, before) => {
-  if (now.playing !== before.playing || now.speed !== before.speed) goOnInTime();
-});
-preferences.subscribe((now, before) => {
-  if (now.pace !== before.pace) update();
-});

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { StoryEvent } from '../../model/source.ts';
 import type { Beat } from '../../model/story.ts';
 import { beatText } from '../../words/index.ts';
-import type { StoryNews } from '../../worker/client.ts';
 import { ToldStories } from './told-stories.ts';
 
 const beat = (node: string, from: number, to = from + 5): Beat => ({
@@ -13,7 +13,7 @@ const beat = (node: string, from: number, to = from + 5): Beat => ({
   objects: [],
   messages: [],
 });
-const news = (id: number, since: number, beats: readonly Beat[], more: Partial<StoryNews> = {}): StoryNews => ({
+const news = (id: number, since: number, beats: readonly Beat[], more: Partial<StoryEvent> = {}): StoryEvent => ({
   type: 'story',
   run: 1,
   branch: 1,

@@ -1,5 +1,5 @@
+import type { StoryEvent } from '../../model/source.ts';
 import type { Story } from '../../model/story.ts';
-import type { StoryNews } from '../../worker/client.ts';
 import type { BranchView } from '../../worker/protocol.ts';
 
 /** A story, and the virtual time at which it begins. */
@@ -17,7 +17,7 @@ export class ToldStories {
     return this.#byBranch.get(branch) ?? [];
   }
 
-  hear({ run, branch, id, telling, since, first, beats, isWhole }: StoryNews): void {
+  hear({ run, branch, id, telling, since, first, beats, isWhole }: StoryEvent): void {
     if (run !== this.run) {
       this.run = run;
       this.#byBranch.clear();

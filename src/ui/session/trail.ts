@@ -1,29 +1,28 @@
-import { createStore } from 'zustand/vanilla';
-
+import type { Session } from './session.ts';
 /** From one address to another: what a message travelled. */
 export interface Hop {
   readonly from: string;
   readonly to: string;
 }
 
-/** The way that a panel points out on the diagram, while the pointer or the focus is on it. */
-export const trail = createStore<{ readonly hops: readonly Hop[] }>(() => ({ hops: [] }));
-
 const NOTHING: readonly Hop[] = [];
 
 /** Shows a way, or with nothing, none any more. */
-export function pointOut(hops: readonly Hop[] = NOTHING): void {
-  if (trail.getState().hops !== hops) trail.setState({ hops });
+export function pointOut(session: Session, hops: readonly Hop[] = NOTHING): void {
+  if (session.trail.getState().hops !== hops) session.trail.setState({ hops });
 }
 
 /** Handlers that point out a way while the pointer or the focus is on an element. */
-export function pointsOut(hops: () => readonly Hop[]): {
+export function pointsOut(
+  session: Session,
+  hops: () => readonly Hop[],
+): {
   onPointerEnter(): void;
   onPointerLeave(): void;
   onFocus(): void;
   onBlur(): void;
 } {
-  const show = (): void => pointOut(hops());
-  const hide = (): void => pointOut();
+  const show = (): void => pointOut(session, hops());
+  const hide = (): void => pointOut(session);
   return { onPointerEnter: show, onPointerLeave: hide, onFocus: show, onBlur: hide };
 }

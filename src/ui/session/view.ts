@@ -1,8 +1,8 @@
-import { createStore } from 'zustand/vanilla';
 import type { ObjectRef } from '../../model/cluster.ts';
 import type { Input } from '../../worker/protocol.ts';
 import { splitKey } from './keys.ts';
 import { preferences } from './preferences.ts';
+import type { Session } from './session.ts';
 
 /** What the inspector shows and the diagram highlights. */
 export type Selection =
@@ -71,7 +71,7 @@ export interface View {
   readonly editorText: { readonly seq: number; readonly text: string; readonly title?: string } | null;
 }
 
-export const view = createStore<View>(() => ({
+export const INITIAL_VIEW: View = {
   selection: null,
   dockTab: 'yaml',
   sheet: null,
@@ -83,26 +83,27 @@ export const view = createStore<View>(() => ({
   traced: null,
   toWrite: false,
   editorText: null,
-}));
+};
 
-export function select(selection: Selection | null): void {
+export function select(session: Session, selection: Selection | null): void {
   // On a phone what is tapped shows itself, in the place of what was open.
-  view.setState({ selection, contextMenu: null, ...(selection !== null && { sheet: null }) });
+  session.view.setState({ selection, contextMenu: null, ...(selection !== null && { sheet: null }) });
 }
 
-export const selectObject = (key: string): void => select({ type: 'object', key });
-export const selectComponent = (address: string): void => select({ type: 'component', address });
-export const selectMessage = (id: number): void => select({ type: 'message', id });
+export const selectObject = (session: Session, key: string): void => select(session, { type: 'object', key });
+export const selectComponent = (session: Session, address: string): void =>
+  select(session, { type: 'component', address });
+export const selectMessage = (session: Session, id: number): void => select(session, { type: 'message', id });
 
 /** Opens the dialog in which any fault can be made; about one thing, or anything. */
-export function openBreak(toBreak: Selection | Link | null): void {
-  view.setState({ dialog: 'break', toBreak, contextMenu: null });
+export function openBreak(session: Session, toBreak: Selection | Link | null): void {
+  session.view.setState({ dialog: 'break', toBreak, contextMenu: null });
 }
 
-export function openEditorWith(text: string, title?: string): void {
+export function openEditorWith(session: Session, text: string, title?: string): void {
   preferences.setState({ dockOpen: true });
-  const seq = (view.getState().editorText?.seq ?? 0) + 1;
-  view.setState({ editorText: { seq, text, title }, dockTab: 'yaml', sheet: 'dock' });
+  const seq = (session.view.getState().editorText?.seq ?? 0) + 1;
+  session.view.setState({ editorText: { seq, text, title }, dockTab: 'yaml', sheet: 'dock' });
 }
 
 /** A string that is equal for equal selections: a React key, a test of sameness. */

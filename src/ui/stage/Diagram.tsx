@@ -1,7 +1,8 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import { useFollowed } from '../features/requests/following.ts';
 import { Button } from '../kit/Button.tsx';
-import { isConnected } from '../session/cluster.ts';
+import { useSession } from '../session/context.ts';
+import type { Session } from '../session/session.ts';
 import { Scissors } from './hands/Scissors.tsx';
 import { StrandLayer } from './requests/StrandLayer.tsx';
 import { showWhole, useShowsWhole } from './whole.ts';
@@ -10,7 +11,7 @@ import '@xyflow/react/dist/base.css';
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useIsDrawing } from '../features/faults/drawing.ts';
 import { useIsReady, usePreferences } from '../session/selectors.ts';
-import { select, view } from '../session/view.ts';
+import { select } from '../session/view.ts';
 import { Controls } from './Controls.tsx';
 import { DrawnContext } from './context.ts';
 import styles from './Diagram.module.css';
@@ -61,6 +62,7 @@ export function Diagram({ isEmbedded = false, hasWords = true }: DiagramProps) {
 const PHONE_WIDTH = 600;
 
 function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
+  const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
   const isReady = useIsReady();
@@ -71,8 +73,8 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
   const isTelling = useIsTelling();
   useEffect(() => {
     // The story is what the phone shows; the guide that began it is one tap away.
-    if (isPhone && isTelling) view.setState({ sheet: null });
-  }, [isPhone, isTelling]);
+    if (isPhone && isTelling) session.view.setState({ sheet: null });
+  }, [session, isPhone, isTelling]);
   return (
     <div className={styles.stage}>
       <div ref={element} className={styles.room}>
@@ -92,7 +94,7 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
 /** What the way of one request needs. */
 const FOLLOWED_HEIGHT = 600;
 
-const clearSelection = (): void => select(null);
+const clearSelection = (session: Session): void => select(session, null);
 
 interface FlowProps extends Required<DiagramProps> {
   readonly size: Size;
@@ -100,13 +102,14 @@ interface FlowProps extends Required<DiagramProps> {
 }
 
 function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
+  const session = useSession();
   const scale = useScale();
   const picture = usePicture(useRoom(size, scale), isPhone, hasWords ? (isEmbedded ? 'story' : 'all') : 'nothing');
   const { layout, told, composition, words } = picture;
-  const hasHands = !isEmbedded && isConnected();
+  const hasHands = !isEmbedded && session.source.isConnected();
   const { structure } = picture;
   const drawn = useMemo(() => ({ layout, structure, hasHands }), [layout, structure, hasHands]);
-  const showsMap = usePreferences((state) => state.showMinimap);
+  const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
   const nodes = useMemo(() => [...flowNodes(layout)], [layout]);
   const { onMove, fit } = useViewport(layout, scale);
   const events = usePartEvents(layout);
@@ -138,7 +141,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
           nodes={nodes}
           nodeTypes={nodeTypes}
           onMove={onMove}
-          onPaneClick={clearSelection}
+          onPaneClick={() => clearSelection(session)}
           defaultViewport={{ x: 0, y: 0, zoom: scale }}
           translateExtent={extent}
           minZoom={scale / 4}
@@ -178,7 +181,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
           )}
           {isWhole && (hasWords || !isEmbedded) && <Controls onFit={fit} />}
           {!isWhole && hasHands && !isPhone && (
-            <Button small look="plain" className={styles.whole} onClick={showWhole}>
+            <Button small look="plain" className={styles.whole} onClick={() => showWhole(session)}>
               {TEXT.showWhole}
             </Button>
           )}

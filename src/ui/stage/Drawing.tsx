@@ -1,12 +1,14 @@
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { drawing, type Side, sideOf } from '../features/faults/drawing.ts';
+import { drawingStore, type Side, sideOf } from '../features/faults/drawing.ts';
 import type { BreakForm } from '../features/faults/form.ts';
 import { sideOfPart } from '../features/faults/sides.ts';
+import { useSession } from '../session/context.ts';
 import { useAddresses } from '../session/selectors.ts';
+import type { Session } from '../session/session.ts';
 import styles from './Drawing.module.css';
-import { focus } from './focus.ts';
+import { focusStore } from './focus.ts';
 import { bottom, type Rect, right } from './geometry.ts';
 import { Stroke } from './hands/Stroke.tsx';
 import type { Layout } from './layout/types.ts';
@@ -14,12 +16,13 @@ import { partsOf } from './parts.ts';
 
 /** Marks two sides while they are chosen, by outline and letter. */
 export function Drawing({ layout }: { readonly layout: Layout }) {
-  const form = useStore(drawing, (state) => state.form);
+  const session = useSession();
+  const form = useStore(drawingStore(session), (state) => state.form);
   const addresses = useAddresses();
   useEffect(() => {
-    focusOnPart();
-    return focusOnPart;
-  }, []);
+    focusOnPart(session);
+    return () => focusOnPart(session);
+  }, [session]);
   if (form === undefined) return null;
   return (
     <ViewportPortal>
@@ -41,8 +44,8 @@ export function Drawing({ layout }: { readonly layout: Layout }) {
 const LETTERS = { a: 'A', b: 'B' } as const;
 
 /** Keys go on where they were before the dialog, the menu or the bar. */
-function focusOnPart(): void {
-  const { part } = focus.getState();
+function focusOnPart(session: Session): void {
+  const { part } = focusStore(session).getState();
   document.querySelector<HTMLElement>(`[data-part="${CSS.escape(part)}"]`)?.focus({ preventScroll: true });
 }
 

@@ -3,6 +3,7 @@ import { brokenText } from '../../words/index.ts';
 import { TEXT } from '../features/faults/text.ts';
 import { Icon, type IconName } from '../kit/icons.tsx';
 import { attempt } from '../session/cluster.ts';
+import { useSession } from '../session/context.ts';
 import { useAddresses, useFaults } from '../session/selectors.ts';
 import { openBreak } from '../session/view.ts';
 import styles from './FaultLayer.module.css';
@@ -45,6 +46,7 @@ export const FaultLayer = memo(function FaultLayer({ layout }: { readonly layout
 });
 
 function BadgeButton({ badge, isTabStop }: { readonly badge: Badge; readonly isTabStop: boolean }) {
+  const session = useSession();
   const [first] = badge.faults;
   const isOne = badge.faults.length === 1;
   const label = badge.faults.map((fault) => TEXT.healOf(brokenText(fault))).join('\n');
@@ -58,8 +60,8 @@ function BadgeButton({ badge, isTabStop }: { readonly badge: Badge; readonly isT
       title={label}
       tabIndex={isTabStop ? 0 : -1}
       onClick={() => {
-        if (isOne) void attempt({ act: 'heal', id: first?.id ?? '' });
-        else openBreak(null);
+        if (isOne) void attempt(session, { act: 'heal', id: first?.id ?? '' });
+        else openBreak(session, null);
       }}
     >
       {isOne ? <Icon name={icon} size={11} /> : badge.faults.length}

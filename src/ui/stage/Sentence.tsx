@@ -2,6 +2,7 @@ import { memo } from 'react';
 import { Icon } from '../kit/icons.tsx';
 import { Explained } from '../kit/terms/Term.tsx';
 import { durationText } from '../kit/time.ts';
+import { useSession } from '../session/context.ts';
 import { nextBeat, previousBeat } from '../session/story.ts';
 import type { Rect } from './geometry.ts';
 import styles from './Sentence.module.css';
@@ -33,6 +34,7 @@ export const Sentence = memo(function Sentence({ told, place, hasKeys }: Sentenc
 });
 
 function Keys({ told: { place, count, hasNext, hasPrevious, beat } }: { readonly told: Told }) {
+  const session = useSession();
   return (
     <div className={styles.keys}>
       <button
@@ -40,11 +42,17 @@ function Keys({ told: { place, count, hasNext, hasPrevious, beat } }: { readonly
         className={styles.key}
         aria-label={TEXT.previous}
         disabled={!hasPrevious}
-        onClick={previousBeat}
+        onClick={() => previousBeat(session)}
       >
         <Icon name="arrowLeft" size={14} />
       </button>
-      <button type="button" className={styles.key} aria-label={TEXT.next} disabled={!hasNext} onClick={nextBeat}>
+      <button
+        type="button"
+        className={styles.key}
+        aria-label={TEXT.next}
+        disabled={!hasNext}
+        onClick={() => nextBeat(session)}
+      >
         <Icon name="arrowRight" size={14} />
       </button>
       {TEXT.placeOf(place, count)}

@@ -1,5 +1,6 @@
 import { Button } from '../kit/Button.tsx';
 import { Marks } from '../kit/Marks.tsx';
+import { useSession } from '../session/context.ts';
 import { nextBeat, previousBeat } from '../session/story.ts';
 import { Halves, Later } from './Sentence.tsx';
 import styles from './ToldPanel.module.css';
@@ -15,6 +16,7 @@ interface ToldPanelProps {
 
 /** On a phone the sentence stands below the parts that it is about. */
 export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
+  const session = useSession();
   const { lead, rest, place, count, hasNext, hasPrevious } = told;
   return (
     <section className={styles.panel} aria-label={TEXT.placeOf(place, count)}>
@@ -28,8 +30,16 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
         <>
           <Marks place={place} count={count} />
           <div className={styles.buttons}>
-            <Button icon="chevronLeft" label={TEXT.previous} disabled={!hasPrevious} onClick={previousBeat} />
-            <Button look="primary" onClick={hasNext || !told.isShown ? nextBeat : showWhole}>
+            <Button
+              icon="chevronLeft"
+              label={TEXT.previous}
+              disabled={!hasPrevious}
+              onClick={() => previousBeat(session)}
+            />
+            <Button
+              look="primary"
+              onClick={hasNext || !told.isShown ? () => nextBeat(session) : () => showWhole(session)}
+            >
               {hasNext || !told.isShown ? TEXT.next : TEXT.showWhole}
             </Button>
           </div>

@@ -1,8 +1,9 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { hueOf } from '../kit/hues.ts';
+import { useSession } from '../session/context.ts';
 import { componentOf } from '../session/keys.ts';
-import { type Hop, trail } from '../session/trail.ts';
+import type { Hop } from '../session/trail.ts';
 import { svgPath } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 import { partIn, placesOf } from './parts.ts';
@@ -11,7 +12,8 @@ import styles from './TrailLayer.module.css';
 
 /** What a panel points out: the lines that messages took, and the parts at their ends. */
 export const TrailLayer = memo(function TrailLayer({ layout }: { readonly layout: Layout }) {
-  const hops = useStore(trail, (state) => state.hops);
+  const session = useSession();
+  const hops = useStore(session.trail, (state) => state.hops);
   const routes = routesOf(layout);
   const places = placesOf(layout);
   if (hops.length === 0) return null;

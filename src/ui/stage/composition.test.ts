@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MessageView } from '../../model/cluster.ts';
+import { createTestSession } from '../testing/session.ts';
 import { structureWith } from '../testing/structure.ts';
 import { compose } from './composition.ts';
 import { bottom, right } from './geometry.ts';
@@ -9,6 +10,7 @@ import { crosses } from './messages/ways.ts';
 import type { MeasureText } from './sentence.ts';
 import type { Told } from './telling.ts';
 
+const session = createTestSession();
 const API = 'apiserver@kind-control-plane';
 const DESK = { width: 1336, height: 908 };
 const LAPTOP = { width: 1016, height: 628 };
@@ -36,7 +38,13 @@ describe('a beat on the diagram', () => {
   it('stands beside the leftmost of those who do the same, between the lines to them', () => {
     const layout = arrange(structureWith({}), DESK, { sentence: 'above' });
     const hops = workers(3).map((name) => [API, `kubelet@${name}`] as const);
-    const { words, travelled } = compose(layout, told(hops.toReversed(), KUBELETS, FETCHES), true, measure);
+    const { words, travelled } = compose(
+      session.mirror,
+      layout,
+      told(hops.toReversed(), KUBELETS, FETCHES),
+      true,
+      measure,
+    );
     expect(words?.x).toBe(layout.machines[1]!.rect.x + layout.measures.text);
     expect(travelled.map(({ path }) => path.points.length)).toEqual([2, 2, 2]);
   });
@@ -44,7 +52,7 @@ describe('a beat on the diagram', () => {
   it('leads over one line to many nodes, and down to each', () => {
     const layout = arrange(structureWith({ workers: 20 }), LAPTOP, { sentence: 'above' });
     const hops = workers(20).map((name) => [API, `kubelet@${name}`] as const);
-    const { words, travelled } = compose(layout, told(hops, KUBELETS, FETCHES), true, measure);
+    const { words, travelled } = compose(session.mirror, layout, told(hops, KUBELETS, FETCHES), true, measure);
     expect(new Set(travelled.map(({ path }) => path.points[0]!.x)).size).toBe(1);
     expect(travelled.filter(({ path }) => crosses(path, words!))).toEqual([]);
   });
@@ -62,7 +70,7 @@ describe('a beat on the diagram', () => {
         const hops = workers(10)
           .slice(from, from + count)
           .map((name) => (isUp ? ([`kubelet@${name}`, API] as const) : ([API, `kubelet@${name}`] as const)));
-        const { words, travelled } = compose(layout, told(hops, KUBELETS, FETCHES), true, measure);
+        const { words, travelled } = compose(session.mirror, layout, told(hops, KUBELETS, FETCHES), true, measure);
         expect(travelled.filter(({ path }) => crosses(path, words!))).toEqual([]);
         expect(bottom(words!)).toBeLessThanOrEqual(bottom(layout.gutter));
         expect(right(words!)).toBeLessThanOrEqual(layout.width);

@@ -1,7 +1,7 @@
 import type { MessageView } from '../../model/cluster.ts';
 import { entryOf, mainUsers } from '../features/requests/users.ts';
 import { componentOf } from '../session/keys.ts';
-import { mirror } from '../session/mirror.ts';
+import type { Mirror } from '../session/mirror.ts';
 import type { Rect } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 import { bundle, leadsThrough } from './messages/bundle.ts';
@@ -22,7 +22,13 @@ export interface Composition {
 /** More lines through the gutter would be a curtain. */
 const MOST_THROUGH = 6;
 
-export function compose(layout: Layout, told: Told, hasSentence: boolean, measure: MeasureText): Composition {
+export function compose(
+  mirror: Mirror,
+  layout: Layout,
+  told: Told,
+  hasSentence: boolean,
+  measure: MeasureText,
+): Composition {
   const { beat, next, lead, rest } = told;
   const ways = waysOf(beat.messages, routesOf(layout));
   const isCurtain = ways.filter(({ path }) => leadsThrough(path, layout.gutter)).length > MOST_THROUGH;
@@ -31,7 +37,7 @@ export function compose(layout: Layout, told: Told, hasSentence: boolean, measur
     return { travelled, next: waysOn(next, travelled, layout, undefined), words: undefined };
   }
   if (beat.isOfRequests && layout.under.height > layout.gutter.height)
-    return { travelled: [], next: [], words: belowNodes(layout, told, measure) };
+    return { travelled: [], next: [], words: belowNodes(mirror, layout, told, measure) };
   const said: Said = { lead, rest, hasCounts: beat.meanwhile !== undefined, beside: alikeWithFirst(beat.actors) };
   const resting = layout.edges.filter(({ isHidden }) => isHidden !== true);
   // From what shows most of the lines to what leaves most room.
@@ -54,13 +60,13 @@ export function compose(layout: Layout, told: Told, hasSentence: boolean, measur
 }
 
 /** What is told of requests stands beside their strands, below the node that it is most about. */
-function belowNodes(layout: Layout, { beat, lead, rest }: Told, measure: MeasureText): Rect {
+function belowNodes(mirror: Mirror, layout: Layout, { beat, lead, rest }: Told, measure: MeasureText): Rect {
   const { under, measures } = layout;
   // The strands run above the words, and nothing runs below them.
   const lower = { ...layout, gutter: { ...under, y: under.y + measures.rail } };
   const nodes = beat.objects.filter((key) => layout.machines.some(({ name }) => key === `Node//${name}`));
   const said = { lead, rest, beside: nodes.slice(0, 1).map((key) => `machine@${key.slice(6)}`) };
-  const x = trunkAt(layout, entryOf(mainUsers(mirror.users)));
+  const x = trunkAt(layout, entryOf(mirror, mainUsers(mirror.users)));
   const sides = [x - 4, x + 16].map((side) => ({
     points: [
       { x: side, y: 0 },

@@ -1,6 +1,6 @@
 import type { Pod } from '../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../model/api/quantity.ts';
-import { mirror } from '../session/mirror.ts';
+import type { Mirror } from '../session/mirror.ts';
 
 export interface Requested {
   readonly cpuMillis: number;
@@ -10,7 +10,7 @@ export interface Requested {
 const requests = new WeakMap<Pod, Requested>();
 
 /** What the pods of a node have asked for, those that are over left out: what the scheduler counts. */
-export function requestedOn(node: string): Requested {
+export function requestedOn(mirror: Mirror, node: string): Requested {
   let cpuMillis = 0;
   let memoryBytes = 0;
   for (const key of mirror.podsOnNode(node)) {

@@ -1,9 +1,12 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { EndpointSlice } from '../../model/api/generated/types.ts';
+import { useSession } from '../session/context.ts';
 import { keyOf, splitKey } from '../session/keys.ts';
-import { type Mirror, mirror } from '../session/mirror.ts';
+import type { Mirror } from '../session/mirror.ts';
+import { perSession } from '../session/per-session.ts';
+import type { Session } from '../session/session.ts';
 import { Topics } from '../session/topics.ts';
-import { type Selection, view } from '../session/view.ts';
+import type { Selection } from '../session/view.ts';
 
 /** Pods that belong to what is selected: those behind a Service, those that a workload made. */
 export function podsRelatedTo(selection: Selection | null, from: Mirror): ReadonlySet<string> {
@@ -41,28 +44,40 @@ function podsOwnedBy(from: Mirror, uid: string): ReadonlySet<string> {
   return pods;
 }
 
-const topics = new Topics();
-let related = NONE;
-
-function update(): void {
-  const now = podsRelatedTo(view.getState().selection, mirror);
-  for (const key of related) if (!now.has(key)) topics.changed(key);
-  for (const key of now) if (!related.has(key)) topics.changed(key);
-  related = now;
-  topics.tell();
+interface Relations {
+  readonly topics: Topics;
+  related: ReadonlySet<string>;
 }
 
-view.subscribe((state, before) => {
-  if (state.selection !== before.selection) update();
-});
-for (const kind of ['Pod', 'ReplicaSet', 'EndpointSlice']) {
-  mirror.subscribe(`kind:${kind}`, () => {
-    if (view.getState().selection?.type === 'object') update();
+const relationsOf = perSession((): Relations => ({ topics: new Topics(), related: NONE }), subscribe);
+
+function subscribe(session: Session): void {
+  session.view.subscribe((state, before) => {
+    if (state.selection !== before.selection) update(session);
   });
+  for (const kind of ['Pod', 'ReplicaSet', 'EndpointSlice']) {
+    session.mirror.subscribe(`kind:${kind}`, () => {
+      if (session.view.getState().selection?.type === 'object') update(session);
+    });
+  }
+  update(session);
+}
+
+function update(session: Session): void {
+  const relations = relationsOf(session);
+  const now = podsRelatedTo(session.view.getState().selection, session.mirror);
+  for (const key of relations.related) if (!now.has(key)) relations.topics.changed(key);
+  for (const key of now) if (!relations.related.has(key)) relations.topics.changed(key);
+  relations.related = now;
+  relations.topics.tell();
 }
 
 /** Whether a pod belongs to what is selected. */
 export function useIsRelated(key: string): boolean {
-  const subscribe = useCallback((listener: () => void) => topics.subscribe(key, listener), [key]);
-  return useSyncExternalStore(subscribe, () => related.has(key));
+  const session = useSession();
+  const subscribe = useCallback(
+    (listener: () => void) => relationsOf(session).topics.subscribe(key, listener),
+    [session, key],
+  );
+  return useSyncExternalStore(subscribe, () => relationsOf(session).related.has(key));
 }

@@ -1,5 +1,6 @@
 import { COMPONENTS } from '../kit/components.ts';
-import { mirror } from '../session/mirror.ts';
+import { perSession } from '../session/per-session.ts';
+import type { Session } from '../session/session.ts';
 import { type Rect, rect } from './geometry.ts';
 import type { Measures } from './layout/measures.ts';
 import type { MachineBox } from './layout/types.ts';
@@ -16,27 +17,32 @@ interface Kept {
   readonly slots: Slots;
 }
 
-const kept = new Map<string, Kept>();
+interface Seating {
+  readonly kept: Map<string, Kept>;
+}
+
+const seatingOf = perSession((): Seating => ({ kept: new Map<string, Kept>() }));
 
 /** Pods of kube-system that another part of the diagram stands for: the control plane's, and the agents of each node. */
 const SHOWN_ELSEWHERE = Object.values(COMPONENTS).flatMap(({ pod }) => (pod ? [`Pod/kube-system/${pod}-`] : []));
 
 /** Who sits where on a node: the same list until pods come or go. */
-function slotsOf(node: string): Slots {
-  const keys = mirror.podsOnNode(node);
-  const before = kept.get(node);
+function slotsOf(session: Session, node: string): Slots {
+  const seating = seatingOf(session);
+  const keys = session.mirror.podsOnNode(node);
+  const before = seating.kept.get(node);
   if (before?.keys === keys) return before.slots;
   const slots = assignSlots(
     before?.slots ?? [],
     keys.filter((key) => !SHOWN_ELSEWHERE.some((start) => key.startsWith(start))),
   );
-  kept.set(node, { keys, slots });
+  seating.kept.set(node, { keys, slots });
   return slots;
 }
 
 /** The pods on a card, and how they are drawn. A single row stands in the middle of its room. */
-export function seatsOf({ name, pods }: MachineBox, { type }: Measures): Seats {
-  const slots = slotsOf(name);
+export function seatsOf(session: Session, { name, pods }: MachineBox, { type }: Measures): Seats {
+  const slots = slotsOf(session, name);
   const grid = podGrid(pods, slots.length, type);
   const rows = Math.ceil(slots.length / grid.columns);
   const free = grid.mode === 'density' ? 0 : pods.height - rows * grid.cell.height;
@@ -45,8 +51,8 @@ export function seatsOf({ name, pods }: MachineBox, { type }: Measures): Seats {
 }
 
 /** Where a pod is drawn on its node's card; the middle of the pods when they are too many to have places. */
-export function placeOf(box: MachineBox, key: string, measures: Measures): Rect {
-  const { area, slots, grid } = seatsOf(box, measures);
+export function placeOf(session: Session, box: MachineBox, key: string, measures: Measures): Rect {
+  const { area, slots, grid } = seatsOf(session, box, measures);
   const slot = slots.indexOf(key);
   return slot < 0 || grid.mode === 'density' ? area : slotRect(area, grid, slot);
 }

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { mainUsers } from '../features/requests/users.ts';
-import { direction } from '../session/direction.ts';
-import { mirror } from '../session/mirror.ts';
+import { useSession } from '../session/context.ts';
 import { useMirror, useView } from '../session/selectors.ts';
 import { type Composition, compose } from './composition.ts';
 import { CONTROLLERS } from './controllers.ts';
@@ -67,40 +66,52 @@ export function usePicture(room: Size, isPhone: boolean, says: 'all' | 'story' |
 
 /** The parts that are drawn when not all are: those that a lesson asks for, or in a small view those of the beat. */
 function useOnly(structure: Structure, followsBeat: boolean): ReadonlySet<string> | undefined {
-  const asked = useStore(direction, ({ only }) => only);
+  const session = useSession();
+  const asked = useStore(session.direction, ({ only }) => only);
   const roles = useToldParts();
   const ofBeat = followsBeat && asked === undefined && roles.size > 0 ? roles : undefined;
   return useMemo(() => {
-    const server = shownOf(partsNamed('apiserver').slice(1))?.address ?? '';
+    const server = shownOf(session.mirror, partsNamed(session.mirror, 'apiserver').slice(1))?.address ?? '';
     if (asked === undefined) return ofBeat && new Set([...ofBeat.keys(), server]);
     const band = structure.etcd.length > 1 && asked.includes('etcd') ? ['quorum'] : [];
-    return new Set([server, ...band, ...asked.flatMap(partsNamed).flatMap((part) => [part, cardUnder(part) ?? part])]);
-  }, [asked, ofBeat, structure]);
+    return new Set([
+      server,
+      ...band,
+      ...asked
+        .flatMap((name) => partsNamed(session.mirror, name))
+        .flatMap((part) => [part, cardUnder(session.mirror, part) ?? part]),
+    ]);
+  }, [session, asked, ofBeat, structure]);
 }
 
 const PLANES = ['etcd', 'scheduler', 'controller-manager', 'cloud', ...CONTROLLERS.map(({ part }) => part)];
 
 /** The same value as long as the structure is equal. */
 function useStructure(): Structure {
+  const { mirror } = useSession();
   useMirror('machines', () => mirror.machineNames());
   useMirror('components', () => mirror.addresses());
   useMirror('kind:Service', () => mirror.keysOfKind('Service'));
   useMirror('users', () => `${mainUsers(mirror.users)?.service} ${mainUsers(mirror.users)?.entry}`);
   const id = structureId(structureOf(mirror));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the id stands for the structure.
-  return useMemo(() => structureOf(mirror), [id]);
+  return useMemo(() => structureOf(mirror), [mirror, id]);
 }
 
 /** Whether nothing runs but the cluster itself. */
-const useIsIdle = (): boolean => useMirror('kind:Pod', () => mirror.keysOfKind('Pod').every(isSystemPodKey));
+const useIsIdle = (): boolean => {
+  const { mirror } = useSession();
+  return useMirror('kind:Pod', () => mirror.keysOfKind('Pod').every(isSystemPodKey));
+};
 
 /** The same value as long as the same beat is told: only how far it has come changes. */
 function useComposition(layout: Layout, told: Told | undefined, hasSentence: boolean): Composition | undefined {
+  const { mirror } = useSession();
   const { beat, next } = told ?? {};
   // biome-ignore lint/correctness/useExhaustiveDependencies: the beat and what comes after it stand for what is told.
   return useMemo(
-    () => (told === undefined ? undefined : compose(layout, told, hasSentence, measureText)),
-    [layout, beat, next, hasSentence],
+    () => (told === undefined ? undefined : compose(mirror, layout, told, hasSentence, measureText)),
+    [mirror, layout, beat, next, hasSentence],
   );
 }
 

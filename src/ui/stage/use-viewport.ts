@@ -2,7 +2,7 @@ import { useReactFlow, useStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { REDUCED_MOTION } from '../kit/use-media.ts';
-import { camera } from '../session/camera.ts';
+import { useSession } from '../session/context.ts';
 import { usePreferences } from '../session/selectors.ts';
 import type { Size } from './layout/arrange.ts';
 import type { Layout } from './layout/types.ts';
@@ -46,9 +46,10 @@ export function useViewport(
   layout: Layout,
   scale: number,
 ): { onMove(event: unknown, viewport: Viewport): void; fit(): void } {
+  const session = useSession();
   const flow = useReactFlow();
   const frame = useStoreApi();
-  const wanted = useStore(camera, (state) => state.wanted);
+  const wanted = useStore(session.camera, (state) => state.wanted);
   const show = useCallback(
     (isSmooth: boolean) => {
       const smooth = isSmooth && !matchMedia(REDUCED_MOTION).matches;
@@ -60,8 +61,8 @@ export function useViewport(
     if (wanted !== undefined)
       void flow.setCenter(wanted.x * layout.width, wanted.y * layout.height, { zoom: wanted.zoom * scale });
     // A layout for another size begins at its own corner.
-    else if (camera.getState().shown === undefined) show(false);
-  }, [flow, show, layout, scale, wanted]);
+    else if (session.camera.getState().shown === undefined) show(false);
+  }, [session, flow, show, layout, scale, wanted]);
   return {
     onMove: (event, { x, y, zoom }) => {
       // Moves that we make ourselves have no event.
@@ -69,10 +70,10 @@ export function useViewport(
       const { width, height } = frame.getState();
       const hasMoved = Math.abs(x) > 3 || Math.abs(y) > 3 || Math.abs(zoom / scale - 1) > 0.01;
       const middle = { x: (width / 2 - x) / zoom / layout.width, y: (height / 2 - y) / zoom / layout.height };
-      camera.setState({ shown: hasMoved ? { ...middle, zoom: zoom / scale } : undefined }, true);
+      session.camera.setState({ shown: hasMoved ? { ...middle, zoom: zoom / scale } : undefined }, true);
     },
     fit: () => {
-      camera.setState({}, true);
+      session.camera.setState({}, true);
       show(true);
     },
   };

@@ -1,14 +1,23 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { telling } from './telling.ts';
+import { useSession } from '../session/context.ts';
+import { perSession } from '../session/per-session.ts';
+import type { Session } from '../session/session.ts';
+import { tellingStore } from './telling.ts';
 
-const whole = createStore<boolean>(() => false);
-
-telling.subscribe(({ told }, before) => {
-  if (told?.beat !== before.told?.beat) whole.setState(false);
-});
+const wholeStore = perSession(
+  () => createStore<boolean>(() => false),
+  (session) => {
+    tellingStore(session).subscribe(({ told }, before) => {
+      if (told?.beat !== before.told?.beat) wholeStore(session).setState(false);
+    });
+  },
+);
 
 /** A small view shows all of the cluster, and not only the parts of the beat, until another one is told. */
-export const showWhole = (): void => whole.setState(true);
+export const showWhole = (session: Session): void => wholeStore(session).setState(true);
 
-export const useShowsWhole = (): boolean => useStore(whole);
+export const useShowsWhole = (): boolean => {
+  const session = useSession();
+  return useStore(wholeStore(session));
+};

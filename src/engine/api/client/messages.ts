@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { WatchEvent } from '../../../model/api/watch.ts';
 import type { Address, Body } from '../../kernel/types.ts';
 
 /** One REST call, without its caller. */
@@ -50,11 +50,7 @@ export interface ApiResponse extends Body {
   readonly inUse?: readonly string[];
 }
 
-export interface WatchEvent {
-  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
-  /** The object after the change (before it, for DELETED, with the revision of the deletion); a `Status` for ERROR. */
-  readonly object: KubernetesObject;
-}
+export type { WatchEvent };
 
 /** Events of one watch, in order of revision. */
 export interface WatchEvents extends Body {

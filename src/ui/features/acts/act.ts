@@ -1,5 +1,4 @@
-import { isConnected } from '../../session/cluster.ts';
-import { playback } from '../../session/playback.ts';
+import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/view.ts';
 
 /** One act of the user: what button, shortcut, palette and context menu all read. */
@@ -12,9 +11,10 @@ export interface Act {
   /** Acts on something: offered in its context menu and, for what is selected, in the inspector. */
   readonly needsTarget?: boolean;
   /** Without a target the selection is meant. */
-  enabled(target: Selection | null): boolean;
-  run(target: Selection | null): void;
+  enabled(session: Session, target: Selection | null): boolean;
+  run(session: Session, target: Selection | null): void;
 }
 
 /** Whether there is an engine that still runs: without one nothing can be done to the cluster. */
-export const connected = (): boolean => isConnected() && playback.getState().stopped === undefined;
+export const connected = (session: Session): boolean =>
+  session.source.isConnected() && session.playback.getState().stopped === undefined;

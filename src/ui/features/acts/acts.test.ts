@@ -1,45 +1,29 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ComponentView, MachineView } from '../../../model/cluster.ts';
 import type { Input, Speed } from '../../../worker/protocol.ts';
-import { connectCluster, type InputResult } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
-import { view } from '../../session/view.ts';
+import type { InputResult } from '../../session/cluster.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
+import { createTestSession } from '../../testing/session.ts';
 import { ACTS, actsFor, runAct } from './acts.ts';
 import { nameOf } from './shortcuts.ts';
 
 const inputs: Input[] = [];
 const speeds: Speed[] = [];
+let session: Session;
 let outcome: InputResult = {};
 
 beforeEach(() => {
   inputs.length = 0;
   outcome = {};
   speeds.length = 0;
-  playback.setState({ speed: 'story', stopped: undefined });
-  connectCluster({
-    create: () => {},
+  session = createTestSession({
     input: async (input) => {
       inputs.push(input);
       return outcome;
     },
-    query: () => Promise.reject(new Error('not asked here')),
-    play: () => {},
-    pause: () => {},
     speed: (speed) => speeds.push(speed),
-    step: () => {},
-    runUntilIdle: () => {},
-    tell: () => {},
-    beat: () => {},
-    visible: () => {},
-    seek: () => {},
-    renameBranch: () => {},
-    deleteBranch: () => {},
-    load: () => {},
-    compare: () => {},
-    follow: () => {},
-    visit: () => {},
   });
 });
 
@@ -53,12 +37,12 @@ describe('acts', () => {
 
   it('cut the power of a machine that has some, and offer to switch it on again', () => {
     const node = { type: 'object', key: 'Node//kind-worker' } as const;
-    show({ powered: true });
-    expect(actsFor(node, 'fault').map((act) => act.id)).toContain('power-off');
-    runAct('power-off', node);
+    show(session.mirror, { powered: true });
+    expect(actsFor(session, node, 'fault').map((act) => act.id)).toContain('power-off');
+    runAct(session, 'power-off', node);
     expect(inputs).toEqual([{ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }]);
-    show({ powered: false });
-    expect(actsFor(node, 'fault').map((act) => act.id)).toEqual(['power-on', 'break-more']);
+    show(session.mirror, { powered: false });
+    expect(actsFor(session, node, 'fault').map((act) => act.id)).toEqual(['power-on', 'break-more']);
   });
 
   it('cut the wires that are meant by a process without any', () => {
@@ -71,9 +55,9 @@ describe('acts', () => {
         startedAt: 0,
         view: {},
       }) as ComponentView;
-    mirror.apply({ ...EMPTY_FRAME, full: true, components: [component('cni'), component('machine')] });
-    runAct('cut-off', { type: 'component', address: 'cni@kind-worker' });
-    runAct('cut-off', { type: 'component', address: 'machine@kind-worker' });
+    session.mirror.apply({ ...EMPTY_FRAME, full: true, components: [component('cni'), component('machine')] });
+    runAct(session, 'cut-off', { type: 'component', address: 'cni@kind-worker' });
+    runAct(session, 'cut-off', { type: 'component', address: 'machine@kind-worker' });
     expect(inputs).toMatchObject([
       { fault: { kind: 'partition', target: ['kindnet@kind-worker'] } },
       { fault: { kind: 'partition', target: ['kind-worker'] } },
@@ -82,22 +66,22 @@ describe('acts', () => {
 
   it('say why they were refused', async () => {
     outcome = { error: { message: 'kind-worker has no power' } };
-    show({ powered: true });
-    runAct('power-off', { type: 'object', key: 'Node//kind-worker' });
-    await vi.waitFor(() => expect(view.getState().refusal?.message).toBe('kind-worker has no power'));
+    show(session.mirror, { powered: true });
+    runAct(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    await vi.waitFor(() => expect(session.view.getState().refusal?.message).toBe('kind-worker has no power'));
     outcome = {};
-    runAct('power-off', { type: 'object', key: 'Node//kind-worker' });
-    expect(view.getState().refusal).toBeNull();
+    runAct(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    expect(session.view.getState().refusal).toBeNull();
   });
 
   it('do nothing when they cannot', () => {
-    runAct('delete', { type: 'object', key: 'Pod/default/nobody' });
+    runAct(session, 'delete', { type: 'object', key: 'Pod/default/nobody' });
     expect(inputs).toEqual([]);
   });
 
   it('go from the story to the speeds beside it', () => {
-    runAct('faster');
-    runAct('slower');
+    runAct(session, 'faster');
+    runAct(session, 'slower');
     expect(speeds).toEqual([0.1, 0.01]);
   });
 });
@@ -111,7 +95,7 @@ describe('shortcuts', () => {
   });
 });
 
-function show({ powered }: { powered: boolean }): void {
+function show(mirror: Mirror, { powered }: { powered: boolean }): void {
   const machine: MachineView = {
     name: 'kind-worker',
     role: 'worker',

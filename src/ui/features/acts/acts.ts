@@ -1,13 +1,11 @@
 import { phrase } from '../../../words/spoken.ts';
-import { cluster, isConnected } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
-import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat, story } from '../../session/story.ts';
-import { type DockTab, openBreak, type Selection, view } from '../../session/view.ts';
-import { drawing, endDrawing } from '../faults/drawing.ts';
+import type { Session } from '../../session/session.ts';
+import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
+import { type DockTab, openBreak, type Selection } from '../../session/view.ts';
+import { drawingStore, endDrawing } from '../faults/drawing.ts';
 import { type Act, connected } from './act.ts';
 import { LESSON_ACTS, turnLesson } from './lesson-acts.ts';
 import { copyLink, openRun, saveRun } from './runs.ts';
@@ -28,7 +26,7 @@ const TIME: readonly Act[] = [
     keys: [' '],
     group: 'time',
     enabled: connected,
-    run: () => (playback.getState().playing ? cluster().pause() : cluster().play()),
+    run: (session) => (session.playback.getState().playing ? session.source.pause() : session.source.play()),
   },
   {
     id: 'step',
@@ -36,13 +34,13 @@ const TIME: readonly Act[] = [
     keys: ['ArrowRight', '.', 'PageDown'],
     group: 'time',
     enabled: connected,
-    run: () => {
-      if (turnLesson('next')) return;
-      const told = story.getState();
+    run: (session) => {
+      if (turnLesson(session, 'next')) return;
+      const told = session.story.getState();
       // What still moves is done at once.
-      if (hasNextBeat(told) || told.told?.isShown === false) nextBeat();
-      else if (playback.getState().speed === 'story') say(TEXT.allTold);
-      else cluster().step();
+      if (hasNextBeat(told) || told.told?.isShown === false) nextBeat(session);
+      else if (session.playback.getState().speed === 'story') say(session, TEXT.allTold);
+      else session.source.step();
     },
   },
   {
@@ -51,11 +49,11 @@ const TIME: readonly Act[] = [
     keys: ['ArrowLeft', ',', 'PageUp'],
     group: 'time',
     enabled: connected,
-    run: () => {
-      if (turnLesson('previous')) return;
-      if (hasPreviousBeat(story.getState())) return previousBeat();
-      cluster().pause();
-      stepBack();
+    run: (session) => {
+      if (turnLesson(session, 'previous')) return;
+      if (hasPreviousBeat(session.story.getState())) return previousBeat(session);
+      session.source.pause();
+      stepBack(session);
     },
   },
   {
@@ -63,7 +61,7 @@ const TIME: readonly Act[] = [
     label: phrase('Return to the newest moment'),
     keys: ['0'],
     group: 'time',
-    enabled: () => connected() && isInPast(),
+    enabled: (session) => connected(session) && isInPast(session),
     run: returnToNewest,
   },
   {
@@ -71,9 +69,9 @@ const TIME: readonly Act[] = [
     label: phrase('Step to the next message of the selected component'),
     keys: ['Shift+>', 'Shift+.'],
     group: 'time',
-    enabled: (target) => connected() && target?.type === 'component',
-    run: (target) => {
-      if (target?.type === 'component') cluster().step(target.address);
+    enabled: (session, target) => connected(session) && target?.type === 'component',
+    run: (session, target) => {
+      if (target?.type === 'component') session.source.step(target.address);
     },
   },
   {
@@ -81,18 +79,32 @@ const TIME: readonly Act[] = [
     label: phrase('Run until nothing is on its way'),
     keys: ['End'],
     group: 'time',
-    enabled: () => connected() && (!mirror.settled || hasNextBeat(story.getState())),
-    run: () => cluster().runUntilIdle(),
+    enabled: (session) => connected(session) && (!session.mirror.settled || hasNextBeat(session.story.getState())),
+    run: (session) => session.source.runUntilIdle(),
   },
-  { id: 'slower', label: phrase('Slower'), keys: ['['], group: 'time', enabled: connected, run: () => changeSpeed(-1) },
-  { id: 'faster', label: phrase('Faster'), keys: [']'], group: 'time', enabled: connected, run: () => changeSpeed(1) },
+  {
+    id: 'slower',
+    label: phrase('Slower'),
+    keys: ['['],
+    group: 'time',
+    enabled: connected,
+    run: (session) => changeSpeed(session, -1),
+  },
+  {
+    id: 'faster',
+    label: phrase('Faster'),
+    keys: [']'],
+    group: 'time',
+    enabled: connected,
+    run: (session) => changeSpeed(session, 1),
+  },
   {
     id: 'story',
     label: phrase('Tell the story'),
     keys: ['s'],
     group: 'time',
     enabled: connected,
-    run: () => cluster().speed('story'),
+    run: (session) => session.source.speed('story'),
   },
 ];
 
@@ -103,12 +115,12 @@ const VIEW: readonly Act[] = [
     keys: ['Escape'],
     group: 'view',
     enabled: always,
-    run: () => {
-      const { contextMenu, dialog } = view.getState();
-      if (contextMenu !== null) view.setState({ contextMenu: null });
-      else if (dialog !== null) view.setState({ dialog: null });
-      else if (drawing.getState().form !== undefined) endDrawing();
-      else view.setState({ sheet: null, selection: null });
+    run: (session) => {
+      const { contextMenu, dialog } = session.view.getState();
+      if (contextMenu !== null) session.view.setState({ contextMenu: null });
+      else if (dialog !== null) session.view.setState({ dialog: null });
+      else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
+      else session.view.setState({ sheet: null, selection: null });
     },
   },
   {
@@ -141,9 +153,9 @@ const VIEW: readonly Act[] = [
     keys: ['y'],
     group: 'view',
     enabled: always,
-    run: () => {
-      view.setState({ toWrite: true });
-      showTab('yaml');
+    run: (session) => {
+      session.view.setState({ toWrite: true });
+      showTab(session, 'yaml');
     },
   },
   {
@@ -152,7 +164,7 @@ const VIEW: readonly Act[] = [
     keys: ['`'],
     group: 'view',
     enabled: always,
-    run: () => showTab('terminal'),
+    run: (session) => showTab(session, 'terminal'),
   },
   {
     id: 'tab-events',
@@ -160,7 +172,7 @@ const VIEW: readonly Act[] = [
     keys: ['e'],
     group: 'view',
     enabled: always,
-    run: () => showTab('events'),
+    run: (session) => showTab(session, 'events'),
   },
   {
     id: 'tab-messages',
@@ -168,7 +180,7 @@ const VIEW: readonly Act[] = [
     keys: ['m'],
     group: 'view',
     enabled: always,
-    run: () => showTab('messages'),
+    run: (session) => showTab(session, 'messages'),
   },
   {
     id: 'tab-rules',
@@ -176,7 +188,7 @@ const VIEW: readonly Act[] = [
     keys: ['r'],
     group: 'view',
     enabled: always,
-    run: () => showTab('rules'),
+    run: (session) => showTab(session, 'rules'),
   },
   {
     id: 'toggle-periodic',
@@ -201,7 +213,7 @@ const VIEW: readonly Act[] = [
     keys: ['p'],
     group: 'view',
     enabled: always,
-    run: () => view.setState((state) => ({ presenting: !state.presenting })),
+    run: (session) => session.view.setState((state) => ({ presenting: !state.presenting })),
   },
   {
     id: 'break',
@@ -209,45 +221,51 @@ const VIEW: readonly Act[] = [
     keys: ['b'],
     group: 'fault',
     enabled: connected,
-    run: () => openBreak(null),
+    run: (session) => openBreak(session, null),
   },
   {
     id: 'new-cluster',
     label: phrase('New cluster…'),
     keys: ['n'],
     group: 'cluster',
-    enabled: isConnected,
-    run: () => view.setState({ dialog: 'new-cluster' }),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'new-cluster' }),
   },
   {
     id: 'save-run',
     label: phrase('Save this run…'),
     group: 'cluster',
-    enabled: isConnected,
-    run: () => void saveRun(),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void saveRun(session),
   },
-  { id: 'open-run', label: phrase('Open a run…'), group: 'cluster', enabled: isConnected, run: openRun },
+  {
+    id: 'open-run',
+    label: phrase('Open a run…'),
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: openRun,
+  },
   {
     id: 'copy-link',
     label: phrase('Copy a link to this moment'),
     group: 'cluster',
-    enabled: isConnected,
-    run: () => void copyLink(),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void copyLink(session),
   },
   {
     id: 'copy-embed',
     label: phrase('Copy embed…'),
     group: 'cluster',
-    enabled: isConnected,
-    run: () => view.setState({ dialog: 'embed' }),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'embed' }),
   },
   {
     id: 'history',
     label: phrase('Branches and comparing…'),
     keys: ['i'],
     group: 'cluster',
-    enabled: isConnected,
-    run: () => view.setState({ dialog: 'history' }),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'history' }),
   },
   {
     id: 'objects',
@@ -255,21 +273,21 @@ const VIEW: readonly Act[] = [
     keys: ['o'],
     group: 'view',
     enabled: always,
-    run: () => view.setState({ selection: null, sheet: 'inspector' }),
+    run: (session) => session.view.setState({ selection: null, sheet: 'inspector' }),
   },
   {
     id: 'bridge',
     label: phrase('Use your own kubectl…'),
     group: 'cluster',
     enabled: connected,
-    run: () => view.setState({ dialog: 'bridge' }),
+    run: (session) => session.view.setState({ dialog: 'bridge' }),
   },
   {
     id: 'class',
     label: phrase('Teach a class…'),
     group: 'view',
     enabled: connected,
-    run: () => view.setState({ dialog: 'class' }),
+    run: (session) => session.view.setState({ dialog: 'class' }),
   },
   {
     id: 'keys',
@@ -277,7 +295,7 @@ const VIEW: readonly Act[] = [
     keys: ['?'],
     group: 'view',
     enabled: always,
-    run: () => view.setState({ dialog: 'keys' }),
+    run: (session) => session.view.setState({ dialog: 'keys' }),
   },
 ];
 
@@ -293,38 +311,43 @@ export function act(id: string): Act {
 }
 
 /** Runs an act on the target, or on what is selected; does nothing when it is not possible now. */
-export function runAct(id: string, target: Selection | null = view.getState().selection): void {
+export function runAct(
+  session: Session,
+  id: string,
+  target: Selection | null = session.view.getState().selection,
+): void {
   const found = act(id);
-  if (found.enabled(target)) found.run(target);
+  if (found.enabled(session, target)) found.run(session, target);
 }
 
 /** What can be done with a thing, for its context menu and the inspector. */
-export function actsFor(target: Selection, group?: Act['group']): readonly Act[] {
+export function actsFor(session: Session, target: Selection, group?: Act['group']): readonly Act[] {
   return ACTS.filter(
-    (found) => found.needsTarget === true && (group === undefined || found.group === group) && found.enabled(target),
+    (found) =>
+      found.needsTarget === true && (group === undefined || found.group === group) && found.enabled(session, target),
   );
 }
 
-function changeSpeed(by: -1 | 1): void {
-  const { speed } = playback.getState();
+function changeSpeed(session: Session, by: -1 | 1): void {
+  const { speed } = session.playback.getState();
   // A beat moves at about 1/40: from there one goes up or down.
   const current = speed === 'story' ? 0.025 : speed;
   const next =
     by > 0 ? SPEEDS.find((candidate) => candidate > current) : SPEEDS.findLast((candidate) => candidate < current);
-  if (next !== undefined) cluster().speed(next);
+  if (next !== undefined) session.source.speed(next);
 }
 
-function toggleGuide(): void {
+function toggleGuide(session: Session): void {
   preferences.setState((state) => ({ leftOpen: !state.leftOpen }));
-  view.setState((state) => ({ sheet: state.sheet === 'guide' ? null : 'guide' }));
+  session.view.setState((state) => ({ sheet: state.sheet === 'guide' ? null : 'guide' }));
 }
 
-function toggleDock(): void {
+function toggleDock(session: Session): void {
   preferences.setState((state) => ({ dockOpen: !state.dockOpen }));
-  view.setState((state) => ({ sheet: state.sheet === 'dock' ? null : 'dock' }));
+  session.view.setState((state) => ({ sheet: state.sheet === 'dock' ? null : 'dock' }));
 }
 
-export function showTab(dockTab: DockTab): void {
+export function showTab(session: Session, dockTab: DockTab): void {
   preferences.setState({ dockOpen: true });
-  view.setState({ dockTab, sheet: 'dock' });
+  session.view.setState({ dockTab, sheet: 'dock' });
 }

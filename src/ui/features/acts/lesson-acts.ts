@@ -1,4 +1,4 @@
-import { isConnected } from '../../session/cluster.ts';
+import type { Session } from '../../session/session.ts';
 import { namesLesson } from '../lesson/recognise.ts';
 import { lessonStore, stopOf } from '../lesson/store.ts';
 import { TEXT } from '../lesson/text.ts';
@@ -18,29 +18,30 @@ export const LESSON_ACTS: readonly Act[] = [
     id: 'make-lesson',
     label: TEXT.acts.make,
     group: 'cluster',
-    enabled: isConnected,
-    run: () => void lessons().then(({ makeLesson }) => makeLesson()),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void lessons().then(({ makeLesson }) => makeLesson(session)),
   },
   {
     id: 'open-lesson',
     label: TEXT.acts.open,
     group: 'cluster',
-    enabled: isConnected,
-    run: () => void lessons().then(({ chooseLesson }) => chooseLesson()),
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void lessons().then(({ chooseLesson }) => chooseLesson(session)),
   },
 ];
 
 /** Plays the lesson that the address names: whenever it names another, and at once unless a reload brings it back. */
-export function followLessonOfAddress(isAtOnce: boolean): void {
-  const play = (): void => void (namesLesson() && lessons().then(({ playLessonOfAddress }) => playLessonOfAddress()));
+export function followLessonOfAddress(session: Session, isAtOnce: boolean): void {
+  const play = (): void =>
+    void (namesLesson() && lessons().then(({ playLessonOfAddress }) => playLessonOfAddress(session)));
   if (isAtOnce && !location.hash.startsWith('#run=')) play();
   addEventListener('hashchange', play);
 }
 
 /** While a lesson leads, the keys that go on and back are its own; says whether one does. */
-export function turnLesson(way: 'next' | 'previous'): boolean {
-  const stop = stopOf(lessonStore.getState());
+export function turnLesson(session: Session, way: 'next' | 'previous'): boolean {
+  const stop = stopOf(lessonStore(session).getState());
   if (stop === undefined || stop.goal !== undefined) return false;
-  void import('../lesson/runner.ts').then((runner) => runner[way]());
+  void import('../lesson/runner.ts').then((runner) => runner[way](session));
   return true;
 }

@@ -1,15 +1,13 @@
 /** What the full page does with lessons; loaded with the first of them. */
+
 import { dump } from 'js-yaml';
 import { beatText } from '../../../words/index.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { chooseFile, copyText, saveFile } from '../../kit/hand-over.ts';
 import { startOptions } from '../../kit/start.ts';
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
 import { preferences } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
-import { story } from '../../session/story.ts';
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import { openFiles, openText } from '../editor/files.ts';
 import { lessonOfRun } from '../lesson/of-run.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
@@ -21,63 +19,66 @@ const FILE = 'lesson.yaml';
 
 const yamlOf = (lesson: unknown): string =>
   `${TEXT.made.head}\n${dump(JSON.parse(JSON.stringify(lesson)), { lineWidth: -1 })}`;
-const openedText = (): string => lessonStore.getState().text ?? yamlOf(lessonStore.getState().lesson);
+const openedText = (session: Session): string =>
+  lessonStore(session).getState().text ?? yamlOf(lessonStore(session).getState().lesson);
 
-function showColumn(): void {
+function showColumn(session: Session): void {
   preferences.setState({ leftOpen: true });
-  view.setState({ sheet: 'guide' });
+  session.view.setState({ sheet: 'guide' });
 }
 
 /** Plays a lesson's text; one with mistakes goes to the editor, which shows them. */
-export async function playLesson(text: string, title = FILE): Promise<void> {
-  if (await openLesson(text)) showColumn();
-  else openText(text, title);
+export async function playLesson(session: Session, text: string, title = FILE): Promise<void> {
+  if (await openLesson(session, text)) showColumn(session);
+  else openText(session, text, title);
 }
 
 /** Plays the lesson that the address names; with `#edit` it is put into the editor too. */
-export async function playLessonOfAddress(): Promise<void> {
+export async function playLessonOfAddress(session: Session): Promise<void> {
   const isEdited = location.hash === '#edit';
   const seed = new URLSearchParams(location.search).has('seed')
     ? startOptions(location.search).options.seed
     : undefined;
   const found = await lessonOfAddress(location.href);
-  showColumn();
-  if ('problem' in found) lessonStore.setState({ problems: [found.problem] });
-  else if (!(await openLesson(found.source, { id: found.id, seed }))) openText(String(found.source), FILE);
-  else if (isEdited) editLesson();
+  showColumn(session);
+  if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });
+  else if (!(await openLesson(session, found.source, { id: found.id, seed })))
+    openText(session, String(found.source), FILE);
+  else if (isEdited) editLesson(session);
 }
 
-export const chooseLesson = (): void => chooseFile('.yaml,.yml', (file) => void openFiles([file]));
+export const chooseLesson = (session: Session): void =>
+  chooseFile('.yaml,.yml', (file) => void openFiles(session, [file]));
 
 /** Writes what was done so far into the editor, as a lesson. */
-export async function makeLesson(): Promise<void> {
-  const run = await cluster().query({ ask: 'run' });
-  const { messages, marks } = mirror.record;
+export async function makeLesson(session: Session): Promise<void> {
+  const run = await session.source.query({ ask: 'run' });
+  const { messages, marks } = session.mirror.record;
   const pods = messages.flatMap(({ objects = [] }) => objects.filter((key) => key.startsWith('Pod/')));
-  const told = story.getState().list.map(({ since, fact }) => ({ since, ...beatText(fact) }));
-  openText(yamlOf(lessonOfRun(run, { pods: [...new Set(pods)], told, marks })), FILE);
+  const told = session.story.getState().list.map(({ since, fact }) => ({ since, ...beatText(fact) }));
+  openText(session, yamlOf(lessonOfRun(run, { pods: [...new Set(pods)], told, marks })), FILE);
 }
 
-export const editLesson = (): void => openText(openedText(), FILE);
+export const editLesson = (session: Session): void => openText(session, openedText(session), FILE);
 
-export const saveLesson = (): void => saveFile(FILE, openedText());
+export const saveLesson = (session: Session): void => saveFile(FILE, openedText(session));
 
 /** Copies an address that plays the lesson as a page of its own. */
-export async function copyLessonLink(): Promise<void> {
-  const link = toPayload(openedText(), 'lesson').then(
+export async function copyLessonLink(session: Session): Promise<void> {
+  const link = toPayload(openedText(session), 'lesson').then(
     (payload) => new URL(`learn/index.html#lesson=${payload}`, location.href).href,
   );
   await Promise.all([link, copyText(link)]).then(
-    () => say(TEXT.panel.copied),
-    (error: Error) => say(TEXT.panel.notCopied(error.message)),
+    () => say(session, TEXT.panel.copied),
+    (error: Error) => say(session, TEXT.panel.notCopied(error.message)),
   );
 }
 
 /** Back to free play, in the lesson's cluster. */
-export function leaveLesson(): void {
-  closeLesson();
+export function leaveLesson(session: Session): void {
+  closeLesson(session);
   const address = new URL(location.href);
   address.searchParams.delete('lesson');
   history.replaceState(null, '', address.pathname + address.search);
-  cluster().play();
+  session.source.play();
 }

@@ -1,8 +1,8 @@
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import { ACTS } from './acts.ts';
 
 /** One listener for all acts with keys; never while the user writes. */
-export function listenToKeys(target: Document): () => void {
+export function listenToKeys(session: Session, target: Document): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
     // Where it was pressed: of the editor, which keeps its inside to itself, the event's target is only the outside.
@@ -11,11 +11,11 @@ export function listenToKeys(target: Document): () => void {
     if (event.key === ' ' && isPressable(place)) return;
     if (SCROLLING.has(event.key) && isScroller(place)) return;
     const pressed = nameOf(event);
-    const { selection } = view.getState();
-    const act = ACTS.find((candidate) => candidate.keys?.includes(pressed) && candidate.enabled(selection));
+    const { selection } = session.view.getState();
+    const act = ACTS.find((candidate) => candidate.keys?.includes(pressed) && candidate.enabled(session, selection));
     if (act === undefined) return;
     event.preventDefault();
-    act.run(selection);
+    act.run(session, selection);
   };
   target.addEventListener('keydown', onKeyDown);
   return () => target.removeEventListener('keydown', onKeyDown);

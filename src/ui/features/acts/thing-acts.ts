@@ -3,8 +3,9 @@ import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import { phrase } from '../../../words/spoken.ts';
 import { attempt } from '../../session/cluster.ts';
 import { componentOf, hostOf, splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
-import { openBreak, type Selection, selectedNode, view } from '../../session/view.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
+import { openBreak, type Selection, selectedNode } from '../../session/view.ts';
 import { CLOUD_ACTS } from '../cloud/acts.ts';
 import { canCrash } from '../faults/crashable.ts';
 import { startDrawing } from '../faults/drawing.ts';
@@ -19,12 +20,13 @@ export const OBJECT_ACTS: readonly Act[] = [
     keys: ['Delete'],
     group: 'object',
     needsTarget: true,
-    enabled: (target) => connected() && target?.type === 'object' && mirror.object(target.key) !== undefined,
-    run: (target) => {
+    enabled: (session, target) =>
+      connected(session) && target?.type === 'object' && session.mirror.object(target.key) !== undefined,
+    run: (session, target) => {
       if (target?.type !== 'object') return;
       const { kind, namespace, name } = splitKey(target.key);
-      const apiVersion = mirror.object(target.key)?.apiVersion;
-      void attempt({ act: 'delete', ref: { apiVersion, kind, namespace, name } });
+      const apiVersion = session.mirror.object(target.key)?.apiVersion;
+      void attempt(session, { act: 'delete', ref: { apiVersion, kind, namespace, name } });
     },
   },
   {
@@ -32,16 +34,17 @@ export const OBJECT_ACTS: readonly Act[] = [
     label: phrase('Cordon'),
     group: 'object',
     needsTarget: true,
-    enabled: (target) => connected() && nodeObject(target) !== undefined && !isCordoned(target),
-    run: (target) => cordon(target, true),
+    enabled: (session, target) =>
+      connected(session) && nodeObject(session.mirror, target) !== undefined && !isCordoned(session.mirror, target),
+    run: (session, target) => cordon(session, target, true),
   },
   {
     id: 'uncordon',
     label: phrase('Uncordon'),
     group: 'object',
     needsTarget: true,
-    enabled: (target) => connected() && isCordoned(target),
-    run: (target) => cordon(target, false),
+    enabled: (session, target) => connected(session) && isCordoned(session.mirror, target),
+    run: (session, target) => cordon(session, target, false),
   },
 ];
 
@@ -52,65 +55,70 @@ export const FAULT_ACTS: readonly Act[] = [
     label: phrase('Cut the power'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isPowered(machineOf(target)) === true,
-    run: (target) => inject({ kind: 'node-power-off', target: machineOf(target) }),
+    enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === true,
+    run: (session, target) => inject(session, { kind: 'node-power-off', target: machineOf(target) }),
   },
   {
     id: 'power-on',
     label: phrase('Switch it on again'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isPowered(machineOf(target)) === false,
-    run: (target) => healNode(machineOf(target)),
+    enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === false,
+    run: (session, target) => healNode(session, machineOf(target)),
   },
   {
     id: 'reboot',
     label: phrase('Reboot'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isPowered(machineOf(target)) === true,
-    run: (target) => inject({ kind: 'node-reboot', target: machineOf(target) }),
+    enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === true,
+    run: (session, target) => inject(session, { kind: 'node-reboot', target: machineOf(target) }),
   },
   {
     id: 'kubelet-stop',
     label: phrase('Stop the kubelet'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isRunning(agentOf(target, 'kubelet')),
-    run: (target) => inject({ kind: 'kubelet-stop', target: hostOf(agentOf(target, 'kubelet') ?? '') }),
+    enabled: (session, target) => connected(session) && isRunning(session.mirror, agentOf(target, 'kubelet')),
+    run: (session, target) =>
+      inject(session, { kind: 'kubelet-stop', target: hostOf(agentOf(target, 'kubelet') ?? '') }),
   },
   {
     id: 'runtime-stop',
     label: phrase('Stop containerd'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isRunning(agentOf(target, 'containerd')),
-    run: (target) => inject({ kind: 'runtime-stop', target: hostOf(agentOf(target, 'containerd') ?? '') }),
+    enabled: (session, target) => connected(session) && isRunning(session.mirror, agentOf(target, 'containerd')),
+    run: (session, target) =>
+      inject(session, { kind: 'runtime-stop', target: hostOf(agentOf(target, 'containerd') ?? '') }),
   },
   {
     id: 'proxy-stop',
     label: phrase('Keep kube-proxy down'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && target?.type !== 'component' && isRunning(agentOf(target, 'kube-proxy')),
-    run: (target) => inject({ kind: 'kube-proxy-stop', target: hostOf(agentOf(target, 'kube-proxy') ?? '') }),
+    enabled: (session, target) =>
+      connected(session) && target?.type !== 'component' && isRunning(session.mirror, agentOf(target, 'kube-proxy')),
+    run: (session, target) =>
+      inject(session, { kind: 'kube-proxy-stop', target: hostOf(agentOf(target, 'kube-proxy') ?? '') }),
   },
   {
     id: 'cut-off',
     label: phrase('Cut its network'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && sideNamed(target) !== undefined && !isCutOff(target),
-    run: (target) => inject({ kind: 'partition', target: [sideNamed(target) ?? ''] }),
+    enabled: (session, target) =>
+      connected(session) && sideNamed(session.mirror, target) !== undefined && !isCutOff(session.mirror, target),
+    run: (session, target) => inject(session, { kind: 'partition', target: [sideNamed(session.mirror, target) ?? ''] }),
   },
   {
     id: 'reconnect',
     label: phrase('Connect it again'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && isCutOff(target),
-    run: (target) => {
-      for (const { id } of cutsOf(target)) void attempt({ act: 'heal', id });
+    enabled: (session, target) => connected(session) && isCutOff(session.mirror, target),
+    run: (session, target) => {
+      for (const { id } of cutsOf(session.mirror, target)) void attempt(session, { act: 'heal', id });
     },
   },
   {
@@ -118,10 +126,13 @@ export const FAULT_ACTS: readonly Act[] = [
     label: phrase('Crash'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) =>
-      connected() && target?.type === 'component' && canCrash(target.address) && isRunning(target.address),
-    run: (target) => {
-      if (target?.type === 'component') inject({ kind: 'component-crash', target: target.address });
+    enabled: (session, target) =>
+      connected(session) &&
+      target?.type === 'component' &&
+      canCrash(target.address) &&
+      isRunning(session.mirror, target.address),
+    run: (session, target) => {
+      if (target?.type === 'component') inject(session, { kind: 'component-crash', target: target.address });
     },
   },
   {
@@ -129,10 +140,14 @@ export const FAULT_ACTS: readonly Act[] = [
     label: phrase('Crash, and keep it down'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) =>
-      connected() && target?.type === 'component' && canCrash(target.address) && isRunning(target.address),
-    run: (target) => {
-      if (target?.type === 'component') inject({ kind: 'component-crash', target: target.address, stay: true });
+    enabled: (session, target) =>
+      connected(session) &&
+      target?.type === 'component' &&
+      canCrash(target.address) &&
+      isRunning(session.mirror, target.address),
+    run: (session, target) => {
+      if (target?.type === 'component')
+        inject(session, { kind: 'component-crash', target: target.address, stay: true });
     },
   },
   {
@@ -140,42 +155,46 @@ export const FAULT_ACTS: readonly Act[] = [
     label: phrase('Crash a container'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && podOf(target)?.status?.phase === 'Running',
-    run: (target) => inject({ kind: 'container-crash', target: podName(target) }),
+    enabled: (session, target) => connected(session) && podOf(session.mirror, target)?.status?.phase === 'Running',
+    run: (session, target) => inject(session, { kind: 'container-crash', target: podName(target) }),
   },
   {
     id: 'container-oom',
     label: phrase('Run it out of memory'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && podOf(target)?.status?.phase === 'Running',
-    run: (target) => inject({ kind: 'container-oom', target: podName(target) }),
+    enabled: (session, target) => connected(session) && podOf(session.mirror, target)?.status?.phase === 'Running',
+    run: (session, target) => inject(session, { kind: 'container-oom', target: podName(target) }),
   },
   {
     id: 'image-gone',
     label: phrase('Take its image away'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && imageOf(target) !== undefined && !isGone(imageOf(target)),
-    run: (target) => inject({ kind: 'image-pull-error', target: imageOf(target) }),
+    enabled: (session, target) =>
+      connected(session) &&
+      imageOf(session.mirror, target) !== undefined &&
+      !isGone(session.mirror, imageOf(session.mirror, target)),
+    run: (session, target) => inject(session, { kind: 'image-pull-error', target: imageOf(session.mirror, target) }),
   },
   {
     id: 'probe-fail',
     label: phrase('Fail its readiness probe'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) =>
-      connected() &&
-      podOf(target)?.spec?.containers.some((container) => container.readinessProbe !== undefined) === true,
-    run: (target) => inject({ kind: 'probe-fail', target: podName(target) }),
+    enabled: (session, target) =>
+      connected(session) &&
+      podOf(session.mirror, target)?.spec?.containers.some((container) => container.readinessProbe !== undefined) ===
+        true,
+    run: (session, target) => inject(session, { kind: 'probe-fail', target: podName(target) }),
   },
   ...CLOUD_ACTS,
   {
     id: 'registry-down',
     label: phrase('Take the image registry away'),
     group: 'fault',
-    enabled: () => connected() && !isGone(undefined),
-    run: () => inject({ kind: 'image-pull-error' }),
+    enabled: (session) => connected(session) && !isGone(session.mirror, undefined),
+    run: (session) => inject(session, { kind: 'image-pull-error' }),
   },
   {
     id: 'draw-cut',
@@ -183,10 +202,11 @@ export const FAULT_ACTS: readonly Act[] = [
     keys: ['x'],
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && (target === null || sideNamed(target) !== undefined),
-    run: (target) => {
-      const name = sideNamed(target);
-      startDrawing({ a: name === undefined ? [] : [name] });
+    enabled: (session, target) =>
+      connected(session) && (target === null || sideNamed(session.mirror, target) !== undefined),
+    run: (session, target) => {
+      const name = sideNamed(session.mirror, target);
+      startDrawing(session, { a: name === undefined ? [] : [name] });
     },
   },
   {
@@ -194,27 +214,29 @@ export const FAULT_ACTS: readonly Act[] = [
     label: phrase('Break it another way…'),
     group: 'fault',
     needsTarget: true,
-    enabled: (target) => connected() && canBreak(target),
-    run: (target) => openBreak(target ?? view.getState().selection),
+    enabled: (session, target) => connected(session) && canBreak(session.mirror, target),
+    run: (session, target) => openBreak(session, target ?? session.view.getState().selection),
   },
   {
     id: 'heal-all',
     label: phrase('Heal everything'),
     group: 'fault',
-    enabled: () => connected() && mirror.faults.length + mirror.planned.length > 0,
-    run: () => void attempt({ act: 'heal' }),
+    enabled: (session) => connected(session) && session.mirror.faults.length + session.mirror.planned.length > 0,
+    run: (session) => void attempt(session, { act: 'heal' }),
   },
 ];
 
-function inject(fault: Fault): void {
-  void attempt({ act: 'inject', fault });
+function inject(session: Session, fault: Fault): void {
+  void attempt(session, { act: 'inject', fault });
 }
 
 const POWER_FAULTS = new Set(['node-power-off', 'node-reboot', 'cloud-vm-gone']);
 
-function healNode(name: string | undefined): void {
-  const off = mirror.faults.filter(({ fault }) => POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name));
-  for (const { id } of off) void attempt({ act: 'heal', id });
+function healNode(session: Session, name: string | undefined): void {
+  const off = session.mirror.faults.filter(
+    ({ fault }) => POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name),
+  );
+  for (const { id } of off) void attempt(session, { act: 'heal', id });
 }
 
 function machineOf(target: Selection | null): string | undefined {
@@ -222,10 +244,10 @@ function machineOf(target: Selection | null): string | undefined {
   return selectedNode(target);
 }
 
-const isPowered = (name: string | undefined): boolean | undefined =>
+const isPowered = (mirror: Mirror, name: string | undefined): boolean | undefined =>
   name === undefined ? undefined : mirror.machine(name)?.powered;
 
-const isRunning = (address: string | undefined): boolean =>
+const isRunning = (mirror: Mirror, address: string | undefined): boolean =>
   address !== undefined && mirror.component(address)?.running === true;
 
 /** The address of a node's agent: of that agent itself, or of the node that it is on. */
@@ -235,19 +257,20 @@ function agentOf(target: Selection | null, agent: 'kubelet' | 'containerd' | 'ku
   return machine === undefined ? undefined : `${agent}@${machine}`;
 }
 
-function nodeObject(target: Selection | null): Node | undefined {
+function nodeObject(mirror: Mirror, target: Selection | null): Node | undefined {
   const name = selectedNode(target);
   return name === undefined ? undefined : mirror.object<Node>(`Node//${name}`);
 }
 
-const isCordoned = (target: Selection | null): boolean => nodeObject(target)?.spec?.unschedulable === true;
+const isCordoned = (mirror: Mirror, target: Selection | null): boolean =>
+  nodeObject(mirror, target)?.spec?.unschedulable === true;
 
-function cordon(target: Selection | null, unschedulable: boolean): void {
+function cordon(session: Session, target: Selection | null, unschedulable: boolean): void {
   const node = selectedNode(target);
-  if (node !== undefined) void attempt({ act: 'cordon', node, unschedulable });
+  if (node !== undefined) void attempt(session, { act: 'cordon', node, unschedulable });
 }
 
-function podOf(target: Selection | null): Pod | undefined {
+function podOf(mirror: Mirror, target: Selection | null): Pod | undefined {
   if (target?.type !== 'object' || splitKey(target.key).kind !== 'Pod') return undefined;
   return mirror.object<Pod>(target.key);
 }
@@ -259,32 +282,33 @@ function podName(target: Selection | null): string | undefined {
 }
 
 /** The image of the first container. */
-const imageOf = (target: Selection | null): string | undefined => podOf(target)?.spec?.containers[0]?.image;
+const imageOf = (mirror: Mirror, target: Selection | null): string | undefined =>
+  podOf(mirror, target)?.spec?.containers[0]?.image;
 
-const isGone = (image: string | undefined): boolean =>
+const isGone = (mirror: Mirror, image: string | undefined): boolean =>
   mirror.faults.some(({ fault }) => fault.kind === 'image-pull-error' && fault.target === image);
 
 /** What a machine or component is called where the wires are meant; undefined for one that is down. */
-export function sideNamed(target: Selection | null): string | undefined {
-  if (target?.type === 'component') return isRunning(target.address) ? wiresOf(target.address) : undefined;
+export function sideNamed(mirror: Mirror, target: Selection | null): string | undefined {
+  if (target?.type === 'component') return isRunning(mirror, target.address) ? wiresOf(target.address) : undefined;
   const machine = machineOf(target);
-  return isPowered(machine) === true ? machine : undefined;
+  return isPowered(mirror, machine) === true ? machine : undefined;
 }
 
 /** Cuts between it and everything else. */
-function cutsOf(target: Selection | null): readonly ActiveFault[] {
+function cutsOf(mirror: Mirror, target: Selection | null): readonly ActiveFault[] {
   const name = target?.type === 'component' ? wiresOf(target.address) : machineOf(target);
   return mirror.faults.filter(
     ({ fault }) => fault.kind === 'partition' && fault.to === undefined && [fault.target].flat().includes(name),
   );
 }
 
-const isCutOff = (target: Selection | null): boolean => cutsOf(target).length > 0;
+const isCutOff = (mirror: Mirror, target: Selection | null): boolean => cutsOf(mirror, target).length > 0;
 
 /** Whether there is any kind of fault for it. */
-const canBreak = (target: Selection | null): boolean =>
+const canBreak = (mirror: Mirror, target: Selection | null): boolean =>
   target?.type === 'component'
     ? canCrash(target.address) || AGENTS.has(componentOf(target.address))
-    : machineOf(target) !== undefined || podOf(target) !== undefined;
+    : machineOf(target) !== undefined || podOf(mirror, target) !== undefined;
 
 const AGENTS = new Set(['kubelet', 'containerd', 'cloud']);

@@ -1,7 +1,7 @@
-import { useSyncExternalStore } from 'react';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
-import { type Selection, view } from '../../session/view.ts';
+import { useCallback, useSyncExternalStore } from 'react';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
+import type { Selection } from '../../session/view.ts';
 import { type Act, act } from './acts.ts';
 
 /** An act and whether it can be done now; renders again only when that changes. */
@@ -9,19 +9,21 @@ export function useAct(
   id: string,
   target?: Selection,
 ): { readonly act: Act; readonly isEnabled: boolean; run(): void } {
+  const session = useSession();
   const found = act(id);
-  const currentTarget = (): Selection | null => target ?? view.getState().selection;
-  const isEnabled = useSyncExternalStore(subscribe, () => found.enabled(currentTarget()));
-  return { act: found, isEnabled, run: () => found.run(currentTarget()) };
+  const currentTarget = (): Selection | null => target ?? session.view.getState().selection;
+  const subscribeHere = useCallback((listener: () => void) => subscribe(session, listener), [session]);
+  const isEnabled = useSyncExternalStore(subscribeHere, () => found.enabled(session, currentTarget()));
+  return { act: found, isEnabled, run: () => found.run(session, currentTarget()) };
 }
 
-function subscribe(listener: () => void): () => void {
+function subscribe(session: Session, listener: () => void): () => void {
   const stops = [
-    view.subscribe(listener),
-    playback.subscribe(listener),
-    mirror.subscribe('faults', listener),
-    mirror.subscribe('settled', listener),
-    mirror.subscribe('components', listener),
+    session.view.subscribe(listener),
+    session.playback.subscribe(listener),
+    session.mirror.subscribe('faults', listener),
+    session.mirror.subscribe('settled', listener),
+    session.mirror.subscribe('components', listener),
   ];
   return () => {
     for (const stop of stops) stop();

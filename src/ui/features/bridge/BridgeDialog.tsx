@@ -4,15 +4,16 @@ import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { offerOf } from '../../kit/offer.ts';
-import { view } from '../../session/view.ts';
+import { useSession } from '../../session/context.ts';
 import styles from './bridge.module.css';
-import { allow, bridge } from './link.ts';
+import { allow, bridgeStore } from './link.ts';
 import { TEXT } from './text.ts';
 
 /** How real programs reach this cluster, whether they may, and who has. */
 export function BridgeDialog() {
+  const session = useSession();
   return (
-    <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={() => view.setState({ dialog: null })}>
+    <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={() => session.view.setState({ dialog: null })}>
       <div className={form.form}>
         <p>{TEXT.intro}</p>
         {offerOf('bridge') === undefined ? (
@@ -29,15 +30,16 @@ export function BridgeDialog() {
 }
 
 function Access() {
-  const { state, exportLine } = useStore(bridge);
+  const session = useSession();
+  const { state, exportLine } = useStore(bridgeStore(session));
   return (
     <>
       <label className={form.check}>
-        <input type="checkbox" checked={state !== 'off'} onChange={({ target }) => allow(target.checked)} />
+        <input type="checkbox" checked={state !== 'off'} onChange={({ target }) => allow(session, target.checked)} />
         {TEXT.allow}
       </label>
       <p role="status">{TEXT.states[state]}</p>
-      {state === 'lost' && <Button onClick={() => allow(true)}>{TEXT.again}</Button>}
+      {state === 'lost' && <Button onClick={() => allow(session, true)}>{TEXT.again}</Button>}
       {state === 'ours' && (
         <>
           <Copyable text={exportLine} label={TEXT.copy} />
@@ -50,7 +52,8 @@ function Access() {
 }
 
 function Clients() {
-  const { clients, present } = useStore(bridge);
+  const session = useSession();
+  const { clients, present } = useStore(bridgeStore(session));
   return (
     <section>
       <h3 className={form.heading}>{TEXT.who}</h3>

@@ -4,9 +4,9 @@ import type { Caption } from '../../../model/cluster.ts';
 import { beatText, say } from '../../../words/index.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { durationText } from '../../kit/time.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useCaptions, usePlayback } from '../../session/selectors.ts';
-import { readingMs, story } from '../../session/story.ts';
+import { readingMs } from '../../session/story.ts';
 import { selectMessage, selectObject } from '../../session/view.ts';
 import styles from './CaptionStrip.module.css';
 import { parts } from './parts.ts';
@@ -14,7 +14,8 @@ import { TEXT } from './text.ts';
 
 /** What is told of stands on the diagram, and is only read out here; at a fixed speed it is what happens. */
 export function CaptionStrip() {
-  const isTelling = useStore(story, (state) => state.told !== undefined);
+  const session = useSession();
+  const isTelling = useStore(session.story, (state) => state.told !== undefined);
   return (
     <>
       <p className="visually-hidden" aria-live="polite">
@@ -26,7 +27,8 @@ export function CaptionStrip() {
 }
 
 function Told() {
-  const fact = useStore(story, ({ beat }) => beat?.fact);
+  const session = useSession();
+  const fact = useStore(session.story, ({ beat }) => beat?.fact);
   if (fact === undefined) return null;
   const { lead, rest } = beatText(fact);
   return `${lead} ${rest}`;
@@ -72,6 +74,7 @@ function Skipped({ by }: { readonly by: number }) {
 }
 
 function Sentence({ caption }: { readonly caption: Caption }) {
+  const session = useSession();
   const text = say(caption.fact);
   return (
     <>
@@ -79,12 +82,12 @@ function Sentence({ caption }: { readonly caption: Caption }) {
         type="button"
         className={styles.hue}
         aria-label={TEXT.message(text)}
-        onClick={() => selectMessage(caption.messageId)}
+        onClick={() => selectMessage(session, caption.messageId)}
       >
         <Hue component={caption.component} />
       </button>
       {parts(text, caption.objects).map((part, i) =>
-        part.key === undefined || mirror.object(part.key) === undefined ? (
+        part.key === undefined || session.mirror.object(part.key) === undefined ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one sentence never change places.
           <span key={i}>{part.text}</span>
         ) : (
@@ -93,7 +96,7 @@ function Sentence({ caption }: { readonly caption: Caption }) {
             key={i}
             type="button"
             className={styles.name}
-            onClick={() => selectObject(part.key ?? '')}
+            onClick={() => selectObject(session, part.key ?? '')}
           >
             {part.text}
           </button>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { BalancerView } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { hueOf } from '../../kit/hues.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useMirror, useRevision } from '../../session/selectors.ts';
 import { useDrawn } from '../../stage/context.ts';
 import { balancerAt } from '../../stage/layout/cloud.ts';
@@ -24,9 +24,10 @@ const CLEAR = 24;
 
 /** The cloud: its API, what it has, and where requests cross it its load balancers. */
 export function CloudBand(): ReactNode {
+  const session = useSession();
   const { layout, structure, hasHands } = useDrawn();
   const cloud = useCloud();
-  const asked = useMirror('users', () => mainUsers(mirror.users)?.service);
+  const asked = useMirror('users', () => mainUsers(session.mirror.users)?.service);
   const isTelling = useIsTelling();
   // A Service may get another type.
   useRevision();
@@ -40,7 +41,10 @@ export function CloudBand(): ReactNode {
   const balancers = cloud.balancers.toSorted((a, b) => isAsked(b) - isAsked(a));
   const shown = balancers.slice(0, Math.max(1, Math.floor(room / BALANCER_WIDTH)));
   const offers =
-    balancers.length === 0 && hasHands && !structure.services.some(isBalanced) && (!isTelling || room > 2 * KEY_WIDTH);
+    balancers.length === 0 &&
+    hasHands &&
+    !structure.services.some((key) => isBalanced(session.mirror, key)) &&
+    (!isTelling || room > 2 * KEY_WIDTH);
   const others = fitting(TEXT.routesAndDisks(counts), trunk - CLEAR - has);
   return (
     <>
@@ -80,7 +84,7 @@ export function CloudBand(): ReactNode {
         )}
       </Part>
       {offers && (
-        <Button small className={`nopan ${styles.offer}`} onClick={() => askForAddress(structure.services)}>
+        <Button small className={`nopan ${styles.offer}`} onClick={() => askForAddress(session, structure.services)}>
           {TEXT.askForAddress}
         </Button>
       )}

@@ -2,23 +2,26 @@ import type { ReactNode } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { lastForm } from '../../session/cluster-form.ts';
-import { view } from '../../session/view.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import manager from './cloud-controller-manager.yaml?raw';
 import { TEXT } from './text.ts';
 import { useCloud } from './use-cloud.ts';
 
-function newCluster(): void {
+function newCluster(session: Session): void {
   Object.assign(lastForm, { cloud: true, cloudController: true });
-  view.setState({ dialog: 'new-cluster' });
+  session.view.setState({ dialog: 'new-cluster' });
 }
 
-const install = (): void => void attempt({ act: 'apply', text: manager, title: 'cloud-controller-manager.yaml' });
+const install = (session: Session): void =>
+  void attempt(session, { act: 'apply', text: manager, title: 'cloud-controller-manager.yaml' });
 
 /** The way to a cloud controller manager: a cluster in a cloud, or in such a cluster its installation. */
 export function CloudOffer(): ReactNode {
+  const session = useSession();
   const hasCloud = useCloud() !== undefined;
   return (
-    <Button small look="primary" onClick={hasCloud ? install : newCluster}>
+    <Button small look="primary" onClick={hasCloud ? () => install(session) : () => newCluster(session)}>
       {hasCloud ? TEXT.install : TEXT.newCluster}
     </Button>
   );

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { useProcess } from '../../stage/nodes/use-process.ts';
@@ -20,6 +21,7 @@ interface Props {
 
 /** A Service's load balancer, why it has none yet, or in a cloud the way to one. */
 export function PublicAddress({ of, service }: Props): ReactNode {
+  const session = useSession();
   const cloud = useCloud();
   const { spec, status } = service;
   const balancer = cloud?.balancers.find((one) => `Service/${one.service}` === of);
@@ -34,7 +36,7 @@ export function PublicAddress({ of, service }: Props): ReactNode {
       ) : ingress !== undefined ? (
         <Facts rows={[[TEXT.address, <code key="address">{ingress.ip ?? ingress.hostname}</code>]]} />
       ) : (
-        <Button small onClick={() => askForAddress([of])}>
+        <Button small onClick={() => askForAddress(session, [of])}>
           {TEXT.askForAddress}
         </Button>
       )}

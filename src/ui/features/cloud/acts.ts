@@ -3,26 +3,26 @@ import { viewOf } from '../../../model/views/components.ts';
 import type { CloudFaultName } from '../../../words/cloud-facts.ts';
 import { faultWords } from '../../../words/index.ts';
 import { attempt } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { type Selection, selectedNode } from '../../session/view.ts';
 import { type Act, connected } from '../acts/act.ts';
 import { CLOUD } from './use-cloud.ts';
 
 /** What a fault is done to when this is selected; undefined when it does not fit. */
-type Aim = (selected: Selection | null, cloud: CloudView) => Pick<Fault, 'target'> | undefined;
+type Aim = (selected: Selection | null, cloud: CloudView, mirror: Mirror) => Pick<Fault, 'target'> | undefined;
 
 const atCloud: Aim = (selected) => (selected?.type === 'component' && selected.address === CLOUD ? {} : undefined);
 
-const atMachine: Aim = (selected) => {
+const atMachine: Aim = (selected, _cloud, mirror) => {
   const target = selectedNode(selected);
   return mirror.machine(target ?? '')?.powered ? { target } : undefined;
 };
 
-const atBalancer: Aim = (selected, cloud) => {
+const atBalancer: Aim = (selected, cloud, mirror) => {
   const meant = cloud.balancers.find(
     ({ service, phase }) =>
       phase === 'active' &&
-      (selected?.type === 'object' ? selected.key === `Service/${service}` : atCloud(selected, cloud)),
+      (selected?.type === 'object' ? selected.key === `Service/${service}` : atCloud(selected, cloud, mirror)),
   );
   return meant && { target: meant.service };
 };
@@ -36,22 +36,24 @@ const AIMS: Readonly<Record<CloudFaultName, Aim>> = {
   'cloud-lb-stop': atBalancer,
 };
 
-function faultFor(kind: string, aim: Aim, selected: Selection | null): Fault | undefined {
+function faultFor(mirror: Mirror, kind: string, aim: Aim, selected: Selection | null): Fault | undefined {
   const cloud = viewOf(mirror.component(CLOUD), 'cloud');
-  const aimed = cloud && aim(selected, cloud);
+  const aimed = cloud && aim(selected, cloud, mirror);
   const isBroken = mirror.faults.some(({ fault }) => fault.kind === kind && fault.target === aimed?.target);
   return aimed === undefined || isBroken ? undefined : { kind, ...aimed };
 }
 
 /** What can be broken in a cloud with one press. */
-export const CLOUD_ACTS: readonly Act[] = Object.entries(AIMS).map(([kind, aim]) => ({
-  id: kind,
-  label: faultWords(kind).title,
-  group: 'fault',
-  needsTarget: true,
-  enabled: (selected) => connected() && faultFor(kind, aim, selected) !== undefined,
-  run: (selected) => {
-    const fault = faultFor(kind, aim, selected);
-    if (fault !== undefined) void attempt({ act: 'inject', fault });
-  },
-}));
+export const CLOUD_ACTS: readonly Act[] = Object.entries(AIMS).map(
+  ([kind, aim]): Act => ({
+    id: kind,
+    label: faultWords(kind).title,
+    group: 'fault',
+    needsTarget: true,
+    enabled: (session, selected) => connected(session) && faultFor(session.mirror, kind, aim, selected) !== undefined,
+    run: (session, selected) => {
+      const fault = faultFor(session.mirror, kind, aim, selected);
+      if (fault !== undefined) void attempt(session, { act: 'inject', fault });
+    },
+  }),
+);

@@ -1,24 +1,27 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import { attempt } from '../../session/cluster.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
 import app from '../examples/load-balancer.yaml?raw';
 import { letUsersIn } from '../requests/users.ts';
 
 /** Whether the Service with this key asks for a load balancer. */
-export const isBalanced = (key: string): boolean => mirror.object<Service>(key)?.spec?.type === 'LoadBalancer';
+export const isBalanced = (mirror: Mirror, key: string): boolean =>
+  mirror.object<Service>(key)?.spec?.type === 'LoadBalancer';
 
-const hasAddress = (key: string): boolean => /^\d/.test(mirror.object<Service>(key)?.spec?.clusterIP ?? '');
+const hasAddress = (mirror: Mirror, key: string): boolean =>
+  /^\d/.test(mirror.object<Service>(key)?.spec?.clusterIP ?? '');
 
 /** Asks for a load balancer for the first of these Services that can have one, or for a new app; users wait for it. */
-export function askForAddress(services: readonly string[]): void {
-  const service = services.find(hasAddress);
-  if (service === undefined) void attempt({ act: 'apply', text: app, title: 'load-balancer.yaml' });
+export function askForAddress(session: Session, services: readonly string[]): void {
+  const service = services.find((key) => hasAddress(session.mirror, key));
+  if (service === undefined) void attempt(session, { act: 'apply', text: app, title: 'load-balancer.yaml' });
   else {
     const ref = splitKey(service);
     const patch = { spec: { type: 'LoadBalancer' } };
     const line = `kubectl patch service ${ref.name} -n ${ref.namespace} -p '${JSON.stringify(patch)}'`;
-    void attempt({ act: 'patch', ref, type: 'merge', patch, line });
+    void attempt(session, { act: 'patch', ref, type: 'merge', patch, line });
   }
-  letUsersIn(service ?? 'Service/default/web', { from: 'outside', via: 'cloud', perSecond: 10, waits: true });
+  letUsersIn(session, service ?? 'Service/default/web', { from: 'outside', via: 'cloud', perSecond: 10, waits: true });
 }

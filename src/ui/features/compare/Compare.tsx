@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { Fault } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
 import type { Difference } from '../../../worker/protocol.ts';
@@ -6,17 +6,13 @@ import { Button } from '../../kit/Button.tsx';
 import { type Tab, Tabs } from '../../kit/Tabs.tsx';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useStyleSheet } from '../../kit/use-style-sheet.ts';
-import { cluster } from '../../session/cluster.ts';
-import { comparison, endComparison, listenToOther, stopListening } from '../../session/comparison.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
-import { preferences } from '../../session/preferences.ts';
+import { endComparison } from '../../session/comparison.ts';
+import { SessionContext, useSession } from '../../session/context.ts';
 import { useComparison, usePast } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import { Diagram } from '../../stage/Diagram.tsx';
 import { spokenSide } from '../faults/sides.ts';
 import styles from './Compare.module.css';
-import { type FromOther, markStyle, type ToOther } from './port.ts';
 import { Score } from './Score.tsx';
 import { TEXT } from './text.ts';
 
@@ -29,7 +25,9 @@ const SIDES: readonly Tab<Side>[] = [
 
 /** Two clusters on one clock, side by side (on a phone one behind the other), and what differs between them. */
 export function Compare() {
+  const session = useSession();
   const title = useComparison((state) => state.title);
+  const other = useComparison((state) => state.other);
   const list = useComparison((state) => state.list);
   const name = usePast(({ view }) => view?.branches.find(({ id }) => id === view.current)?.name ?? 'main');
   const css = useMemo(() => markStyle(list.flatMap(partsOf)), [list]);
@@ -37,8 +35,8 @@ export function Compare() {
   const isPhone = useMedia(PHONE);
   const [side, setSide] = useState<Side>('here');
   const stop = (): void => {
-    cluster().compare(null);
-    endComparison();
+    session.source.compare(null);
+    endComparison(session);
   };
   const close = <Button small look="plain" icon="close" label={TEXT.stop} onClick={stop} />;
   const panes = (
@@ -54,7 +52,11 @@ export function Compare() {
           {TEXT.other(title)}
           {!isPhone && close}
         </h2>
-        <OtherFrame title={title} css={css} />
+        <section className={styles.stage} aria-label={TEXT.diagramOf(title)}>
+          <SessionContext value={other}>
+            <Diagram />
+          </SessionContext>
+        </section>
       </div>
     </div>
   );
@@ -69,37 +71,10 @@ export function Compare() {
       ) : (
         panes
       )}
-      <Score />
+      {other !== undefined && <Score other={other} />}
       <Differences />
     </section>
   );
-}
-
-function OtherFrame({ title, css }: { readonly title: string; readonly css: string }) {
-  const element = useRef<HTMLIFrameElement>(null);
-  const look = useRef(css);
-  look.current = css;
-  useEffect(() => {
-    const send = (message: ToOther): void => element.current?.contentWindow?.postMessage(message, location.origin);
-    const sendLook = (): void => send({ type: 'look', css: look.current, theme: preferences.getState().theme });
-    const onMessage = ({ origin, source, data }: MessageEvent<FromOther>): void => {
-      if (origin !== location.origin || source !== element.current?.contentWindow || data.type !== 'ready') return;
-      sendLook();
-      const tell: Parameters<typeof listenToOther>[0] = (frame, epoch) => {
-        const { playing, speed, rate } = playback.getState();
-        send({ type: 'frame', frame, epoch, playback: { playing, speed, rate } });
-      };
-      if (!listenToOther(tell)) cluster().compare(comparison.getState().what);
-    };
-    addEventListener('message', onMessage);
-    const stops = [comparison.subscribe(sendLook), preferences.subscribe(sendLook)];
-    return () => {
-      removeEventListener('message', onMessage);
-      stopListening();
-      for (const stop of stops) stop();
-    };
-  }, []);
-  return <iframe ref={element} className={styles.stage} title={TEXT.diagramOf(title)} src="./compare.html" />;
 }
 
 function Differences() {
@@ -132,11 +107,12 @@ function Differences() {
 }
 
 function Name({ difference }: { readonly difference: Difference }) {
+  const session = useSession();
   const { kind, key } = difference;
   const text = nameOf(difference);
-  if (kind !== 'object' || mirror.object(key) === undefined) return <b className={styles.name}>{text}</b>;
+  if (kind !== 'object' || session.mirror.object(key) === undefined) return <b className={styles.name}>{text}</b>;
   return (
-    <button type="button" className={styles.name} onClick={() => selectObject(key)}>
+    <button type="button" className={styles.name} onClick={() => selectObject(session, key)}>
       {text}
     </button>
   );
@@ -174,4 +150,11 @@ function partsOf({ kind, key }: Difference): readonly string[] {
   if (kind === 'machine') return [`node/${key}`];
   if (kind === 'object' && key.startsWith('Node//')) return [`node/${key.slice(6)}`];
   return kind === 'fault' ? [] : [key];
+}
+
+/** Style that marks what differs, wherever a diagram shows it. */
+function markStyle(parts: readonly string[]): string {
+  if (parts.length === 0) return '';
+  const selectors = parts.map((part) => `[data-part="${CSS.escape(part)}"]`).join(',');
+  return `${selectors}{outline:2.5px dashed var(--warn);outline-offset:2px;border-radius:var(--radius-s)}`;
 }

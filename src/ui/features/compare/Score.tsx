@@ -1,15 +1,18 @@
-import { useStore } from 'zustand';
+import { useSyncExternalStore } from 'react';
 import type { UsersView } from '../../../model/cluster.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
-import { otherUsers } from '../../session/comparison.ts';
+import type { Session } from '../../session/session.ts';
 import { useUsers } from '../requests/users.ts';
 import styles from './Compare.module.css';
 import { TEXT } from './text.ts';
 
 /** What the difference has cost the users of each cluster. */
-export function Score() {
+export function Score({ other }: { readonly other: Session }) {
   const here = useUsers();
-  const there = useStore(otherUsers, ({ users }) => users);
+  const there = useSyncExternalStore(
+    (listener) => other.mirror.subscribe('users', listener),
+    () => other.mirror.users,
+  );
   if (here.length + there.length === 0) return null;
   return (
     <div className={styles.score}>

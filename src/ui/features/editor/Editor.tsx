@@ -4,72 +4,86 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Kbd } from '../../kit/Kbd.tsx';
+import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
 import { useView } from '../../session/selectors.ts';
-import { view as pageView } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import { example } from '../examples/index.ts';
 import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from './code-mirror.ts';
 import { readDraft, saveDraft } from './draft.ts';
 import styles from './Editor.module.css';
-import { applyText, editor } from './editor-store.ts';
+import { applyText, editorStore } from './editor-store.ts';
 import { openFiles } from './files.ts';
 import { Gallery } from './Gallery.tsx';
 import { Results } from './Results.tsx';
 import { TEXT } from './text.ts';
 
-/** Lives as long as the page, so that text and undo survive another tab. */
-let kept: EditorState | undefined;
-let mounted: EditorView | undefined;
-/** The text that an example or a file gave; what differs from it is the user's own. */
-let given = '';
-let seenSeq = 0;
+interface EditorBuffer {
+  /** Lives as long as the page, so that text and undo survive another tab. */
+  kept?: EditorState;
+  mounted?: EditorView;
+  /** The text that an example or a file gave; what differs from it is the user's own. */
+  given: string;
+  seenSeq: number;
+}
 
-const text = (): string => (mounted?.state ?? kept)?.doc.toString() ?? '';
+const bufferOf = perSession((): EditorBuffer => ({ given: '', seenSeq: 0 }));
+
+const text = (session: Session): string => {
+  const buffer = bufferOf(session);
+  return (buffer.mounted?.state ?? buffer.kept)?.doc.toString() ?? '';
+};
 const storage = (): Storage => localStorage;
-const apply = (): void => void applyText(text(), pageView.getState().editorText?.title);
+const apply = (session: Session): void =>
+  void applyText(session, text(session), session.view.getState().editorText?.title);
 
 /** Writes and applies YAML; takes text from `view.editorText`. Loaded when its tab is first shown. */
 export function Editor() {
+  const session = useSession();
   const host = useRef<HTMLDivElement>(null);
-  const pane = useStore(editor, (state) => state.pane);
+  const pane = useStore(editorStore(session), (state) => state.pane);
   useEffect(() => {
     if (host.current === null) return;
-    const view = openEditor(kept ?? firstState(), host.current);
-    mounted = view;
+    const view = openEditor(bufferOf(session).kept ?? firstState(session), host.current);
+    bufferOf(session).mounted = view;
     const take = (): void => {
-      takeText(view);
-      takeFocus(view);
+      takeText(session, view);
+      takeFocus(session, view);
     };
     take();
-    const stops = [pageView.subscribe(take), showNewRemarks(view)];
+    const stops = [session.view.subscribe(take), showNewRemarks(session, view)];
     return () => {
       for (const stop of stops) stop();
-      kept = view.state;
-      mounted = undefined;
+      bufferOf(session).kept = view.state;
+      bufferOf(session).mounted = undefined;
       view.destroy();
     };
-  }, []);
+  }, [session]);
   return (
     <div className={styles.editor}>
       <div className={styles.writing}>
         <Toolbar />
         <div ref={host} className={styles.code} />
       </div>
-      <div className={styles.aside}>{pane === 'examples' ? <Gallery /> : <Results goTo={goTo} />}</div>
+      <div className={styles.aside}>
+        {pane === 'examples' ? <Gallery /> : <Results goTo={(line) => goTo(session, line)} />}
+      </div>
     </div>
   );
 }
 
 function Toolbar() {
-  const isApplying = useStore(editor, (state) => state.isApplying);
-  const pane = useStore(editor, (state) => state.pane);
-  const isLesson = useStore(editor, (state) => state.isLesson);
-  const replaced = useStore(editor, (state) => state.replaced);
-  const problem = useStore(editor, (state) => state.problem);
+  const session = useSession();
+  const isApplying = useStore(editorStore(session), (state) => state.isApplying);
+  const pane = useStore(editorStore(session), (state) => state.pane);
+  const isLesson = useStore(editorStore(session), (state) => state.isLesson);
+  const replaced = useStore(editorStore(session), (state) => state.replaced);
+  const problem = useStore(editorStore(session), (state) => state.problem);
   const title = useView((state) => state.editorText?.title);
   const file = useRef<HTMLInputElement>(null);
   return (
     <div className={styles.toolbar}>
-      <Button small look="primary" icon="play" onClick={apply}>
+      <Button small look="primary" icon="play" onClick={() => apply(session)}>
         {isLesson ? TEXT.playLesson : isApplying ? TEXT.applying : TEXT.apply}
       </Button>
       <span className={styles.keys}>
@@ -79,7 +93,7 @@ function Toolbar() {
         small
         look="plain"
         aria-pressed={pane === 'examples'}
-        onClick={() => editor.setState({ pane: pane === 'examples' ? 'result' : 'examples' })}
+        onClick={() => editorStore(session).setState({ pane: pane === 'examples' ? 'result' : 'examples' })}
       >
         {pane === 'examples' ? TEXT.result : TEXT.examples}
       </Button>
@@ -95,12 +109,12 @@ function Toolbar() {
         tabIndex={-1}
         aria-hidden="true"
         onChange={(event) => {
-          void openFiles([...(event.target.files ?? [])]);
+          void openFiles(session, [...(event.target.files ?? [])]);
           event.target.value = '';
         }}
       />
       {replaced !== undefined && (
-        <Button small look="plain" onClick={restore}>
+        <Button small look="plain" onClick={() => restore(session)}>
           {TEXT.restore}
         </Button>
       )}
@@ -114,49 +128,56 @@ function Toolbar() {
   );
 }
 
-function firstState(): EditorState {
+function firstState(session: Session): EditorState {
+  const buffer = bufferOf(session);
   const draft = readDraft(storage);
-  given = example('nginx-deployment').steps[0]?.text ?? '';
-  return newEditorState(draft ?? given, { apply, changed: () => saveDraft(storage, text) });
-}
-
-/** Puts a text that somebody else chose into the editor, once; what the user had written is not lost. */
-function takeText(view: EditorView): void {
-  const { editorText } = pageView.getState();
-  if (editorText === null || editorText.seq === seenSeq) return;
-  seenSeq = editorText.seq;
-  const old = view.state.doc.toString();
-  if (old === editorText.text) return;
-  const isOwn = old !== given && old.trim() !== '';
-  given = editorText.text;
-  editor.setState({ outcome: undefined, remarks: [], ...(isOwn && { replaced: old }) });
-  replaceText(view, editorText.text);
-}
-
-function takeFocus(view: EditorView): void {
-  if (!pageView.getState().toWrite) return;
-  pageView.setState({ toWrite: false });
-  view.focus();
-}
-
-function restore(): void {
-  const { replaced } = editor.getState();
-  if (replaced === undefined || mounted === undefined) return;
-  replaceText(mounted, replaced);
-  editor.setState({ replaced: undefined, outcome: undefined, remarks: [] });
-  mounted.focus();
-}
-
-function showNewRemarks(view: EditorView): () => void {
-  const { remarks } = editor.getState();
-  if (remarks.length > 0) showRemarks(view, remarks);
-  return editor.subscribe((state, before) => {
-    if (state.remarks !== before.remarks) showRemarks(view, state.remarks);
+  buffer.given = example('nginx-deployment').steps[0]?.text ?? '';
+  return newEditorState(session, draft ?? buffer.given, {
+    apply: () => apply(session),
+    changed: () => saveDraft(storage, () => text(session)),
   });
 }
 
-function goTo(line: number): void {
-  if (mounted === undefined) return;
-  goToLine(mounted, line);
-  mounted.focus();
+/** Puts a text that somebody else chose into the editor, once; what the user had written is not lost. */
+function takeText(session: Session, view: EditorView): void {
+  const buffer = bufferOf(session);
+  const { editorText } = session.view.getState();
+  if (editorText === null || editorText.seq === buffer.seenSeq) return;
+  buffer.seenSeq = editorText.seq;
+  const old = view.state.doc.toString();
+  if (old === editorText.text) return;
+  const isOwn = old !== buffer.given && old.trim() !== '';
+  buffer.given = editorText.text;
+  editorStore(session).setState({ outcome: undefined, remarks: [], ...(isOwn && { replaced: old }) });
+  replaceText(session, view, editorText.text);
+}
+
+function takeFocus(session: Session, view: EditorView): void {
+  if (!session.view.getState().toWrite) return;
+  session.view.setState({ toWrite: false });
+  view.focus();
+}
+
+function restore(session: Session): void {
+  const buffer = bufferOf(session);
+  const { replaced } = editorStore(session).getState();
+  if (replaced === undefined || buffer.mounted === undefined) return;
+  replaceText(session, buffer.mounted, replaced);
+  editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [] });
+  buffer.mounted.focus();
+}
+
+function showNewRemarks(session: Session, view: EditorView): () => void {
+  const { remarks } = editorStore(session).getState();
+  if (remarks.length > 0) showRemarks(session, view, remarks);
+  return editorStore(session).subscribe((state, before) => {
+    if (state.remarks !== before.remarks) showRemarks(session, view, state.remarks);
+  });
+}
+
+function goTo(session: Session, line: number): void {
+  const buffer = bufferOf(session);
+  if (buffer.mounted === undefined) return;
+  goToLine(buffer.mounted, line);
+  buffer.mounted.focus();
 }

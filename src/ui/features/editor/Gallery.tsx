@@ -1,4 +1,5 @@
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import { EXAMPLES } from '../examples/index.ts';
 import styles from './Editor.module.css';
 import { openText } from './files.ts';
@@ -8,6 +9,7 @@ const DOCUMENTATION = 'https://kubernetes.io/docs/';
 
 /** Manifests to try; choosing one puts it into the editor. */
 export function Gallery() {
+  const session = useSession();
   return (
     <section aria-label={TEXT.examples}>
       <ul className={styles.gallery}>
@@ -27,7 +29,7 @@ export function Gallery() {
                   key={label}
                   small
                   aria-label={`${title}: ${label || TEXT.openExample}`}
-                  onClick={() => openText(text, label === '' ? title : `${title}, ${label}`)}
+                  onClick={() => openText(session, text, label === '' ? title : `${title}, ${label}`)}
                 >
                   {label === '' ? TEXT.openExample : label}
                 </Button>

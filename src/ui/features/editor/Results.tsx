@@ -2,17 +2,19 @@ import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
+import { useSession } from '../../session/context.ts';
 import { keyOf } from '../../session/keys.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import styles from './Editor.module.css';
-import { editor } from './editor-store.ts';
+import { editorStore } from './editor-store.ts';
 import { TEXT } from './text.ts';
 
 /** What came of the last apply, object by object. */
 export function Results({ goTo }: { goTo(line: number): void }) {
-  const outcome = useStore(editor, (state) => state.outcome);
-  const isApplying = useStore(editor, (state) => state.isApplying);
+  const session = useSession();
+  const outcome = useStore(editorStore(session), (state) => state.outcome);
+  const isApplying = useStore(editorStore(session), (state) => state.isApplying);
   return (
     <section aria-label={TEXT.result} className={styles.results}>
       {isApplying && <Waiting />}
@@ -50,8 +52,9 @@ export function Results({ goTo }: { goTo(line: number): void }) {
 }
 
 function Waiting() {
+  const session = useSession();
   const isPaused = usePlayback((state) => !state.playing && state.rate === 0);
-  const hasNext = useStore(editor, (state) => state.next !== undefined);
+  const hasNext = useStore(editorStore(session), (state) => state.next !== undefined);
   return (
     <p role="status">
       {isPaused ? TEXT.paused : TEXT.applying} {hasNext && TEXT.next}
@@ -68,6 +71,7 @@ function Result({
   readonly line: number | undefined;
   goTo(line: number): void;
 }) {
+  const session = useSession();
   const details = status?.details as { readonly kind?: string; readonly name?: string } | undefined;
   const name = object?.metadata?.name ?? details?.name;
   const kind = object?.kind ?? details?.kind;
@@ -82,7 +86,9 @@ function Result({
           <button
             type="button"
             className={styles.object}
-            onClick={() => selectObject(keyOf(object.kind, object.metadata.namespace, object.metadata.name ?? ''))}
+            onClick={() =>
+              selectObject(session, keyOf(object.kind, object.metadata.namespace, object.metadata.name ?? ''))
+            }
           >
             {kind} {name}
           </button>

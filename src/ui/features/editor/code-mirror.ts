@@ -15,8 +15,9 @@ import {
   placeholder,
   WidgetType,
 } from '@codemirror/view';
+import type { Session } from '../../session/session.ts';
 import { colours, theme } from './colours.ts';
-import { editor, type Remark } from './editor-store.ts';
+import { editorStore, type Remark } from './editor-store.ts';
 import { lessonHelp } from './lesson-help.ts';
 import { TEXT } from './text.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
@@ -36,12 +37,12 @@ export function openEditor(state: EditorState, inside: HTMLElement): EditorView 
 }
 
 /** A YAML editor's state: everything but the page around it. */
-export function newEditorState(doc: string, hooks: Hooks): EditorState {
-  return EditorState.create({ doc, extensions: extensions(hooks) });
+export function newEditorState(session: Session, doc: string, hooks: Hooks): EditorState {
+  return EditorState.create({ doc, extensions: extensions(session, hooks) });
 }
 
 /** Shows what was said about lines: underlined, in the gutter, and as a line of its own below. */
-export function showRemarks(view: EditorView, remarks: readonly Remark[]): void {
+export function showRemarks(session: Session, view: EditorView, remarks: readonly Remark[]): void {
   const { doc } = view.state;
   view.dispatch(
     setDiagnostics(
@@ -52,7 +53,8 @@ export function showRemarks(view: EditorView, remarks: readonly Remark[]): void 
   view.dispatch({ effects: setRemarks.of(remarks) });
   const [first] = remarks;
   // A lesson is checked while it is written: the cursor stays the writer's.
-  if (first !== undefined && !(editor.getState().isLesson && view.hasFocus)) goToLine(view, first.line, first.column);
+  if (first !== undefined && !(editorStore(session).getState().isLesson && view.hasFocus))
+    goToLine(view, first.line, first.column);
 }
 
 export function goToLine(view: EditorView, line: number, column = 1): void {
@@ -61,13 +63,13 @@ export function goToLine(view: EditorView, line: number, column = 1): void {
 }
 
 /** Another text in the place of the old one; undo brings it back. */
-export function replaceText(view: EditorView, text: string): void {
+export function replaceText(session: Session, view: EditorView, text: string): void {
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, selection: { anchor: 0 } });
-  showRemarks(view, []);
+  showRemarks(session, view, []);
   view.scrollDOM.scrollTop = 0;
 }
 
-function extensions({ apply, changed }: Hooks): Extension {
+function extensions(session: Session, { apply, changed }: Hooks): Extension {
   const applyKey = {
     key: 'Mod-Enter',
     run: () => {
@@ -95,7 +97,7 @@ function extensions({ apply, changed }: Hooks): Extension {
     highlightActiveLine(),
     lintGutter(),
     yamlSyntax,
-    lessonHelp(),
+    lessonHelp(session),
     colours,
     remarkLines,
     theme,

@@ -1,7 +1,9 @@
-import { createStore } from 'zustand/vanilla';
-import { cluster, type InputResult } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import type { InputResult } from '../../session/cluster.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
+import type { Session } from '../../session/session.ts';
 import { TEXT } from './text.ts';
 
 /** One thing to say about one line of the text. */
@@ -30,45 +32,57 @@ interface EditorStore {
   readonly problem?: string;
 }
 
-export const editor = createStore<EditorStore>(() => ({ pane: 'examples', isApplying: false, remarks: [], seq: 0 }));
+export const editorStore = perSession(() =>
+  createImmerStore<EditorStore>({ pane: 'examples', isApplying: false, remarks: [], seq: 0 }),
+);
 
-/** Grows with every apply: only of the newest it is said what came of it. */
-let asked = 0;
-/** Where the newest was asked for. */
-let askedIn = '';
+interface Applies {
+  /** Grows with every apply: only of the newest it is said what came of it. */
+  asked: number;
+  /** Where the newest was asked for. */
+  askedIn: string;
+}
 
-const shownPlace = (): string => `${mirror.run} ${mirror.branch}`;
+const appliesOf = perSession((): Applies => ({ asked: 0, askedIn: '' }));
+
+const shownPlace = (mirror: Mirror): string => `${mirror.run} ${mirror.branch}`;
 
 /**
  * Hands the text to kubectl, one after the other; it stays in the editor whatever comes of it. An apply that waits for
  * its answer in another branch, or after the moment that is shown, holds up nothing here.
  */
-export async function applyText(text: string, title?: string): Promise<void> {
-  if (editor.getState().isLesson) return (await import('../acts/lessons.ts')).playLesson(text, title);
-  if (editor.getState().isApplying && askedIn === shownPlace() && !isInPast()) {
-    editor.setState({ next: { text, title } });
+export async function applyText(session: Session, text: string, title?: string): Promise<void> {
+  const applies = appliesOf(session);
+  if (editorStore(session).getState().isLesson)
+    return (await import('../acts/lessons.ts')).playLesson(session, text, title);
+  if (
+    editorStore(session).getState().isApplying &&
+    applies.askedIn === shownPlace(session.mirror) &&
+    !isInPast(session)
+  ) {
+    editorStore(session).setState({ next: { text, title } });
     return;
   }
   if (text.trim() === '') {
-    show({ error: { message: TEXT.nothing } });
+    show(session, { error: { message: TEXT.nothing } });
     return;
   }
-  editor.setState({ isApplying: true, pane: 'result', outcome: undefined, remarks: [], next: undefined });
-  const turn = ++asked;
-  askedIn = shownPlace();
-  const { run } = mirror;
-  const outcome = await cluster().input({ act: 'apply', text, title });
-  if (turn !== asked) return;
-  show(outcome);
-  const { next } = editor.getState();
+  editorStore(session).setState({ isApplying: true, pane: 'result', outcome: undefined, remarks: [], next: undefined });
+  const turn = ++applies.asked;
+  applies.askedIn = shownPlace(session.mirror);
+  const { run } = session.mirror;
+  const outcome = await session.source.input({ act: 'apply', text, title });
+  if (turn !== applies.asked) return;
+  show(session, outcome);
+  const { next } = editorStore(session).getState();
   if (next === undefined) return;
-  editor.setState({ next: undefined });
+  editorStore(session).setState({ next: undefined });
   // It was meant for the cluster of that time.
-  if (mirror.run === run) await applyText(next.text, next.title);
+  if (session.mirror.run === run) await applyText(session, next.text, next.title);
 }
 
-function show(outcome: InputResult): void {
-  editor.setState(({ seq }) => ({
+function show(session: Session, outcome: InputResult): void {
+  editorStore(session).setState(({ seq }) => ({
     isApplying: false,
     pane: 'result',
     outcome,

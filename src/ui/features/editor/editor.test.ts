@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Input } from '../../../worker/protocol.ts';
-import { type ClusterClient, connectCluster, type InputResult } from '../../session/cluster.ts';
-import { playback } from '../../session/playback.ts';
+import type { InputResult } from '../../session/cluster.ts';
+import { createTestSession } from '../../testing/session.ts';
 import { readDraft, saveDraft } from './draft.ts';
-import { applyText, editor, remarksOf } from './editor-store.ts';
+import { applyText, editorStore, remarksOf } from './editor-store.ts';
 
 const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure' } as const;
 
@@ -44,30 +44,30 @@ it('applies what is asked for meanwhile as soon as the first is answered, the ne
     asked.push(given.act === 'apply' ? given.text : given.act);
     return new Promise((resolve) => answers.push(resolve));
   };
-  connectCluster({ input } as ClusterClient);
-  const done = applyText('one');
-  await applyText('two');
-  await applyText('three');
+  const session = createTestSession({ input });
+  const done = applyText(session, 'one');
+  await applyText(session, 'two');
+  await applyText(session, 'three');
   expect(asked).toEqual(['one']);
   answers[0]?.({});
   await Promise.resolve();
   expect(asked).toEqual(['one', 'three']);
-  expect(editor.getState()).toMatchObject({ isApplying: true, next: undefined });
+  expect(editorStore(session).getState()).toMatchObject({ isApplying: true, next: undefined });
   answers[1]?.({ results: [] });
   await done;
-  expect(editor.getState()).toMatchObject({ isApplying: false, outcome: { results: [] } });
+  expect(editorStore(session).getState()).toMatchObject({ isApplying: false, outcome: { results: [] } });
 });
 
 it('does not wait in the past for an answer that comes later', async () => {
   const answers: ((result: InputResult) => void)[] = [];
-  connectCluster({ input: () => new Promise((resolve) => answers.push(resolve)) } as unknown as ClusterClient);
-  const first = applyText('one');
-  playback.setState({ frameNow: 1, newest: 5 });
-  const second = applyText('two');
+  const session = createTestSession({ input: () => new Promise((resolve) => answers.push(resolve)) });
+  const first = applyText(session, 'one');
+  session.playback.setState({ frameNow: 1, newest: 5 });
+  const second = applyText(session, 'two');
   expect(answers).toHaveLength(2);
   answers[1]?.({ results: [] });
   await second;
   answers[0]?.({ error: { message: 'of another future' } });
   await first;
-  expect(editor.getState()).toMatchObject({ isApplying: false, outcome: { results: [] } });
+  expect(editorStore(session).getState()).toMatchObject({ isApplying: false, outcome: { results: [] } });
 });

@@ -1,9 +1,10 @@
+import type { Session } from '../../session/session.ts';
 import { openEditorWith } from '../../session/view.ts';
 import { showTab } from '../acts/acts.ts';
 import { isRunText, loadRunText } from '../acts/runs.ts';
 import { isLessonText } from '../lesson/recognise.ts';
 import { decodeText } from './decode-text.ts';
-import { editor } from './editor-store.ts';
+import { editorStore } from './editor-store.ts';
 import { TEXT } from './text.ts';
 
 /** As the engine allows for one apply. */
@@ -13,18 +14,18 @@ const MOST_BYTES = 8 * 1024 * 1024;
 const MOST_RUN_BYTES = 8 * MOST_BYTES;
 
 /** Text into the editor, which is shown. */
-export function openText(text: string, title?: string): void {
-  editor.setState({ problem: undefined });
-  openEditorWith(text, title);
-  showTab('yaml');
+export function openText(session: Session, text: string, title?: string): void {
+  editorStore(session).setState({ problem: undefined });
+  openEditorWith(session, text, title);
+  showTab(session, 'yaml');
 }
 
 /** Files into the editor, one after the other as documents of one text. */
-export async function openFiles(files: readonly File[]): Promise<void> {
+export async function openFiles(session: Session, files: readonly File[]): Promise<void> {
   if (files.length === 0) return;
   const refuse = (problem: string): void => {
-    editor.setState({ problem });
-    showTab('yaml');
+    editorStore(session).setState({ problem });
+    showTab(session, 'yaml');
   };
   const size = files.reduce((sum, file) => sum + file.size, 0);
   const names = files.map(({ name }) => name).join(', ');
@@ -33,13 +34,14 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   for (const file of files) {
     const read = decodeText(new Uint8Array(await file.arrayBuffer()));
     if ('unreadable' in read) return refuse(TEXT.unreadableFile(file.name, read.unreadable));
-    if (files.length === 1 && isRunText(read.text)) return loadRunText(read.text, names);
+    if (files.length === 1 && isRunText(read.text)) return loadRunText(session, read.text, names);
     if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
     if (files.length === 1 && isLessonText(read.text))
-      return (await import('../acts/lessons.ts')).playLesson(read.text, names);
+      return (await import('../acts/lessons.ts')).playLesson(session, read.text, names);
     texts.push(read.text);
   }
   openText(
+    session,
     texts
       .map((text) => text.trimEnd())
       .join('\n---\n')
@@ -49,7 +51,7 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 }
 
 /** Lets files be dropped anywhere on the page. `show` says whether some are held over it. */
-export function listenToDrops(target: Document, show: (isOver: boolean) => void): () => void {
+export function listenToDrops(session: Session, target: Document, show: (isOver: boolean) => void): () => void {
   const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') === true;
   const onDragOver = (event: DragEvent): void => {
     if (!hasFiles(event)) return;
@@ -64,7 +66,7 @@ export function listenToDrops(target: Document, show: (isOver: boolean) => void)
     if (!hasFiles(event)) return;
     event.preventDefault();
     show(false);
-    void openFiles([...(event.dataTransfer?.files ?? [])]);
+    void openFiles(session, [...(event.dataTransfer?.files ?? [])]);
   };
   target.addEventListener('dragover', onDragOver);
   target.addEventListener('dragleave', onDragLeave);

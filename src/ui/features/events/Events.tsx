@@ -2,8 +2,8 @@ import { useMemo, useState } from 'react';
 import type { Event } from '../../../model/api/generated/types.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { selectObject } from '../../session/view.ts';
 import { ageText } from '../inspector/api-time.ts';
 import { ObjectLink } from '../inspector/parts.tsx';
@@ -17,6 +17,7 @@ const MAX_SHOWN = 200;
 
 /** Event objects of the whole cluster, newest first. */
 export function Events() {
+  const { mirror } = useSession();
   const [text, setText] = useState('');
   const [warningsOnly, setWarningsOnly] = useState(false);
   const revision = useSlowMirror('revision', () => mirror.etcdRevision);
@@ -27,7 +28,7 @@ export function Events() {
         const event = mirror.object<Event>(key);
         return event === undefined ? [] : [eventRow(key, event)];
       }),
-    [revision],
+    [mirror, revision],
   );
   const shown = useMemo(() => sortedRows(rows, text, warningsOnly), [rows, text, warningsOnly]);
   return (
@@ -75,6 +76,7 @@ export function Events() {
 }
 
 function Row({ row: { key, lastSeen, isWarning, reason, about, message, source, count } }: { readonly row: EventRow }) {
+  const session = useSession();
   const now = useSecond();
   return (
     <tr className={isWarning ? styles.isWarning : undefined}>
@@ -92,7 +94,7 @@ function Row({ row: { key, lastSeen, isWarning, reason, about, message, source, 
         )}
       </td>
       <th scope="row">
-        <button type="button" className={styles.reason} onClick={() => selectObject(key)}>
+        <button type="button" className={styles.reason} onClick={() => selectObject(session, key)}>
           {reason}
         </button>
       </th>

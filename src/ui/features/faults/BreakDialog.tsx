@@ -4,9 +4,10 @@ import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
-import { type Link, type Selection, selectionId, view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
+import { type Link, type Selection, selectionId } from '../../session/view.ts';
 import { Broken } from './Broken.tsx';
 import styles from './faults.module.css';
 import { Field, Option, TimeField } from './fields.tsx';
@@ -16,14 +17,15 @@ import { Sides } from './Sides.tsx';
 import { Target, useChoices } from './Target.tsx';
 import { TEXT } from './text.ts';
 
-const close = (): void => view.setState({ dialog: null, toBreak: null });
+const close = (session: Session): void => session.view.setState({ dialog: null, toBreak: null });
 
 /** Any fault, on anything, now or later, for a time or until it is healed; and what is broken already. */
 export function BreakDialog() {
+  const session = useSession();
   const toBreak = useView((state) => state.toBreak);
   const kinds = useFaultKinds();
   return (
-    <Dialog title={titleOf(toBreak)} closeLabel={TEXT.close} onClose={close}>
+    <Dialog title={titleOf(toBreak)} closeLabel={TEXT.close} onClose={() => close(session)}>
       <Broken />
       {kinds !== undefined && <Form key={keyOf(toBreak)} toBreak={toBreak} kinds={kinds} />}
     </Dialog>
@@ -40,6 +42,7 @@ const keyOf = (what: Selection | Link | null): string =>
   what !== null && isLink(what) ? `${what.from} ${what.to}` : selectionId(what);
 
 function Form({ toBreak, kinds }: { readonly toBreak: Selection | Link | null; readonly kinds: FaultKinds }) {
+  const session = useSession();
   const [form, setForm] = useState(() => formFor(toBreak, kinds));
   const [error, setError] = useState('');
   const kind = kinds[form.kind];
@@ -52,8 +55,8 @@ function Form({ toBreak, kinds }: { readonly toBreak: Selection | Link | null; r
   };
   const onSubmit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    const result = await cluster().input({ act: 'inject', fault: faultOf({ ...form, target }, kinds) });
-    if (result.error === undefined) close();
+    const result = await session.source.input({ act: 'inject', fault: faultOf({ ...form, target }, kinds) });
+    if (result.error === undefined) close(session);
     else setError(result.error.message);
   };
   if (kind === undefined) return null;

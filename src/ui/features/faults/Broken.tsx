@@ -4,6 +4,7 @@ import { ActButton } from '../../kit/ActButton.tsx';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { attempt } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { useFaults, useNow, usePlannedFaults } from '../../session/selectors.ts';
 import styles from './faults.module.css';
 import { TEXT } from './text.ts';
@@ -32,13 +33,18 @@ export function Broken() {
 }
 
 function Row({ fault, note, button }: { readonly fault: ActiveFault; readonly note: string; readonly button: string }) {
+  const session = useSession();
   const sentence = brokenText(fault);
   return (
     <li className={parts.row}>
       <span className={styles.grow}>
         {sentence} <small className={parts.note}>{note}</small>
       </span>
-      <Button small aria-label={`${button}: ${sentence}`} onClick={() => void attempt({ act: 'heal', id: fault.id })}>
+      <Button
+        small
+        aria-label={`${button}: ${sentence}`}
+        onClick={() => void attempt(session, { act: 'heal', id: fault.id })}
+      >
         {button}
       </Button>
     </li>

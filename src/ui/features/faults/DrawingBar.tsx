@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import styles from './DrawingBar.module.css';
-import { drawing, endDrawing } from './drawing.ts';
+import { drawingStore, endDrawing } from './drawing.ts';
 import { faultOf } from './form.ts';
 import { useFaultKinds } from './kinds.ts';
 import { spokenSide } from './sides.ts';
@@ -12,18 +12,19 @@ import { TEXT } from './text.ts';
 
 /** The two sides that are chosen on the diagram, by name, and what cuts between them. */
 export function DrawingBar() {
-  const form = useStore(drawing, (state) => state.form);
+  const session = useSession();
+  const form = useStore(drawingStore(session), (state) => state.form);
   const kinds = useFaultKinds();
-  const side = useStore(drawing, (state) => state.side);
-  const said = useStore(drawing, (state) => state.said);
+  const side = useStore(drawingStore(session), (state) => state.side);
+  const said = useStore(drawingStore(session), (state) => state.said);
   const [refusal, setRefusal] = useState({ of: form, text: '' });
   // What is chosen otherwise since then has not been refused.
   const problem = refusal.of === form ? refusal.text : '';
   if (form === undefined) return null;
   const cut = async (): Promise<void> => {
     if (kinds === undefined) return;
-    const { error } = await cluster().input({ act: 'inject', fault: faultOf(form, kinds) });
-    if (error === undefined) endDrawing();
+    const { error } = await session.source.input({ act: 'inject', fault: faultOf(form, kinds) });
+    if (error === undefined) endDrawing(session);
     else setRefusal({ of: form, text: error.message });
   };
   return (
@@ -43,14 +44,14 @@ export function DrawingBar() {
             type="button"
             aria-pressed={side === one}
             className={one === 'b' ? `${styles.side} ${styles.sideB}` : styles.side}
-            onClick={() => drawing.setState({ side: one })}
+            onClick={() => drawingStore(session).setState({ side: one })}
           >
             <b>{one === 'a' ? TEXT.sideA : TEXT.sideB}</b>
             <span className={styles.names}>{TEXT.onSide(spokenSide(form[one]), one)}</span>
           </button>
         ))}
         <span className={styles.end}>
-          <Button small onClick={endDrawing}>
+          <Button small onClick={() => endDrawing(session)}>
             {TEXT.cancel}
           </Button>
           <Button

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { useSession } from '../../session/context.ts';
 import { useAddresses, useMachineNames } from '../../session/selectors.ts';
 import { putOn, startDrawing } from './drawing.ts';
 import styles from './faults.module.css';
@@ -16,6 +17,7 @@ interface SidesProps {
 
 /** Draws a line through the cluster: who stands on which side of it. */
 export function Sides({ form, onChange }: SidesProps) {
+  const session = useSession();
   const machines = useMachineNames();
   const addresses = useAddresses();
   const [asked, setAsked] = useState('');
@@ -48,7 +50,7 @@ export function Sides({ form, onChange }: SidesProps) {
       </label>
       <p className={styles.sidesFoot}>
         <span className={parts.note}>{TEXT.sidesHint}</span>
-        <Button small onClick={() => startDrawing(form)}>
+        <Button small onClick={() => startDrawing(session, form)}>
           {TEXT.onDiagram}
         </Button>
       </p>

@@ -1,7 +1,9 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { useSession } from '../../session/context.ts';
 import { hostOf } from '../../session/keys.ts';
-import { view } from '../../session/view.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import { type BreakForm, NOTHING } from './form.ts';
 
 export type Side = 'a' | 'b';
@@ -16,18 +18,21 @@ interface Drawing {
 }
 
 /** Two sides that are chosen on the diagram itself. */
-export const drawing = createStore<Drawing>(() => ({ side: 'a', said: '' }));
+export const drawingStore = perSession(() => createImmerStore<Drawing>({ side: 'a', said: '' }));
 
-export const useIsDrawing = (): boolean => useStore(drawing, ({ form }) => form !== undefined);
+export const useIsDrawing = (): boolean => {
+  const session = useSession();
+  return useStore(drawingStore(session), ({ form }) => form !== undefined);
+};
 
 /** From now on a press on a part of the diagram puts it on a side. */
-export function startDrawing(given: Partial<BreakForm>): void {
+export function startDrawing(session: Session, given: Partial<BreakForm>): void {
   const form = { ...NOTHING, kind: 'partition', ...given };
-  view.setState({ selection: null, sheet: null, dialog: null, toBreak: null, contextMenu: null });
-  drawing.setState({ form, side: form.a.length > 0 ? 'b' : 'a', said: '' });
+  session.view.setState({ selection: null, sheet: null, dialog: null, toBreak: null, contextMenu: null });
+  drawingStore(session).setState({ form, side: form.a.length > 0 ? 'b' : 'a', said: '' });
 }
 
-export const endDrawing = (): void => drawing.setState({ form: undefined, said: '' });
+export const endDrawing = (session: Session): void => drawingStore(session).setState({ form: undefined, said: '' });
 
 type Sides = Pick<BreakForm, 'a' | 'b'>;
 

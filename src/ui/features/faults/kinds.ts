@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { useCloud } from '../cloud/use-cloud.ts';
 import { type FaultKinds, kindsIn } from './form.ts';
 
@@ -8,16 +8,15 @@ let known: FaultKinds | undefined;
 
 /** The kinds of fault that this cluster can have; undefined for the moment until the engine has answered. */
 export function useFaultKinds(): FaultKinds | undefined {
+  const session = useSession();
   const [kinds, setKinds] = useState(known);
   useEffect(() => {
     if (known !== undefined) return;
-    void cluster()
-      .query({ ask: 'faultKinds' })
-      .then((answer) => {
-        known = answer;
-        setKinds(answer);
-      });
-  }, []);
+    void session.source.query({ ask: 'faultKinds' }).then((answer) => {
+      known = answer;
+      setKinds(answer);
+    });
+  }, [session]);
   const hasCloud = useCloud() !== undefined;
   return kinds && kindsIn(kinds, hasCloud);
 }

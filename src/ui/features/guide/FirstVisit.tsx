@@ -4,11 +4,11 @@ import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { filled, type Question, type Stop } from '../../../lessons/lesson.ts';
 import { translated } from '../../../lessons/overlay.ts';
 import { Button } from '../../kit/Button.tsx';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
 import { useIsReady } from '../../session/selectors.ts';
-import { story } from '../../session/story.ts';
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import { Follower } from '../lesson/following.ts';
 import { Said } from '../lesson/Said.tsx';
 import styles from './Guide.module.css';
@@ -21,11 +21,13 @@ const Next = lazy(() => import('./Next.tsx').then(({ Next }) => ({ default: Next
 const Verdict = lazy(() => import('../lesson/Asking.tsx').then(({ Verdict }) => ({ default: Verdict })));
 
 const lesson = translated(firstVisit);
-const follower = new Follower(lesson);
+const followerOf = perSession((session) => new Follower(session, lesson));
 
 /** From an empty cluster to one that healed itself, stop by stop, with all that was told on the way. */
 export function FirstVisit() {
-  useEffect(() => follower.start(), []);
+  const follower = followerOf(useSession());
+  const session = useSession();
+  useEffect(() => follower.start(), [follower]);
   const { reachedAt, acts } = useStore(follower.store);
   const [opened, setOpened] = useState<Readonly<Record<number, boolean>>>({});
   const { stops } = lesson;
@@ -34,7 +36,7 @@ export function FirstVisit() {
   const readFrom = stops.findLastIndex((stop, i) => stop.do && (i < present || (i === present && acts)));
   return (
     <>
-      <Head title={lesson.title} closeLabel={TEXT.close} onClose={hide} />
+      <Head title={lesson.title} closeLabel={TEXT.close} onClose={() => hide(session)} />
       <ol className={styles.steps} aria-label={TEXT.steps}>
         {stops.map((stop, i) => {
           const isOpen = i === present || (i < present && (opened[i] ?? i >= readFrom));
@@ -55,8 +57,10 @@ export function FirstVisit() {
 }
 
 function Content({ stop, index }: { readonly stop: Stop; readonly index: number }) {
+  const follower = followerOf(useSession());
+  const session = useSession();
   const { reachedAt, names, answers, acts } = useStore(follower.store);
-  const list = useStore(story, (state) => state.list);
+  const list = useStore(session.story, (state) => state.list);
   const isOver = index < reachedAt.length || stop.until === undefined;
   const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
   const { intro, say, question } = filled(stop, names);
@@ -66,7 +70,7 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
       {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
       <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />
       {!isOver && (acts || !stop.do) && (
-        <button type="button" className={styles.skip} onClick={() => cluster().runUntilIdle()}>
+        <button type="button" className={styles.skip} onClick={() => session.source.runUntilIdle()}>
           {TEXT.hurry}
         </button>
       )}
@@ -81,6 +85,7 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
 
 /** The stop's question, which may be left open, and the button for its acts. */
 function Offer({ stop, index }: { readonly stop: Stop; readonly index: number }) {
+  const follower = followerOf(useSession());
   const { problem } = useStore(follower.store);
   const isReady = useIsReady();
   const breaks = stop.do?.some((step) => typeof step === 'object' && 'break' in step);
@@ -105,6 +110,7 @@ function Offer({ stop, index }: { readonly stop: Stop; readonly index: number })
 }
 
 function Guess({ question, index }: { readonly question: Question; readonly index: number }) {
+  const follower = followerOf(useSession());
   const { answers } = useStore(follower.store);
   const group = useId();
   return (
@@ -125,7 +131,7 @@ function Guess({ question, index }: { readonly question: Question; readonly inde
   );
 }
 
-function hide(): void {
+function hide(session: Session): void {
   preferences.setState({ leftOpen: false, visited: true });
-  view.setState({ sheet: null });
+  session.view.setState({ sheet: null });
 }

@@ -1,7 +1,7 @@
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import { createCluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { selectObject } from '../../session/view.ts';
 import { runAct } from '../acts/acts.ts';
 import { openText } from '../editor/files.ts';
@@ -19,16 +19,21 @@ interface Way {
 
 /** What can be done after the first visit. */
 export function Next() {
-  const node = useMirror('any-machine', () => mirror.machineNames().find((name) => !mirror.machine(name)?.powered));
+  const session = useSession();
+  const node = useMirror('any-machine', () =>
+    session.mirror.machineNames().find((name) => !session.mirror.machine(name)?.powered),
+  );
   const ways: readonly Way[] = [
-    ...(node !== undefined ? [{ title: TEXT.powerBack(node), why: TEXT.powerBackWhy, go: () => switchOn(node) }] : []),
-    { title: TEXT.breakMore, why: TEXT.breakMoreWhy, go: () => runAct('break') },
+    ...(node !== undefined
+      ? [{ title: TEXT.powerBack(node), why: TEXT.powerBackWhy, go: () => switchOn(session, node) }]
+      : []),
+    { title: TEXT.breakMore, why: TEXT.breakMoreWhy, go: () => runAct(session, 'break') },
     ...EXAMPLES.filter(({ id }) => SHOWN.includes(id)).map(({ title, description, steps }) => ({
       title,
       why: description,
-      go: () => openText(steps[0]?.text ?? '', title),
+      go: () => openText(session, steps[0]?.text ?? '', title),
     })),
-    { title: TEXT.again, why: TEXT.againWhy, go: () => void again() },
+    { title: TEXT.again, why: TEXT.againWhy, go: () => void again(session) },
   ];
   return (
     <section aria-label={TEXT.next}>
@@ -51,13 +56,13 @@ export function Next() {
   );
 }
 
-function switchOn(node: string): void {
-  runAct('power-on', { type: 'object', key: `Node//${node}` });
-  if (!playback.getState().playing) cluster().play();
-  selectObject(`Node//${node}`);
+function switchOn(session: Session, node: string): void {
+  runAct(session, 'power-on', { type: 'object', key: `Node//${node}` });
+  if (!session.playback.getState().playing) session.source.play();
+  selectObject(session, `Node//${node}`);
 }
 
-async function again(): Promise<void> {
-  const { options } = await cluster().query({ ask: 'run' });
-  cluster().create(options, { playing: true, speed: 'story' });
+async function again(session: Session): Promise<void> {
+  const { options } = await session.source.query({ ask: 'run' });
+  createCluster(session, options, { playing: true, speed: 'story' });
 }

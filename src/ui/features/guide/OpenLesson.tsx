@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Stop } from '../../../lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
+import { useSession } from '../../session/context.ts';
 import { copyLessonLink, editLesson, leaveLesson, saveLesson } from '../acts/lessons.ts';
 import { Control } from '../lesson/Control.tsx';
 import { Goal, Hints } from '../lesson/Goal.tsx';
@@ -19,18 +20,23 @@ import { Head, Step } from './Step.tsx';
 
 /** Any lesson beside the full stage, and what a teacher does with its file. */
 export function OpenLesson() {
+  const session = useSession();
   const state = useLesson((all) => all);
   const { lesson, index, visits } = state;
   const stop = visits[index] && stopOf(state);
   const ways = [
-    [TEXT.panel.edit, editLesson],
-    [TEXT.panel.save, saveLesson],
-    [TEXT.panel.link, copyLessonLink],
-    [TEXT.panel.close, leaveLesson],
+    [TEXT.panel.edit, () => editLesson(session)],
+    [TEXT.panel.save, () => saveLesson(session)],
+    [TEXT.panel.link, () => copyLessonLink(session)],
+    [TEXT.panel.close, () => leaveLesson(session)],
   ] as const;
   return (
     <>
-      <Head title={lesson?.title ?? TEXT.panel.none} closeLabel={TEXT.panel.done} onClose={leaveLesson} />
+      <Head
+        title={lesson?.title ?? TEXT.panel.none}
+        closeLabel={TEXT.panel.done}
+        onClose={() => leaveLesson(session)}
+      />
       <Problems />
       <ol className={styles.steps} aria-label={TEXT.panel.steps}>
         {[...(lesson?.stops.keys() ?? [])].map((place) => (
@@ -38,7 +44,7 @@ export function OpenLesson() {
             key={place}
             name={stopOf(state, place)?.name ?? ''}
             ahead={place - index}
-            onPress={() => void goTo(place)}
+            onPress={() => void goTo(session, place)}
           >
             {place === index && stop && <Content stop={stop} />}
           </Step>
@@ -56,6 +62,7 @@ export function OpenLesson() {
 }
 
 function Content({ stop: { name, intro, control, goal, say } }: { readonly stop: Stop }) {
+  const session = useSession();
   const isReached = useLesson(({ phase }) => phase === 'reached');
   const printed = useLesson(({ visits, index }) => visits[index]?.leg?.printed);
   const [isTrying, setIsTrying] = useState(false);
@@ -76,7 +83,7 @@ function Content({ stop: { name, intro, control, goal, say } }: { readonly stop:
       <Question />
       {isReached && printed && <Printed lines={printed} />}
       <div aria-live="polite">{isReached && <Said text={say} />}</div>
-      <Onward onFinish={leaveLesson} />
+      <Onward onFinish={() => leaveLesson(session)} />
     </>
   );
 }

@@ -2,7 +2,8 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { beatText } from '../../../words/index.ts';
 import { minuteText } from '../../kit/time.ts';
-import { goToTold, story, type ToldBeat } from '../../session/story.ts';
+import { useSession } from '../../session/context.ts';
+import { goToTold, type ToldBeat } from '../../session/story.ts';
 import styles from './Guide.module.css';
 import { TEXT } from './text.ts';
 
@@ -11,7 +12,8 @@ const SHOWN = 9;
 
 /** What was told, each with its time; a click leads back to that moment. */
 export function Told({ beats }: { readonly beats: readonly ToldBeat[] }) {
-  const told = useStore(story, (state) => state.told);
+  const session = useSession();
+  const told = useStore(session.story, (state) => state.told);
   const [showsAll, setShowsAll] = useState(false);
   if (beats.length === 0) return null;
   const shown = showsAll ? beats : beats.slice(-SHOWN);
@@ -25,7 +27,7 @@ export function Told({ beats }: { readonly beats: readonly ToldBeat[] }) {
       <ol className={styles.told} aria-label={TEXT.told}>
         {shown.map((line) => (
           <li key={`${line.story} ${line.beat}`} aria-current={line.story === told?.story && line.beat === told.beat}>
-            <button type="button" title={TEXT.backTo} onClick={() => goToTold(line)}>
+            <button type="button" title={TEXT.backTo} onClick={() => goToTold(session, line)}>
               <time>{minuteText(line.at)}</time>
               <span>{beatText(line.fact).title}</span>
             </button>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { say } from '../../../words/index.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { selectObject } from '../../session/view.ts';
 import { useSlowMirror } from '../inspector/use-slow.ts';
 import styles from './Apps.module.css';
@@ -16,6 +16,7 @@ const MOST_LINES = 30;
 
 /** Whether the user's apps are as they asked for; nothing as long as there are none. */
 export function AppsHealth() {
+  const session = useSession();
   const { count, lines } = useApps();
   const [first] = lines;
   if (first === undefined) {
@@ -42,7 +43,7 @@ export function AppsHealth() {
                 className={styles.line}
                 onClick={() => {
                   close();
-                  selectObject(to);
+                  selectObject(session, to);
                 }}
               >
                 <b>{sentence(say(brief))}</b>
@@ -62,10 +63,11 @@ const sentence = (text: string): string =>
   text.replace(/^(nobody|old) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
 function useApps(): Apps {
+  const { mirror } = useSession();
   // Every change of an object is a revision; what a kube-proxy hears changes without one.
   const revision = useSlowMirror('revision', () => mirror.etcdRevision);
   const epoch = useSlowMirror('place', () => `${mirror.run} ${mirror.branch} ${mirror.epoch}`);
   const health = useSlowMirror('health', () => mirror.health);
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => appsOf(mirror), [revision, epoch, health]);
+  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health]);
 }

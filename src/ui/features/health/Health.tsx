@@ -4,7 +4,7 @@ import { healthTitle, say } from '../../../words/index.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { durationText } from '../../kit/time.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useHealth, useNow } from '../../session/selectors.ts';
 import styles from './Health.module.css';
 import { HealthButton, type Tone } from './HealthButton.tsx';
@@ -64,6 +64,7 @@ function Lines({ lines }: { readonly lines: readonly HealthLine[] }) {
 
 /** Tells changes to those who do not see the button. Another run is no change. */
 function News({ lines }: { readonly lines: readonly HealthLine[] }) {
+  const { mirror } = useSession();
   const [news, setNews] = useState('');
   const told = useRef({ lines, epoch: mirror.epoch });
   useEffect(() => {
@@ -71,7 +72,7 @@ function News({ lines }: { readonly lines: readonly HealthLine[] }) {
     told.current = { lines, epoch: mirror.epoch };
     const text = epoch === mirror.epoch ? newsOf(before, lines) : '';
     if (text !== '') setNews(text);
-  }, [lines]);
+  }, [mirror, lines]);
   return (
     <p className="visually-hidden" aria-live="polite">
       {news}

@@ -5,9 +5,8 @@ import { ActButton } from '../../kit/ActButton.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf, splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
 import { useFaults, useNow } from '../../session/selectors.ts';
 import { type Selection, selectionId } from '../../session/view.ts';
 import { type Act, actsFor } from '../acts/acts.ts';
@@ -18,6 +17,7 @@ import { TEXT } from './text.ts';
 
 /** What can be broken about a thing, and what of it is broken now. */
 export function BreakIt({ target }: { readonly target: Selection }) {
+  const session = useSession();
   const ids = useFittingActs(target, 'fault');
   const broken = useFaults().filter((fault) => concerns(fault, target));
   const now = useNow(1000);
@@ -32,7 +32,7 @@ export function BreakIt({ target }: { readonly target: Selection }) {
               <span className={styles.sentence}>
                 {brokenText(fault)} <small>{timeLeft(fault, now)}</small>
               </span>
-              <Button small onClick={() => void attempt({ act: 'heal', id: fault.id })}>
+              <Button small onClick={() => void attempt(session, { act: 'heal', id: fault.id })}>
                 {TEXT.heal}
               </Button>
             </li>
@@ -59,22 +59,23 @@ const HEALING = new Set(['power-on', 'reconnect', 'draw-cut', 'break-more']);
 
 /** Ids of the acts that are possible now; the same array until one comes or goes. */
 function useFittingActs(target: Selection, group: Act['group']): readonly string[] {
+  const session = useSession();
   const id = selectionId(target);
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal selections have equal ids.
   const subscribe = useCallback(
     (listener: () => void) => {
       const stops = [
-        ...topicsOf(target).map((topic) => mirror.subscribe(topic, listener)),
-        playback.subscribe(listener),
+        ...topicsOf(target).map((topic) => session.mirror.subscribe(topic, listener)),
+        session.playback.subscribe(listener),
       ];
       return () => {
         for (const stop of stops) stop();
       };
     },
-    [id],
+    [session, id],
   );
   const joined = useSyncExternalStore(subscribe, () =>
-    actsFor(target, group)
+    actsFor(session, target, group)
       .map((act) => act.id)
       .join(' '),
   );

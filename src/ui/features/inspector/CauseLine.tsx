@@ -2,8 +2,8 @@ import type { CSSProperties, ReactNode } from 'react';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { type Hop, pointsOut } from '../../session/trail.ts';
 import { selectMessage, selectObject } from '../../session/view.ts';
 import styles from './Why.module.css';
@@ -35,12 +35,13 @@ export function CauseLine({
   depth = 0,
   children,
 }: CauseLineProps) {
-  const object = objects.find((key) => mirror.object(key) !== undefined);
+  const session = useSession();
+  const object = objects.find((key) => session.mirror.object(key) !== undefined);
   return (
     <li
       className={isFault ? `${styles.line} ${styles.fault}` : styles.line}
       style={depth > 0 ? ({ '--depth': depth } as CSSProperties) : undefined}
-      {...pointsOut(() => [hop])}
+      {...pointsOut(session, () => [hop])}
     >
       <span className={styles.offset}>{time}</span>
       <span className={styles.dot}>
@@ -48,14 +49,14 @@ export function CauseLine({
         <span className="visually-hidden">{componentName(component)}: </span>
       </span>
       <span className={styles.text}>
-        <button type="button" className={styles.sentence} onClick={() => selectMessage(messageId)}>
+        <button type="button" className={styles.sentence} onClick={() => selectMessage(session, messageId)}>
           {text}
         </button>
         {children}
         {object !== undefined && (
           <>
             {' '}
-            <button type="button" className={styles.object} onClick={() => selectObject(object)}>
+            <button type="button" className={styles.object} onClick={() => selectObject(session, object)}>
               {splitKey(object).kind} {splitKey(object).name}
             </button>
           </>

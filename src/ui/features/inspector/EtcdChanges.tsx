@@ -2,7 +2,7 @@ import type { EtcdCommand } from '../../../model/cluster.ts';
 import type { EtcdMember } from '../../../model/views/etcd.ts';
 import { Button } from '../../kit/Button.tsx';
 import { attempt } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import styles from './etcd.module.css';
 import { ETCD as T } from './etcd-text.ts';
 
@@ -21,8 +21,9 @@ export function EtcdChanges({
   readonly own: string;
   readonly leader: string;
 }) {
+  const session = useSession();
   const learner = members.find(({ voter }) => !voter);
-  const isRunning = ({ host }: EtcdMember): boolean => mirror.component(`etcd@${host}`)?.running === true;
+  const isRunning = ({ host }: EtcdMember): boolean => session.mirror.component(`etcd@${host}`)?.running === true;
   const canLead = own !== leader && members.some((member) => member.name === own && member.voter && isRunning(member));
   const changes: (Change | false)[] = [
     { label: T.add, command: { do: 'add' } },
@@ -40,7 +41,11 @@ export function EtcdChanges({
       {changes.map(
         (change) =>
           change && (
-            <Button key={change.label} small onClick={() => void attempt({ act: 'etcd', command: change.command })}>
+            <Button
+              key={change.label}
+              small
+              onClick={() => void attempt(session, { act: 'etcd', command: change.command })}
+            >
               {change.label}
             </Button>
           ),

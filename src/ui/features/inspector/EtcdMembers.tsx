@@ -2,7 +2,7 @@ import { viewOf } from '../../../model/views/components.ts';
 import type { EtcdMember } from '../../../model/views/etcd.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Table } from '../../kit/Table.tsx';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { selectComponent } from '../../session/view.ts';
 import styles from './etcd.module.css';
 import { ETCD as T } from './etcd-text.ts';
@@ -34,10 +34,11 @@ export function EtcdMembers({ members, own }: { readonly members: readonly EtcdM
 
 /** Leads to the panel of another member, once it was seen running. */
 function MemberLink({ name, host }: Pick<EtcdMember, 'name' | 'host'>) {
+  const session = useSession();
   const address = `etcd@${host}`;
-  if (mirror.component(address) === undefined) return name;
+  if (session.mirror.component(address) === undefined) return name;
   return (
-    <button type="button" className={parts.link} onClick={() => selectComponent(address)}>
+    <button type="button" className={parts.link} onClick={() => selectComponent(session, address)}>
       {name}
     </button>
   );
@@ -50,6 +51,7 @@ function matchText({ match, progress }: EtcdMember): string {
 
 /** What the member says itself, as long as it runs. */
 function Role({ member: { host, voter } }: { readonly member: EtcdMember }) {
+  const { mirror } = useSession();
   const process = mirror.component(`etcd@${host}`);
   const { role = '', term } = viewOf(process, 'etcd') ?? {};
   if (process?.running !== true) {

@@ -3,8 +3,8 @@ import type { MessageDetail } from '../../../worker/protocol.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf, splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { Effects } from './Effects.tsx';
 import { whenText } from './numbers.ts';
 import { Code, ComponentLink, Facts, Folded, Head, Lead, ObjectLink, Section } from './parts.tsx';
@@ -15,6 +15,7 @@ import { toYaml } from './yaml.ts';
 
 /** One message: who to whom, what it says, what it carries, why it was sent and what came of it. */
 export function MessagePanel({ id }: { readonly id: number }) {
+  const { mirror } = useSession();
   const detail = useAnswer({ ask: 'message', id });
   const message = detail?.message ?? mirror.message(id);
   if (message === undefined) {

@@ -1,5 +1,5 @@
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { compareKinds } from '../kinds/index.ts';
 import styles from './panels.module.css';
@@ -9,6 +9,7 @@ import { useSlowMirror } from './use-slow.ts';
 
 /** Nothing is selected: what there is to select, objects that the diagram does not draw included. */
 export function Overview() {
+  const { mirror } = useSession();
   const kinds = useSlowMirror('now', () => mirror.kinds().join(' '))
     .split(' ')
     .filter((kind) => kind !== '');

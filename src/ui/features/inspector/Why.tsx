@@ -2,10 +2,11 @@ import { Fragment, useState } from 'react';
 import type { ObjectRef } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { keyOf } from '../../session/keys.ts';
 import { preferences } from '../../session/preferences.ts';
+import type { Session } from '../../session/session.ts';
 import { pointsOut } from '../../session/trail.ts';
-import { view } from '../../session/view.ts';
 import { CauseLine } from './CauseLine.tsx';
 import { Note, Section } from './parts.tsx';
 import { TEXT } from './text.ts';
@@ -22,6 +23,7 @@ interface WhyProps {
 
 /** The complete chain of causes, nearest first; each line leads to its message and its objects. */
 export function Why({ target, version, title = TEXT.why }: WhyProps) {
+  const session = useSession();
   const causes = useAnswer({ ask: 'why', target }, version);
   const [showsAll, setShowsAll] = useState(false);
   const [isUnfolded, setUnfolded] = useState(false);
@@ -35,8 +37,8 @@ export function Why({ target, version, title = TEXT.why }: WhyProps) {
         story.full.length > 0 && (
           <Button
             small
-            onClick={() => showTrace(target)}
-            {...pointsOut(() => story.full.map(({ from, to }) => ({ from, to })))}
+            onClick={() => showTrace(session, target)}
+            {...pointsOut(session, () => story.full.map(({ from, to }) => ({ from, to })))}
           >
             {TEXT.whyTrace}
           </Button>
@@ -75,9 +77,9 @@ export function Why({ target, version, title = TEXT.why }: WhyProps) {
 }
 
 /** Opens the tab of traces with this target. */
-function showTrace(target: ObjectRef | number): void {
+function showTrace(session: Session, target: ObjectRef | number): void {
   preferences.setState({ dockOpen: true });
-  view.setState({ dockTab: 'trace', sheet: 'dock', traced: target });
+  session.view.setState({ dockTab: 'trace', sheet: 'dock', traced: target });
 }
 
 /** What the line before spoke of, or the inspector shows anyway, is not named again. */

@@ -3,7 +3,8 @@ import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { isReady } from '../health/apps/conditions.ts';
 import { becauseOf } from '../health/apps/refusals.ts';
 import { surroundingsIn } from '../health/apps/surroundings.ts';
@@ -17,6 +18,7 @@ import { useSecond } from './use-slow.ts';
 
 /** Why a pod does not run yet, or no more: for each node, or for the container that holds it up. */
 export function WhyWaits({ pod }: { readonly pod: Pod }) {
+  const { mirror } = useSession();
   const { metadata, spec, status } = pod;
   const around = surroundingsIn(mirror);
   if (spec?.nodeName === undefined && !around.troubleOfClaims(pod)) return <NoPlace pod={pod} />;
@@ -34,6 +36,7 @@ export function WhyWaits({ pod }: { readonly pod: Pod }) {
 const MOST_NODES = 8;
 
 function NoPlace({ pod }: { readonly pod: Pod }) {
+  const { mirror } = useSession();
   // It may be tried again at any time.
   const now = useSecond();
   const { namespace = '', name = '' } = pod.metadata;
@@ -48,7 +51,7 @@ function NoPlace({ pod }: { readonly pod: Pod }) {
       {nodes.length === 0 ? (
         <Note>{TEXT.notTried}</Note>
       ) : (
-        <Facts rows={nodes.slice(0, MOST_NODES).map((node) => [node.node, refusalOf(node, pod)])} />
+        <Facts rows={nodes.slice(0, MOST_NODES).map((node) => [node.node, refusalOf(mirror, node, pod)])} />
       )}
       {nodes.length > MOST_NODES && <Note>{TEXT.moreNodes(nodes.length - MOST_NODES)}</Note>}
       {decision !== null && (
@@ -61,11 +64,11 @@ function NoPlace({ pod }: { readonly pod: Pod }) {
 }
 
 /** What a node lacks, in a few words. */
-function refusalOf({ node, filter }: NodeDecision, pod: Pod): string {
+function refusalOf(mirror: Mirror, { node, filter }: NodeDecision, pod: Pod): string {
   if (filter.ok) return TEXT.fits;
   const [reason = filter.plugin] = filter.reasons;
   const because = becauseOf(reason);
-  if (because === 'taint' && isPlane(node)) return TEXT.notForApps;
+  if (because === 'taint' && isPlane(mirror, node)) return TEXT.notForApps;
   if (because !== 'cpu' && because !== 'memory') return because === undefined ? reason : TEXT.refusals[because];
   const asked = requestsOf(pod);
   const taken = requestedOn(node, mirror);
@@ -75,7 +78,7 @@ function refusalOf({ node, filter }: NodeDecision, pod: Pod): string {
     : TEXT.short(bytesText(asked.memoryBytes + taken.memoryBytes - bytes(memory)));
 }
 
-const isPlane = (name: string): boolean =>
+const isPlane = (mirror: Mirror, name: string): boolean =>
   mirror
     .object<Node>(`Node//${name}`)
     ?.spec?.taints?.some(({ key }) => key === 'node-role.kubernetes.io/control-plane') === true;

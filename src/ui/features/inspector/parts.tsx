@@ -5,8 +5,8 @@ import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
+import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf, splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { selectComponent, selectObject } from '../../session/view.ts';
 import styles from './parts.module.css';
 import { TEXT } from './text.ts';
@@ -139,10 +139,11 @@ export function Warn({ children }: { readonly children: ReactNode }) {
 
 /** A name that selects the object; plain text when there is no such object. */
 export function ObjectLink({ of: key, children }: { readonly of: string; readonly children?: ReactNode }) {
+  const session = useSession();
   const text = children ?? splitKey(key).name;
-  if (mirror.object(key) === undefined) return <span className={styles.name}>{text}</span>;
+  if (session.mirror.object(key) === undefined) return <span className={styles.name}>{text}</span>;
   return (
-    <button type="button" className={styles.link} onClick={() => selectObject(key)}>
+    <button type="button" className={styles.link} onClick={() => selectObject(session, key)}>
       {text}
     </button>
   );
@@ -150,16 +151,17 @@ export function ObjectLink({ of: key, children }: { readonly of: string; readonl
 
 /** A process by name, with its colour. `user` is no process. */
 export function ComponentLink({ address, short }: { readonly address: string; readonly short?: boolean }) {
+  const session = useSession();
   const component = componentOf(address);
   const host = address.includes('@') ? hostOf(address) : '';
   const text = short || host === '' ? componentName(component) : `${componentName(component)} · ${host}`;
   return (
     <span className={styles.component}>
       <Hue component={component} />
-      {mirror.component(address) === undefined ? (
+      {session.mirror.component(address) === undefined ? (
         <span className={styles.name}>{text}</span>
       ) : (
-        <button type="button" className={styles.link} onClick={() => selectComponent(address)}>
+        <button type="button" className={styles.link} onClick={() => selectComponent(session, address)}>
           {text}
         </button>
       )}

@@ -1,17 +1,19 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ComponentView } from '../../../model/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
+import type { Mirror } from '../../session/mirror.ts';
 
 /** Figures that change faster than this can only flicker. */
 const EVERY_MS = 200;
 
 /** As `useMirror`, but renders at most five times a second; the last change is never lost. */
 export function useSlowMirror<T>(topic: string, read: () => T): T {
-  const subscribe = useCallback((listener: () => void) => subscribeSlowly(topic, listener), [topic]);
+  const { mirror } = useSession();
+  const subscribe = useCallback((listener: () => void) => subscribeSlowly(mirror, topic, listener), [mirror, topic]);
   return useSyncExternalStore(subscribe, read);
 }
 
-function subscribeSlowly(topic: string, listener: () => void): () => void {
+function subscribeSlowly(mirror: Mirror, topic: string, listener: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let toldAt = 0;
   const tell = (): void => {
@@ -31,8 +33,13 @@ function subscribeSlowly(topic: string, listener: () => void): () => void {
   };
 }
 
-export const useSlowComponent = (address: string): ComponentView | undefined =>
-  useSlowMirror(`component:${address}`, () => mirror.component(address));
+export const useSlowComponent = (address: string): ComponentView | undefined => {
+  const { mirror } = useSession();
+  return useSlowMirror(`component:${address}`, () => mirror.component(address));
+};
 
 /** Virtual time in whole seconds, for ages. */
-export const useSecond = (): number => useSlowMirror('now', () => Math.floor(mirror.now / 1000) * 1000);
+export const useSecond = (): number => {
+  const { mirror } = useSession();
+  return useSlowMirror('now', () => Math.floor(mirror.now / 1000) * 1000);
+};

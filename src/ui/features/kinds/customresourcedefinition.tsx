@@ -1,5 +1,6 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../inspector/object/Conditions.tsx';
 import { Facts, Note, ObjectLink, ObjectList, Section } from '../inspector/parts.tsx';
@@ -18,6 +19,7 @@ export const customResource: KindPage = { about: TEXT.about.custom, Body: Custom
 const MOST_FIELDS = 12;
 
 function Body({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   useRevision();
   const definition = useObject<CustomResourceDefinition>(of);
   if (definition === undefined) return null;
@@ -39,7 +41,7 @@ function Body({ of }: { readonly of: string }) {
       </Section>
       {versions.map((version) => version.storage && <Fields key={version.name} version={version} />)}
       <Section title={TEXT.objects}>
-        <ObjectList keys={keysOfDefinition(definition)} />
+        <ObjectList keys={keysOfDefinition(mirror, definition)} />
       </Section>
       <Conditions of={definition.status?.conditions} />
     </>
@@ -60,9 +62,10 @@ function Fields({ version }: { readonly version: CustomResourceDefinitionVersion
 }
 
 function CustomBody({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   const { spec } = useObject<KubernetesObject & { spec?: unknown }>(of) ?? {};
-  const definition = allOf<CustomResourceDefinition>('CustomResourceDefinition').find((one) =>
-    keysOfDefinition(one).includes(of),
+  const definition = allOf<CustomResourceDefinition>(mirror, 'CustomResourceDefinition').find((one) =>
+    keysOfDefinition(mirror, one).includes(of),
   );
   const rows = Object.entries(spec instanceof Object ? spec : {}).map(
     ([name, value]) => [name, value instanceof Object ? '…' : String(value)] as const,

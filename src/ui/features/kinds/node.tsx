@@ -5,8 +5,8 @@ import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { LeaseAge } from '../inspector/component/kubelet.tsx';
 import { cpuText, spaced } from '../inspector/numbers.ts';
@@ -153,9 +153,10 @@ function Room({ node, name }: { readonly node: Node; readonly name: string }) {
 
 /** Sums what the node's pods ask for; as text, so that it is the same until it changes. */
 function useRequested(node: string): ReturnType<typeof requestedOn> {
+  const { mirror } = useSession();
   const subscribe = useCallback(
     (listener: () => void) => mirror.subscribe(`node-pod-status:${node}`, listener),
-    [node],
+    [mirror, node],
   );
   const text = useSyncExternalStore(subscribe, () => JSON.stringify(requestedOn(node, mirror)));
   return JSON.parse(text) as ReturnType<typeof requestedOn>;

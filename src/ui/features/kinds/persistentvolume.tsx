@@ -1,5 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../model/api/generated/types.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Facts, Lead, Section } from '../inspector/parts.tsx';
 import { TEXT as COMMON } from '../inspector/text.ts';
@@ -10,6 +10,7 @@ import { TEXT } from './storage/text.ts';
 export const persistentVolume: KindPage = { about: TEXT.about.volume, Body, Badge: Phase };
 
 function Body({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   useRevision();
   const volume = useObject<PersistentVolume>(of);
   if (volume === undefined) return null;

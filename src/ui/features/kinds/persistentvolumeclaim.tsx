@@ -1,5 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { complaintAbout } from '../health/apps/why-claims.ts';
 import { Conditions } from '../inspector/object/Conditions.tsx';
@@ -14,11 +15,12 @@ export const persistentVolumeClaim: KindPage = { about: TEXT.about.claim, Body, 
 const MOST_VOLUMES = 6;
 
 function Body({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   useRevision();
   const claim = useObject<PersistentVolumeClaim>(of);
   if (claim === undefined) return null;
   const volume = mirror.object<PersistentVolume>(`PersistentVolume//${claim.spec.volumeName}`);
-  const why = whyOf(claim);
+  const why = whyOf(mirror, claim);
   return (
     <>
       {why && (
@@ -36,7 +38,7 @@ function Body({ of }: { readonly of: string }) {
   );
 }
 
-function whyOf(claim: PersistentVolumeClaim): string | undefined {
+function whyOf(mirror: Mirror, claim: PersistentVolumeClaim): string | undefined {
   if (claim.metadata.deletionTimestamp) return TEXT.protected;
   const complaint = complaintAbout(claim, mirror);
   if (complaint || claim.spec.volumeName) return complaint;
@@ -48,7 +50,8 @@ function whyOf(claim: PersistentVolumeClaim): string | undefined {
 
 /** No event says why a volume that looks free is not taken: here are their terms, to compare with the claim's. */
 function Unbound() {
-  const rows = allOf<PersistentVolume>('PersistentVolume')
+  const { mirror } = useSession();
+  const rows = allOf<PersistentVolume>(mirror, 'PersistentVolume')
     .filter(({ status }) => status?.phase !== 'Bound')
     .map(({ metadata, spec, status }) => {
       const terms = [

@@ -4,8 +4,8 @@ import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useAddresses, useMachine, useMirror, useObject } from '../../session/selectors.ts';
 import { PublicAddress } from '../cloud/PublicAddress.tsx';
 import styles from '../inspector/object/object.module.css';
@@ -59,6 +59,7 @@ function Body({ of }: { readonly of: string }) {
 }
 
 function Endpoints({ namespace, name }: { readonly namespace: string; readonly name: string }) {
+  const { mirror } = useSession();
   const slices = useMirror(`service-slices:${namespace}/${name}`, () => mirror.slicesOfService(namespace, name));
   // The topic tells of changes inside the slices too, the list of keys does not: it is the newest revision that differs.
   useMirror(`service-slices:${namespace}/${name}`, () =>

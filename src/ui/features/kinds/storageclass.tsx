@@ -1,4 +1,5 @@
 import type { PersistentVolume, StorageClass } from '../../../model/api/generated/types.ts';
+import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Facts, ObjectList, Section } from '../inspector/parts.tsx';
 import { TEXT as COMMON } from '../inspector/text.ts';
@@ -9,10 +10,11 @@ import { TEXT } from './storage/text.ts';
 export const storageClass: KindPage = { about: TEXT.about.class, Body };
 
 function Body({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   useRevision();
   const given = useObject<StorageClass>(of);
   if (given === undefined) return null;
-  const volumes = allOf<PersistentVolume>('PersistentVolume').filter(
+  const volumes = allOf<PersistentVolume>(mirror, 'PersistentVolume').filter(
     (volume) => volume.spec.storageClassName === given.metadata.name,
   );
   return (

@@ -1,6 +1,8 @@
 import { type ComponentType, useEffect, useId, useRef, useState } from 'react';
 import { type Control as Described, type Figure, type Slider, startOf } from '../../../lessons/lesson.ts';
 import type { Trial } from '../../../lessons/results.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import styles from './Control.module.css';
 import { Members, Pods, Rules } from './figures/cards.tsx';
 import { Room } from './figures/Room.tsx';
@@ -58,21 +60,25 @@ function Playing({ control }: { readonly control: Described }) {
 
 /** The newest trial; one is under way at a time, and of the values that came meanwhile the last counts. */
 function useTrial(value: number): { readonly value: number; readonly trial: Trial } | undefined {
+  const session = useSession();
   const [tried, setTried] = useState<ReturnType<typeof useTrial>>();
   const known = useRef(new Map<number, Promise<Trial>>());
   const isAsking = useRef(false);
   useEffect(() => {
     if (isAsking.current || tried?.value === value) return;
     isAsking.current = true;
-    const state = lessonStore.getState();
-    const asked = known.current.get(value) ?? call('attempt', { cue: cueOf(state, state.index), value });
+    const state = lessonStore(session).getState();
+    const asked = known.current.get(value) ?? call(session, 'attempt', { cue: cueOf(state, state.index), value });
     known.current.set(value, asked);
     asked
       .finally(() => {
         isAsking.current = false;
       })
-      .then((trial) => setTried({ value, trial }), report);
-  }, [value, tried]);
+      .then(
+        (trial) => setTried({ value, trial }),
+        (error) => report(session, error),
+      );
+  }, [session, value, tried]);
   return tried;
 }
 
@@ -84,10 +90,11 @@ interface InputProps {
 }
 
 /** Without a question, trying the control is what the stop waits for. */
-const choose = (value: number): void =>
-  lessonStore.setState((state) => ({ value, phase: stopOf(state)?.question ? state.phase : 'reached' }));
+const choose = (session: Session, value: number): void =>
+  lessonStore(session).setState((state) => ({ value, phase: stopOf(state)?.question ? state.phase : 'reached' }));
 
 function Ruler({ control, slider, value, locked }: InputProps & { readonly slider: Slider }) {
+  const session = useSession();
   const { from, to, step = 1, unit = '', free = startOf(control) } = slider;
   const most = locked === undefined ? to : free;
   const every = [1, 2, 5, 10, 20, 50].find((round) => to / round <= 10) ?? 10 ** Math.ceil(Math.log10(to / 10));
@@ -103,7 +110,7 @@ function Ruler({ control, slider, value, locked }: InputProps & { readonly slide
           value={value}
           aria-label={control.label}
           aria-valuetext={`${value} ${unit}`}
-          onChange={({ target }) => choose(Math.max(from, Math.min(most, target.valueAsNumber)))}
+          onChange={({ target }) => choose(session, Math.max(from, Math.min(most, target.valueAsNumber)))}
         />
         <i className={styles.handle} />
         <div className={styles.scale} aria-hidden="true">
@@ -124,13 +131,20 @@ function Ruler({ control, slider, value, locked }: InputProps & { readonly slide
 }
 
 function Choices({ control, value, locked }: InputProps) {
+  const session = useSession();
   const group = useId();
   return (
     <Row name={control.label}>
       <div role="radiogroup" aria-label={control.label} className={styles.choices}>
         {control.choices?.map(({ label }, i) => (
           <label key={label} title={i === locked ? TEXT.locked : undefined}>
-            <input type="radio" name={group} checked={i === value} disabled={i === locked} onChange={() => choose(i)} />
+            <input
+              type="radio"
+              name={group}
+              checked={i === value}
+              disabled={i === locked}
+              onChange={() => choose(session, i)}
+            />
             {label}
             {i === locked && <b className={styles.asked}>?</b>}
           </label>

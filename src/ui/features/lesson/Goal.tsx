@@ -1,9 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Goal as Wanted } from '../../../lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
 import styles from './lesson.module.css';
 import { movesOf } from './moves.ts';
@@ -16,6 +14,7 @@ import { useLesson } from './use-lesson.ts';
 
 /** Lets the cluster run in real time, measures the goal, and ends the stop when it is met. */
 export function Goal({ goal }: { readonly goal: Wanted }) {
+  const session = useSession();
   const since = useLesson(({ visits, index, isBusy }) => (isBusy ? undefined : visits[index]?.at));
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const moves = useLesson((state) => state.moves ?? 0);
@@ -24,25 +23,28 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const [lacksRest, setLacksRest] = useState(false);
   useEffect(() => {
     if (since === undefined) return;
-    const { speed } = playback.getState();
-    cluster().speed(1);
-    cluster().play();
-    return () => cluster().speed(speed);
-  }, [since]);
+    const { speed } = session.playback.getState();
+    session.source.speed(1);
+    session.source.play();
+    return () => session.source.speed(speed);
+  }, [session, since]);
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
-    const asked = lessonStore.getState();
-    call('streak', cueOf(asked, asked.index)).then(({ seconds, lacksRest }) => {
-      const { visits, index } = lessonStore.getState();
-      if (visits !== asked.visits || index !== asked.index) return;
-      setStreak(seconds);
-      setLacksRest(lacksRest);
-      lessonStore.setState({
-        moves: movesOf(mirror.record, since),
-        ...(seconds >= goal.seconds && { phase: 'reached' }),
-      });
-    }, report);
-  }, [now, since, isMet, goal.seconds]);
+    const asked = lessonStore(session).getState();
+    call(session, 'streak', cueOf(asked, asked.index)).then(
+      ({ seconds, lacksRest }) => {
+        const { visits, index } = lessonStore(session).getState();
+        if (visits !== asked.visits || index !== asked.index) return;
+        setStreak(seconds);
+        setLacksRest(lacksRest);
+        lessonStore(session).setState({
+          moves: movesOf(session.mirror.record, since),
+          ...(seconds >= goal.seconds && { phase: 'reached' }),
+        });
+      },
+      (error) => report(session, error),
+    );
+  }, [session, now, since, isMet, goal.seconds]);
   return (
     <div className={styles.goal}>
       <span>

@@ -1,4 +1,5 @@
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import styles from './lesson.module.css';
 import { next, setAuto, skip } from './runner.ts';
 import { isAtEnd, type LessonState, stopOf } from './store.ts';
@@ -15,6 +16,7 @@ export function onwardLabel(state: LessonState): string | undefined {
 
 /** The button that leads on; while beats are told, also those that hold and skip them. */
 export function Onward({ onFinish }: { onFinish(): void }) {
+  const session = useSession();
   const label = useLesson(onwardLabel);
   const isLast = useLesson(isAtEnd);
   const isPlaying = useLesson(({ phase }) => phase === 'playing');
@@ -28,9 +30,9 @@ export function Onward({ onFinish }: { onFinish(): void }) {
             look="plain"
             icon={isHeld ? 'play' : 'pause'}
             label={isHeld ? TEXT.play : TEXT.pause}
-            onClick={() => setAuto(isHeld ? 'beats' : 'nothing')}
+            onClick={() => setAuto(session, isHeld ? 'beats' : 'nothing')}
           />
-          <Button look="plain" onClick={() => void skip()}>
+          <Button look="plain" onClick={() => void skip(session)}>
             {TEXT.skip}
           </Button>
         </>
@@ -40,7 +42,7 @@ export function Onward({ onFinish }: { onFinish(): void }) {
         className={styles.press}
         data-quiet={isPlaying}
         data-focus=""
-        onClick={isLast ? onFinish : () => void next()}
+        onClick={isLast ? onFinish : () => void next(session)}
       >
         {label}
       </button>

@@ -1,3 +1,4 @@
+import { useSession } from '../../session/context.ts';
 import { Asking, Verdict } from './Asking.tsx';
 import styles from './lesson.module.css';
 import { answer } from './runner.ts';
@@ -7,12 +8,13 @@ import { useLesson } from './use-lesson.ts';
 
 /** The present stop's question: asked before, kept in mind while it plays, judged afterwards. */
 export function Question() {
+  const session = useSession();
   const question = useLesson(stopOf)?.question;
   const phase = useLesson((state) => state.phase);
   const choice = useLesson(({ answers, index }) => answers[index]);
   const happened = useLesson(({ visits, index }) => visits[index]?.leg?.happened);
   if (question === undefined) return null;
-  if (phase === 'before') return <Asking question={question} onAnswer={(given) => void answer(given)} />;
+  if (phase === 'before') return <Asking question={question} onAnswer={(given) => void answer(session, given)} />;
   const given = question.answers[choice ?? -1];
   if (phase === 'playing') return <p className={styles.verdict}>{given ? TEXT.youSaid(given.text) : question.ask}</p>;
   if (question.answers.some(({ right }, i) => right && happened?.[i] === false))

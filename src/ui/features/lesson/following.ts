@@ -2,12 +2,13 @@
  * A lesson beside free play: time and the cluster stay the reader's. Its stops offer their acts, and are reached when
  * their conditions hold, whoever brought that about.
  */
+
 import { createStore } from 'zustand/vanilla';
 import type { Lesson, Names, Stop } from '../../../lessons/lesson.ts';
 import { LessonError } from '../../../lessons/results.ts';
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { isInPast } from '../../session/seek.ts';
+import type { Session } from '../../session/session.ts';
 import { isStill } from '../../session/story.ts';
 import { call } from './store.ts';
 
@@ -29,6 +30,7 @@ const EFFECT_WITHIN_MS = 30_000;
 
 /** Follows the cluster that the page shows through the stops of one lesson. */
 export class Follower {
+  private readonly session: Session;
   readonly store = createStore<Followed>(() => NOTHING);
   private readonly lesson: Lesson;
   private seen = { run: 0, branch: 1, epoch: 0 };
@@ -38,7 +40,8 @@ export class Follower {
   private isDue = false;
   private work = Promise.resolve();
 
-  constructor(lesson: Lesson) {
+  constructor(session: Session, lesson: Lesson) {
+    this.session = session;
     this.lesson = lesson;
     this.standAfter([]);
   }
@@ -52,7 +55,7 @@ export class Follower {
       setTimeout(() => this.look(), LOOK_EVERY_MS);
     };
     soon();
-    const ends = ['now', 'faults'].map((topic) => mirror.subscribe(topic, soon));
+    const ends = ['now', 'faults'].map((topic) => this.session.mirror.subscribe(topic, soon));
     return () => {
       for (const end of ends) end();
     };
@@ -62,10 +65,13 @@ export class Follower {
   async act(): Promise<void> {
     const { reachedAt, names } = this.store.getState();
     const stop = this.lesson.stops[reachedAt.length] as Stop;
-    this.askedAt = mirror.now;
+    this.askedAt = this.session.mirror.now;
     this.store.setState({ acts: 'asked', problem: undefined });
-    const done = call('act', { cue: { stop, names, files: this.lesson.files ?? {} }, isStill: isStill() });
-    cluster().play();
+    const done = call(this.session, 'act', {
+      cue: { stop, names, files: this.lesson.files ?? {} },
+      isStill: isStill(),
+    });
+    this.session.source.play();
     await done.catch(({ setback }: LessonError) => this.store.setState({ acts: undefined, problem: setback.what }));
   }
 
@@ -73,7 +79,7 @@ export class Follower {
     this.work = this.work.then(async () => {
       this.isDue = false;
       try {
-        while (mirror.run > 0 && (await this.step()));
+        while (this.session.mirror.run > 0 && (await this.step()));
       } catch (error) {
         // What a name stands for may still come; a stopped engine says so itself.
         if (!(error instanceof LessonError)) throw error;
@@ -83,7 +89,7 @@ export class Follower {
 
   /** Another run begins anew; a new branch keeps what was before it. */
   private keepToRun(): void {
-    const { run, branch, epoch, now } = mirror;
+    const { run, branch, epoch, now } = this.session.mirror;
     const { seen } = this;
     this.seen = { run, branch, epoch };
     // The engine's own cluster takes the place of the recorded one, with what was asked for meanwhile.
@@ -98,21 +104,21 @@ export class Follower {
   private async step(): Promise<boolean> {
     const { stops, files = {} } = this.lesson;
     const { reachedAt, names, acts } = this.store.getState();
-    const { now } = mirror;
+    const { now } = this.session.mirror;
     const stop = stops[reachedAt.length];
     // Who looks back keeps what they have read.
-    if (stop?.until === undefined || (isInPast() && now <= this.lookedAt)) return false;
-    const undone = stops.slice(0, reachedAt.length).findIndex((earlier) => !isInEffect(earlier));
+    if (stop?.until === undefined || (isInPast(this.session) && now <= this.lookedAt)) return false;
+    const undone = stops.slice(0, reachedAt.length).findIndex((earlier) => !isInEffect(this.session.mirror, earlier));
     if (undone >= 0) return this.standAfter(reachedAt.slice(0, undone));
-    const isBegun = isInEffect(stop);
+    const isBegun = isInEffect(this.session.mirror, stop);
     const isAsked = acts === 'asked' && now < this.askedAt + EFFECT_WITHIN_MS;
     const next = isBegun ? 'done' : isAsked ? acts : undefined;
     if (next !== acts) this.store.setState({ acts: next });
     if (stop.let && (next === undefined || Object.keys(names).length === 0)) {
-      const found = await call('find', { stop, files, names });
+      const found = await call(this.session, 'find', { stop, files, names });
       if (JSON.stringify(found) !== JSON.stringify(names)) this.store.setState({ names: found });
     }
-    const since = isBegun ? await call('since', { conditions: stop.until, after: this.lookedAt }) : null;
+    const since = isBegun ? await call(this.session, 'since', { conditions: stop.until, after: this.lookedAt }) : null;
     if (this.store.getState().reachedAt !== reachedAt) return true;
     this.lookedAt = now;
     return since !== null && this.standAfter([...reachedAt, since]);
@@ -131,7 +137,7 @@ export class Follower {
 }
 
 /** Whether faults such as the stop's last, and the objects are there that it names. */
-function isInEffect({ do: steps = [], until = [] }: Stop): boolean {
+function isInEffect(mirror: Mirror, { do: steps = [], until = [] }: Stop): boolean {
   const kinds = steps.flatMap((step) => (typeof step === 'object' && 'break' in step ? step.break.kind : []));
   const keys = [until]
     .flat()

@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
+import { createWorkerSource } from '../../../worker/client.ts';
 import { flawsOf } from '../../../worker/lessons/proof.ts';
 import type { LineListeners } from '../../../worker/line.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { story } from '../../session/story.ts';
+import type { Session } from '../../session/session.ts';
+import { createSession } from '../../session/session.ts';
 import { Follower } from './following.ts';
 import { movesOf } from './moves.ts';
 import { lessonOfRun } from './of-run.ts';
@@ -24,90 +24,91 @@ vi.mock('../../../worker/line.ts', () => ({
   },
 }));
 
-const state = lessonStore.getState;
+const session = createSession(createWorkerSource());
+const state = lessonStore(session).getState;
 const until = (holds: () => boolean) => vi.waitUntil(holds, { timeout: 200_000, interval: 5 });
-const run = () => cluster().query({ ask: 'run' });
+const run = (session: Session) => session.source.query({ ask: 'run' });
 
 it('beat by beat, back and forth, or in one jump: a lesson is the same run', async () => {
-  await openLesson(EXAMPLE, { auto: 'nothing' });
+  await openLesson(session, EXAMPLE, { auto: 'nothing' });
   expect(sentenceOf(state())).toBe('You ask for three copies of a web server.');
   let beats = 0;
   for (; state().phase !== 'reached'; beats++) {
-    const { beat } = story.getState();
-    await next();
-    await until(() => story.getState().beat !== beat || state().phase === 'reached');
+    const { beat } = session.story.getState();
+    await next(session);
+    await until(() => session.story.getState().beat !== beat || state().phase === 'reached');
   }
   expect(beats).toBeGreaterThan(4);
   expect(sentenceOf(state())).toBe('Each worker runs one.');
-  await next();
+  await next(session);
   expect(stopOf(state())?.question?.ask).toMatch(/^You delete web-/);
-  await answer(1);
-  await skip();
+  await answer(session, 1);
+  await skip(session);
   await until(() => isAtEnd(state()));
   expect(state().visits[1]?.leg?.happened).toEqual([true, false]);
-  const { digest } = await run();
-  await previous();
-  expect((await run()).shown).toBe(state().visits[0]?.leg?.end);
-  await goTo(1, 'reached');
-  expect([(await run()).digest, state().answers]).toEqual([digest, { 1: 1 }]);
-  await openLesson(EXAMPLE);
-  await goTo(1, 'reached');
-  expect((await run()).digest).toBe(digest);
+  const { digest } = await run(session);
+  await previous(session);
+  expect((await run(session)).shown).toBe(state().visits[0]?.leg?.end);
+  await goTo(session, 1, 'reached');
+  expect([(await run(session)).digest, state().answers]).toEqual([digest, { 1: 1 }]);
+  await openLesson(session, EXAMPLE);
+  await goTo(session, 1, 'reached');
+  expect((await run(session)).digest).toBe(digest);
 });
 
 it('a condition that never comes true is named, and nothing is done', async () => {
-  await openLesson(EXAMPLE.replace('count: 3', 'count: 4'));
-  await next();
+  await openLesson(session, EXAMPLE.replace('count: 3', 'count: 4'));
+  await next(session);
   expect(state().problems).toEqual([expect.stringMatching(/“Three copies” \(line 10\) waits .*count: 4.* ends at 3/)]);
-  expect((await run()).inputs).toEqual([]);
-  expect(await openLesson('title: [')).toBe(false);
+  expect((await run(session)).inputs).toEqual([]);
+  expect(await openLesson(session, 'title: [')).toBe(false);
   expect(state().lesson?.title).toBe('Who brings a pod back?');
 });
 
-async function freePlay(): Promise<void> {
-  await openLesson(EXAMPLE, { speed: 1 });
-  closeLesson();
+async function freePlay(session: Session): Promise<void> {
+  await openLesson(session, EXAMPLE, { speed: 1 });
+  closeLesson(session);
 }
 
-async function pass(ms: number): Promise<void> {
-  cluster().pause();
-  await call('pass', mirror.now + ms);
+async function pass(session: Session, ms: number): Promise<void> {
+  session.source.pause();
+  await call(session, 'pass', session.mirror.now + ms);
 }
 
 it('beside free play, the first visit follows what is done and what is undone', async () => {
-  await freePlay();
-  const follower = new Follower(firstVisit);
+  await freePlay(session);
+  const follower = new Follower(session, firstVisit);
   const end = follower.start();
   const followed = follower.store.getState;
   const comesTo = (stop: number) => until(() => followed().reachedAt.length === stop);
   await follower.act();
-  await pass(15_000);
+  await pass(session, 15_000);
   await until(() => followed().names.node !== undefined);
-  expect(followed().names.node).not.toBe(mirror.users[0]?.entry);
+  expect(followed().names.node).not.toBe(session.mirror.users[0]?.entry);
   await follower.act();
-  await pass(60_000);
+  await pass(session, 60_000);
   await comesTo(3);
-  await cluster().input({ act: 'heal' });
-  await pass(30_000);
+  await session.source.input({ act: 'heal' });
+  await pass(session, 30_000);
   await comesTo(2);
-  await cluster().input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } });
-  await pass(400_000);
+  await session.source.input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } });
+  await pass(session, 400_000);
   await comesTo(4);
   const [, , noticed = 0, healed = 0] = followed().reachedAt;
   expect(Math.round((healed - noticed) / 60_000)).toBe(5);
-  await freePlay();
+  await freePlay(session);
   await comesTo(1);
   end();
 });
 
 it('of what was typed only changes are moves, and a lesson of it plays with other names too', async () => {
-  await freePlay();
+  await freePlay(session);
   const type = async (text: string): Promise<void> => {
-    await cluster().input({ act: 'type', terminal: '1', text });
-    await pass(8_000);
+    await session.source.input({ act: 'type', terminal: '1', text });
+    await pass(session, 8_000);
   };
   await type('kubectl create deployment web --image=nginx:1.27\n');
-  const pods = mirror.keysOfKind('Pod').filter((key) => key.includes('/web-'));
+  const pods = session.mirror.keysOfKind('Pod').filter((key) => key.includes('/web-'));
   const pod = pods[0]?.split('/')[2];
   const looks = ['get pods -w\n', `exec ${pod} -- true\n`, 'delete pod none\n', 'auth can-i get pods\n'];
   for (const line of looks) {
@@ -115,8 +116,10 @@ it('of what was typed only changes are moves, and a lesson of it plays with othe
     await type('\x03');
   }
   await type(`kubectl delete pod ${pod}\n`);
-  expect(movesOf(mirror.record, 0)).toBe(2);
-  const made = lessonOf(JSON.stringify(lessonOfRun(await run(), { pods, told: [], marks: mirror.record.marks })));
+  expect(movesOf(session.mirror.record, 0)).toBe(2);
+  const made = lessonOf(
+    JSON.stringify(lessonOfRun(await run(session), { pods, told: [], marks: session.mirror.record.marks })),
+  );
   const last: (string | undefined)[] = [];
   expect(flawsOf(made, 7, (_, { printed }) => last.push(printed.at(-1)?.text))).toEqual([]);
   expect(last).toHaveLength(5);

@@ -1,12 +1,13 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
+
 import { type Lesson, type Stop, shownAt } from '../../../lessons/lesson.ts';
 import { LessonError } from '../../../lessons/results.ts';
 import type { Speed } from '../../../worker/protocol.ts';
-import { cluster, isConnected } from '../../session/cluster.ts';
-import { connectEngine } from '../../session/connect.ts';
+import { createCluster } from '../../session/cluster.ts';
 import { direct } from '../../session/direction.ts';
-import { mirror } from '../../session/mirror.ts';
-import { isPast, playback } from '../../session/playback.ts';
+import { perSession } from '../../session/per-session.ts';
+import { isPast } from '../../session/playback.ts';
+import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
 import {
   call,
@@ -35,125 +36,140 @@ export interface Opening {
   readonly place?: LessonPlace;
 }
 
-const { getState: state, setState: set } = lessonStore;
+const state = (session: Session): LessonState => lessonStore(session).getState();
+const set = (session: Session, changes: Partial<LessonState>): void => lessonStore(session).setState(changes);
 
-/** Grows when a lesson is opened or closed: what was under way for another one is dropped. */
-let opened = 0;
-let work: Promise<void> = Promise.resolve();
-let telling: Telling | undefined;
-let timer: ReturnType<typeof setTimeout> | undefined;
-/** The branch of the run that the visits are of. */
-let branch = 1;
+interface Runner {
+  /** Grows when a lesson is opened or closed: what was under way for another one is dropped. */
+  opened: number;
+  work: Promise<void>;
+  telling?: Telling;
+  timer?: ReturnType<typeof setTimeout>;
+  /** The branch of the run that the visits are of. */
+  branch: number;
+}
 
-lessonStore.subscribe((now, before) => {
-  const { lesson, index, phase, saysOnStage } = now;
-  const stop = stopOf(now);
-  if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
-  const lead = saysOnStage ? sentenceOf(now)?.replaceAll('`', '') : undefined;
-  const points = phase === 'playing' ? undefined : stop?.look;
-  direct({ only: lesson && shownAt(lesson, index), points, says: lead === undefined ? undefined : { lead } });
-});
+const runnerOf = perSession((): Runner => ({ opened: 0, work: Promise.resolve(), branch: 1 }), subscribe);
+
+function subscribe(session: Session): void {
+  lessonStore(session).subscribe((now, before) => {
+    const { lesson, index, phase, saysOnStage } = now;
+    const stop = stopOf(now);
+    if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
+    const lead = saysOnStage ? sentenceOf(now)?.replaceAll('`', '') : undefined;
+    const points = phase === 'playing' ? undefined : stop?.look;
+    direct(session, {
+      only: lesson && shownAt(lesson, index),
+      points,
+      says: lead === undefined ? undefined : { lead },
+    });
+  });
+}
 
 /** Opens a lesson, or its text, in a new cluster; false, with `problems` in the store and all else as it was, when it has mistakes. */
 export async function openLesson(
+  session: Session,
   source: Lesson | string,
   { id, seed, speed = 'story', auto = 'beats', saysOnStage = true, place }: Opening = {},
 ): Promise<boolean> {
   const read = typeof source === 'string' ? (await import('./reading.ts')).read(source) : { lesson: source };
   if ('mistakes' in read) {
-    set({ problems: read.mistakes.map(({ message }) => message) });
+    set(session, { problems: read.mistakes.map(({ message }) => message) });
     return false;
   }
   const { lesson } = read;
-  drop();
-  set(
+  drop(session);
+  lessonStore(session).setState(
     { ...NO_LESSON, lesson, id, auto, saysOnStage, text: typeof source === 'string' ? source : undefined, ...place },
     true,
   );
   if (place !== undefined) {
-    branch = mirror.branch;
-    if (place.phase === 'playing') tell();
+    runnerOf(session).branch = session.mirror.branch;
+    if (place.phase === 'playing') tell(session);
     return true;
   }
   const options = { ...lesson.cluster, seed: seed ?? lesson.cluster?.seed ?? 1 };
-  if (isConnected()) cluster().create(options, { playing: false, speed });
-  else connectEngine({ options, playing: false, speed });
-  await inTurn(async () => {
-    await enter(0);
-    tellSince(state().visits[0]?.at ?? 0);
+  createCluster(session, options, { playing: false, speed });
+  await inTurn(session, async () => {
+    await enter(session, 0);
+    tellSince(session, state(session).visits[0]?.at ?? 0);
   });
   return true;
 }
 
 /** Leaves the lesson; its cluster stays. */
-export function closeLesson(): void {
-  drop();
-  set(NO_LESSON, true);
+export function closeLesson(session: Session): void {
+  drop(session);
+  lessonStore(session).setState(NO_LESSON, true);
 }
 
-function drop(): void {
-  opened++;
-  leave();
-  tellSince(0);
+function drop(session: Session): void {
+  runnerOf(session).opened++;
+  leave(session);
+  tellSince(session, 0);
 }
 
-function leave(): void {
-  clearTimeout(timer);
-  telling?.hurry('leave');
-  telling = undefined;
+function leave(session: Session): void {
+  const runner = runnerOf(session);
+  clearTimeout(runner.timer);
+  runner.telling?.hurry('leave');
+  runner.telling = undefined;
 }
 
 /** One press on: begins the stop (which reveals its question), tells the next beat, or comes to the next stop. */
-export function next(): Promise<void> {
-  return inTurn(async () => {
-    const { phase, index } = state();
-    if (phase === 'playing') return telling?.hurry('next');
-    if (phase === 'before') return begin();
-    if (isAtEnd(state())) return;
-    if (stopOf(state(), index + 1)?.prepare) set({ preparing: index + 1 });
-    await enter(index + 1);
-    if (state().phase === 'before' && !waits(stopOf(state()))) await begin();
+export function next(session: Session): Promise<void> {
+  return inTurn(session, async () => {
+    const { phase, index } = state(session);
+    if (phase === 'playing') return runnerOf(session).telling?.hurry('next');
+    if (phase === 'before') return begin(session);
+    if (isAtEnd(state(session))) return;
+    if (stopOf(state(session), index + 1)?.prepare) set(session, { preparing: index + 1 });
+    await enter(session, index + 1);
+    if (state(session).phase === 'before' && !waits(stopOf(state(session)))) await begin(session);
   });
 }
 
 /** Leaves out the beats that are left of this stop. */
-export const skip = (): Promise<void> => inTurn(async () => telling?.hurry('all'));
+export const skip = (session: Session): Promise<void> =>
+  inTurn(session, async () => runnerOf(session).telling?.hurry('all'));
 
 /** Back to the end of the stop before; from the first stop, to its beginning. */
-export const previous = (): Promise<void> =>
-  inTurn(() => (state().index === 0 ? jump(0, 'before') : jump(state().index - 1, 'reached')));
+export const previous = (session: Session): Promise<void> =>
+  inTurn(session, () =>
+    state(session).index === 0 ? jump(session, 0, 'before') : jump(session, state(session).index - 1, 'reached'),
+  );
 
 /** To the beginning or the end of any stop; those on the way are played at once. */
-export const goTo = (index: number, phase: 'before' | 'reached' = 'before'): Promise<void> =>
-  inTurn(() => jump(index, phase));
+export const goTo = (session: Session, index: number, phase: 'before' | 'reached' = 'before'): Promise<void> =>
+  inTurn(session, () => jump(session, index, phase));
 
 /** Commits a prediction, and shows what happens. */
-export function answer(choice: number): Promise<void> {
-  const { index } = state();
-  return inTurn(async () => {
-    if (state().phase !== 'before' || state().index !== index) return;
-    set({ answers: { ...state().answers, [index]: choice } });
-    await begin();
+export function answer(session: Session, choice: number): Promise<void> {
+  const { index } = state(session);
+  return inTurn(session, async () => {
+    if (state(session).phase !== 'before' || state(session).index !== index) return;
+    set(session, { answers: { ...state(session).answers, [index]: choice } });
+    await begin(session);
   });
 }
 
 /** Says what goes on by itself from now on. */
-export function setAuto(auto: LessonState['auto']): void {
-  set({ auto });
-  if (playback.getState().speed !== 'story' && state().phase === 'playing')
-    cluster()[auto === 'nothing' ? 'pause' : 'play']();
-  goOnInTime();
+export function setAuto(session: Session, auto: LessonState['auto']): void {
+  set(session, { auto });
+  if (session.playback.getState().speed !== 'story' && state(session).phase === 'playing')
+    session.source[auto === 'nothing' ? 'pause' : 'play']();
+  goOnInTime(session);
 }
 
 /** Says in the store why the lesson cannot go on at a stop. */
-export async function report(error: unknown, index = state().index): Promise<void> {
+export async function report(session: Session, error: unknown, index = state(session).index): Promise<void> {
   if (!(error instanceof LessonError)) throw error;
-  const { text, lesson } = state();
+  const { text, lesson } = state(session);
   const line =
     text === undefined
       ? undefined
       : (await import('./reading.ts')).lineIn(text, `stops[${index}].${error.setback.path}`);
-  set({ problems: [TEXT.setback(lesson?.stops[index]?.name ?? '', line, error.setback)] });
+  set(session, { problems: [TEXT.setback(lesson?.stops[index]?.name ?? '', line, error.setback)] });
 }
 
 /** Whether a stop has something to read or to do before it begins. */
@@ -163,113 +179,126 @@ const waits = (stop: Stop | undefined): boolean =>
 const DROPPED = Symbol('another lesson was opened');
 
 /** Presses are taken one after the other, however quickly they come. */
-function inTurn(task: () => Promise<void>): Promise<void> {
-  const mine = opened;
+function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
+  const runner = runnerOf(session);
+  const mine = runner.opened;
   const turn = async (): Promise<void> => {
-    if (mine !== opened || state().lesson === undefined) return;
-    clearTimeout(timer);
-    set({ isBusy: true, problems: NO_LESSON.problems });
+    if (mine !== runner.opened || state(session).lesson === undefined) return;
+    clearTimeout(runner.timer);
+    set(session, { isBusy: true, problems: NO_LESSON.problems });
     try {
       await task();
     } catch (error) {
-      if (mine === opened) await report(error);
+      if (mine === runner.opened) await report(session, error);
     } finally {
-      set({ isBusy: false, preparing: undefined });
+      set(session, { isBusy: false, preparing: undefined });
     }
-    goOnInTime();
+    goOnInTime(session);
   };
-  work = work.then(turn, turn);
-  return work;
+  runner.work = runner.work.then(turn, turn);
+  return runner.work;
 }
 
 /** Asks the engine about a stop at the newest moment of the run, and keeps what it says. */
-async function learn(index: number, ask: () => Promise<Visit>): Promise<void> {
-  const mine = opened;
-  if (state().visits.length > 0 && isPast(playback.getState())) cluster().seek(Number.MAX_VALUE);
+async function learn(session: Session, index: number, ask: () => Promise<Visit>): Promise<void> {
+  const runner = runnerOf(session);
+  const mine = runner.opened;
+  if (state(session).visits.length > 0 && isPast(session.playback.getState())) session.source.seek(Number.MAX_VALUE);
   const visit = await ask();
-  if (mine !== opened) throw DROPPED;
-  branch = mirror.branch;
-  set({ visits: [...state().visits.slice(0, index), visit] });
+  if (mine !== runner.opened) throw DROPPED;
+  runner.branch = session.mirror.branch;
+  set(session, { visits: [...state(session).visits.slice(0, index), visit] });
 }
 
 /** What was done in the past has begun another future, of which nothing is known. */
-function forgetOtherFuture(): void {
-  if (branch === mirror.branch) return;
-  const { visits, index, phase } = state();
-  branch = mirror.branch;
-  set({
+function forgetOtherFuture(session: Session): void {
+  const runner = runnerOf(session);
+  if (runner.branch === session.mirror.branch) return;
+  const { visits, index, phase } = state(session);
+  runner.branch = session.mirror.branch;
+  set(session, {
     visits: visits
       .slice(0, index + 1)
       .map((visit, i) => (i === index && phase === 'before' ? { ...visit, leg: undefined } : visit)),
   });
 }
 
-async function enter(index: number): Promise<void> {
-  forgetOtherFuture();
-  cluster().pause();
-  const known = state().visits[index];
-  const cue = cueOf(state(), index);
+async function enter(session: Session, index: number): Promise<void> {
+  forgetOtherFuture(session);
+  session.source.pause();
+  const known = state(session).visits[index];
+  const cue = cueOf(state(session), index);
   try {
-    if (known === undefined) await learn(index, () => call('enter', cue));
-    else await showMoment(known.at);
+    if (known === undefined) await learn(session, index, () => call(session, 'enter', cue));
+    else await showMoment(session, known.at);
   } catch (error) {
-    if (error !== DROPPED) set({ index, phase: 'before' });
+    if (error !== DROPPED) set(session, { index, phase: 'before' });
     throw error;
   }
   const { do: acts, until, question, goal, control } = cue.stop;
-  set({ index, phase: (acts ?? until ?? question ?? goal ?? control) ? 'before' : 'reached', value: undefined });
+  set(session, {
+    index,
+    phase: (acts ?? until ?? question ?? goal ?? control) ? 'before' : 'reached',
+    value: undefined,
+  });
 }
 
-async function begin(isTold = true): Promise<void> {
-  forgetOtherFuture();
-  const { index, visits } = state();
+async function begin(session: Session, isTold = true): Promise<void> {
+  forgetOtherFuture(session);
+  const { index, visits } = state(session);
   const visit = visits[index];
-  if (visit === undefined) return enter(index);
-  const cue = cueOf(state(), index);
+  if (visit === undefined) return enter(session, index);
+  const cue = cueOf(state(session), index);
   if (cue.stop.do === undefined && cue.stop.until === undefined)
-    return set({ phase: 'reached', value: cue.stop.control?.asked });
-  cluster().pause();
-  if (visit.leg === undefined) await learn(index, async () => ({ ...visit, leg: await call('begin', cue) }));
-  else if (isTold) await showMoment(visit.leg.since);
-  if (isTold) return tell();
-  await showMoment(state().visits[index]?.leg?.end ?? visit.at);
-  set({ phase: 'reached' });
+    return set(session, { phase: 'reached', value: cue.stop.control?.asked });
+  session.source.pause();
+  if (visit.leg === undefined)
+    await learn(session, index, async () => ({ ...visit, leg: await call(session, 'begin', cue) }));
+  else if (isTold) await showMoment(session, visit.leg.since);
+  if (isTold) return tell(session);
+  await showMoment(session, state(session).visits[index]?.leg?.end ?? visit.at);
+  set(session, { phase: 'reached' });
 }
 
-function tell(): void {
-  const { lesson, index, visits } = state();
-  const mine = new Telling(visits[index]?.leg?.end ?? 0, shownAt(lesson as Lesson, index));
-  telling = mine;
-  set({ phase: 'playing', beat: undefined });
-  mine.run().then(() => {
-    if (telling !== mine) return;
-    set({ phase: 'reached' });
-    goOnInTime();
-  }, report);
+function tell(session: Session): void {
+  const runner = runnerOf(session);
+  const { lesson, index, visits } = state(session);
+  const mine = new Telling(session, visits[index]?.leg?.end ?? 0, shownAt(lesson as Lesson, index));
+  runner.telling = mine;
+  set(session, { phase: 'playing', beat: undefined });
+  mine.run().then(
+    () => {
+      if (runner.telling !== mine) return;
+      set(session, { phase: 'reached' });
+      goOnInTime(session);
+    },
+    (error) => report(session, error),
+  );
 }
 
-async function jump(wanted: number, phase: 'before' | 'reached'): Promise<void> {
-  leave();
-  forgetOtherFuture();
-  const target = Math.max(0, Math.min(wanted, (state().lesson?.stops.length ?? 0) - 1));
-  if (state().visits[target] === undefined) set({ preparing: target });
-  for (let index = Math.max(0, Math.min(target, state().visits.length - 1)); index <= target; index++) {
-    await enter(index);
-    if (index < target || phase === 'reached') await begin(false);
+async function jump(session: Session, wanted: number, phase: 'before' | 'reached'): Promise<void> {
+  leave(session);
+  forgetOtherFuture(session);
+  const target = Math.max(0, Math.min(wanted, (state(session).lesson?.stops.length ?? 0) - 1));
+  if (state(session).visits[target] === undefined) set(session, { preparing: target });
+  for (let index = Math.max(0, Math.min(target, state(session).visits.length - 1)); index <= target; index++) {
+    await enter(session, index);
+    if (index < target || phase === 'reached') await begin(session, false);
   }
 }
 
-async function showMoment(at: number): Promise<void> {
-  if (playback.getState().frameNow !== at) cluster().seek(at);
-  await call('pass', at);
+async function showMoment(session: Session, at: number): Promise<void> {
+  if (session.playback.getState().frameNow !== at) session.source.seek(at);
+  await call(session, 'pass', at);
 }
 
-function goOnInTime(): void {
-  clearTimeout(timer);
-  const now = state();
+function goOnInTime(session: Session): void {
+  const runner = runnerOf(session);
+  clearTimeout(runner.timer);
+  const now = state(session);
   const stop = stopOf(now);
   if (now.auto !== 'stops' || now.phase === 'playing' || now.isBusy || now.problems.length > 0 || isAtEnd(now)) return;
   if (stop?.control ?? (now.phase === 'before' && (stop?.question ?? stop?.goal))) return;
   const sentence = sentenceOf(now);
-  timer = setTimeout(next, sentence === undefined ? 0 : readingMs(sentence));
+  runner.timer = setTimeout(() => next(session), sentence === undefined ? 0 : readingMs(sentence));
 }

@@ -1,4 +1,3 @@
-import { createStore } from 'zustand/vanilla';
 import { filled, type Lesson, type Stop } from '../../../lessons/lesson.ts';
 import {
   type Cue,
@@ -9,7 +8,9 @@ import {
   LessonError,
 } from '../../../lessons/results.ts';
 import type { Beat } from '../../../model/story.ts';
-import { cluster } from '../../session/cluster.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import { TEXT } from './text.ts';
 
 /** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
@@ -61,7 +62,7 @@ export const NO_LESSON: LessonState = {
   problems: [],
 };
 
-export const lessonStore = createStore<LessonState>(() => NO_LESSON);
+export const lessonStore = perSession(() => createImmerStore<LessonState>(NO_LESSON));
 
 const filledStops = new WeakMap<object, Stop>();
 
@@ -100,10 +101,11 @@ export function cueOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>
 
 /** Asks the engine; rejects with a `LessonError` when the lesson cannot go on. */
 export async function call<Name extends keyof LessonCalls>(
+  session: Session,
   name: Name,
   given: Parameters<LessonCalls[Name]>[0],
 ): Promise<ReturnType<LessonCalls[Name]>> {
-  const reply = await cluster().query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
+  const reply = await session.source.query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
   if (reply === null) throw new LessonError({ why: 'refused', path: '', what: TEXT.noCluster });
   if ('setback' in reply) throw new LessonError(reply.setback);
   return reply.result as ReturnType<LessonCalls[Name]>;

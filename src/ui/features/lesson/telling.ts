@@ -1,8 +1,7 @@
 import type { Beat } from '../../../model/story.ts';
-import { cluster } from '../../session/cluster.ts';
 import { componentOf } from '../../session/keys.ts';
-import { playback } from '../../session/playback.ts';
-import { goToBeat, isStill, story } from '../../session/story.ts';
+import type { Session } from '../../session/session.ts';
+import { goToBeat, isStill } from '../../session/story.ts';
 import { call, lessonStore } from './store.ts';
 
 /** Time without beats passes in so many steps, so that requests and changes are seen. */
@@ -22,13 +21,15 @@ const DRAWN_AS: Readonly<Record<string, string>> = {
 
 /** Tells the stage's beats up to a moment, and then takes the cluster exactly there. */
 export class Telling {
+  private readonly session: Session;
   private readonly end: number;
   private readonly shown: readonly string[] | undefined;
   private wish: 'next' | 'all' | 'leave' | undefined;
   private wake = (): void => {};
 
   /** Beats of parts that are not `shown` are passed over. */
-  constructor(end: number, shown: readonly string[] | undefined) {
+  constructor(session: Session, end: number, shown: readonly string[] | undefined) {
+    this.session = session;
     this.end = end;
     this.shown = shown;
   }
@@ -40,8 +41,10 @@ export class Telling {
   }
 
   async run(): Promise<void> {
-    const ends = [story, playback, lessonStore].map((store) => store.subscribe(() => this.wake()));
-    if (playback.getState().speed === 'story') await this.tellBeats();
+    const ends = [this.session.story, this.session.playback, lessonStore(this.session)].map((store) =>
+      store.subscribe(() => this.wake()),
+    );
+    if (this.session.playback.getState().speed === 'story') await this.tellBeats();
     else await this.runAtSpeed();
     for (const end of ends) end();
     await this.glide();
@@ -56,13 +59,13 @@ export class Telling {
       await this.within(LOOK_AHEAD_MS, (isLate) => isLate || this.isOver || this.nextPlace() !== undefined);
       const place = this.nextPlace() ?? -1;
       if (this.isOver || place < 0) return;
-      const id = story.getState().told?.story;
+      const id = this.session.story.getState().told?.story;
       const beganAt = performance.now();
       this.wish = undefined;
-      goToBeat(place);
-      lessonStore.setState({ beat: story.getState().story?.beats[place] });
+      goToBeat(this.session, place);
+      lessonStore(this.session).setState({ beat: this.session.story.getState().story?.beats[place] });
       await this.when(() => {
-        const { told } = story.getState();
+        const { told } = this.session.story.getState();
         return (
           this.isOver ||
           told === undefined ||
@@ -70,17 +73,17 @@ export class Telling {
           (told.beat >= place && (told.isShown || this.wish !== undefined))
         );
       });
-      const leftMs = Math.max(AFTER_MOTION_MS, beganAt + story.getState().standsMs - performance.now());
+      const leftMs = Math.max(AFTER_MOTION_MS, beganAt + this.session.story.getState().standsMs - performance.now());
       await this.within(
         leftMs,
-        (isRead) => this.wish !== undefined || (isRead && lessonStore.getState().auto !== 'nothing'),
+        (isRead) => this.wish !== undefined || (isRead && lessonStore(this.session).getState().auto !== 'nothing'),
       );
     }
   }
 
   /** The beat to tell next; -1 when none is left, undefined while that is not known. */
   private nextPlace(): number | undefined {
-    const { story: present, told } = story.getState();
+    const { story: present, told } = this.session.story.getState();
     if (told === undefined) return -1;
     const beats = present?.beats ?? [];
     const place = beats.findIndex((beat, i) => i > told.beat && beat.to <= this.end && this.isWorthTelling(beat));
@@ -107,23 +110,23 @@ export class Telling {
   }
 
   private async runAtSpeed(): Promise<void> {
-    if (lessonStore.getState().auto !== 'nothing') cluster().play();
-    await this.when(() => this.wish !== undefined || playback.getState().frameNow >= this.end);
-    if (this.wish !== 'leave') cluster().pause();
+    if (lessonStore(this.session).getState().auto !== 'nothing') this.session.source.play();
+    await this.when(() => this.wish !== undefined || this.session.playback.getState().frameNow >= this.end);
+    if (this.wish !== 'leave') this.session.source.pause();
   }
 
   private async glide(): Promise<void> {
     if (this.wish === 'next') this.wish = undefined;
-    const from = playback.getState().frameNow;
+    const from = this.session.playback.getState().frameNow;
     const isSeen = !isStill() && this.end - from > 1_000;
     for (let step = 1; isSeen && step < GLIDE.steps && this.wish === undefined; step++) {
-      await call('pass', from + ((this.end - from) * step) / GLIDE.steps);
+      await call(this.session, 'pass', from + ((this.end - from) * step) / GLIDE.steps);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
     if (this.wish === 'leave') return;
-    await call('pass', this.end);
+    await call(this.session, 'pass', this.end);
     // A beat that still moves is over with that.
-    if (story.getState().told?.isShown === false) cluster().seek(this.end);
+    if (this.session.story.getState().told?.isShown === false) this.session.source.seek(this.end);
   }
 
   private when(holds: () => boolean): Promise<void> {

@@ -5,8 +5,8 @@ import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useView } from '../../session/selectors.ts';
 import { selectMessage } from '../../session/view.ts';
 import { useSlowMirror } from '../inspector/use-slow.ts';
@@ -29,6 +29,7 @@ const KINDS = Object.keys(TEXT.kinds) as readonly Traffic[];
 
 /** The list of messages, newest last. */
 export function Messages() {
+  const { mirror } = useSession();
   const messages = useSlowMirror('messages', () => mirror.messages);
   const [filter, setFilter] = useState<Filter>(EVERYTHING);
   const shown = useMemo(() => filtered(messages, filter), [messages, filter]);
@@ -81,6 +82,7 @@ export function Messages() {
 const ROW_HEIGHT = 24;
 
 function Rows({ messages }: { readonly messages: readonly MessageView[] }) {
+  const session = useSession();
   const list = useRef<HTMLDivElement>(null);
   const id = useId();
   const [scroll, setScroll] = useState({ top: 0, height: 240 });
@@ -116,7 +118,7 @@ function Rows({ messages }: { readonly messages: readonly MessageView[] }) {
     if (next === undefined || to === undefined || list.current === null) return;
     event.preventDefault();
     event.stopPropagation();
-    selectMessage(next.id);
+    selectMessage(session, next.id);
     const box = list.current;
     const top = to * ROW_HEIGHT;
     if (top < box.scrollTop) box.scrollTop = top;
@@ -146,7 +148,7 @@ function Rows({ messages }: { readonly messages: readonly MessageView[] }) {
             aria-setsize={messages.length}
             className={styles.row}
             style={{ top: (first + i) * ROW_HEIGHT, height: ROW_HEIGHT }}
-            onClick={() => selectMessage(message.id)}
+            onClick={() => selectMessage(session, message.id)}
           >
             <span className={styles.time}>{clockText(message.dueAt).slice(2)}</span>
             <span className={styles.end}>

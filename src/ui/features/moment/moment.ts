@@ -1,33 +1,34 @@
 /** A moment is a run and how it was looked at: links, files, reloads and "Open in Orrery" carry the same. */
+
 import { runToPayload } from '../../../worker/run-file.ts';
-import { camera } from '../../session/camera.ts';
-import { cluster, runThatStopped } from '../../session/cluster.ts';
+import { runThatStopped } from '../../session/cluster.ts';
 import { loadRun } from '../../session/load-run.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
+import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
-import { select, view } from '../../session/view.ts';
+import { select } from '../../session/view.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonNamed } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
-export async function takeMoment(isQuick = false): Promise<Moment> {
-  const sight = sightNow();
+export async function takeMoment(session: Session, isQuick = false): Promise<Moment> {
+  const sight = sightNow(session);
   const run =
-    playback.getState().stopped === undefined ? await cluster().query({ ask: 'run', isQuick }) : runThatStopped();
+    session.playback.getState().stopped === undefined
+      ? await session.source.query({ ask: 'run', isQuick })
+      : runThatStopped(session);
   if (!run) throw new Error('there is no run');
   return { ...run, sight };
 }
 
-export function sightNow(): Sight {
-  const lesson = lessonStore.getState();
+export function sightNow(session: Session): Sight {
+  const lesson = lessonStore(session).getState();
   return {
     telling: preferences.getState().telling,
-    selection: view.getState().selection ?? undefined,
-    camera: camera.getState().shown,
+    selection: session.view.getState().selection ?? undefined,
+    camera: session.camera.getState().shown,
     lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
   };
 }
@@ -36,25 +37,25 @@ export function sightNow(): Sight {
 export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${await runToPayload(moment)}`;
 
 /** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
-export async function openMoment(text: string): Promise<void> {
+export async function openMoment(session: Session, text: string): Promise<void> {
   const { sight, ...run } = readMoment(text);
   const { telling, selection = null, lesson } = sight;
   const source = lesson && (lesson.text ?? (await lessonNamed(lesson.id ?? '')));
-  if (telling !== undefined) tell(telling);
-  await loadRun(run);
-  closeLesson();
-  if (lesson && source) await openLesson(source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
-  select(selection);
-  camera.setState({ shown: sight.camera, wanted: sight.camera });
-  showWaitingQuestion();
+  if (telling !== undefined) tell(session, telling);
+  await loadRun(session, run);
+  closeLesson(session);
+  if (lesson && source) await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
+  select(session, selection);
+  session.camera.setState({ shown: sight.camera, wanted: sight.camera });
+  showWaitingQuestion(session);
 }
 
 /** It stands in the guide, which a small screen keeps closed. */
-function showWaitingQuestion(): void {
-  const state = lessonStore.getState();
+function showWaitingQuestion(session: Session): void {
+  const state = lessonStore(session).getState();
   if (state.phase !== 'before' || stopOf(state)?.question === undefined) return;
   preferences.setState({ leftOpen: true });
-  view.setState({ sheet: 'guide' });
+  session.view.setState({ sheet: 'guide' });
 }
 
 /** A moment is taken no more often than that; a large one less often. */
@@ -62,20 +63,22 @@ const EVERY_MS = 300;
 const SHARE_OF_TIME = 0.05;
 
 /** Hands over the moment shortly after it has changed, until the function that comes back is called. */
-export function followMoment(take: (moment: Moment) => unknown): () => void {
+export function followMoment(session: Session, take: (moment: Moment) => unknown): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waitMs = EVERY_MS;
   const hand = async (): Promise<void> => {
     timer = undefined;
-    const moment = await takeMoment(true);
+    const moment = await takeMoment(session, true);
     const began = performance.now();
     await take(moment);
     waitMs = Math.max(EVERY_MS, (performance.now() - began) / SHARE_OF_TIME);
   };
   const changed = (): void => {
-    if (mirror.run > 0) timer ??= setTimeout(hand, waitMs);
+    if (session.mirror.run > 0) timer ??= setTimeout(hand, waitMs);
   };
-  const stops = [playback, lessonStore, view, camera].map((store) => store.subscribe(changed));
+  const stops = [session.playback, lessonStore(session), session.view, session.camera].map((store) =>
+    store.subscribe(changed),
+  );
   changed();
   return () => {
     clearTimeout(timer);

@@ -1,6 +1,5 @@
-import { mirror } from '../../session/mirror.ts';
-import { past } from '../../session/past.ts';
 import { say } from '../../session/said.ts';
+import type { Session } from '../../session/session.ts';
 import { loadRunText } from '../acts/runs.ts';
 import { TEXT } from '../acts/text.ts';
 
@@ -16,29 +15,29 @@ export function momentBeforeReload(): string | undefined {
 }
 
 /** Shows that moment again, if there is one; from then on a reload brings back what is shown. */
-export async function keepForReload(before: string | undefined): Promise<void> {
-  if (before !== undefined) await bringBack(before);
+export async function keepForReload(session: Session, before: string | undefined): Promise<void> {
+  if (before !== undefined) await bringBack(session, before);
   const { followMoment } = await import('./moment.ts');
   let isWarned = false;
-  followMoment((moment) => {
-    if (past.getState().loading !== undefined) return;
+  followMoment(session, (moment) => {
+    if (session.past.getState().loading !== undefined) return;
     try {
       // The address alone makes such a cluster again.
-      if (mirror.run === 1 && moment.inputs.length === 0) storage()?.removeItem(KEY);
+      if (session.mirror.run === 1 && moment.inputs.length === 0) storage()?.removeItem(KEY);
       else storage()?.setItem(KEY, `${addressNow()}\n${JSON.stringify(moment)}`);
     } catch {
-      if (!isWarned) say(TEXT.tooLargeForReload);
+      if (!isWarned) say(session, TEXT.tooLargeForReload);
       isWarned = true;
     }
   });
 }
 
-async function bringBack(moment: string): Promise<void> {
-  await loadRunText(moment, TEXT.beforeReload);
-  const { error, missed } = past.getState().loaded ?? {};
+async function bringBack(session: Session, moment: string): Promise<void> {
+  await loadRunText(session, moment, TEXT.beforeReload);
+  const { error, missed } = session.past.getState().loaded ?? {};
   if (error !== undefined || missed !== undefined) return;
-  past.setState({ loaded: undefined });
-  say(TEXT.backAfterReload);
+  session.past.setState({ loaded: undefined });
+  say(session, TEXT.backAfterReload);
 }
 
 /** Another language is the same cluster. */

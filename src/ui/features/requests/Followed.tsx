@@ -4,8 +4,10 @@ import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Explained } from '../../kit/terms/Term.tsx';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
 import { PodGlyph } from '../../stage/nodes/PodGlyph.tsx';
 import { podColour } from '../../stage/pod-status.ts';
 import { listedBy } from '../../stage/requests/ends.ts';
@@ -47,15 +49,16 @@ function useKeys(move: (by: number) => void): void {
 
 /** One request on the stage, step by step: the machine that decides is large, and the packet's "to" is level with its pod. */
 export function Followed({ request, top }: { readonly request: FollowedRequest; readonly top: number }) {
+  const session = useSession();
   const steps = useMemo(() => stepsOf(request), [request]);
   const [place, setPlace] = useState(0);
   const root = useRef<HTMLElement>(null);
-  const move = (by: number): void => (place + by >= steps.length ? leave() : setPlace(Math.max(0, place + by)));
+  const move = (by: number): void => (place + by >= steps.length ? leave(session) : setPlace(Math.max(0, place + by)));
   useKeys(move);
   useEffect(() => root.current?.focus({ preventScroll: true }), []);
   const step = steps[place]!;
   const [, lead, note] = stepText(step, request);
-  const pod = podAt(step.goal);
+  const pod = podAt(session.mirror, step.goal);
   return (
     <section
       ref={root}
@@ -82,7 +85,7 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
           <Button small icon="arrowLeft" label={STAGE.previous} disabled={place === 0} onClick={() => move(-1)} />
           <Button small look="primary" icon="arrowRight" label={STAGE.next} onClick={() => move(1)} />
           {STAGE.placeOf(place + 1, steps.length)}
-          <Button small look="plain" icon="close" label={TEXT.leave} onClick={leave} />
+          <Button small look="plain" icon="close" label={TEXT.leave} onClick={() => leave(session)} />
           <p aria-live="polite">
             <Explained text={lead} />
           </p>
@@ -97,7 +100,7 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
           )}
           {step.what === 'fails' && (
             <p className={styles.note}>
-              <Explained text={reasonOf(request) ?? ''} />
+              <Explained text={reasonOf(session.mirror, request) ?? ''} />
             </p>
           )}
           {step.matches.length > 0 && <MetRules matches={step.matches} />}
@@ -111,15 +114,15 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
   );
 }
 
-function leave(): void {
-  stopFollowing();
+function leave(session: Session): void {
+  stopFollowing(session);
   requestAnimationFrame(() =>
     document.querySelector<HTMLElement>('[data-id="users"] button.nopan')?.focus({ preventScroll: true }),
   );
 }
 
 /** The pod that has an address; on a machine that is down only the API still knows it. */
-function podAt(goal: Step['goal']): Pod | undefined {
+function podAt(mirror: Mirror, goal: Step['goal']): Pod | undefined {
   if (goal?.pod !== undefined) return mirror.object<Pod>(goal.pod);
   const pods = goal?.machine === undefined ? [] : mirror.podsOnNode(goal.machine).map((key) => mirror.object<Pod>(key));
   return pods.find((pod) => pod?.status?.podIP === goal?.address && !pod?.spec?.hostNetwork);
@@ -162,6 +165,7 @@ function Addresses({
 }
 
 function Goal({ step: { goal, machine, what }, pod }: { readonly step: Step; readonly pod: Pod | undefined }) {
+  const { mirror } = useSession();
   if (goal === undefined) return null;
   const isDown = mirror.machine(goal.machine ?? '')?.powered === false;
   return (
@@ -184,9 +188,10 @@ function Goal({ step: { goal, machine, what }, pod }: { readonly step: Step; rea
 
 /** Before a rule has chosen: whom the Service lists as ready. */
 function Candidates({ request }: { readonly request: FollowedRequest }) {
+  const { mirror } = useSession();
   const { service } = mirror.users.find(({ name }) => name === request.users) ?? {};
   if (service === undefined) return null;
-  const ready = listedBy(service).flatMap(({ address, isReady }) => (isReady ? [address] : []));
+  const ready = listedBy(mirror, service).flatMap(({ address, isReady }) => (isReady ? [address] : []));
   return (
     <div className={`${styles.goal} ${styles.open}`}>
       <h3>{TEXT.whichPod}</h3>
@@ -196,6 +201,7 @@ function Candidates({ request }: { readonly request: FollowedRequest }) {
 }
 
 function Senders({ request }: { readonly request: FollowedRequest }) {
+  const { mirror } = useSession();
   const { service, address } = mirror.users.find(({ name }) => name === request.users) ?? {};
   return (
     <>

@@ -4,10 +4,11 @@ import { unansweredOf } from '../../../model/tallies.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { say } from '../../session/said.ts';
 import { useMirror } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { select } from '../../session/view.ts';
 import { isSystemPodKey } from '../../stage/pod-status.ts';
 import { isSystemService } from '../../stage/structure.ts';
@@ -39,14 +40,19 @@ export function UsersPanel() {
 }
 
 function Asking({ users }: { readonly users: UsersView | undefined }) {
-  const services = useMirror('kind:Service', () => mirror.keysOfKind('Service')).filter((key) => !isSystemService(key));
+  const session = useSession();
+  const services = useMirror('kind:Service', () => session.mirror.keysOfKind('Service')).filter(
+    (key) => !isSystemService(key),
+  );
   const asked = users?.service === undefined && !users?.isScript ? users?.spec : undefined;
   const [chosen, setService] = useState(asked ? AN_ADDRESS : users?.service);
   const service = chosen === AN_ADDRESS || services.includes(chosen ?? '') ? chosen : services[0];
-  const [address = someAddress(), setAddress] = useState(asked && { to: asked.to, host: asked.host ?? '' });
+  const [address = someAddress(session.mirror), setAddress] = useState(
+    asked && { to: asked.to, host: asked.host ?? '' },
+  );
   const isAddress = service === AN_ADDRESS;
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
-  const pods = useMirror('kind:Pod', () => mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
+  const pods = useMirror('kind:Pod', () => session.mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
   const [from, setFrom] = useState(users?.spec.from);
   const [keepAlive, setKeepAlive] = useState(users?.spec.keepAlive === true);
   if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;
@@ -94,14 +100,16 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           {TEXT.sender}
           <select
             className={form.input}
-            value={from ?? senderFor(service)}
+            value={from ?? senderFor(session.mirror, service)}
             onChange={(event) => setFrom(event.target.value)}
           >
-            {['outside', ...mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map((place) => (
-              <option key={place} value={place}>
-                {place === 'outside' ? TEXT.outside : TEXT.place(place)}
-              </option>
-            ))}
+            {['outside', ...session.mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map(
+              (place) => (
+                <option key={place} value={place}>
+                  {place === 'outside' ? TEXT.outside : TEXT.place(place)}
+                </option>
+              ),
+            )}
           </select>
         </label>
       </div>
@@ -114,7 +122,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           look="primary"
           small
           onClick={() =>
-            letUsersIn(isAddress ? address.to : service, {
+            letUsersIn(session, isAddress ? address.to : service, {
               ...(isAddress && address.host !== '' && { host: address.host }),
               ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
               ...(from && { from }),
@@ -125,7 +133,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
           {TEXT.begin}
         </Button>
         {users?.isAsking === true && !users.isScript && (
-          <Button small onClick={sendUsersAway}>
+          <Button small onClick={() => sendUsersAway(session)}>
             {TEXT.end}
           </Button>
         )}
@@ -134,24 +142,25 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   );
 }
 
-async function follow(users: string, isBad: boolean): Promise<void> {
+async function follow(session: Session, users: string, isBad: boolean): Promise<void> {
   // The stage needs the room.
-  if (await followOne({ users, isBad })) select(null);
-  else say(TEXT.longGone);
+  if (await followOne(session, { users, isBad })) select(session, null);
+  else say(session, TEXT.longGone);
 }
 
 /** Without those that are still on their way. */
 const endedOf = (tally: Tally): number => tally.answered + unansweredOf(tally);
 
 function Counts({ users: { name, total, latency, endpoints, nodes = {} } }: { readonly users: UsersView }) {
+  const session = useSession();
   const others = TEXT.others(total.lost, total.refused, total.failed);
   return (
     <Section title={TEXT.total}>
       <div className={styles.asking}>
-        <Button small disabled={total.answered === 0} onClick={() => void follow(name, false)}>
+        <Button small disabled={total.answered === 0} onClick={() => void follow(session, name, false)}>
           {TEXT.followGood}
         </Button>
-        <Button small disabled={others === ''} onClick={() => void follow(name, true)}>
+        <Button small disabled={others === ''} onClick={() => void follow(session, name, true)}>
           {TEXT.followBad}
         </Button>
       </div>

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { FollowedRequest, RequestLike } from '../../../model/cluster.ts';
-import { cluster, isConnected } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 
 interface Followed {
   /** The stage shows its way, and time stands still meanwhile. */
@@ -15,30 +15,35 @@ interface Followed {
 
 const NONE: Followed = { request: null, at: 0, wasPlaying: false };
 
-const followed = createStore<Followed>(() => NONE);
+const followedStore = perSession(() => createImmerStore<Followed>(NONE), stopWhenTimeMoves);
 
-export const useFollowed = (): FollowedRequest | null => useStore(followed, ({ request }) => request);
+export const useFollowed = (): FollowedRequest | null => {
+  const session = useSession();
+  return useStore(followedStore(session), ({ request }) => request);
+};
 
-// Whatever moves time gives the stage back to the cluster.
-mirror.subscribe('place', () => followed.setState(NONE));
-playback.subscribe(({ frameNow, playing }) => {
-  const { request, at } = followed.getState();
-  if (request !== null && (playing || frameNow !== at)) followed.setState(NONE);
-});
+/** Whatever moves time gives the stage back to the cluster. */
+function stopWhenTimeMoves(session: Session): void {
+  session.mirror.subscribe('place', () => followedStore(session).setState(NONE));
+  session.playback.subscribe(({ frameNow, playing }) => {
+    const { request, at } = followedStore(session).getState();
+    if (request !== null && (playing || frameNow !== at)) followedStore(session).setState(NONE);
+  });
+}
 
 /** Follows the newest request of that sort hop by hop; false when none is kept any more. */
-export async function followOne(like: RequestLike): Promise<boolean> {
-  if (!isConnected()) return false;
-  const wasPlaying = playback.getState().playing || followed.getState().wasPlaying;
-  cluster().pause();
-  const request = await cluster().query({ ask: 'follow', like });
-  followed.setState({ request, at: mirror.now, wasPlaying });
-  if (request === null) stopFollowing();
+export async function followOne(session: Session, like: RequestLike): Promise<boolean> {
+  if (!session.source.isConnected()) return false;
+  const wasPlaying = session.playback.getState().playing || followedStore(session).getState().wasPlaying;
+  session.source.pause();
+  const request = await session.source.query({ ask: 'follow', like });
+  followedStore(session).setState({ request, at: session.mirror.now, wasPlaying });
+  if (request === null) stopFollowing(session);
   return request !== null;
 }
 
 /** Back to the cluster, which goes on if it did before. */
-export function stopFollowing(): void {
-  if (followed.getState().wasPlaying) cluster().play();
-  followed.setState(NONE);
+export function stopFollowing(session: Session): void {
+  if (followedStore(session).getState().wasPlaying) session.source.play();
+  followedStore(session).setState(NONE);
 }

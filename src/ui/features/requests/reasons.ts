@@ -1,19 +1,21 @@
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { listedBy } from '../../stage/requests/ends.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';
 
 /** What the cluster shows now of why a failed request went where it did: a label, a timer that still runs, old rules. */
-export function reasonOf({ failure, endpoint, users, isKept }: FollowedRequest): string | undefined {
+export function reasonOf(mirror: Mirror, { failure, endpoint, users, isKept }: FollowedRequest): string | undefined {
   const { service } = mirror.users.find(({ name }) => name === users) ?? {};
   if (failure === undefined || service === undefined || isKept) return undefined;
   if (endpoint === undefined) {
     const line = appsOf(mirror).lines.find(({ of }) => of === service);
     return line && say(line.why);
   }
-  const isListed = listedBy(service).some(({ address, isReady }) => isReady && endpoint.startsWith(`${address}:`));
+  const isListed = listedBy(mirror, service).some(
+    ({ address, isReady }) => isReady && endpoint.startsWith(`${address}:`),
+  );
   const isGone = ['no-power', 'nobody-there'].includes(failure.because);
   if (!isListed)
     return isGone && mirror.machineNames().every((name) => !endpoint.startsWith(`${mirror.machine(name)?.internalIP}:`))

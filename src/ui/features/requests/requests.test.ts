@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
 import { percentNow } from '../../../model/tallies.ts';
-import { mirror } from '../../session/mirror.ts';
 import { withRequests } from '../../session/request-spans.ts';
 import { cutBy } from '../../stage/hands/cut-by.ts';
 import { arrange } from '../../stage/layout/arrange.ts';
@@ -10,6 +9,7 @@ import { crosses } from '../../stage/messages/ways.ts';
 import { endsOf } from '../../stage/requests/ends.ts';
 import { strandsOf } from '../../stage/requests/strands.ts';
 import { structureOf } from '../../stage/structure.ts';
+import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';
 
 const secondsOf = (...lost: number[]): SecondTally[] =>
@@ -33,9 +33,11 @@ it('the timeline joins whole seconds that are alike', () => {
 
 describe('five seconds after a node has died', () => {
   const cluster = begin(STORIES['node-death-with-users']!);
+  const session = createTestSession();
+  const { mirror } = session;
   cluster.observe((frame) => mirror.apply(frame));
   cluster.advance(5_000);
-  const ends = endsOf(mirror.users[0]);
+  const ends = endsOf(mirror, mirror.users[0]);
   const layout = arrange(structureOf(mirror), { width: 1336, height: 908 }, { sentence: 'above' });
 
   it('a request that is answered gets a destination, a sender, and both back', () => {
@@ -66,7 +68,7 @@ describe('five seconds after a node has died', () => {
   });
 
   it('one strand of three is red, and none runs through a name', () => {
-    const strands = strandsOf(layout, 'kind-worker2', ends);
+    const strands = strandsOf(session, layout, 'kind-worker2', ends);
     expect(strands.map(({ isBad }) => isBad)).toEqual([true, false, false]);
     for (const { head } of layout.machines) expect(strands.filter((strand) => crosses(strand, head))).toEqual([]);
   });
@@ -85,7 +87,7 @@ describe('five seconds after a node has died', () => {
 
   it('the red strand goes when the rules have followed', () => {
     cluster.advance(46_000);
-    expect(endsOf(mirror.users[0]).map(({ node, isBad }) => [node, isBad])).toEqual([
+    expect(endsOf(mirror, mirror.users[0]).map(({ node, isBad }) => [node, isBad])).toEqual([
       ['kind-worker2', false],
       ['kind-worker3', false],
     ]);

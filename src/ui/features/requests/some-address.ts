@@ -1,11 +1,11 @@
 import type { Ingress, Pod } from '../../../model/api/generated/types.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 
 const takesWebPort = (pod: Pod | undefined): boolean =>
   pod?.spec?.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort === 80)) ?? false;
 
 /** An address to begin with: the first host and path of an Ingress, on a node where a pod takes port 80. */
-export function someAddress(): { readonly to: string; readonly host: string } {
+export function someAddress(mirror: Mirror): { readonly to: string; readonly host: string } {
   const [rule] = mirror.object<Ingress>(mirror.keysOfKind('Ingress')[0] ?? '')?.spec?.rules ?? [];
   const controller =
     rule &&

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { PortView, RuleCounts, WayIn } from '../../../model/cluster.ts';
 import panel from '../../kit/Panel.module.css';
+import { useSession } from '../../session/context.ts';
 import { selectObject } from '../../session/view.ts';
 import { found, Lines } from './Lines.tsx';
 import styles from './Rules.module.css';
@@ -41,11 +42,12 @@ interface PortProps {
 }
 
 function Port({ port, counts }: PortProps): ReactNode {
+  const session = useSession();
   const { name, ways, lines } = port;
   return (
     <li className={styles.service}>
       <h3 className={styles.name}>
-        <button type="button" onClick={() => selectObject(`Service/${name.replace(/:.*$/, '')}`)}>
+        <button type="button" onClick={() => selectObject(session, `Service/${name.replace(/:.*$/, '')}`)}>
           {name}
         </button>
       </h3>

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import panel from '../../kit/Panel.module.css';
+import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useKeysOfKind, useMachine, useMirror, useView } from '../../session/selectors.ts';
 import { type Selection, selectedNode } from '../../session/view.ts';
 import { useCloud } from '../cloud/use-cloud.ts';
@@ -30,6 +30,7 @@ const chooseNode = (nodes: readonly string[], ...wanted: (string | undefined)[])
 
 /** Packet filter rules and routes of one node. */
 export function Rules(): ReactNode {
+  const { mirror } = useSession();
   const nodes = useKeysOfKind('Node').map((key) => key.slice('Node//'.length));
   const selected = useView((state) => nodeOf(state.selection));
   const [chosen, setChosen] = useState<string>();
@@ -37,7 +38,7 @@ export function Rules(): ReactNode {
   const [how, setHow] = useState<How>('service');
   const [find, setFind] = useState('');
   // The counters move where the requests come in.
-  const entry = useMirror('users', () => entryOf(mainUsers(mirror.users)));
+  const entry = useMirror('users', () => entryOf(mirror, mainUsers(mirror.users)));
   const node = chooseNode(nodes, chosen, selected, entry);
   const others = nodes.filter((name) => name !== node);
   const other = chooseNode(others, compared);

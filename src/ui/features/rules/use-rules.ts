@@ -1,5 +1,5 @@
 import type { NodeRules, RuleCounts } from '../../../model/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useCloud } from '../cloud/use-cloud.ts';
 import { useAnswer } from '../inspector/use-answer.ts';
 import { useSlowComponent, useSlowMirror } from '../inspector/use-slow.ts';
@@ -12,6 +12,7 @@ export function useRules(node: string): NodeRules | null | undefined {
 
 /** Their counters, asked for again when time has moved. */
 export function useCounts(node: string): RuleCounts {
+  const { mirror } = useSession();
   const now = useSlowMirror('now', () => mirror.now);
   return useAnswer({ ask: 'ruleCounts', node }, now) ?? {};
 }

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Mirror } from '../../session/mirror.ts';
 
 /** One of the things that are asked for: a copy, an ordinal, a completion. */
 export interface Cell {
@@ -23,7 +24,7 @@ export interface GlanceOfKind<T extends KubernetesObject = KubernetesObject> {
   /** A shorter word for the kind. */
   readonly word?: string;
   /** Undefined for one that has no line, as what another object has made. */
-  of(object: T): Glance | undefined;
+  of(object: T, mirror: Mirror): Glance | undefined;
 }
 
 /** So many cells are drawn at most. */

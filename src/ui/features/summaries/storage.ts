@@ -3,7 +3,7 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
 } from '../../../model/api/generated/types.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { placeOf } from '../../session/volumes.ts';
 import type { GlanceOfKind } from './glance.ts';
 import { TEXT } from './text.ts';
@@ -12,12 +12,12 @@ import { isOfOrdinal } from './workloads.ts';
 /** A claim says which volume it is tied to: by its place, as the names of provisioned ones say nothing. */
 export const claim: GlanceOfKind<PersistentVolumeClaim> = {
   word: TEXT.claim,
-  of: ({ metadata, spec, status }) => {
+  of: ({ metadata, spec, status }, mirror) => {
     if (metadata.deletionTimestamp) return { says: TEXT.claimEnds };
     if (status?.phase === 'Lost') return { says: TEXT.claimLost, isBad: true, cells: [{ state: 'failed' }] };
     const bound = status?.phase === 'Bound' && mirror.object<PersistentVolume>(`PersistentVolume//${spec.volumeName}`);
     if (!bound) return { says: TEXT.claimWaits, cells: [{ state: 'missing' }] };
-    if (isOfOrdinal(metadata)) return undefined;
+    if (isOfOrdinal(mirror, metadata)) return undefined;
     return {
       says: TEXT.claimBound(status.capacity?.storage ?? '', placeOf(bound) ?? bound.metadata.name),
       cells: [{ state: 'ready' }],
@@ -37,14 +37,14 @@ export const volume: GlanceOfKind<PersistentVolume> = {
 /** A definition has a line once there are objects of it: an install file may bring dozens that nobody uses. */
 export const definition: GlanceOfKind<CustomResourceDefinition> = {
   word: 'CRD',
-  of: (given) => {
-    const { length } = keysOfDefinition(given);
+  of: (given, mirror) => {
+    const { length } = keysOfDefinition(mirror, given);
     return length > 0 || mirror.countOfKind(given.kind) === 1 ? { says: TEXT.stored(length) } : undefined;
   },
 };
 
 /** The objects of a definition. */
-export function keysOfDefinition({ spec: { group, names } }: CustomResourceDefinition): string[] {
+export function keysOfDefinition(mirror: Mirror, { spec: { group, names } }: CustomResourceDefinition): string[] {
   const named = [...mirror.keysOfKind(names.kind), ...mirror.keysOfKind(`${names.kind}.${group}`)];
   return named.filter((key) => mirror.object(key)?.apiVersion.startsWith(`${group}/`));
 }

@@ -1,12 +1,12 @@
 import type { CronJob, HorizontalPodAutoscaler, Job, Pod, StatefulSet } from '../../../model/api/generated/types.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { type Cell, type GlanceOfKind, MOST_CELLS } from './glance.ts';
 import { endOf, isIn, usesOf } from './status.ts';
 import { TEXT } from './text.ts';
 
 /** Each ordinal, as its own pod is. */
 export const ordinals: GlanceOfKind<StatefulSet> = {
-  of({ metadata: { namespace, name }, spec: { replicas = 1, ordinals: { start = 0 } = {} }, status }) {
+  of({ metadata: { namespace, name }, spec: { replicas = 1, ordinals: { start = 0 } = {} }, status }, mirror) {
     const cells = Array.from({ length: Math.min(replicas, MOST_CELLS) }, (_, i): Cell => {
       const pod = mirror.object<Pod>(`Pod/${namespace}/${name}-${start + i}`);
       const isReady =
@@ -19,7 +19,7 @@ export const ordinals: GlanceOfKind<StatefulSet> = {
 };
 
 /** Whether a claim is that of a StatefulSet's pod, whose cell then stands for it too. */
-export function isOfOrdinal({ namespace, name }: Pod['metadata']): boolean {
+export function isOfOrdinal(mirror: Mirror, { namespace, name }: Pod['metadata']): boolean {
   return [...name.matchAll(/-/g)].some(
     ({ index }) =>
       mirror.object(`Pod/${namespace}/${name.slice(index + 1)}`)?.metadata.ownerReferences?.[0]?.kind === 'StatefulSet',
@@ -52,7 +52,7 @@ function cellsOfJob({ spec, status = {} }: Job, length: number, hasFailed: boole
 
 /** Its schedule, and the runs that it still has. */
 export const runs: GlanceOfKind<CronJob> = {
-  of({ metadata, spec }) {
+  of({ metadata, spec }, mirror) {
     const cells = mirror
       .ownedBy(metadata.uid ?? '')
       .toSorted()

@@ -1,18 +1,19 @@
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
-import { view } from '../../session/view.ts';
-import { room } from './room.ts';
+import { useSession } from '../../session/context.ts';
+import { roomStore } from './room.ts';
 import { ROOM } from './text.ts';
 
 /** How many follow this page, or that they cannot; nothing without a class. */
 export function ClassButton() {
-  const { name, state, students } = useStore(room);
+  const session = useSession();
+  const { name, state, students } = useStore(roomStore(session));
   if (name === undefined) return null;
   return (
     <Button
       look="word"
       icon={state === 'live' ? 'present' : 'warning'}
-      onClick={() => view.setState({ dialog: 'class' })}
+      onClick={() => session.view.setState({ dialog: 'class' })}
     >
       {state === 'live' ? ROOM.students(students) : ROOM.trouble}
     </Button>

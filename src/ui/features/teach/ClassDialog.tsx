@@ -5,37 +5,41 @@ import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { offerOf } from '../../kit/offer.ts';
-import { view } from '../../session/view.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import styles from './ClassDialog.module.css';
 import { brokerProblem, classLink, isLoopback, pageAddresses } from './class-link.ts';
 import { Poll } from './Poll.tsx';
 import { QrCode } from './QrCode.tsx';
-import { loadTeaching, room } from './room.ts';
+import { loadTeaching, roomStore } from './room.ts';
 import { countsOf, questionNow } from './scene.ts';
 import { ROOM } from './text.ts';
-import { wall } from './wall.ts';
+import { wallStore } from './wall.ts';
 
 /** Starts a class, and shows its link and who has come. */
 export function ClassDialog() {
-  const name = useStore(room, (state) => state.name);
+  const session = useSession();
+  const name = useStore(roomStore(session), (state) => state.name);
   return (
-    <Dialog title={ROOM.title} closeLabel={ROOM.close} onClose={() => view.setState({ dialog: null })}>
+    <Dialog title={ROOM.title} closeLabel={ROOM.close} onClose={() => session.view.setState({ dialog: null })}>
       {name === undefined ? <Start /> : <Running name={name} />}
     </Dialog>
   );
 }
 
-const start = (broker: string): Promise<void> => loadTeaching().then(({ startClass }) => startClass(broker));
+const start = (session: Session, broker: string): Promise<void> =>
+  loadTeaching().then(({ startClass }) => startClass(session, broker));
 
 function Start() {
-  const [broker, setBroker] = useState(room.getState().broker);
+  const session = useSession();
+  const [broker, setBroker] = useState(roomStore(session).getState().broker);
   const [problem, setProblem] = useState<string>();
   const hasOwn = offerOf('classroom') !== undefined;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const wrong = hasOwn && broker === '' ? undefined : brokerProblem(broker);
     setProblem(wrong);
-    if (wrong === undefined) start(broker).catch(() => setProblem(ROOM.notLoaded));
+    if (wrong === undefined) start(session, broker).catch(() => setProblem(ROOM.notLoaded));
   };
   return (
     <form className={form.form} onSubmit={submit}>
@@ -69,7 +73,8 @@ function Start() {
 }
 
 function Running({ name }: { readonly name: string }) {
-  const { broker, state, students, hasSeenForgery } = useStore(room);
+  const session = useSession();
+  const { broker, state, students, hasSeenForgery } = useStore(roomStore(session));
   const pages = pageAddresses();
   const [page, setPage] = useState(pages[0] as string);
   const link = classLink(page, name, broker);
@@ -105,21 +110,22 @@ function Running({ name }: { readonly name: string }) {
           {hasSeenForgery && <p className={form.note}>{ROOM.forgery}</p>}
         </div>
       </div>
-      {!view.getState().presenting && <Shares />}
+      {!session.view.getState().presenting && <Shares />}
       <div className={form.buttons}>
         {state === 'replaced' && (
-          <Button look="primary" onClick={() => start(broker)}>
+          <Button look="primary" onClick={() => start(session, broker)}>
             {ROOM.takeBack}
           </Button>
         )}
-        <Button onClick={() => loadTeaching().then(({ endClass }) => endClass())}>{ROOM.end}</Button>
+        <Button onClick={() => loadTeaching().then(({ endClass }) => endClass(session))}>{ROOM.end}</Button>
       </div>
     </div>
   );
 }
 
 function Shares() {
-  useStore(wall);
-  const question = questionNow();
-  return question && <Poll question={{ ...question, counts: countsOf(question) }} />;
+  const session = useSession();
+  useStore(wallStore(session));
+  const question = questionNow(session);
+  return question && <Poll question={{ ...question, counts: countsOf(session, question) }} />;
 }

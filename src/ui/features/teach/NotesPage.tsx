@@ -1,48 +1,57 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { joined } from '../../../classroom/wire.ts';
 import type { RunActs } from '../../../worker/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import { FollowedStage } from './FollowedStage.tsx';
-import { follow, following } from './following.ts';
+import { follow, followingStore } from './following.ts';
 import { type FromNotes, MOVE_KEYS, type Move, type Notes, openNotesLine, type ToNotes } from './notes-line.ts';
 import { Poll } from './Poll.tsx';
 import styles from './pages.module.css';
 import { NOTES } from './text.ts';
 
-const heard = createStore<{ readonly notes?: Notes }>(() => ({}));
-let say: (message: FromNotes) => void;
-const move = (to: Move): void => say({ type: 'move', move: to });
+const notesStore = perSession(() => createImmerStore<{ readonly notes?: Notes }>({}));
+interface Channel {
+  say?: (message: FromNotes) => void;
+}
+
+const channelOf = perSession((): Channel => ({}));
+const move = (session: Session, to: Move): void => channelOf(session).say?.({ type: 'move', move: to });
 
 /** Listens to the page that has opened this window, and passes the clicker's keys on to it. */
-export function listenToStage(stage: string): void {
+export function listenToStage(session: Session, stage: string): void {
+  const channel = channelOf(session);
   let acts: RunActs | undefined;
   document.title = NOTES.title;
-  say = openNotesLine<ToNotes, FromNotes>(stage, (message) => {
-    if (message.type === 'notes') heard.setState({ notes: message.notes });
+  channel.say = openNotesLine<ToNotes, FromNotes>(stage, (message) => {
+    if (message.type === 'notes') notesStore(session).setState({ notes: message.notes });
     else if (message.type === 'news') {
       acts = joined(acts, message.news.acts);
-      if (acts !== undefined) follow({ ...message.news, acts });
+      if (acts !== undefined) follow(session, { ...message.news, acts });
     } else {
       acts = undefined;
-      heard.setState({ notes: undefined });
-      if (message.type === 'hello') say({ type: 'hello' });
+      notesStore(session).setState({ notes: undefined });
+      if (message.type === 'hello') channel.say?.({ type: 'hello' });
     }
   }).say;
   addEventListener('keydown', (event) => {
     const wanted = MOVE_KEYS[event.key];
     if (wanted === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
-    move(wanted);
+    move(session, wanted);
   });
 }
 
 /** The teacher's second window: notes, what comes next, a clock, and what the class sees. */
 export function NotesPage() {
-  const { scene } = useStore(following);
-  const { notes } = useStore(heard);
+  const session = useSession();
+  const { scene } = useStore(followingStore(session));
+  const { notes } = useStore(notesStore(session));
   return (
     <div className={styles.page}>
       <header className={styles.bar}>
@@ -77,6 +86,7 @@ function Script({
   readonly notes: Notes;
   readonly isBlank: boolean;
 }) {
+  const session = useSession();
   const names = stops.map((name, i) => `${i + 1}/${stops.length} · ${name}`);
   return (
     <section className={styles.script} aria-label={NOTES.notes}>
@@ -85,7 +95,7 @@ function Script({
           className={form.input}
           aria-label={NOTES.stop}
           value={names[index]}
-          onChange={({ target }) => say({ type: 'stop', index: target.selectedIndex })}
+          onChange={({ target }) => channelOf(session).say?.({ type: 'stop', index: target.selectedIndex })}
         >
           {names.map((name) => (
             <option key={name}>{name}</option>
@@ -97,13 +107,13 @@ function Script({
       <h2>{NOTES.coming}</h2>
       <p>{coming ?? NOTES.end}</p>
       <div className={styles.moves}>
-        <Button icon="arrowLeft" onClick={() => move('previous')}>
+        <Button icon="arrowLeft" onClick={() => move(session, 'previous')}>
           {NOTES.moves.previous}
         </Button>
-        <Button aria-pressed={isBlank} onClick={() => move('blank')}>
+        <Button aria-pressed={isBlank} onClick={() => move(session, 'blank')}>
           {NOTES.moves.blank}
         </Button>
-        <Button look="primary" icon="arrowRight" onClick={() => move('next')}>
+        <Button look="primary" icon="arrowRight" onClick={() => move(session, 'next')}>
           {NOTES.moves.next}
         </Button>
       </div>

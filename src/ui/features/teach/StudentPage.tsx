@@ -3,11 +3,12 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Logo } from '../../kit/Logo.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
+import { useSession } from '../../session/context.ts';
 import { usePlayback, useView } from '../../session/selectors.ts';
 import { select, selectionId } from '../../session/view.ts';
-import { attending, vote } from './attending.ts';
+import { attendingStore, vote } from './attending.ts';
 import { FollowedStage } from './FollowedStage.tsx';
-import { comeBack, explore, following } from './following.ts';
+import { comeBack, explore, followingStore } from './following.ts';
 import { Poll } from './Poll.tsx';
 import styles from './pages.module.css';
 import type { Asked, Scene } from './scene.ts';
@@ -20,8 +21,9 @@ const Inspector = lazy(() => import('../inspector/Inspector.tsx').then(({ Inspec
 
 /** The teacher's stage and question; or the whole of Orrery on a copy of it, with a way back. */
 export function StudentPage() {
-  const { scene, isAlone, problem } = useStore(following);
-  const { state, refusal } = useStore(attending);
+  const session = useSession();
+  const { scene, isAlone, problem } = useStore(followingStore(session));
+  const { state, refusal } = useStore(attendingStore(session));
   const isRough = usePlayback(({ led }) => led === 'roughly');
   const stopped = usePlayback((now) => now.stopped ?? now.missing);
   if (isAlone) return <Alone question={scene?.question} />;
@@ -41,7 +43,7 @@ export function StudentPage() {
           )}
         </div>
         {isShown && (
-          <Button icon="search" onClick={explore}>
+          <Button icon="search" onClick={() => explore(session)}>
             {STUDENT.explore}
           </Button>
         )}
@@ -65,20 +67,30 @@ export function StudentPage() {
 }
 
 function Ballot({ question }: { readonly question: Asked }) {
-  const chosen = useStore(attending, ({ answers }) => answers[question.id]);
+  const session = useSession();
+  const chosen = useStore(attendingStore(session), ({ answers }) => answers[question.id]);
   const hint = chosen === undefined ? POLL.choose : POLL.chosen;
-  return <Poll question={question} chosen={chosen} hint={hint} onChoose={(answer) => vote(question.id, answer)} />;
+  return (
+    <Poll question={question} chosen={chosen} hint={hint} onChoose={(answer) => vote(session, question.id, answer)} />
+  );
 }
 
 /** Of what the student or the teacher has selected; on a phone the teacher's would cover the stage. */
 function Details({ scene }: { readonly scene: Scene }) {
+  const session = useSession();
   const selected = useView(({ selection }) => selectionId(selection));
   if (selected === '') return null;
   const isOwn = selected !== selectionId(scene.selection);
   return (
     <aside className={styles.details} aria-label={STUDENT.details} data-own={isOwn}>
       {isOwn && (
-        <Button className={styles.close} look="plain" icon="close" label={STUDENT.close} onClick={() => select(null)} />
+        <Button
+          className={styles.close}
+          look="plain"
+          icon="close"
+          label={STUDENT.close}
+          onClick={() => select(session, null)}
+        />
       )}
       <Suspense>
         <Inspector />
@@ -88,12 +100,13 @@ function Details({ scene }: { readonly scene: Scene }) {
 }
 
 function Alone({ question }: { readonly question: Asked | undefined }) {
+  const session = useSession();
   const isAsked = question !== undefined && question.right === undefined;
   return (
     <div className={styles.page}>
       <section className={`${styles.bar} ${styles.alone}`} aria-label={STUDENT.title}>
         <p role="status">{isAsked ? STUDENT.asked : STUDENT.alone}</p>
-        <Button look="primary" icon="arrowLeft" onClick={comeBack}>
+        <Button look="primary" icon="arrowLeft" onClick={() => comeBack(session)}>
           {STUDENT.back}
         </Button>
       </section>

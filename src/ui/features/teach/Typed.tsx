@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { plain } from '../terminal/paint.ts';
 import styles from './pages.module.css';
 import { STUDENT } from './text.ts';
@@ -9,16 +9,17 @@ const MOST_CHARS = 8_000;
 
 /** The end of what a terminal of the followed run has shown; nothing can be typed here. */
 export function Typed({ terminal }: { readonly terminal: string }) {
+  const session = useSession();
   const [shown, setShown] = useState('');
   useEffect(() => {
     let since = 0;
     const timer = setInterval(async () => {
-      const { from = 0, text = '' } = (await cluster().query({ ask: 'terminal', id: terminal, since })) ?? {};
+      const { from = 0, text = '' } = (await session.source.query({ ask: 'terminal', id: terminal, since })) ?? {};
       since = text === '' ? 0 : Math.max(0, from + text.length - MOST_CHARS);
       setShown(plain(text));
     }, LOOK_MS);
     return () => clearInterval(timer);
-  }, [terminal]);
+  }, [session, terminal]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard.
     <section className={styles.terminal} aria-label={STUDENT.terminal} tabIndex={0}>

@@ -1,10 +1,10 @@
-import { createStore } from 'zustand/vanilla';
 import { isKey, newSecret } from '../../../classroom/seal.ts';
 import { Student, type StudentState } from '../../../classroom/student.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
-import { playback } from '../../session/playback.ts';
-import { view } from '../../session/view.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import { brokerProblem } from './class-link.ts';
 import { explore, follow } from './following.ts';
 import type { Scene } from './scene.ts';
@@ -18,38 +18,49 @@ interface Attending {
   readonly answers: Readonly<Record<string, number>>;
 }
 
-export const attending = createStore<Attending>(() => ({ state: 'calling', answers: {} }));
+export const attendingStore = perSession(() => createImmerStore<Attending>({ state: 'calling', answers: {} }));
 
 /** Who reloads the page is still one student, with one answer. */
 const SEAT = 'orrery.seat';
 const ASK_AGAIN_MS = 3_000;
-let student: Student<Scene> | undefined;
+interface Attendance {
+  student?: Student<Scene>;
+}
+
+const attendanceOf = perSession((): Attendance => ({}));
 
 /** Joins the class of a link. */
-export function attend(link: URLSearchParams): void {
+export function attend(session: Session, link: URLSearchParams): void {
   if (link.has('early')) {
     // The short address knows no class yet.
-    attending.setState({ state: 'waiting' });
+    attendingStore(session).setState({ state: 'waiting' });
     setTimeout(() => location.replace('classroom'), ASK_AGAIN_MS);
     return;
   }
   const room = link.get('room');
   const broker = link.get('broker') ?? socketOf('classroom');
   const refusal = isKey(room) ? brokerProblem(broker) : STUDENT.badLink;
-  attending.setState({ refusal });
+  attendingStore(session).setState({ refusal });
   if (room === null || refusal !== undefined) return;
   const id = stored('sessionStorage', SEAT) ?? newSecret().slice(0, 16);
   store('sessionStorage', SEAT, id);
-  student = new Student({ broker, room, id, onNews: follow, onState: (state) => attending.setState({ state }) });
+  attendanceOf(session).student = new Student({
+    broker,
+    room,
+    id,
+    onNews: (news) => follow(session, news),
+    onState: (state) => attendingStore(session).setState({ state }),
+  });
   // Whoever acts, or asks for something that only the whole page has, has begun to explore.
-  playback.subscribe(({ led }, before) => led === undefined && before.led !== undefined && explore());
-  view.subscribe(
-    ({ dialog, sheet }, before) => (dialog !== null || (sheet === 'dock' && before.sheet !== sheet)) && explore(),
+  session.playback.subscribe(({ led }, before) => led === undefined && before.led !== undefined && explore(session));
+  session.view.subscribe(
+    ({ dialog, sheet }, before) =>
+      (dialog !== null || (sheet === 'dock' && before.sheet !== sheet)) && explore(session),
   );
 }
 
 /** Answers a question, or changes the answer. */
-export function vote(question: string, answer: number): void {
-  attending.setState(({ answers }) => ({ answers: { ...answers, [question]: answer } }));
-  student?.vote({ question, answer });
+export function vote(session: Session, question: string, answer: number): void {
+  attendingStore(session).setState(({ answers }) => ({ answers: { ...answers, [question]: answer } }));
+  attendanceOf(session).student?.vote({ question, answer });
 }

@@ -1,22 +1,18 @@
 import type { News } from '../../../classroom/wire.ts';
-import { type Lead, SAMPLE_MS } from '../../../worker/lead.ts';
-import { cluster } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { past } from '../../session/past.ts';
-import { playback } from '../../session/playback.ts';
-import { story } from '../../session/story.ts';
+import { type Lead, SAMPLE_MS } from '../../../model/lead.ts';
+import type { Session } from '../../session/session.ts';
 import { type Scene, sceneNow } from './scene.ts';
 
 /** While only time moves, so many of its samples travel together. */
 const SAMPLES = 5;
 
-function toldNow(): Lead['told'] {
-  const { story: present, told } = story.getState();
+function toldNow(session: Session): Lead['told'] {
+  const { story: present, told } = session.story.getState();
   return present && told && { since: present.since, telling: present.telling, beat: told.beat, isShown: told.isShown };
 }
 
 /** Tells what is new on this page's stage, beginning with all there is; what comes back ends that. */
-export function feedStage(tell: (news: News<Scene>) => void): () => void {
+export function feedStage(session: Session, tell: (news: News<Scene>) => void): () => void {
   let known = { branch: '', from: 0 };
   let said = { look: '', frameWallMs: -1 };
   let times: number[] = [];
@@ -24,17 +20,17 @@ export function feedStage(tell: (news: News<Scene>) => void): () => void {
 
   const sample = async (): Promise<void> => {
     // What stands there while a run is loaded, as after a reload, is nothing to follow.
-    if (mirror.run <= 0 || past.getState().loading !== undefined) return;
-    const { frameNow, frameWallMs } = playback.getState();
-    const [told, scene] = [toldNow(), sceneNow()];
-    const look = JSON.stringify([told, scene, mirror.epoch]);
+    if (session.mirror.run <= 0 || session.past.getState().loading !== undefined) return;
+    const { frameNow, frameWallMs } = session.playback.getState();
+    const [told, scene] = [toldNow(session), sceneNow(session)];
+    const look = JSON.stringify([told, scene, session.mirror.epoch]);
     if (look === said.look && frameWallMs === said.frameWallMs) return;
     times = [...times, frameNow].slice(-SAMPLES);
     if (state !== 'looking' || (look === said.look && times.length < SAMPLES)) return;
     const lead = { times: times.splice(0), told };
     said = { look, frameWallMs };
     state = 'asking';
-    const acts = await cluster().query({ ask: 'acts', ...known });
+    const acts = await session.source.query({ ask: 'acts', ...known });
     if (state !== 'asking') return;
     state = 'looking';
     // An engine that has stopped has none.

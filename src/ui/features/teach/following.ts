@@ -1,13 +1,12 @@
-import { createStore } from 'zustand/vanilla';
 import { type News, repeated } from '../../../classroom/wire.ts';
 import type { LedRun, RunActs } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
-import { camera } from '../../session/camera.ts';
-import { cluster, isConnected } from '../../session/cluster.ts';
-import { connectEngine } from '../../session/connect.ts';
-import { direct, direction } from '../../session/direction.ts';
-import { playback } from '../../session/playback.ts';
-import { selectionId, view } from '../../session/view.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { createCluster } from '../../session/cluster.ts';
+import { direct } from '../../session/direction.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
+import { selectionId } from '../../session/view.ts';
 import { lessonStore, NO_LESSON } from '../lesson/store.ts';
 import type { Scene } from './scene.ts';
 
@@ -19,39 +18,48 @@ interface Following {
   readonly problem?: string;
 }
 
-export const following = createStore<Following>(() => ({ isAlone: false }));
+export const followingStore = perSession(() => createImmerStore<Following>({ isAlone: false }));
 
-let newest: News<Scene> | undefined;
-let shown: News<Scene> | undefined;
+interface Received {
+  newest?: News<Scene>;
+  shown?: News<Scene>;
+}
+
+const receivedOf = perSession((): Received => ({}));
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Shows another page's stage here; the news has all acts so far. */
-export function follow(news: News<Scene>): void {
-  newest = news;
-  if (!isSame(news.scene, following.getState().scene)) following.setState({ scene: news.scene });
-  if (following.getState().isAlone) return;
+export function follow(session: Session, news: News<Scene>): void {
+  const received = receivedOf(session);
+  received.newest = news;
+  if (!isSame(news.scene, followingStore(session).getState().scene))
+    followingStore(session).setState({ scene: news.scene });
+  if (followingStore(session).getState().isAlone) return;
   try {
-    show(news);
-    shown = news;
-    if (following.getState().problem !== undefined) following.setState({ problem: undefined });
+    show(session, news);
+    received.shown = news;
+    if (followingStore(session).getState().problem !== undefined)
+      followingStore(session).setState({ problem: undefined });
   } catch (error) {
-    following.setState({ problem: (error as Error).message });
+    followingStore(session).setState({ problem: (error as Error).message });
   }
 }
 
-function show({ acts, lead, scene }: News<Scene>): void {
-  const run = acts === shown?.acts ? undefined : checked(acts);
-  if (!isConnected()) connectEngine({ options: acts.options, playing: false, speed: 'story' });
-  if (run !== undefined || !isSame(lead, shown?.lead)) cluster().follow(lead, run);
-  if (!isSame(scene.experiment, shown?.scene.experiment))
-    lessonStore.setState({ ...NO_LESSON, ...scene.experiment }, true);
-  if (!isSame(scene.direction, direction.getState())) direct(scene.direction);
-  if (!isSame(scene.camera, shown?.scene.camera)) camera.setState({ shown: scene.camera, wanted: scene.camera });
+function show(session: Session, { acts, lead, scene }: News<Scene>): void {
+  const received = receivedOf(session);
+  const run = acts === received.shown?.acts ? undefined : checked(acts);
+  if (!session.source.isConnected()) createCluster(session, acts.options, { playing: false, speed: 'story' });
+  if (run !== undefined || !isSame(lead, received.shown?.lead)) session.source.follow(lead, run);
+  if (!isSame(scene.experiment, received.shown?.scene.experiment))
+    lessonStore(session).setState({ ...NO_LESSON, ...scene.experiment }, true);
+  if (!isSame(scene.direction, session.direction.getState())) direct(session, scene.direction);
+  if (!isSame(scene.camera, received.shown?.scene.camera))
+    session.camera.setState({ shown: scene.camera, wanted: scene.camera });
   // What the user has selected stays.
-  const selected = selectionId(view.getState().selection);
-  const isOwn = selected !== '' && selected !== selectionId(shown?.scene.selection ?? null);
-  if (!isOwn && selected !== selectionId(scene.selection)) view.setState({ selection: scene.selection });
+  const selected = selectionId(session.view.getState().selection);
+  const isOwn = selected !== '' && selected !== selectionId(received.shown?.scene.selection ?? null);
+  if (!isOwn && selected !== selectionId(scene.selection)) session.view.setState({ selection: scene.selection });
 }
 
 /** A signature says who sent a run, not that it is sane: it has the limits of one from a link. */
@@ -61,19 +69,20 @@ function checked({ options, inputs }: RunActs): LedRun {
 }
 
 /** From now on the cluster is the user's own. */
-export function explore(): void {
-  if (following.getState().isAlone) return;
-  following.setState({ isAlone: true });
-  lessonStore.setState(NO_LESSON, true);
-  direct({});
-  if (playback.getState().led !== undefined) cluster().seek(playback.getState().frameNow);
+export function explore(session: Session): void {
+  if (followingStore(session).getState().isAlone) return;
+  followingStore(session).setState({ isAlone: true });
+  lessonStore(session).setState(NO_LESSON, true);
+  direct(session, {});
+  if (session.playback.getState().led !== undefined) session.source.seek(session.playback.getState().frameNow);
 }
 
 /** Back to what the other page shows by now. */
-export function comeBack(): void {
-  shown = undefined;
-  cluster().compare(null);
-  view.setState({ selection: null, dialog: null, contextMenu: null, presenting: false });
-  following.setState({ isAlone: false });
-  if (newest !== undefined) follow({ ...newest, lead: repeated(newest).lead });
+export function comeBack(session: Session): void {
+  const received = receivedOf(session);
+  received.shown = undefined;
+  session.source.compare(null);
+  session.view.setState({ selection: null, dialog: null, contextMenu: null, presenting: false });
+  followingStore(session).setState({ isAlone: false });
+  if (received.newest !== undefined) follow(session, { ...received.newest, lead: repeated(received.newest).lead });
 }

@@ -1,6 +1,8 @@
-import { createStore } from 'zustand/vanilla';
 import type { TeacherState } from '../../../classroom/teacher.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
 import { stored } from '../../kit/stored.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 
 /** The class that this page teaches; `name` is undefined while there is none. */
 export interface Room {
@@ -12,7 +14,9 @@ export interface Room {
   readonly hasSeenForgery: boolean;
 }
 
-export const room = createStore<Room>(() => ({ broker: '', state: 'calling', students: 0, hasSeenForgery: false }));
+export const roomStore = perSession(() =>
+  createImmerStore<Room>({ broker: '', state: 'calling', students: 0, hasSeenForgery: false }),
+);
 
 /** Under this key a tab keeps its broker while it teaches. */
 export const TEACHING = 'orrery.teaching';
@@ -21,7 +25,7 @@ export const TEACHING = 'orrery.teaching';
 export const loadTeaching = () => import('./teaching.ts');
 
 /** Goes on with the class that this tab taught before it was reloaded. */
-export function resumeClass(): void {
+export function resumeClass(session: Session): void {
   const broker = stored('sessionStorage', TEACHING);
-  if (broker !== undefined) void loadTeaching().then(({ startClass }) => startClass(broker));
+  if (broker !== undefined) void loadTeaching().then(({ startClass }) => startClass(session, broker));
 }

@@ -1,11 +1,11 @@
-import { type Camera, camera } from '../../session/camera.ts';
-import { type Direction, direction } from '../../session/direction.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Camera } from '../../session/camera.ts';
+import type { Direction } from '../../session/direction.ts';
 import { preferences } from '../../session/preferences.ts';
-import { type Selection, view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
+import type { Selection } from '../../session/view.ts';
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../lesson/store.ts';
-import { terminals } from '../terminal/terminals.ts';
-import { wall } from './wall.ts';
+import { terminalsStore } from '../terminal/terminals.ts';
+import { wallStore } from './wall.ts';
 
 export interface Asked {
   readonly id: string;
@@ -35,37 +35,37 @@ export interface Scene {
 const PAGE = Date.now().toString(36);
 
 /** Hands and votes for each answer. */
-export function countsOf({ id, answers }: Asked): number[] {
-  const { hands, votes } = wall.getState();
+export function countsOf(session: Session, { id, answers }: Asked): number[] {
+  const { hands, votes } = wallStore(session).getState();
   return answers.map((_, i) => (hands[id]?.[i] ?? 0) + (votes[id]?.[i] ?? 0));
 }
 
 /** The question of the present stop; while the cluster answers it, or the teacher types, the stage has all the room. */
-export function questionNow(): Asked | undefined {
-  const state = lessonStore.getState();
+export function questionNow(session: Session): Asked | undefined {
+  const state = lessonStore(session).getState();
   const question = state.visits[state.index] && stopOf(state)?.question;
-  const isCrowded = view.getState().presenting && preferences.getState().dockOpen;
+  const isCrowded = session.view.getState().presenting && preferences.getState().dockOpen;
   if (question === undefined || state.phase === 'playing' || isCrowded) return undefined;
   const asked = {
-    id: `${PAGE} ${mirror.run} ${state.index}`,
+    id: `${PAGE} ${session.mirror.run} ${state.index}`,
     ask: question.ask,
     answers: question.answers.map(({ text }) => text),
   };
   if (state.phase === 'before') return asked;
   // The teacher has gone on to something of their own.
-  if (isUndirected()) return undefined;
-  return { ...asked, right: question.answers.findIndex(({ right }) => right), counts: countsOf(asked) };
+  if (isUndirected(session)) return undefined;
+  return { ...asked, right: question.answers.findIndex(({ right }) => right), counts: countsOf(session, asked) };
 }
 
 /** Whether the stage tells something that the teacher did between the stops. */
-const isUndirected = (): boolean => Object.keys(direction.getState()).length === 0;
+const isUndirected = (session: Session): boolean => Object.keys(session.direction.getState()).length === 0;
 
 /** The control of the present stop, unless the teacher works on the cluster itself. */
-export function experimentNow(): Scene['experiment'] {
-  const { lesson, visits, index, phase, value } = lessonStore.getState();
+export function experimentNow(session: Session): Scene['experiment'] {
+  const { lesson, visits, index, phase, value } = lessonStore(session).getState();
   const { name = '', control } = lesson?.stops[index] ?? {};
   const visit = visits[index];
-  if (!lesson || !control || !visit || phase === 'playing' || isUndirected() || preferences.getState().dockOpen)
+  if (!lesson || !control || !visit || phase === 'playing' || isUndirected(session) || preferences.getState().dockOpen)
     return undefined;
   return {
     lesson: { ...lesson, stops: [{ name, control }] },
@@ -76,20 +76,23 @@ export function experimentNow(): Scene['experiment'] {
 }
 
 /** What this page's stage shows just now. */
-export function sceneNow(): Scene {
-  const state = lessonStore.getState();
-  const lead = isUndirected() ? undefined : sentenceOf(state)?.replaceAll('`', '');
-  const { isBlank, spot } = wall.getState();
-  const { selection, dockTab } = view.getState();
+export function sceneNow(session: Session): Scene {
+  const state = lessonStore(session).getState();
+  const lead = isUndirected(session) ? undefined : sentenceOf(state)?.replaceAll('`', '');
+  const { isBlank, spot } = wallStore(session).getState();
+  const { selection, dockTab } = session.view.getState();
   return {
     title: state.lesson?.title,
-    direction: { ...direction.getState(), ...(lead !== undefined && { says: { lead } }) },
+    direction: { ...session.direction.getState(), ...(lead !== undefined && { says: { lead } }) },
     selection,
-    question: questionNow(),
-    experiment: experimentNow(),
-    camera: camera.getState().shown,
+    question: questionNow(session),
+    experiment: experimentNow(session),
+    camera: session.camera.getState().shown,
     spot,
     isBlank,
-    terminal: preferences.getState().dockOpen && dockTab === 'terminal' ? terminals.getState().current : undefined,
+    terminal:
+      preferences.getState().dockOpen && dockTab === 'terminal'
+        ? terminalsStore(session).getState().current
+        : undefined,
   };
 }

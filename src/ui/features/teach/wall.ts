@@ -1,4 +1,5 @@
-import { createStore } from 'zustand/vanilla';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { perSession } from '../../session/per-session.ts';
 
 /** What a teacher does to the picture, besides the cluster. */
 export interface Wall {
@@ -12,4 +13,4 @@ export interface Wall {
   readonly votes: Readonly<Record<string, readonly number[]>>;
 }
 
-export const wall = createStore<Wall>(() => ({ isBlank: false, hands: {}, votes: {} }));
+export const wallStore = perSession(() => createImmerStore<Wall>({ isBlank: false, hands: {}, votes: {} }));

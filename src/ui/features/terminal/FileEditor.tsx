@@ -1,6 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { Kbd } from '../../kit/Kbd.tsx';
+import { useSession } from '../../session/context.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import { newEditorState, openEditor } from '../editor/code-mirror.ts';
 import styles from './Terminal.module.css';
 import { act } from './terminals.ts';
@@ -12,30 +15,40 @@ interface FileEditorProps {
   readonly text: string;
 }
 
-/** What was written and not yet saved, by terminal: it survives a look at another panel. */
-const drafts = new Map<string, { readonly of: string; readonly text: string }>();
+interface Unsaved {
+  /** What was written and not yet saved, by terminal: it survives a look at another panel. */
+  readonly drafts: Map<string, { readonly of: string; readonly text: string }>;
+}
 
-function leave(terminal: string, text?: string): void {
-  drafts.delete(terminal);
-  void act({ act: 'leaveEditor', terminal, ...(text !== undefined && { text }) });
+const unsavedOf = perSession(
+  (): Unsaved => ({ drafts: new Map<string, { readonly of: string; readonly text: string }>() }),
+);
+
+function leave(session: Session, terminal: string, text?: string): void {
+  unsavedOf(session).drafts.delete(terminal);
+  void act(session, { act: 'leaveEditor', terminal, ...(text !== undefined && { text }) });
 }
 
 /** The page's editor in the place of the terminal, for `vi`, `nano` and `kubectl edit`. */
 export function FileEditor({ terminal, path, text }: FileEditorProps) {
+  const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const save = useRef(() => {});
   useEffect(() => {
     if (host.current === null) return;
-    const draft = drafts.get(terminal);
+    const draft = unsavedOf(session).drafts.get(terminal);
     const of = `${path}\n${text}`;
     const written = (): string => view.state.doc.toString();
     // As vi does, it ends the last line.
-    save.current = () => leave(terminal, written().replace(/([^\n])$/, '$1\n'));
-    const hooks = { apply: save.current, changed: () => void drafts.set(terminal, { of, text: written() }) };
-    const view = openEditor(newEditorState(draft?.of === of ? draft.text : text, hooks), host.current);
+    save.current = () => leave(session, terminal, written().replace(/([^\n])$/, '$1\n'));
+    const hooks = {
+      apply: save.current,
+      changed: () => void unsavedOf(session).drafts.set(terminal, { of, text: written() }),
+    };
+    const view = openEditor(newEditorState(session, draft?.of === of ? draft.text : text, hooks), host.current);
     view.focus();
     return () => view.destroy();
-  }, [terminal, path, text]);
+  }, [session, terminal, path, text]);
   return (
     <section className={styles.editor} aria-label={TEXT.editing(path)}>
       <div className={styles.toolbar}>
@@ -43,7 +56,7 @@ export function FileEditor({ terminal, path, text }: FileEditorProps) {
           {TEXT.save}
         </Button>
         <Kbd value={TEXT.saveKeys} />
-        <Button small look="plain" onClick={() => leave(terminal)}>
+        <Button small look="plain" onClick={() => leave(session, terminal)}>
           {TEXT.discard}
         </Button>
         <code>{path}</code>

@@ -1,9 +1,11 @@
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import { runInTerminal } from './run.ts';
 import { TEXT } from './text.ts';
 
 /** Stands beside a command line, and runs it in the terminal. */
 export function RunButton({ line }: { readonly line: string }) {
+  const session = useSession();
   return (
     <Button
       small
@@ -11,7 +13,7 @@ export function RunButton({ line }: { readonly line: string }) {
       icon="play"
       label={TEXT.runLine(line)}
       title={TEXT.run}
-      onClick={() => void runInTerminal(line)}
+      onClick={() => void runInTerminal(session, line)}
     />
   );
 }

@@ -1,12 +1,13 @@
 import { lazy, Suspense, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import { CommandLine } from './command-line.ts';
 import { download } from './download.ts';
 import { plain } from './paint.ts';
 import { Screen } from './screen.ts';
 import styles from './Terminal.module.css';
-import { followEngine, showTerminal, terminals, type } from './terminals.ts';
+import { followEngine, showTerminal, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 
 const FileEditor = lazy(() => import('./FileEditor.tsx').then(({ FileEditor }) => ({ default: FileEditor })));
@@ -21,10 +22,11 @@ interface TerminalProps {
 
 /** A shell on the user's computer. It fills its parent. */
 export function Terminal({ marked }: TerminalProps) {
+  const session = useSession();
   use(font);
-  const current = useStore(terminals, (state) => state.current);
-  const editor = useStore(terminals, ({ shown }) => (shown?.id === current ? shown.editor : undefined));
-  useEffect(followEngine, []);
+  const current = useStore(terminalsStore(session), (state) => state.current);
+  const editor = useStore(terminalsStore(session), ({ shown }) => (shown?.id === current ? shown.editor : undefined));
+  useEffect(() => followEngine(session), [session]);
   return (
     <div className={styles.panel}>
       <div className={styles.main}>
@@ -43,20 +45,21 @@ export function Terminal({ marked }: TerminalProps) {
 }
 
 function Session({ id, marked }: TerminalProps & { readonly id: string }) {
+  const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
   const [note, setNote] = useState('');
-  const isBusy = useStore(terminals, ({ shown }) => shown?.waitsFor === 'nothing' && !shown.isClosed);
+  const isBusy = useStore(terminalsStore(session), ({ shown }) => shown?.waitsFor === 'nothing' && !shown.isClosed);
   useEffect(() => {
     if (host.current === null || input.current === null) return;
-    const screen = new Screen(host.current, marked ? new RegExp(marked) : undefined);
-    const line = new CommandLine(input.current, screen, setNote);
+    const screen = new Screen(session, host.current, marked ? new RegExp(marked) : undefined);
+    const line = new CommandLine(session, input.current, screen, setNote);
     input.current.focus();
     return () => {
       line.close();
       screen.close();
     };
-  }, [marked]);
+  }, [session, marked]);
   return (
     <div className={styles.session}>
       <div ref={host} className={styles.screen} aria-hidden="true" />
@@ -76,7 +79,7 @@ function Session({ id, marked }: TerminalProps & { readonly id: string }) {
         {note}
       </p>
       {isBusy && (
-        <Button small className={styles.stop} title={TEXT.stopHint} onClick={() => type('\x03')}>
+        <Button small className={styles.stop} title={TEXT.stopHint} onClick={() => type(session, '\x03')}>
           {TEXT.stop}
         </Button>
       )}
@@ -88,8 +91,9 @@ const LINES_READ = 300;
 
 /** The last lines for a screen reader; each keeps its element, so that only new ones are read aloud. */
 function Transcript() {
-  const shown = useStore(terminals, (state) => state.shown);
-  const edition = useStore(terminals, (state) => state.edition);
+  const session = useSession();
+  const shown = useStore(terminalsStore(session), (state) => state.shown);
+  const edition = useStore(terminalsStore(session), (state) => state.edition);
   const { from = 0, text = '' } = shown ?? {};
   const skipped = Math.max(0, text.length - LINES_READ * 120);
   const lines = [...text.slice(skipped).matchAll(/.+\n?/g)].slice(-LINES_READ);
@@ -104,17 +108,18 @@ function Transcript() {
 
 /** What the reader has typed is fetched at once; what a link or a saved run waits for, only when they say so or type on. */
 function Download() {
-  const waiting = useStore(terminals, ({ shown }) => (shown?.download === undefined ? undefined : shown));
-  const isOwn = useStore(terminals, (state) => state.isOwn);
+  const session = useSession();
+  const waiting = useStore(terminalsStore(session), ({ shown }) => (shown?.download === undefined ? undefined : shown));
+  const isOwn = useStore(terminalsStore(session), (state) => state.isOwn);
   useEffect(() => {
-    if (isOwn && waiting?.download) void download(waiting.id, waiting.download);
-  }, [isOwn, waiting]);
+    if (isOwn && waiting?.download) void download(session, waiting.id, waiting.download);
+  }, [session, isOwn, waiting]);
   if (isOwn || waiting?.download === undefined) return null;
   const { id, download: url } = waiting;
   return (
     <p className={styles.toolbar}>
       {TEXT.wantsDownload(url)}
-      <Button small onClick={() => void download(id, url)}>
+      <Button small onClick={() => void download(session, id, url)}>
         {TEXT.download}
       </Button>
     </p>
@@ -122,7 +127,8 @@ function Download() {
 }
 
 function Bar() {
-  const { ids, current } = useStore(terminals);
+  const session = useSession();
+  const { ids, current } = useStore(terminalsStore(session));
   return (
     <nav className={styles.bar} aria-label={TEXT.terminals}>
       {ids.length > 1 &&
@@ -133,12 +139,12 @@ function Bar() {
             look="plain"
             label={TEXT.terminal(id)}
             aria-pressed={id === current}
-            onClick={() => showTerminal(id)}
+            onClick={() => showTerminal(session, id)}
           >
             {id}
           </Button>
         ))}
-      <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal()} />
+      <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal(session)} />
     </nav>
   );
 }

@@ -1,14 +1,19 @@
-import { cluster } from '../../session/cluster.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 import type { Screen } from './screen.ts';
-import { terminals, type } from './terminals.ts';
+import { terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 
 const MOST_PASTED = 1_000_000;
 const MOST_OFFERS = 40;
 
-/** Both outlive the panel. */
-const history: string[] = [];
-let unsent = '';
+interface Typed {
+  /** Both outlive the panel. */
+  readonly history: string[];
+  unsent: string;
+}
+
+const typedOf = perSession((): Typed => ({ history: [], unsent: '' }));
 
 /**
  * Edits the line before it is sent. It is an ordinary input, so that screen readers, phones and input methods work as
@@ -31,7 +36,7 @@ export class CommandLine {
     Tab: () => void this.complete(),
     '^a': () => this.set('', this.input.value),
     '^c': () => this.send('\x03'),
-    '^d': () => (this.input.value === '' ? type('\x04') : this.set(this.before, this.after.slice(1))),
+    '^d': () => (this.input.value === '' ? type(this.session, '\x04') : this.set(this.before, this.after.slice(1))),
     '^e': () => this.set(this.input.value),
     '^k': () => this.set(this.before),
     '^l': () => this.screen.xterm.clear(),
@@ -40,6 +45,7 @@ export class CommandLine {
   };
 
   constructor(
+    private readonly session: Session,
     private readonly input: HTMLInputElement,
     private readonly screen: Screen,
     private readonly announce: (note: string) => void,
@@ -60,11 +66,11 @@ export class CommandLine {
       this.press(event);
       return false;
     });
-    this.set(unsent);
+    this.set(typedOf(session).unsent);
   }
 
   close(): void {
-    unsent = this.input.value;
+    typedOf(this.session).unsent = this.input.value;
     this.listening.abort();
   }
 
@@ -103,24 +109,26 @@ export class CommandLine {
 
   private send(text: string): void {
     for (const line of text.split('\n').slice(-101, -1))
-      if (line.trim() !== '' && history.at(-1) !== line) history.push(line);
+      if (line.trim() !== '' && typedOf(this.session).history.at(-1) !== line) typedOf(this.session).history.push(line);
     this.back = 0;
-    type(text);
+    type(this.session, text);
     this.set('');
     this.screen.xterm.scrollToBottom();
   }
 
   private recall(back: number): void {
     if (this.back === 0) this.newLine = this.input.value;
-    this.back = Math.min(history.length, Math.max(0, back));
-    this.set(history[history.length - this.back] ?? this.newLine);
+    this.back = Math.min(typedOf(this.session).history.length, Math.max(0, back));
+    this.set(typedOf(this.session).history[typedOf(this.session).history.length - this.back] ?? this.newLine);
   }
 
   /** Goes back to the next line that has in it what was typed. */
   private search(): void {
     const wanted = this.back === 0 ? this.input.value : this.newLine;
-    const at = history.slice(0, history.length - this.back).findLastIndex((line) => line.includes(wanted));
-    if (at >= 0) this.recall(history.length - at);
+    const at = typedOf(this.session)
+      .history.slice(0, typedOf(this.session).history.length - this.back)
+      .findLastIndex((line) => line.includes(wanted));
+    if (at >= 0) this.recall(typedOf(this.session).history.length - at);
   }
 
   /** Of several lines all run but the last, which waits for Enter. */
@@ -142,7 +150,11 @@ export class CommandLine {
 
   private async complete(): Promise<void> {
     const line = this.before;
-    const found = await cluster().query({ ask: 'completions', id: terminals.getState().current, line });
+    const found = await this.session.source.query({
+      ask: 'completions',
+      id: terminalsStore(this.session).getState().current,
+      line,
+    });
     if (line !== this.before || !found?.length) return;
     const start = commonStart(found);
     const space = found.length === 1 && !/[/=]$/.test(start) ? ' ' : '';

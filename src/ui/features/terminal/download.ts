@@ -1,19 +1,26 @@
-import { act, terminals } from './terminals.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
+import { act, terminalsStore } from './terminals.ts';
 
 const MOST_CHARACTERS = 4_000_000;
 const PATIENCE_MS = 20_000;
 
-const underWay = new Set<string>();
+interface Downloads {
+  readonly underWay: Set<string>;
+}
+
+const downloadsOf = perSession((): Downloads => ({ underWay: new Set<string>() }));
 
 /** Fetches what a command waits for. The answer is an act, so a replay has it without asking anybody. */
-export async function download(terminal: string, url: string): Promise<void> {
+export async function download(session: Session, terminal: string, url: string): Promise<void> {
+  const downloads = downloadsOf(session);
   const key = `${terminal} ${url}`;
-  if (underWay.has(key)) return;
-  underWay.add(key);
+  if (downloads.underWay.has(key)) return;
+  downloads.underWay.add(key);
   const answer = await fetched(url).catch(() => ({ status: 0, text: '' }));
-  underWay.delete(key);
-  const { shown } = terminals.getState();
-  if (shown?.id === terminal && shown.download === url) await act({ act: 'download', terminal, ...answer });
+  downloads.underWay.delete(key);
+  const { shown } = terminalsStore(session).getState();
+  if (shown?.id === terminal && shown.download === url) await act(session, { act: 'download', terminal, ...answer });
 }
 
 async function fetched(url: string): Promise<{ status: number; text: string }> {

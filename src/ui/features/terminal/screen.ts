@@ -1,11 +1,12 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
+import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { folded } from './fold.ts';
 import { FAINT, painted, RESET, TYPED, themeNow } from './paint.ts';
 import { openStrictly } from './strict-styles.ts';
-import { terminals } from './terminals.ts';
+import { terminalsStore } from './terminals.ts';
 
 /** The line that is being written, and what stands beside it. */
 export interface Draft {
@@ -22,6 +23,7 @@ const [SAVE_CURSOR, RESTORE_CURSOR, ERASE_BELOW, ERASE_ALL] = ['\x1b7', '\x1b8',
 
 /** Draws the current terminal with xterm.js: whole lines once, and the last one anew with what is typed behind it. */
 export class Screen {
+  private readonly session: Session;
   readonly xterm = new Terminal({
     convertEol: true,
     drawBoldTextInBrightColors: false,
@@ -36,9 +38,11 @@ export class Screen {
   private state: 'idle' | 'drawing' | 'behind' = 'idle';
 
   constructor(
+    session: Session,
     private readonly host: HTMLElement,
     private readonly marked: RegExp | undefined,
   ) {
+    this.session = session;
     const { xterm } = this;
     const fit = new FitAddon();
     const fitIn = (): void => this.fitIn(fit);
@@ -47,7 +51,7 @@ export class Screen {
     this.stops = [
       openStrictly(xterm, host),
       onColoursChanged(fitIn),
-      terminals.subscribe(() => this.draw()),
+      terminalsStore(session).subscribe(() => this.draw()),
       () => observer.disconnect(),
     ];
     // It draws no cursor before it has had the focus once. From then on the keyboard belongs to the command line.
@@ -79,7 +83,7 @@ export class Screen {
     const { cols, rows } = xterm;
     fit.fit();
     if (xterm.cols !== cols || xterm.rows !== rows) this.drawn = { edition: -1, length: 0 };
-    terminals.setState({ size: { columns: xterm.cols, rows: xterm.rows } });
+    terminalsStore(this.session).setState({ size: { columns: xterm.cols, rows: xterm.rows } });
   }
 
   /** One write at a time: where the cursor is, is known only when the last one is through. */
@@ -88,7 +92,7 @@ export class Screen {
       this.state = 'behind';
       return;
     }
-    const { shown, edition } = terminals.getState();
+    const { shown, edition } = terminalsStore(this.session).getState();
     const { text = '', from = 0, isClosed = true } = shown ?? {};
     const isNew = edition !== this.drawn.edition;
     const fresh = text.slice(isNew ? 0 : Math.max(0, this.drawn.length - from));

@@ -1,9 +1,9 @@
-import { createStore } from 'zustand/vanilla';
 import type { TerminalSize, TerminalView } from '../../../model/cluster.ts';
 import type { Input } from '../../../worker/protocol.ts';
-import { attempt, cluster, isConnected } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { attempt } from '../../session/cluster.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
 
 /** Characters that are kept of the terminal; the engine remembers more. */
 const MOST = 200_000;
@@ -20,85 +20,101 @@ interface Terminals {
   readonly size?: TerminalSize;
 }
 
-export const terminals = createStore<Terminals>(() => ({
-  ids: ['1'],
-  current: '1',
-  shown: undefined,
-  edition: 0,
-  isOwn: false,
-}));
+export const terminalsStore = perSession(() =>
+  createImmerStore<Terminals>({
+    ids: ['1'],
+    current: '1',
+    shown: undefined,
+    edition: 0,
+    isOwn: false,
+  }),
+);
 
 /** Does something at a terminal; no answer would come while time stands still. */
-export async function act(input: Input): Promise<void> {
-  if (!isConnected()) return;
-  const done = attempt(input);
-  if (!playback.getState().playing) cluster().play();
+export async function act(session: Session, input: Input): Promise<void> {
+  if (!session.source.isConnected()) return;
+  const done = attempt(session, input);
+  if (!session.playback.getState().playing) session.source.play();
   await done;
-  ownEpoch = mirror.epoch;
-  terminals.setState({ isOwn: true });
-  read();
+  readerOf(session).ownEpoch = session.mirror.epoch;
+  terminalsStore(session).setState({ isOwn: true });
+  read(session);
 }
 
 /** Types at the current terminal: lines end with a line feed, and Ctrl-C is `\x03`. */
-export function type(text: string): void {
-  const { current: terminal, size } = terminals.getState();
-  void act({ act: 'type', terminal, text, ...(size && { size }) });
+export function type(session: Session, text: string): void {
+  const { current: terminal, size } = terminalsStore(session).getState();
+  void act(session, { act: 'type', terminal, text, ...(size && { size }) });
 }
 
 /** Shows a terminal; without a name, a new one. */
-export function showTerminal(id?: string): void {
-  const { ids } = terminals.getState();
+export function showTerminal(session: Session, id?: string): void {
+  const { ids } = terminalsStore(session).getState();
   const current = id ?? String(1 + Math.max(...ids.map((one) => Number(one) || 0)));
-  terminals.setState({ ids: [...new Set([...ids, current])], current });
-  read();
+  terminalsStore(session).setState({ ids: [...new Set([...ids, current])], current });
+  read(session);
 }
 
-let isAsking = false;
-let isStale = false;
-let ownEpoch = -1;
-let shownPlace = '';
-
-const placeNow = (): string => [mirror.run, mirror.epoch, terminals.getState().current].join();
-
-function read(): void {
-  isStale = true;
-  if (!isAsking) void readOn();
+interface Reader {
+  isAsking: boolean;
+  isStale: boolean;
+  ownEpoch: number;
+  shownPlace: string;
 }
 
-async function readOn(): Promise<void> {
-  isAsking = true;
-  while (isStale && isConnected()) {
-    isStale = false;
-    const { current: id, shown } = terminals.getState();
-    const place = placeNow();
-    const known = place === shownPlace ? shown : undefined;
-    const answer = await cluster().query({ ask: 'terminal', id, since: known ? known.from + known.text.length : 0 });
-    if (place !== placeNow()) isStale = true;
+const readerOf = perSession((): Reader => ({ isAsking: false, isStale: false, ownEpoch: -1, shownPlace: '' }));
+
+const placeNow = (session: Session): string =>
+  [session.mirror.run, session.mirror.epoch, terminalsStore(session).getState().current].join();
+
+function read(session: Session): void {
+  const reader = readerOf(session);
+  reader.isStale = true;
+  if (!reader.isAsking) void readOn(session);
+}
+
+async function readOn(session: Session): Promise<void> {
+  const reader = readerOf(session);
+  reader.isAsking = true;
+  while (reader.isStale && session.source.isConnected()) {
+    reader.isStale = false;
+    const { current: id, shown } = terminalsStore(session).getState();
+    const place = placeNow(session);
+    const known = place === reader.shownPlace ? shown : undefined;
+    const answer = await session.source.query({
+      ask: 'terminal',
+      id,
+      since: known ? known.from + known.text.length : 0,
+    });
+    if (place !== placeNow(session)) reader.isStale = true;
     else if (answer !== null) {
-      shownPlace = place;
-      take(answer, known);
+      reader.shownPlace = place;
+      take(session, answer, known);
     }
   }
-  isAsking = false;
+  reader.isAsking = false;
 }
 
-function take(answer: TerminalView, known: TerminalView | undefined): void {
+function take(session: Session, answer: TerminalView, known: TerminalView | undefined): void {
   const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
   if (isSame && answer.text === '' && answer.download === known.download) return;
   const text = ((known?.text ?? '') + answer.text).slice(-MOST);
-  terminals.setState(({ ids, edition }) => ({
+  terminalsStore(session).setState(({ ids, edition }) => ({
     // A lesson's own would give away how a cluster was broken.
     ids: [...new Set([...ids, ...answer.all.filter((one) => !one.startsWith('lesson'))])],
     shown: { ...answer, text, from: answer.from + answer.text.length - text.length },
     edition: known ? edition : edition + 1,
-    isOwn: ownEpoch === mirror.epoch,
+    isOwn: readerOf(session).ownEpoch === session.mirror.epoch,
   }));
 }
 
 /** Keeps the store as the engine has it; at a moment of the past a terminal shows what it showed then. */
-export function followEngine(): () => void {
-  read();
-  const stops = [mirror.subscribe('now', read), mirror.subscribe('place', read)];
+export function followEngine(session: Session): () => void {
+  read(session);
+  const stops = [
+    session.mirror.subscribe('now', () => read(session)),
+    session.mirror.subscribe('place', () => read(session)),
+  ];
   return () => {
     for (const stop of stops) stop();
   };

@@ -2,6 +2,8 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useId, useRef, useSta
 import { say } from '../../../words/index.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { clockText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import { selectMessage } from '../../session/view.ts';
 import { HEIGHT, MARKS_LANE } from './draw.ts';
 import styles from './Lanes.module.css';
@@ -11,6 +13,7 @@ import { TEXT } from './text.ts';
 
 /** One lane per component, marks for acts and faults, the present at the right; a strip of its own height. */
 export function Lanes() {
+  const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
   const hues = useRef<HTMLUListElement>(null);
   const painter = useRef<Painter>(undefined);
@@ -19,14 +22,14 @@ export function Lanes() {
   const option = useId();
   useEffect(() => {
     if (canvas.current === null || hues.current === null) return;
-    const made = new Painter(canvas.current, hues.current);
+    const made = new Painter(session, canvas.current, hues.current);
     painter.current = made;
     const stop = made.start();
     return () => {
       stop();
       painter.current = undefined;
     };
-  }, []);
+  }, [session]);
 
   const point = (shown: Shown | undefined): void => {
     painter.current?.point(shown?.id);
@@ -35,7 +38,7 @@ export function Lanes() {
   const choose = (shown: Shown): void => {
     // The details take room, and what is pointed out would not stand where it stood.
     point(undefined);
-    open(shown);
+    open(session, shown);
   };
   const onPointerMove = (event: PointerEvent<HTMLDivElement>): void => {
     const box = event.currentTarget.getBoundingClientRect();
@@ -90,9 +93,9 @@ export function Lanes() {
 }
 
 /** A mark stands for the message that the act, the fault or its end began with. */
-function open({ message, mark }: Shown): void {
+function open(session: Session, { message, mark }: Shown): void {
   const id = message?.id ?? mark?.messageId;
-  if (id !== undefined) selectMessage(id);
+  if (id !== undefined) selectMessage(session, id);
 }
 
 function spokenText({ message, mark }: Shown): string {

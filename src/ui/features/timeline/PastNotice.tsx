@@ -2,11 +2,10 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
-import { cluster } from '../../session/cluster.ts';
-import { past } from '../../session/past.ts';
+import { useSession } from '../../session/context.ts';
 import { returnToNewest } from '../../session/seek.ts';
 import { useIsPast, useNow, usePast, usePlayback } from '../../session/selectors.ts';
-import { isNewestStory, story } from '../../session/story.ts';
+import { isNewestStory } from '../../session/story.ts';
 import styles from './PastNotice.module.css';
 import { TEXT } from './text.ts';
 
@@ -24,20 +23,22 @@ export function PastNotice() {
 
 /** A beat back in the newest story is no journey into the past. */
 function useIsAtBeat(): boolean {
-  const at = useStore(story, (state) => (isNewestStory(state) ? state.beat?.to : undefined));
-  const isMoving = useStore(story, ({ told }) => told?.isShown === false);
+  const session = useSession();
+  const at = useStore(session.story, (state) => (isNewestStory(state) ? state.beat?.to : undefined));
+  const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const now = usePlayback((state) => state.frameNow);
   return at !== undefined && (isMoving || at === now);
 }
 
 function InThePast() {
+  const session = useSession();
   const now = useNow(100);
   const newest = usePlayback((state) => state.newest);
   return (
     <section className={styles.notice} aria-label={TEXT.pastLabel} title={TEXT.pastHint}>
       <Icon name="history" />
       <p>{TEXT.past(durationText(Math.max(0, newest - now)))}</p>
-      <Button small onClick={returnToNewest}>
+      <Button small onClick={() => returnToNewest(session)}>
         {TEXT.toNewest}
       </Button>
     </section>
@@ -45,12 +46,13 @@ function InThePast() {
 }
 
 function Begun() {
+  const session = useSession();
   const begun = usePast((state) => state.begun);
   const known = usePast((state) => state.view);
   const branch = known?.branches.find(({ id }) => id === begun);
   const parent = known?.branches.find(({ id }) => id === branch?.parent);
   if (branch === undefined || parent === undefined || known?.current !== begun) return null;
-  const close = (): void => past.setState({ begun: undefined });
+  const close = (): void => session.past.setState({ begun: undefined });
   return (
     <section className={styles.notice} role="status">
       <Icon name="branch" />
@@ -59,7 +61,7 @@ function Begun() {
         small
         onClick={() => {
           close();
-          cluster().seek(Number.MAX_VALUE, parent.id);
+          session.source.seek(Number.MAX_VALUE, parent.id);
         }}
       >
         {TEXT.back(parent.name)}

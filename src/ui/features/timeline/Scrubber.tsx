@@ -2,12 +2,10 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
 import { clockText, durationText } from '../../kit/time.ts';
-import { cluster } from '../../session/cluster.ts';
-import { past } from '../../session/past.ts';
-import { playback } from '../../session/playback.ts';
+import { useSession } from '../../session/context.ts';
 import { seek, stepBack, stepOn } from '../../session/seek.ts';
 import { useNow, usePast, usePlayback } from '../../session/selectors.ts';
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import styles from './Scrubber.module.css';
 import { ScrubberPainter } from './scrubber-painter.ts';
 import { TEXT } from './text.ts';
@@ -26,25 +24,26 @@ export function Scrubber() {
 }
 
 function Track() {
+  const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<ScrubberPainter>(undefined);
   const now = useNow(100);
   const newest = usePlayback((state) => Math.ceil(state.newest / 100) * 100);
   useEffect(() => {
     if (canvas.current === null) return;
-    const made = new ScrubberPainter(canvas.current);
+    const made = new ScrubberPainter(session, canvas.current);
     painter.current = made;
     return made.start();
-  }, []);
+  }, [session]);
 
   const goTo = (event: PointerEvent<HTMLDivElement>): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left;
-    seek(painter.current?.timeAt(x) ?? 0);
+    seek(session, painter.current?.timeAt(x) ?? 0);
   };
   const onPointerDown = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    cluster().pause();
+    session.source.pause();
     painter.current?.hold(true);
     goTo(event);
   };
@@ -52,7 +51,7 @@ function Track() {
     if (event.currentTarget.hasPointerCapture(event.pointerId)) goTo(event);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (!moveByKey(event.key)) return;
+    if (!moveByKey(session, event.key)) return;
     event.preventDefault();
     event.stopPropagation();
   };
@@ -80,45 +79,64 @@ function Track() {
 }
 
 /** True when the key was one of the slider's. */
-function moveByKey(key: string): boolean {
-  const { frameNow } = playback.getState();
+function moveByKey(session: Session, key: string): boolean {
+  const { frameNow } = session.playback.getState();
   const move = {
-    ArrowLeft: stepBack,
-    ArrowRight: stepOn,
-    ArrowDown: () => seek(frameNow - SMALL_STEP_MS),
-    ArrowUp: () => seek(frameNow + SMALL_STEP_MS),
-    PageDown: () => seek(frameNow - LARGE_STEP_MS),
-    PageUp: () => seek(frameNow + LARGE_STEP_MS),
-    Home: () => seek(0),
-    End: () => seek(Number.MAX_VALUE),
+    ArrowLeft: () => stepBack(session),
+    ArrowRight: () => stepOn(session),
+    ArrowDown: () => {
+      const session = useSession();
+      return seek(session, frameNow - SMALL_STEP_MS);
+    },
+    ArrowUp: () => {
+      const session = useSession();
+      return seek(session, frameNow + SMALL_STEP_MS);
+    },
+    PageDown: () => {
+      const session = useSession();
+      return seek(session, frameNow - LARGE_STEP_MS);
+    },
+    PageUp: () => {
+      const session = useSession();
+      return seek(session, frameNow + LARGE_STEP_MS);
+    },
+    Home: () => {
+      const session = useSession();
+      return seek(session, 0);
+    },
+    End: () => {
+      const session = useSession();
+      return seek(session, Number.MAX_VALUE);
+    },
   }[key];
   if (move === undefined) return false;
-  if (key !== 'End') cluster().pause();
+  if (key !== 'End') session.source.pause();
   move();
   return true;
 }
 
 function BranchMenu() {
+  const session = useSession();
   const name = usePast(({ view: known }) => known?.branches.find(({ id }) => id === known.current)?.name);
   const count = usePast(({ view: known }) => known?.branches.length ?? 0);
   // The only one needs no name.
   if (name === undefined || count < 2) return null;
   return (
-    <MenuButton label={TEXT.branches(name, count)} className={styles.branch} up items={branchItems}>
+    <MenuButton label={TEXT.branches(name, count)} className={styles.branch} up items={() => branchItems(session)}>
       <Icon name="branch" size={14} />
       <span className={styles.name}>{name}</span>
     </MenuButton>
   );
 }
 
-function branchItems() {
-  const known = past.getState().view;
+function branchItems(session: Session) {
+  const known = session.past.getState().view;
   const branches = (known?.branches ?? []).map(({ id, name, end }) => ({
     id: String(id),
     label: name,
     hint: clockText(end).slice(2, -4),
     checked: id === known?.current,
-    run: () => cluster().seek(Number.MAX_VALUE, id),
+    run: () => session.source.seek(Number.MAX_VALUE, id),
   }));
-  return [...branches, { id: 'all', label: TEXT.manage, run: () => view.setState({ dialog: 'history' }) }];
+  return [...branches, { id: 'all', label: TEXT.manage, run: () => session.view.setState({ dialog: 'history' }) }];
 }

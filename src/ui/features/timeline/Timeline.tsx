@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../kit/icons.tsx';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
 import { runAct } from '../acts/acts.ts';
 import { Lanes } from './Lanes.tsx';
@@ -11,7 +11,8 @@ import { TEXT } from './text.ts';
 
 /** The run on one line; once something has happened, more of it for those who ask. */
 export function Timeline({ children }: { readonly children?: ReactNode }) {
-  const hasHappened = useMirror('record', () => mirror.record.messages.length > 0);
+  const session = useSession();
+  const hasHappened = useMirror('record', () => session.mirror.record.messages.length > 0);
   // Two diagrams need the room of the lanes.
   const isComparing = useComparison((state) => state.what !== null);
   const lanesOpen = usePreferences((state) => state.lanesOpen) && hasHappened && !isComparing;
@@ -27,7 +28,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
             aria-expanded={lanesOpen}
             aria-label={lanesOpen ? TEXT.less : TEXT.more}
             title={lanesOpen ? TEXT.less : TEXT.more}
-            onClick={() => runAct('toggle-lanes')}
+            onClick={() => runAct(session, 'toggle-lanes')}
           >
             <Icon name={lanesOpen ? 'chevronDown' : 'chevronUp'} size={12} />
           </button>

@@ -1,8 +1,13 @@
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 
 /** The requests of the run along a line at that height: thin while all were answered, thick and red where some failed. */
-export function drawRequests(context: CanvasRenderingContext2D, xOf: (at: number) => number, y: number): void {
+export function drawRequests(
+  mirror: Mirror,
+  context: CanvasRenderingContext2D,
+  xOf: (at: number) => number,
+  y: number,
+): void {
   for (const { from, to, isBad } of mirror.record.requests ?? []) {
     const half = isBad ? 2.5 : 1;
     if (xOf(to) <= 0) continue;

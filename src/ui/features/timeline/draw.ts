@@ -1,6 +1,7 @@
 import type { Mark } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
 import { durationText } from '../../kit/time.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { drawRequests } from './draw-requests.ts';
 import { LANES } from './lanes.ts';
 import { TEXT } from './text.ts';
@@ -48,7 +49,12 @@ export interface Label {
 }
 
 /** Returns where it has put the texts of marks. */
-export function draw(context: CanvasRenderingContext2D, picture: Picture, palette: Palette): readonly Label[] {
+export function draw(
+  mirror: Mirror,
+  context: CanvasRenderingContext2D,
+  picture: Picture,
+  palette: Palette,
+): readonly Label[] {
   const { width, nowX } = picture;
   context.clearRect(0, 0, width, HEIGHT);
   context.font = palette.font;
@@ -58,7 +64,7 @@ export function draw(context: CanvasRenderingContext2D, picture: Picture, palett
   drawGaps(context, picture, palette, labels);
   drawFaults(context, picture, palette);
   drawBins(context, picture, palette);
-  drawRequests(context, picture.xOf, middleOf(LANES.length - 1));
+  drawRequests(mirror, context, picture.xOf, middleOf(LANES.length - 1));
   drawPointed(context, picture, palette, labels);
   drawVeil(context, picture, palette);
   context.fillStyle = palette.brand;

@@ -1,6 +1,5 @@
 import type { ActiveFault, Mark, MessageView } from '../../../model/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import type { Session } from '../../session/session.ts';
 import { draw, HEIGHT, LANE_HEIGHT, type Label, MARKS_LANE, type Palette, RIGHT } from './draw.ts';
 import { laneOf } from './lanes.ts';
 import { resolveColours } from './palette.ts';
@@ -33,8 +32,8 @@ export class Painter extends Strip {
   #merged: Past | undefined;
 
   /** The lanes' labels also say which colours the theme gives. */
-  constructor(canvas: HTMLCanvasElement, probes: HTMLElement) {
-    super(canvas);
+  constructor(session: Session, canvas: HTMLCanvasElement, probes: HTMLElement) {
+    super(session, canvas);
     this.#probes = probes;
   }
 
@@ -79,7 +78,7 @@ export class Painter extends Strip {
     if (context === null) return;
     this.#palette ??= this.#readPalette();
     const { items, times } = this.#past();
-    const { nowX, placed, gaps } = placeAround(times, mirror.now, this.width - RIGHT);
+    const { nowX, placed, gaps } = placeAround(times, this.session.mirror.now, this.width - RIGHT);
     const shown: Shown[] = [];
     const marks: { mark: Mark; x: number }[] = [];
     for (const { index, x } of placed) {
@@ -93,22 +92,22 @@ export class Painter extends Strip {
     const bins = binned(ofMessages.map(({ lane, x, message }) => ({ lane, x, failed: message?.failed === true })));
     const pointed = this.#pointed === undefined ? undefined : this.shown(this.#pointed);
     // A quiet time of which Story pace has left out the most.
-    const { skips } = playback.getState();
+    const { skips } = this.session.playback.getState();
     const isSkipped = ({ until, ms }: Gap): boolean =>
       skips.some(({ from, to }) => from < until && to > until - ms && to - from > ms / 2);
     const named = gaps.map((gap) => ({ ...gap, skipped: isSkipped(gap) }));
-    const faults = faultSpans(marks, mirror.faults, nowX);
+    const faults = faultSpans(marks, this.session.mirror.faults, nowX);
     const xOf = placeBetween([
-      { at: mirror.now, x: nowX },
+      { at: this.session.mirror.now, x: nowX },
       ...placed.map(({ index, x }) => ({ at: times[index]!, x })),
     ]);
     const picture = { width: this.width, xOf, nowX, bins, gaps: named, marks, faults, pointed };
-    this.#labels = draw(context, picture, this.#palette);
+    this.#labels = draw(this.session.mirror, context, picture, this.#palette);
   }
 
   /** Messages and marks in the order of time; made anew when there are others. */
   #past(): Past {
-    const { messages, marks } = mirror.record;
+    const { messages, marks } = this.session.mirror.record;
     if (this.#merged?.messages !== messages || this.#merged.marks !== marks) {
       const items = merge(messages, marks);
       this.#merged = { messages, marks, items, times: items.map(({ at }) => at) };

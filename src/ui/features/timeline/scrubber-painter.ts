@@ -1,9 +1,6 @@
 import type { Mark } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
 import type { BranchView } from '../../../worker/protocol.ts';
-import { mirror } from '../../session/mirror.ts';
-import { past } from '../../session/past.ts';
-import { playback } from '../../session/playback.ts';
 import { drawRequests } from './draw-requests.ts';
 import { resolveColours } from './palette.ts';
 import { type RunScale, runScale } from './run-scale.ts';
@@ -43,7 +40,7 @@ export class ScrubberPainter extends Strip {
   #middle = 0;
 
   override start(): () => void {
-    return super.start((redraw) => past.subscribe(redraw));
+    return super.start((redraw) => this.session.past.subscribe(redraw));
   }
 
   /** It walks over the whole run, in which little moves unless the playhead is dragged. */
@@ -65,8 +62,8 @@ export class ScrubberPainter extends Strip {
   }
 
   protected override paint(): void {
-    const { newest } = playback.getState();
-    const { view } = past.getState();
+    const { newest } = this.session.playback.getState();
+    const { view } = this.session.past.getState();
     const others = otherBranches(view?.branches ?? [], view?.current);
     const height = this.canvas.clientHeight;
     const context = this.fit(height);
@@ -74,14 +71,14 @@ export class ScrubberPainter extends Strip {
     this.#middle = Math.floor(height / 2) + 0.5;
     const middle = this.#middle;
     this.#colours ??= this.#readColours();
-    const { messages, marks } = mirror.record;
+    const { messages, marks } = this.session.mirror.record;
     if (!this.#held) {
       const end = Math.max(newest, ...others.map((branch) => branch.end));
       const times = [...messages.map(({ dueAt }) => dueAt), ...marks.map(({ at }) => at)].sort((a, b) => a - b);
       this.#scale = runScale(times, 0, end, this.width - END);
     }
     const { xOf } = this.#scale;
-    const now = xOf(mirror.now);
+    const now = xOf(this.session.mirror.now);
     context.clearRect(0, 0, this.width, height);
     context.font = this.#colours.font;
     context.textBaseline = 'middle';
@@ -91,7 +88,7 @@ export class ScrubberPainter extends Strip {
     others.forEach((branch, row) => {
       drawBranch(context, xOf(branch.leaves), xOf(branch.end), middle, middle + (row + 1) * BRANCH_HEIGHT);
     });
-    drawRequests(context, xOf, middle - 11.5);
+    drawRequests(this.session.mirror, context, xOf, middle - 11.5);
     this.#drawMarks(context, marks, now);
     context.fillStyle = this.#colours.brand;
     context.beginPath();

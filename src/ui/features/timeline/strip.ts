@@ -1,15 +1,17 @@
-import { mirror } from '../../session/mirror.ts';
 import { preferences } from '../../session/preferences.ts';
+import type { Session } from '../../session/session.ts';
 
 /** A canvas that is drawn again, not too often, when the run goes on, the theme changes or it gets another size. */
 export abstract class Strip {
+  protected readonly session: Session;
   protected readonly canvas: HTMLCanvasElement;
   /** In CSS pixels, as of the last drawing. */
   protected width = 0;
   #frame = 0;
   #drawnAt = 0;
 
-  constructor(canvas: HTMLCanvasElement) {
+  constructor(session: Session, canvas: HTMLCanvasElement) {
+    this.session = session;
     this.canvas = canvas;
   }
 
@@ -37,8 +39,8 @@ export abstract class Strip {
     // The font may come after the first drawing.
     void document.fonts.ready.then(recolour);
     const stops = [
-      mirror.subscribe('record', redraw),
-      mirror.subscribe('now', redraw),
+      this.session.mirror.subscribe('record', redraw),
+      this.session.mirror.subscribe('now', redraw),
       preferences.subscribe(recolour),
       ...more.map((subscribe) => subscribe(redraw)),
     ];

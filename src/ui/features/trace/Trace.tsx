@@ -5,10 +5,10 @@ import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
 import { saveFile } from '../../kit/hand-over.ts';
 import { componentName } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useMirror, useView } from '../../session/selectors.ts';
-import { type Selection, view } from '../../session/view.ts';
+import type { Selection } from '../../session/view.ts';
 import { useAnswer } from '../inspector/use-answer.ts';
 import { toOtlp } from './otlp.ts';
 import { lengthText, rowsOf, sharesOf } from './rows.ts';
@@ -18,12 +18,13 @@ import { Waterfall } from './Waterfall.tsx';
 
 /** Who spent how long on what: the trace of an object or a message, from its beginning on. */
 export function Trace() {
+  const session = useSession();
   const traced = useView((state) => state.traced);
   const selected = useView(({ selection }) => JSON.stringify(targetOf(selection)));
   const selection = JSON.parse(selected) as Target;
   const target = traced ?? selection;
   const [asked, setAsked] = useState(0);
-  const isSettled = useMirror('settled', () => mirror.settled);
+  const isSettled = useMirror('settled', () => session.mirror.settled);
   const trace = useAnswer(target === null ? null : { ask: 'trace', target }, `${asked} ${isSettled}`);
   const [pathOnly, setPathOnly] = useState(true);
   if (target === null) return <p className={styles.none}>{TEXT.none}</p>;
@@ -35,7 +36,7 @@ export function Trace() {
           {TEXT.of} <b>{nameOf(target)}</b>
         </span>
         {isOther && (
-          <Button small look="plain" onClick={() => view.setState({ traced: selection })}>
+          <Button small look="plain" onClick={() => session.view.setState({ traced: selection })}>
             {TEXT.selection}
           </Button>
         )}

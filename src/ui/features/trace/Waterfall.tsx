@@ -3,6 +3,7 @@ import type { Span } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName, hueOf } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf } from '../../session/keys.ts';
 import { pointOut } from '../../session/trail.ts';
 import { selectMessage } from '../../session/view.ts';
@@ -20,6 +21,7 @@ const TICKS = [0, 0.25, 0.5, 0.75];
 
 /** Rows of bars over one axis of time; only those that can be seen are made. */
 export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
+  const session = useSession();
   const list = useRef<HTMLDivElement>(null);
   const id = useId();
   const whole = rangeOf(rows);
@@ -36,8 +38,8 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: other rows have another height.
   useEffect(() => {
     measure();
-    return () => pointOut();
-  }, [rows]);
+    return () => pointOut(session);
+  }, [session, rows]);
   const current = rows[at]?.span;
   const zoom = (factor: number): void => {
     const middle = current === undefined ? undefined : (current.start + current.end) / 2;
@@ -48,7 +50,7 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
     const box = list.current;
     if (next === undefined || box === null) return;
     setAt(to);
-    pointOut(hopOf(next));
+    pointOut(session, hopOf(next));
     const top = to * ROW_HEIGHT;
     if (top < box.scrollTop) box.scrollTop = top;
     else if (top + ROW_HEIGHT > box.scrollTop + box.clientHeight) box.scrollTop = top + ROW_HEIGHT - box.clientHeight;
@@ -59,7 +61,10 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
       ArrowUp: () => go(Math.max(0, at - 1)),
       Home: () => go(0),
       End: () => go(rows.length - 1),
-      Enter: () => current && selectMessage(current.messageId),
+      Enter: () => {
+        const session = useSession();
+        return current && selectMessage(session, current.messageId);
+      },
       '+': () => zoom(1 / ZOOM),
       '=': () => zoom(1 / ZOOM),
       '-': () => zoom(ZOOM),
@@ -98,8 +103,8 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
         className={styles.rows}
         onScroll={measure}
         onKeyDown={onKeyDown}
-        onPointerLeave={() => pointOut()}
-        onBlur={() => pointOut()}
+        onPointerLeave={() => pointOut(session)}
+        onBlur={() => pointOut(session)}
       >
         <div className={styles.inner} style={{ height: rows.length * ROW_HEIGHT }}>
           {rows.slice(first, last).map((row, i) => (
@@ -113,7 +118,7 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
               isSelected={first + i === at}
               onSelect={() => {
                 setAt(first + i);
-                selectMessage(row.span.messageId);
+                selectMessage(session, row.span.messageId);
               }}
             />
           ))}
@@ -134,6 +139,7 @@ interface LineProps {
 }
 
 function Line({ id, row: { span, depth }, place, count, range, isSelected, onSelect }: LineProps) {
+  const session = useSession();
   const component = componentOf(span.service);
   const length = range.to - range.from;
   const [start, end] = [(span.start - range.from) / length, (span.end - range.from) / length];
@@ -152,7 +158,7 @@ function Line({ id, row: { span, depth }, place, count, range, isSelected, onSel
       className={span.onPath ? `${styles.row} ${styles.path}` : styles.row}
       style={{ top: place * ROW_HEIGHT, height: ROW_HEIGHT }}
       onClick={onSelect}
-      onPointerEnter={() => pointOut(hopOf(span))}
+      onPointerEnter={() => pointOut(session, hopOf(span))}
     >
       <span className={styles.name} style={{ paddingLeft: Math.min(depth, DEEPEST) * 8 }}>
         <Hue component={component} />

@@ -10,9 +10,10 @@ import { Handle } from '../../kit/Handle.tsx';
 import { Sheet } from '../../kit/Sheet.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia } from '../../kit/use-media.ts';
+import { useSession } from '../../session/context.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, usePreferences, useView } from '../../session/selectors.ts';
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import { Diagram } from '../../stage/Diagram.tsx';
 import styles from './App.module.css';
 import { ContextMenu } from './ContextMenu.tsx';
@@ -33,12 +34,13 @@ const Compare = lazy(() => import('../../features/compare/Compare.tsx').then(({ 
 
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
 export function App({ addressProblems }: { readonly addressProblems: readonly string[] }) {
+  const session = useSession();
   const isPresenting = useView((state) => state.presenting);
   const theme = usePreferences((state) => state.theme);
   const isPhone = useMedia(PHONE);
   const showsGuide = useShowsGuide();
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
-  useEffect(() => listenToKeys(document), []);
+  useEffect(() => listenToKeys(session, document), [session]);
   const stage = (
     <div className={styles.stage}>
       <Stage />
@@ -124,12 +126,14 @@ const MOST_WIDTH = 720;
 
 /** What is selected; it comes and goes with that. */
 function Details({ isOver }: { readonly isOver: boolean }) {
+  const session = useSession();
   const isShown = useView(({ selection, sheet }) => selection !== null || sheet === 'inspector');
   const width = usePreferences((state) => state.inspectorWidth);
   const scrolled = useRef<HTMLDivElement>(null);
   useEffect(
-    () => view.subscribe((now, before) => now.selection === before.selection || scrolled.current?.scrollTo(0, 0)),
-    [],
+    () =>
+      session.view.subscribe((now, before) => now.selection === before.selection || scrolled.current?.scrollTo(0, 0)),
+    [session],
   );
   if (!isShown) return null;
   return (
@@ -146,7 +150,14 @@ function Details({ isOver }: { readonly isOver: boolean }) {
         most={MOST_WIDTH}
         onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
       />
-      <Button className={styles.closeRight} small look="plain" icon="close" label={TEXT.close} onClick={closeDetails} />
+      <Button
+        className={styles.closeRight}
+        small
+        look="plain"
+        icon="close"
+        label={TEXT.close}
+        onClick={() => closeDetails(session)}
+      />
       <div ref={scrolled} className={styles.scrolls}>
         <Late>
           <Inspector />
@@ -156,7 +167,7 @@ function Details({ isOver }: { readonly isOver: boolean }) {
   );
 }
 
-const closeDetails = (): void => view.setState({ sheet: null, selection: null });
+const closeDetails = (session: Session): void => session.view.setState({ sheet: null, selection: null });
 
 /** The diagram, or two of them. */
 function Stage() {
@@ -181,6 +192,7 @@ function Below() {
 }
 
 function OnPhone({ stage }: ArrangementProps) {
+  const session = useSession();
   const sheet = useView((state) => state.sheet);
   const hasSelection = useView((state) => state.selection !== null);
   // What is tapped on the diagram shows itself.
@@ -192,12 +204,12 @@ function OnPhone({ stage }: ArrangementProps) {
         <div className={styles.middle}>
           {stage}
           {shown === 'guide' && (
-            <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDetails}>
+            <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
               <Guide />
             </Sheet>
           )}
           {shown === 'inspector' && (
-            <Sheet title={TEXT.inspector} closeLabel={TEXT.close} onClose={closeDetails}>
+            <Sheet title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
               <Late>
                 <Inspector />
               </Late>
@@ -206,7 +218,7 @@ function OnPhone({ stage }: ArrangementProps) {
         </div>
         <Below />
         {shown === 'dock' && (
-          <Sheet title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={closeDetails}>
+          <Sheet title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={() => closeDetails(session)}>
             <Timeline />
             <DockOnPhone />
           </Sheet>
@@ -220,7 +232,7 @@ function OnPhone({ stage }: ArrangementProps) {
             icon={icon}
             aria-expanded={tab === shown}
             className={styles.phoneTab}
-            onClick={() => (tab === shown ? closeDetails() : view.setState({ sheet: tab }))}
+            onClick={() => (tab === shown ? closeDetails(session) : session.view.setState({ sheet: tab }))}
           >
             {label}
           </Button>

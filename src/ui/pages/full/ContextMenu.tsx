@@ -7,8 +7,9 @@ import { TEXT as FAULTS } from '../../features/faults/text.ts';
 import { type MenuItem, MenuList } from '../../kit/Menu.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import { attempt } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import {
   type Link,
   type ContextMenu as Menu,
@@ -16,7 +17,6 @@ import {
   type Selection,
   select,
   selectionId,
-  view,
 } from '../../session/view.ts';
 import styles from './ContextMenu.module.css';
 import { TEXT } from './text.ts';
@@ -26,9 +26,10 @@ const EDGE = 6;
 
 /** What can be done with the thing under the pointer; opened with `view.setState({ contextMenu })`. */
 export function ContextMenu() {
+  const session = useSession();
   const menu = useView((state) => state.contextMenu);
   const root = useRef<HTMLDivElement>(null);
-  useOutside(root, menu !== null, () => view.setState({ contextMenu: null }));
+  useOutside(root, menu !== null, () => session.view.setState({ contextMenu: null }));
   // Where it was asked for, but never over an edge of the screen.
   useLayoutEffect(() => {
     const element = root.current;
@@ -39,14 +40,14 @@ export function ContextMenu() {
   }, [menu]);
   if (menu === null) return null;
   const { target, link } = menu;
-  const items = target === null ? itemsOfLink(link ?? NOWHERE) : itemsOf(target, menu);
+  const items = target === null ? itemsOfLink(session, link ?? NOWHERE) : itemsOf(session, target, menu);
   return (
     <div ref={root} className={styles.menu}>
       <MenuList
         key={target === null ? `${link?.from} ${link?.to}` : selectionId(target)}
         label={TEXT.whatToDo}
         items={items}
-        onDone={() => view.setState({ contextMenu: null })}
+        onDone={() => session.view.setState({ contextMenu: null })}
       />
     </div>
   );
@@ -54,27 +55,27 @@ export function ContextMenu() {
 
 const NOWHERE: Link = { from: [], to: [] };
 
-function itemsOf(target: Selection, { onlyFaults = false, lines = [], x, y }: Menu): MenuItem[] {
-  const show = { id: 'select', label: TEXT.showDetails, run: () => select(target) };
-  const acts = actsFor(target, onlyFaults ? 'fault' : undefined).map((act) => ({
+function itemsOf(session: Session, target: Selection, { onlyFaults = false, lines = [], x, y }: Menu): MenuItem[] {
+  const show = { id: 'select', label: TEXT.showDetails, run: () => select(session, target) };
+  const acts = actsFor(session, target, onlyFaults ? 'fault' : undefined).map((act) => ({
     id: act.id,
     label: act.label,
     keyHint: act.keys?.[0],
     danger: act.group === 'fault',
-    run: () => act.run(target),
+    run: () => act.run(session, target),
   }));
   const ofLines = lines.map(({ name, link }) => ({
     id: `line ${name}`,
     label: FAULTS.lineTo(name),
-    run: () => view.setState({ contextMenu: { target: null, link, x, y } }),
+    run: () => session.view.setState({ contextMenu: { target: null, link, x, y } }),
   }));
-  return [show, ...acts.slice(0, -1), ...cutFromSelected(target), ...ofLines, ...acts.slice(-1)];
+  return [show, ...acts.slice(0, -1), ...cutFromSelected(session, target), ...ofLines, ...acts.slice(-1)];
 }
 
 /** With one thing selected and the menu of another open, the line between them can be cut. */
-function cutFromSelected(target: Selection): MenuItem[] {
-  const { selection } = view.getState();
-  const [one, other] = [sideNamed(target), sideNamed(selection)];
+function cutFromSelected(session: Session, target: Selection): MenuItem[] {
+  const { selection } = session.view.getState();
+  const [one, other] = [sideNamed(session.mirror, target), sideNamed(session.mirror, selection)];
   if (
     one === undefined ||
     other === undefined ||
@@ -83,25 +84,25 @@ function cutFromSelected(target: Selection): MenuItem[] {
     other.endsWith(`@${one}`)
   )
     return [];
-  const run = (): void => inject('partition', { from: [one], to: [other] });
+  const run = (): void => inject(session, 'partition', { from: [one], to: [other] });
   return [{ id: 'cut-from', label: FAULTS.cutFrom(other), danger: true, run }];
 }
 
-function itemsOfLink(link: Link): MenuItem[] {
-  const broken = mirror.faults.filter((fault) => isBetween(fault, link));
+function itemsOfLink(session: Session, link: Link): MenuItem[] {
+  const broken = session.mirror.faults.filter((fault) => isBetween(fault, link));
   return [
     ...broken.map((fault) => ({
       id: fault.id,
       label: FAULTS.healOf(brokenText(fault)),
-      run: () => void attempt({ act: 'heal', id: fault.id }),
+      run: () => void attempt(session, { act: 'heal', id: fault.id }),
     })),
-    { id: 'cut', label: FAULTS.cut, danger: true, run: () => inject('partition', link) },
-    { id: 'slow', label: FAULTS.slow, danger: true, run: () => inject('link-latency', link) },
-    { id: 'lose', label: FAULTS.lose, danger: true, run: () => inject('message-drop', link) },
-    { id: 'more', label: FAULTS.more, danger: true, run: () => openBreak(link) },
+    { id: 'cut', label: FAULTS.cut, danger: true, run: () => inject(session, 'partition', link) },
+    { id: 'slow', label: FAULTS.slow, danger: true, run: () => inject(session, 'link-latency', link) },
+    { id: 'lose', label: FAULTS.lose, danger: true, run: () => inject(session, 'message-drop', link) },
+    { id: 'more', label: FAULTS.more, danger: true, run: () => openBreak(session, link) },
   ];
 }
 
-function inject(kind: string, { from, to }: Link): void {
-  void attempt({ act: 'inject', fault: { kind, target: from, to } });
+function inject(session: Session, kind: string, { from, to }: Link): void {
+  void attempt(session, { act: 'inject', fault: { kind, target: from, to } });
 }

@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { showTab } from '../../features/acts/acts.ts';
 import { Handle } from '../../kit/Handle.tsx';
+import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
 import { usePreferences, useView } from '../../session/selectors.ts';
 import type { DockTab } from '../../session/view.ts';
@@ -64,6 +65,7 @@ function Panel({ tab }: { readonly tab: DockTab }) {
 
 /** A word for each panel: opens it, and closes it again. */
 export function PanelButtons({ isOpen }: { readonly isOpen: boolean }) {
+  const session = useSession();
   const shown = useView((state) => state.dockTab);
   return (
     <nav className={styles.buttons} aria-label={TEXT.panels}>
@@ -76,7 +78,7 @@ export function PanelButtons({ isOpen }: { readonly isOpen: boolean }) {
             className={styles.button}
             aria-expanded={isShown}
             aria-controls={isShown ? PANEL_ID : undefined}
-            onClick={() => (isShown ? preferences.setState({ dockOpen: false }) : showTab(tab))}
+            onClick={() => (isShown ? preferences.setState({ dockOpen: false }) : showTab(session, tab))}
           >
             {TEXT.tabs[tab]}
           </button>

@@ -5,11 +5,8 @@ import { copyRun, saveRun } from '../../features/acts/runs.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { clockText } from '../../kit/time.ts';
-import { past } from '../../session/past.ts';
-import { playback } from '../../session/playback.ts';
-import { said } from '../../session/said.ts';
+import { useSession } from '../../session/context.ts';
 import { usePast, usePlayback, useView } from '../../session/selectors.ts';
-import { view } from '../../session/view.ts';
 import styles from './Notices.module.css';
 import { TEXT } from './text.ts';
 
@@ -52,12 +49,13 @@ function Notice({ icon, isBad = false, children, acts, onClose }: NoticeProps) {
 
 /** The engine failed an assertion; the run that reproduces it can be taken along. */
 function Stopped() {
+  const session = useSession();
   const message = usePlayback((state) => state.stopped);
   if (message === undefined) return null;
   const acts = (
     <>
       <CopyRun />
-      <Button small icon="save" onClick={() => void saveRun()}>
+      <Button small icon="save" onClick={() => void saveRun(session)}>
         {TEXT.saveRun}
       </Button>
     </>
@@ -71,18 +69,20 @@ function Stopped() {
 
 /** A component has failed and is started again; who wants to can report it. */
 function Crashed() {
+  const session = useSession();
   const fact = usePlayback((state) => state.crashed);
   if (fact === undefined) return null;
   return (
-    <Notice icon="info" acts={<CopyRun />} onClose={() => playback.setState({ crashed: undefined })}>
+    <Notice icon="info" acts={<CopyRun />} onClose={() => session.playback.setState({ crashed: undefined })}>
       {say(fact)}
     </Notice>
   );
 }
 
 function CopyRun() {
+  const session = useSession();
   const [isCopied, setCopied] = useState(false);
-  const copy = (): void => void copyRun().then(() => setCopied(true));
+  const copy = (): void => void copyRun(session).then(() => setCopied(true));
   return (
     <Button small icon="copy" onClick={copy}>
       {isCopied ? TEXT.copied : TEXT.copyRun}
@@ -105,12 +105,13 @@ function Address({ problems }: { readonly problems: readonly string[] }) {
 
 /** How far a run is loaded, and what came of it. */
 function Loading() {
+  const session = useSession();
   const loading = usePast((state) => state.loading);
   const loaded = usePast((state) => state.loaded);
   if (loading !== undefined) return <Notice icon="history">{TEXT.loadingRun(Math.floor(loading * 100))}</Notice>;
   if (loaded === undefined) return null;
   const { name, error, missed, differsAt } = loaded;
-  const close = (): void => past.setState({ loaded: undefined });
+  const close = (): void => session.past.setState({ loaded: undefined });
   if (error !== undefined || missed !== undefined) {
     return (
       <Notice icon="warning" isBad onClose={close}>
@@ -153,16 +154,18 @@ function Fallback() {
 
 /** Why the last act was not done. */
 function Refused() {
+  const session = useSession();
   const refusal = useView((state) => state.refusal);
   if (refusal === null) return null;
   return (
-    <Notice icon="warning" isBad onClose={() => view.setState({ refusal: null })}>
+    <Notice icon="warning" isBad onClose={() => session.view.setState({ refusal: null })}>
       {TEXT.refused(refusal.act, refusal.message)}
     </Notice>
   );
 }
 
 function Said() {
-  const text = useStore(said, (state) => state.text);
+  const session = useSession();
+  const text = useStore(session.said, (state) => state.text);
   return text === undefined ? null : <Notice icon="check">{text}</Notice>;
 }

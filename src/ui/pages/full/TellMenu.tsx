@@ -2,31 +2,32 @@ import { SPEEDS } from '../../features/acts/acts.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { rateText } from '../../kit/time.ts';
-import { cluster, isConnected } from '../../session/cluster.ts';
-import { playback } from '../../session/playback.ts';
+import { useSession } from '../../session/context.ts';
 import { PACES, preferences, TELLINGS } from '../../session/preferences.ts';
 import { usePlayback, usePreferences } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
 import { TEXT } from './text.ts';
 
 /** How much is told, and at whose pace. */
 export function TellMenu({ className }: { readonly className?: string }) {
+  const session = useSession();
   const speed = usePlayback((state) => state.speed);
   const telling = usePreferences((state) => state.telling);
   const label = speed === 'story' ? TEXT.tells[telling] : TEXT.runsAt(rateText(speed));
   return (
-    <MenuButton label={label} className={className} items={items}>
+    <MenuButton label={label} className={className} items={() => items(session)}>
       {label}
       <Icon name="chevronDown" size={12} />
     </MenuButton>
   );
 }
 
-function items(): readonly MenuItem[] {
-  const { speed } = playback.getState();
+function items(session: Session): readonly MenuItem[] {
+  const { speed } = session.playback.getState();
   const { telling, pace } = preferences.getState();
   const isStory = speed === 'story';
-  const disabled = !isConnected();
+  const disabled = !session.source.isConnected();
   return [
     ...TELLINGS.map((option) => ({
       id: option,
@@ -36,8 +37,8 @@ function items(): readonly MenuItem[] {
       checked: isStory && option === telling,
       disabled,
       run: () => {
-        tell(option);
-        backToStory();
+        tell(session, option);
+        backToStory(session);
       },
     })),
     ...PACES.map((option) => ({
@@ -48,7 +49,7 @@ function items(): readonly MenuItem[] {
       disabled,
       run: () => {
         preferences.setState({ pace: option });
-        backToStory();
+        backToStory(session);
       },
     })),
     ...SPEEDS.map((option) => ({
@@ -58,11 +59,11 @@ function items(): readonly MenuItem[] {
       isShort: true,
       checked: option === speed,
       disabled,
-      run: () => cluster().speed(option),
+      run: () => session.source.speed(option),
     })),
   ];
 }
 
-function backToStory(): void {
-  if (playback.getState().speed !== 'story') cluster().speed('story');
+function backToStory(session: Session): void {
+  if (session.playback.getState().speed !== 'story') session.source.speed('story');
 }

@@ -16,8 +16,10 @@ import { offerOf } from '../../kit/offer.ts';
 import { clockText } from '../../kit/time.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { attempt } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { useFaults, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { openBreak } from '../../session/view.ts';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
@@ -29,12 +31,13 @@ const Connected = lazy(() =>
 
 /** What one needs for the story; all else is in the menu behind the name. */
 export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
+  const session = useSession();
   const isPhone = useMedia(PHONE);
   return (
     <header className={styles.bar}>
       <div className={styles.home}>
         <h1 className={styles.name}>
-          <MenuButton label={TEXT.product} className={styles.orrery} items={orreryItems}>
+          <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session)}>
             <Logo />
             <span className={isPhone ? 'visually-hidden' : undefined}>{TEXT.product}</span>
             <Icon name="chevronDown" size={12} />
@@ -51,7 +54,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             className={styles.word}
             aria-pressed={showsGuide}
             title={TEXT.guideHint}
-            onClick={() => runAct('toggle-guide')}
+            onClick={() => runAct(session, 'toggle-guide')}
           >
             {TEXT.guide}
           </button>
@@ -106,6 +109,7 @@ function Clock() {
 }
 
 function Faults() {
+  const session = useSession();
   const faults = useFaults();
   const planned = usePlannedFaults();
   const now = useNow(1000);
@@ -121,16 +125,16 @@ function Faults() {
           id: fault.id,
           label: FAULTS.healOf(brokenText(fault)),
           hint: timeLeft(fault, now),
-          run: () => void attempt({ act: 'heal', id: fault.id }),
+          run: () => void attempt(session, { act: 'heal', id: fault.id }),
         })),
         ...planned.map((fault) => ({
           id: fault.id,
           label: `${FAULTS.callOff}: ${brokenText(fault)}`,
           hint: FAULTS.inTime(wholeSeconds(fault.since - now)),
-          run: () => void attempt({ act: 'heal', id: fault.id }),
+          run: () => void attempt(session, { act: 'heal', id: fault.id }),
         })),
-        { id: 'heal-all', label: TEXT.healAll, run: () => runAct('heal-all') },
-        { id: 'all', label: TEXT.allFaults, run: () => openBreak(null) },
+        { id: 'heal-all', label: TEXT.healAll, run: () => runAct(session, 'heal-all') },
+        { id: 'all', label: TEXT.allFaults, run: () => openBreak(session, null) },
       ]}
     >
       <Icon name="bolt" size={14} />
@@ -148,7 +152,7 @@ const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: read
 ];
 
 /** Whatever is not the story. */
-function orreryItems(): readonly MenuItem[] {
+function orreryItems(session: Session): readonly MenuItem[] {
   const { theme } = preferences.getState();
   const acts = menuOf(matchMedia(PHONE).matches).flatMap(([group, ids]) =>
     ids.map(act).map(({ id, label, keys, enabled, run }) => ({
@@ -156,8 +160,8 @@ function orreryItems(): readonly MenuItem[] {
       group,
       label,
       keyHint: keys?.[0],
-      disabled: !enabled(null),
-      run: () => run(null),
+      disabled: !enabled(session, null),
+      run: () => run(session, null),
     })),
   );
   const themes = THEMES.map((option) => ({

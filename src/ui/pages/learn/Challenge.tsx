@@ -8,9 +8,8 @@ import { isAtEnd, stopOf } from '../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Tabs } from '../../kit/Tabs.tsx';
-import { cluster } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import { view } from '../../session/view.ts';
 import { Diagram } from '../../stage/Diagram.tsx';
 import { Bar } from './Bar.tsx';
 import { type PageData, standingOf } from './catalogue.ts';
@@ -35,6 +34,7 @@ interface ChallengeProps {
 
 /** The picture shows what is wrong, the terminal finds out why. */
 export function Challenge({ data, goal, onAgain }: ChallengeProps) {
+  const session = useSession();
   const stop = useLesson(stopOf);
   const isSet = useLesson(({ visits, index }) => visits[index] !== undefined);
   const isPlaying = usePlayback((state) => state.playing);
@@ -42,7 +42,7 @@ export function Challenge({ data, goal, onAgain }: ChallengeProps) {
     <div className={styles.challenge}>
       <Bar>
         <span className={styles.place}>{standingOf(data).place}</span>
-        <button type="button" onClick={() => (isPlaying ? cluster().pause() : cluster().play())}>
+        <button type="button" onClick={() => (isPlaying ? session.source.pause() : session.source.play())}>
           {isPlaying ? LESSON.pause : LESSON.play}
         </button>
         <button type="button" onClick={onAgain}>
@@ -68,23 +68,27 @@ export function Challenge({ data, goal, onAgain }: ChallengeProps) {
 }
 
 function Tools({ data, goal, onAgain }: ChallengeProps) {
+  const session = useSession();
   const [tab, setTab] = useState<(typeof TABS)[number]>('terminal');
   const [mark, setMark] = useState<string>();
   const moves = useLesson((state) => (state.phase === 'reached' ? (state.moves ?? 0) : undefined));
   const say = useLesson(stopOf)?.say;
   const isLast = useLesson(isAtEnd);
-  const run = useCallback((line: string): void => {
-    setTab('terminal');
-    void import('../../features/terminal/run.ts').then(({ runInTerminal }) => runInTerminal(line));
-  }, []);
+  const run = useCallback(
+    (line: string): void => {
+      setTab('terminal');
+      void import('../../features/terminal/run.ts').then(({ runInTerminal }) => runInTerminal(session, line));
+    },
+    [session],
+  );
   // A click in the picture asks kubectl, which shows the command along with the details.
   useEffect(
     () =>
-      view.subscribe(({ selection }, before) => {
+      session.view.subscribe(({ selection }, before) => {
         if (selection === null || selection === before.selection) return;
         run(selection.type === 'object' ? commandFor('describe', selection.key) : 'kubectl get all');
       }),
-    [run],
+    [session, run],
   );
   return (
     <>

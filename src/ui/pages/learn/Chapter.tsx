@@ -12,7 +12,9 @@ import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { Diagram } from '../../stage/Diagram.tsx';
 import styles from './playing.module.css';
 import { beatSentence } from './Spoken.tsx';
@@ -21,6 +23,7 @@ import { useFocus } from './use-focus.ts';
 
 /** One stop at a time: its words and its picture above, its question and what came of it below. */
 export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinish(): void }) {
+  const session = useSession();
   const state = useLesson((all) => all);
   const isPreparing = state.preparing !== undefined;
   const index = state.preparing ?? state.index;
@@ -29,7 +32,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
   const visit = isPreparing ? undefined : state.visits[index];
   const printed = visit?.leg?.printed ?? [];
   useFocus(visit ? `${index} ${phase}` : '');
-  useEffect(() => listenToKeys(onFinish), [onFinish]);
+  useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   return (
     <div className={styles.chapter}>
       <Steps lesson={lesson} present={index} />
@@ -94,6 +97,7 @@ function Passed({ since }: { readonly since: number }) {
 const toTop = (): void => void scrollTo(0, 0);
 
 function Steps({ lesson: { stops, title }, present }: { readonly lesson: Lesson; readonly present: number }) {
+  const session = useSession();
   return (
     <header className={styles.head}>
       <a href="index.html">
@@ -110,7 +114,7 @@ function Steps({ lesson: { stops, title }, present }: { readonly lesson: Lesson;
               aria-label={label}
               aria-current={i === present ? 'step' : undefined}
               data-full={i <= present}
-              onClick={() => void goTo(i)}
+              onClick={() => void goTo(session, i)}
             />
           );
         })}
@@ -121,19 +125,19 @@ function Steps({ lesson: { stops, title }, present }: { readonly lesson: Lesson;
 }
 
 /** Digits answer, arrows and a clicker go on and back; an open question has to be answered first. */
-function listenToKeys(onFinish: () => void): () => void {
+function listenToKeys(session: Session, onFinish: () => void): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
-    const state = lessonStore.getState();
+    const state = lessonStore(session).getState();
     if (state.preparing !== undefined) return;
     const question = state.phase === 'before' ? stopOf(state)?.question : undefined;
-    if (question && /^\d$/.test(key) && Number(key) <= question.answers.length) void answer(Number(key) - 1);
+    if (question && /^\d$/.test(key) && Number(key) <= question.answers.length) void answer(session, Number(key) - 1);
     else if ((target as Element).closest('input, section[tabindex]')) return;
-    else if (key === 'ArrowLeft' || key === 'PageUp') void previous();
+    else if (key === 'ArrowLeft' || key === 'PageUp') void previous(session);
     else if (question || (key !== 'ArrowRight' && key !== 'PageDown')) return;
     else if (isAtEnd(state)) onFinish();
-    else if (!state.isBusy) void next();
+    else if (!state.isBusy) void next(session);
     event.preventDefault();
   };
   addEventListener('keydown', onKey);

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { Yaml } from '../../features/inspector/object/Yaml.tsx';
 import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useNow } from '../../session/selectors.ts';
 import { commandFor } from './commands.ts';
 import styles from './playing.module.css';
@@ -23,6 +23,7 @@ const BUILT_IN = ['Service/default/kubernetes', 'ConfigMap/default/kube-root-ca.
 
 /** The objects of the broken app as they are now, each with the command that edits it. */
 export function Manifests({ onRun }: { onRun(line: string): void }) {
+  const { mirror } = useSession();
   useNow(1000);
   const [chosen, setChosen] = useState<string>();
   const keys = KINDS.flatMap((kind) => mirror.keysOfKind(kind)).filter(

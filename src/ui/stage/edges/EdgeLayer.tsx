@@ -1,7 +1,8 @@
 import { memo, useId } from 'react';
 import { hueOf } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { type Rect, svgPath } from '../geometry.ts';
 import type { Edge, Layout } from '../layout/types.ts';
@@ -48,7 +49,8 @@ export const EdgeLayer = memo(function EdgeLayer({ layout, recedes, words }: Edg
 const FADES = 34;
 
 function Line({ edge }: { readonly edge: Edge }) {
-  const isCut = useMirror('any-machine', () => !isRunning(edge.from) || !isRunning(edge.to));
+  const { mirror } = useSession();
+  const isCut = useMirror('any-machine', () => !isRunning(mirror, edge.from) || !isRunning(mirror, edge.to));
   const path = svgPath(edge.points);
   return (
     <path
@@ -60,7 +62,7 @@ function Line({ edge }: { readonly edge: Edge }) {
 }
 
 /** Whether there is somebody at this end of a line. */
-function isRunning(part: string): boolean {
+function isRunning(mirror: Mirror, part: string): boolean {
   const component = componentOf(part);
   if (part.startsWith('node/')) return mirror.machine(part.slice(5))?.powered !== false;
   if (part.includes('@')) return mirror.machine(hostOf(part))?.running.includes(component) !== false;

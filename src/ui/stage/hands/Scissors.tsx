@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { isBetween } from '../../features/faults/sides.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import type { Link } from '../../session/view.ts';
 import { type Point, svgPath } from '../geometry.ts';
 import type { Edge, Layout } from '../layout/types.ts';
@@ -13,6 +13,7 @@ import { wireAt } from './wires.ts';
 
 /** Scissors come to the wire that the pointer is on; a press on them cuts it. */
 export function Scissors({ layout }: { readonly layout: Layout }) {
+  const session = useSession();
   const flow = useReactFlow();
   const stage = useStore(({ domNode }) => domNode);
   const [held, setHeld] = useState<{ readonly edge: Edge; readonly link: Link; readonly at: Point }>();
@@ -20,8 +21,8 @@ export function Scissors({ layout }: { readonly layout: Layout }) {
     const find = ({ target, clientX: x, clientY: y }: PointerEvent): void => {
       if (!(target instanceof Element) || target.closest('[data-scissors]') !== null) return;
       const at = flow.screenToFlowPosition({ x, y });
-      const wire = target.matches('.react-flow__pane') ? wireAt(layout, at, flow.getZoom()) : undefined;
-      const isWhole = wire !== undefined && !mirror.faults.some((fault) => isBetween(fault, wire.link));
+      const wire = target.matches('.react-flow__pane') ? wireAt(session.mirror, layout, at, flow.getZoom()) : undefined;
+      const isWhole = wire !== undefined && !session.mirror.faults.some((fault) => isBetween(fault, wire.link));
       // They do not run away from the hand that reaches for them.
       setHeld((old) =>
         old && Math.hypot(at.x - old.at.x, at.y - old.at.y) < 20 ? old : isWhole ? { ...wire, at } : undefined,
@@ -34,12 +35,12 @@ export function Scissors({ layout }: { readonly layout: Layout }) {
       stage?.removeEventListener('pointerup', find);
       setHeld(undefined);
     };
-  }, [stage, flow, layout]);
+  }, [session, stage, flow, layout]);
   if (held === undefined) return null;
   const { edge, link, at } = held;
   const cut = (): void => {
     setHeld(undefined);
-    void attempt({ act: 'inject', fault: { kind: 'partition', target: link.from, to: link.to } });
+    void attempt(session, { act: 'inject', fault: { kind: 'partition', target: link.from, to: link.to } });
   };
   return (
     <>

@@ -1,9 +1,10 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
-import { drawing, putOn } from '../../features/faults/drawing.ts';
+import { drawingStore, putOn } from '../../features/faults/drawing.ts';
 import { sideOfPart, spokenSide } from '../../features/faults/sides.ts';
 import { TEXT } from '../../features/faults/text.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
 import { type Point, pathOf, svgPath } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
 import { cutBy } from './cut-by.ts';
@@ -12,16 +13,17 @@ import styles from './hands.module.css';
 /** A shorter one is a press. */
 const LEAST_LENGTH = 16;
 
-function putOnSide(stroke: readonly Point[], layout: Layout): void {
-  const { form, side } = drawing.getState();
+function putOnSide(session: Session, stroke: readonly Point[], layout: Layout): void {
+  const { form, side } = drawingStore(session).getState();
   if (form === undefined || pathOf(stroke).length < LEAST_LENGTH) return;
-  const names = [...new Set(cutBy(stroke, layout).flatMap((part) => sideOfPart(part, mirror.addresses())))];
+  const names = [...new Set(cutBy(stroke, layout).flatMap((part) => sideOfPart(part, session.mirror.addresses())))];
   const said = names.length === 0 ? TEXT.cutsNothing : TEXT.wasPut(spokenSide(names).join(', '), side);
-  drawing.setState({ form: { ...form, ...putOn(form, names, side) }, said });
+  drawingStore(session).setState({ form: { ...form, ...putOn(form, names, side) }, said });
 }
 
 /** A cut that is drawn by hand: what it cuts off goes to the chosen side. */
 export function Stroke({ layout }: { readonly layout: Layout }) {
+  const session = useSession();
   const flow = useReactFlow();
   const stage = useStore(({ domNode }) => domNode);
   const [shown, setShown] = useState<readonly Point[]>([]);
@@ -34,7 +36,7 @@ export function Stroke({ layout }: { readonly layout: Layout }) {
       setShown(stroke);
     };
     const end = (): void => {
-      if (stroke !== undefined) putOnSide(stroke, layout);
+      if (stroke !== undefined) putOnSide(session, stroke, layout);
       stroke = undefined;
     };
     const listening = new AbortController();
@@ -43,7 +45,7 @@ export function Stroke({ layout }: { readonly layout: Layout }) {
     addEventListener('pointermove', goOn, { signal });
     addEventListener('pointerup', end, { signal });
     return () => listening.abort();
-  }, [stage, flow, layout]);
+  }, [session, stage, flow, layout]);
   return (
     <svg className={`${styles.line} ${styles.stroke}`} aria-hidden="true">
       <path d={svgPath(shown)} />

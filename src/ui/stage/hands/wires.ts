@@ -1,5 +1,5 @@
 import { linkOf } from '../../features/faults/sides.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import type { Link } from '../../session/view.ts';
 import { distanceTo, type Point } from '../geometry.ts';
 import type { Edge, Layout } from '../layout/types.ts';
@@ -9,6 +9,7 @@ const REACH_PX = 7;
 
 /** The connection under the pointer. */
 export function wireAt(
+  mirror: Mirror,
   layout: Layout,
   at: Point,
   zoom: number,

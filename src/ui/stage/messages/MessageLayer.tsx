@@ -2,14 +2,13 @@ import { useStoreApi } from '@xyflow/react';
 import { memo, useEffect, useRef } from 'react';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { REDUCED_MOTION } from '../../kit/use-media.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
-import { selectMessage, view } from '../../session/view.ts';
+import { selectMessage } from '../../session/view.ts';
 import type { Composition } from '../composition.ts';
 import type { Rect } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
-import { telling } from '../telling.ts';
+import { tellingStore } from '../telling.ts';
 import styles from './MessageLayer.module.css';
 import { Painter } from './painter.ts';
 
@@ -35,6 +34,7 @@ interface Drawing {
 
 /** Everything that moves, on one canvas over the diagram; it follows the viewport without a React render. */
 export const MessageLayer = memo(function MessageLayer({ layout, composition, words }: MessageLayerProps) {
+  const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
   const drawing = useRef<Drawing>(undefined);
   const store = useStoreApi();
@@ -44,8 +44,8 @@ export const MessageLayer = memo(function MessageLayer({ layout, composition, wo
     const stage = element?.closest<HTMLElement>('.react-flow');
     if (!element || !stage) return;
     const reducedMotion = matchMedia(REDUCED_MOTION);
-    const painter = new Painter(element, layout);
-    let { messages } = mirror;
+    const painter = new Painter(session, element, layout);
+    let { messages } = session.mirror;
     let frame = 0;
 
     const draw = (wallMs: number): void => {
@@ -71,30 +71,30 @@ export const MessageLayer = memo(function MessageLayer({ layout, composition, wo
       const hit = painter.hit({ x: event.clientX - bounds.left, y: event.clientY - bounds.top }, REACH);
       if (hit === undefined) return;
       event.stopPropagation();
-      selectMessage(hit);
+      selectMessage(session, hit);
     };
     stage.addEventListener('pointermove', onPointerMove);
     stage.addEventListener('click', onClick, { capture: true });
 
     const stops = [
       store.subscribe(wake),
-      mirror.subscribe('in-flight', wake),
-      mirror.subscribe('bound', () => {
+      session.mirror.subscribe('in-flight', wake),
+      session.mirror.subscribe('bound', () => {
         if (reducedMotion.matches) return;
         painter.fly(performance.now());
         wake();
       }),
-      mirror.subscribe('messages', () => {
+      session.mirror.subscribe('messages', () => {
         const known = messages.at(-1)?.id ?? 0;
-        messages = mirror.messages;
+        messages = session.mirror.messages;
         const from = messages.findLastIndex(({ id }) => id === known) + 1;
         painter.glow(messages.slice(Math.max(from, messages.length - MOST_GLOWS)), performance.now());
         wake();
       }),
-      telling.subscribe(wake),
-      playback.subscribe(wake),
+      tellingStore(session).subscribe(wake),
+      session.playback.subscribe(wake),
       preferences.subscribe(wake),
-      view.subscribe(wake),
+      session.view.subscribe(wake),
       onColoursChanged(wake),
     ];
     drawing.current = { painter, wake };
@@ -104,7 +104,7 @@ export const MessageLayer = memo(function MessageLayer({ layout, composition, wo
       stage.removeEventListener('click', onClick, { capture: true });
       for (const stop of stops) stop();
     };
-  }, [layout, store]);
+  }, [session, layout, store]);
 
   useEffect(() => {
     // A new layout has a painter of its own.

@@ -1,6 +1,6 @@
 import type { MessageView } from '../../../model/cluster.ts';
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { pointAt } from '../geometry.ts';
 import type { Routes } from '../routes.ts';
 import { drawWay } from './lines.ts';
@@ -12,7 +12,13 @@ import { hueOfMessage } from './ways.ts';
 export const isEcho = ({ id }: MessageView): boolean => id < 0;
 
 /** Draws those on their way, whatever is told meanwhile; the newest says what it is. */
-export function paintEchoes(context: CanvasRenderingContext2D, scene: Scene, routes: Routes, now: number): void {
+export function paintEchoes(
+  mirror: Mirror,
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  routes: Routes,
+  now: number,
+): void {
   const echoes = mirror.inFlight.filter(isEcho);
   for (const echo of echoes) {
     const path = routes.between(echo.from, echo.to);

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
 import { centre, type Path, type Point, pathOf, pointAt } from '../geometry.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
 import { podColour } from '../pod-status.ts';
@@ -23,11 +23,13 @@ const MAX_FLIGHTS = 24;
 
 /** Pods that were given a node fly there, along the lines. */
 export class Flights {
+  private readonly session: Session;
   readonly #layout: Layout;
   readonly #routes: Routes;
   #flights: Flight[] = [];
 
-  constructor(layout: Layout, routes: Routes) {
+  constructor(session: Session, layout: Layout, routes: Routes) {
+    this.session = session;
     this.#layout = layout;
     this.#routes = routes;
   }
@@ -44,7 +46,7 @@ export class Flights {
   /** Along the list, down the node's own line, and to its seat. */
   #pathTo(box: MachineBox, start: Point, key: string): Path {
     const [first, ...rest] = this.#routes.between(this.#layout.apiservers[0]!.id, `machine@${box.name}`)?.points ?? [];
-    const seat = centre(placeOf(box, key, this.#layout.measures));
+    const seat = centre(placeOf(this.session, box, key, this.#layout.measures));
     return pathOf(first === undefined ? [start, seat] : [start, { x: first.x, y: start.y }, ...rest, seat]);
   }
 
@@ -55,7 +57,7 @@ export class Flights {
   paint(context: CanvasRenderingContext2D, { wallMs, transform }: Scene): boolean {
     this.#flights = this.#flights.filter(({ startWallMs }) => wallMs - startWallMs < FLIGHT_WALL_MS);
     for (const { key, path, startWallMs } of this.#flights) {
-      const pod = mirror.object<Pod>(key);
+      const pod = this.session.mirror.object<Pod>(key);
       if (pod === undefined) continue;
       const share = ease(Math.max(0, wallMs - startWallMs) / FLIGHT_WALL_MS);
       drawPodBox(context, toScreen(pointAt(path, share), transform), 11 * transform[2], colour(podColour(pod)));

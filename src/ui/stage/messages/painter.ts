@@ -1,16 +1,16 @@
 import type { MessageView } from '../../../model/cluster.ts';
 import { isCut } from '../../features/faults/sides.ts';
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback, virtualNow } from '../../session/playback.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
-import { view } from '../../session/view.ts';
+import type { Session } from '../../session/session.ts';
 import type { Composition } from '../composition.ts';
 import { distanceTo, type Point, pointAt, type Rect } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
 import { isRequestSeen, paintRequests } from '../requests/requests.ts';
 import { type Routes, routesOf } from '../routes.ts';
-import { type Told, telling } from '../telling.ts';
+import { type Told, tellingStore } from '../telling.ts';
 import { Afterglow } from './afterglow.ts';
 import { isEcho, paintEchoes } from './echoes.ts';
 import { Flights } from './flights.ts';
@@ -34,6 +34,7 @@ const MANY = 120;
 
 /** Draws what is under way: of a beat only what is told, else everything. Reads the mirror; knows nothing of React. */
 export class Painter {
+  private readonly session: Session;
   readonly #canvas: HTMLCanvasElement;
   readonly #routes: Routes;
   readonly #afterglow: Afterglow;
@@ -48,19 +49,20 @@ export class Painter {
   /** What the canvas shows, while nothing on it moves. */
   #still: readonly unknown[] | undefined;
 
-  constructor(canvas: HTMLCanvasElement, layout: Layout) {
+  constructor(session: Session, canvas: HTMLCanvasElement, layout: Layout) {
+    this.session = session;
     this.#canvas = canvas;
     this.#routes = routesOf(layout);
     this.#afterglow = new Afterglow(this.#routes);
-    this.#flights = new Flights(layout, this.#routes);
+    this.#flights = new Flights(session, layout, this.#routes);
     this.#layout = layout;
   }
 
   /** Draws one frame; true when the next one will look different. */
   paint(scene: Scene): boolean {
-    const { told } = telling.getState();
-    const messages = told === undefined ? shownMessages() : [];
-    const now = virtualNow(playback.getState(), scene.wallMs);
+    const { told } = tellingStore(this.session).getState();
+    const messages = told === undefined ? shownMessages(this.session.mirror) : [];
+    const now = virtualNow(this.session.playback.getState(), scene.wallMs);
     const before = this.#still;
     this.#still = messages.length > 0 ? undefined : this.#stillPicture(scene, told, now);
     // An idle cluster, or a beat that waits, costs no painting.
@@ -79,8 +81,8 @@ export class Painter {
             now,
           )
         : this.#paintTold(context, scene, told, now);
-    const asks = paintRequests(context, scene, this.#layout, now);
-    paintEchoes(context, scene, this.#routes, now);
+    const asks = paintRequests(this.session, context, scene, this.#layout, now);
+    paintEchoes(this.session.mirror, context, scene, this.#routes, now);
     const fades = this.#afterglow.paint(context, scene);
     const flies = this.#flights.paint(context, scene);
     context.restore();
@@ -94,11 +96,12 @@ export class Painter {
   }
 
   fly(wallMs: number): void {
-    this.#flights.add(mirror.bound, wallMs);
+    this.#flights.add(this.session.mirror.bound, wallMs);
   }
 
   glow(arrived: readonly MessageView[], wallMs: number): void {
-    if (telling.getState().told === undefined) this.#afterglow.add(arrived, playback.getState().rate, wallMs);
+    if (tellingStore(this.session).getState().told === undefined)
+      this.#afterglow.add(arrived, this.session.playback.getState().rate, wallMs);
   }
 
   /** The message whose dot or way is nearest to a point of the screen, within reach. */
@@ -127,11 +130,18 @@ export class Painter {
     told: Told | undefined,
     now: number,
   ): readonly unknown[] | undefined {
-    if (!this.#flights.isEmpty || !this.#afterglow.isDark || isRequestSeen()) return undefined;
+    if (!this.#flights.isEmpty || !this.#afterglow.isDark || isRequestSeen(this.session)) return undefined;
     if (told === undefined) return [told];
     const begun = told.beat.messages.filter(({ sentAt }) => sentAt <= now);
-    if (begun.some(({ dueAt }) => now < dueAt) || mirror.inFlight.some(isEcho)) return undefined;
-    const looks = [...transform, width, height, colour('var(--canvas)'), this.#hovered, view.getState().selection];
+    if (begun.some(({ dueAt }) => now < dueAt) || this.session.mirror.inFlight.some(isEcho)) return undefined;
+    const looks = [
+      ...transform,
+      width,
+      height,
+      colour('var(--canvas)'),
+      this.#hovered,
+      this.session.view.getState().selection,
+    ];
     return [told, this.#composition, this.#words, begun.length, ...looks];
   }
 
@@ -168,7 +178,7 @@ export class Painter {
     let isComing = false;
     for (const way of travelled) {
       const { path, messages } = way;
-      const reached = scene.isStill ? 1 : shareOf(messages[0]!, now);
+      const reached = scene.isStill ? 1 : shareOf(this.session.mirror, messages[0]!, now);
       if (reached < 1) isComing = true;
       if (reached <= 0) continue;
       drawWay(context, scene, path, reached, hueOfWay(way, told));
@@ -179,11 +189,11 @@ export class Painter {
       : travelled.flatMap((way) => way.messages.filter(isMoving).map((message) => [message, way] as const));
     // With more, what is lit up says enough.
     for (const [message, way] of moving.length > MOST_DOTS ? [] : moving) {
-      const share = shareOf(message, now);
+      const share = shareOf(this.session.mirror, message, now);
       this.#paintDot(context, scene, message, pointAt(way.path, isBack(way, message) ? 1 - share : share), RADIUS);
     }
     if (told.isShown) for (const { path, hue } of next) drawDotted(context, scene, path, colour(hue));
-    return (isComing || moving.length > 0) && playback.getState().rate > 0;
+    return (isComing || moving.length > 0) && this.session.playback.getState().rate > 0;
   }
 
   #paintTraffic(
@@ -200,14 +210,15 @@ export class Painter {
       return false;
     }
     this.#paintDots(context, scene, messages, now);
-    return playback.getState().playing && messages.length > 0;
+    return this.session.playback.getState().playing && messages.length > 0;
   }
 
   #paintDots(context: CanvasRenderingContext2D, scene: Scene, messages: readonly MessageView[], now: number): void {
     const radius = RADIUS * (messages.length > MANY ? 0.7 : 1);
     for (const message of messages) {
       const path = this.#routes.between(message.from, message.to);
-      if (path !== undefined) this.#paintDot(context, scene, message, pointAt(path, shareOf(message, now)), radius);
+      if (path !== undefined)
+        this.#paintDot(context, scene, message, pointAt(path, shareOf(this.session.mirror, message, now)), radius);
     }
   }
 
@@ -225,11 +236,15 @@ export class Painter {
 
   /** The message under the pointer and the selected one say what they are. */
   #paintMarked(context: CanvasRenderingContext2D, { width }: Scene): void {
-    const { selection } = view.getState();
+    const { selection } = this.session.view.getState();
     const selected = selection?.type === 'message' ? selection.id : undefined;
     for (const { id, points } of this.#hits) {
       if (id !== selected && id !== this.#hovered) continue;
-      const message = mirror.message(id) ?? telling.getState().told?.beat.messages.find((one) => one.id === id);
+      const message =
+        this.session.mirror.message(id) ??
+        tellingStore(this.session)
+          .getState()
+          .told?.beat.messages.find((one) => one.id === id);
       if (message === undefined) continue;
       const at =
         points.length === 1
@@ -250,12 +265,12 @@ function hueOfWay({ hue, messages }: Way, { beat }: Told): string {
   return colour(isActing ? hue : `color-mix(in srgb, ${hue} 60%, var(--canvas))`);
 }
 
-function shownMessages(): readonly MessageView[] {
+function shownMessages(mirror: Mirror): readonly MessageView[] {
   return preferences.getState().showPeriodic ? mirror.inFlight : mirror.inFlight.filter(({ periodic }) => !periodic);
 }
 
 /** How much of its way a message has behind it. */
-function shareOf({ from, to, sentAt, dueAt }: MessageView, now: number): number {
+function shareOf(mirror: Mirror, { from, to, sentAt, dueAt }: MessageView, now: number): number {
   const share = dueAt > sentAt ? (now - sentAt) / (dueAt - sentAt) : now >= dueAt ? 1 : 0;
   // What does not get through comes no further than the cut.
   const most = mirror.faults.some((fault) => isCut(fault, from, to)) ? 0.5 : 1;

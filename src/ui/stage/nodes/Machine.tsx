@@ -5,6 +5,7 @@ import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { MachineView } from '../../../model/cluster.ts';
 import { hueOf } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
+import { useSession } from '../../session/context.ts';
 import { componentOf } from '../../session/keys.ts';
 import { useComponent, useFaults, useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { useDrawn, useMachineBox } from '../context.ts';
@@ -196,10 +197,11 @@ function ProcessMark({ address, place }: { readonly address: string; readonly pl
 }
 
 function PodsOf({ box, isOn }: { readonly box: MachineBox; readonly isOn: boolean }) {
+  const session = useSession();
   usePodsOnNode(box.name);
   const { measures } = useDrawn().layout;
   if (box.pods.height < 12) return null;
-  const seats = seatsOf(box, measures);
+  const seats = seatsOf(session, box, measures);
   if (isOn && seats.slots.length === 0 && box.look === 'full' && box.role === 'worker') {
     return (
       <p
@@ -215,9 +217,10 @@ function PodsOf({ box, isOn }: { readonly box: MachineBox; readonly isOn: boolea
 
 /** How much of the machine its pods have asked for. */
 function Figures({ name, place }: { readonly name: string; readonly place: React.CSSProperties }) {
+  const { mirror } = useSession();
   const node = useObject<Node>(`Node//${name}`);
   usePodsOnNode(name);
-  const { cpuMillis, memoryBytes } = requestedOn(name);
+  const { cpuMillis, memoryBytes } = requestedOn(mirror, name);
   const allocatable = node?.status?.allocatable as Record<string, string> | undefined;
   return (
     <div className={styles.figures} style={place}>

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { Pod as PodObject } from '../../../model/api/generated/types.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
 import { podState } from '../../../model/pod-status.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useMirror, useObject } from '../../session/selectors.ts';
 import { isNotHeardOf } from '../node-status.ts';
 import { Part } from '../Part.tsx';
@@ -32,13 +32,14 @@ const LETTERS = { glyph: 1, named: 8.2, short: 7.6, tag: 6.8 } as const;
 
 /** One pod on its node's card: its state as a shape, its name, and its state in words where there is room. */
 export const Pod = memo(function Pod({ podKey, x, y, width, height, mode }: PodProps) {
+  const { mirror } = useSession();
   const pod = useObject<PodObject>(podKey);
   const node = pod?.spec?.nodeName ?? '';
   const pull = useMirror(`component:containerd@${node}`, () =>
     pod === undefined ? undefined : pullOf(mirror.component(`containerd@${node}`), pod),
   );
   const isRelated = useIsRelated(podKey);
-  const isLost = useMirror(`object:Node//${node}`, () => isNotHeardOf(node));
+  const isLost = useMirror(`object:Node//${node}`, () => isNotHeardOf(mirror, node));
   const isOff = useMirror(`machine:${node}`, () => mirror.machine(node)?.powered === false);
   if (pod === undefined) return null;
   const { look, text } = podState(pod);

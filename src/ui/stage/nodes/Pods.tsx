@@ -2,7 +2,8 @@ import { type MouseEvent, memo, useEffect, useRef } from 'react';
 import type { Pod as PodObject } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import type { Rect } from '../geometry.ts';
@@ -52,25 +53,26 @@ const SCALE = 2;
 
 /** Many pods: one canvas, redrawn at most once per frame when one of them changes. */
 function Dots({ node, seats, origin }: PodsProps) {
+  const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const isLost = useMirror(`object:Node//${node}`, () => isNotHeardOf(node));
+  const isLost = useMirror(`object:Node//${node}`, () => isNotHeardOf(session.mirror, node));
   const { area, slots, grid } = seats;
   useEffect(() => {
     let frame = 0;
     const draw = (): void => {
       frame = 0;
-      if (canvas.current !== null) drawDots(canvas.current, { slots, grid, isLost }, SCALE);
+      if (canvas.current !== null) drawDots(session.mirror, canvas.current, { slots, grid, isLost }, SCALE);
     };
     const schedule = (): void => {
       if (frame === 0) frame = requestAnimationFrame(draw);
     };
     schedule();
-    const stops = [mirror.subscribe(`node-pod-status:${node}`, schedule), onColoursChanged(schedule)];
+    const stops = [session.mirror.subscribe(`node-pod-status:${node}`, schedule), onColoursChanged(schedule)];
     return () => {
       for (const stop of stops) stop();
       cancelAnimationFrame(frame);
     };
-  }, [node, slots, grid, isLost]);
+  }, [session, node, slots, grid, isLost]);
 
   const keyAt = (event: MouseEvent<HTMLCanvasElement>): string | undefined => {
     const bounds = event.currentTarget.getBoundingClientRect();
@@ -83,11 +85,11 @@ function Dots({ node, seats, origin }: PodsProps) {
     const key = keyAt(event);
     if (key === undefined) return;
     event.stopPropagation();
-    selectObject(key);
+    selectObject(session, key);
   };
   const onMouseMove = (event: MouseEvent<HTMLCanvasElement>): void => {
     const key = keyAt(event);
-    const pod = key === undefined ? undefined : mirror.object<PodObject>(key);
+    const pod = key === undefined ? undefined : session.mirror.object<PodObject>(key);
     event.currentTarget.title = pod === undefined ? '' : podLabel(pod, isLost);
   };
 
@@ -109,11 +111,12 @@ function Dots({ node, seats, origin }: PodsProps) {
 
 /** The same in words, for those who do not see the dots. */
 function Summary({ node, slots }: { readonly node: string; readonly slots: Seats['slots'] }) {
-  const text = useMirror(`node-pod-status:${node}`, () => summaryOf(slots));
+  const { mirror } = useSession();
+  const text = useMirror(`node-pod-status:${node}`, () => summaryOf(mirror, slots));
   return <span className="visually-hidden">{text}</span>;
 }
 
-function summaryOf(slots: Seats['slots']): string {
+function summaryOf(mirror: Mirror, slots: Seats['slots']): string {
   const counts = new Map<string, number>();
   for (const key of slots) {
     const pod = key === undefined ? undefined : mirror.object<PodObject>(key);
@@ -126,10 +129,11 @@ function summaryOf(slots: Seats['slots']): string {
 
 /** More than can be drawn: how many there are, and how many of them run. */
 function Density({ node, seats: { area, slots }, origin }: PodsProps) {
-  const text = useMirror(`node-pod-status:${node}`, () => summaryOf(slots));
+  const { mirror } = useSession();
+  const text = useMirror(`node-pod-status:${node}`, () => summaryOf(mirror, slots));
   const running = useMirror(
     `node-pod-status:${node}`,
-    () => slots.filter((key) => key !== undefined && isRunning(key)).length,
+    () => slots.filter((key) => key !== undefined && isRunning(mirror, key)).length,
   );
   const count = slots.filter((key) => key !== undefined).length;
   const style = { left: area.x - origin.x - 1, top: area.y - origin.y - 1, width: area.width, height: area.height };
@@ -141,7 +145,7 @@ function Density({ node, seats: { area, slots }, origin }: PodsProps) {
   );
 }
 
-function isRunning(key: string): boolean {
+function isRunning(mirror: Mirror, key: string): boolean {
   const pod = mirror.object<PodObject>(key);
   return pod !== undefined && podState(pod).look === 'running';
 }

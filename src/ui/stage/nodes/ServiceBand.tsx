@@ -1,3 +1,4 @@
+import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import { type Listed, listedBy } from '../requests/ends.ts';
@@ -16,10 +17,11 @@ interface ServiceBandProps {
 
 /** The list of a Service that runs through all columns: each address stands below the node of its pod. */
 export function ServiceBand({ of, address, ports: [port] }: ServiceBandProps) {
+  const { mirror } = useSession();
   const { machines, measures } = useDrawn().layout;
   useRevision();
   const failing = useEnds().flatMap(({ endpoint, isBad }) => (isBad ? (endpoint?.split(':')[0] ?? []) : []));
-  const listed = listedBy(of);
+  const listed = listedBy(mirror, of);
   const workers = machines.filter(({ role }) => role === 'worker');
   const isOnWorkers = listed.length > 0 && listed.every(({ node }) => workers.some(({ name }) => name === node));
   const leftOf = (x = measures.firstColumn): number => x - measures.margin + measures.text - 1;

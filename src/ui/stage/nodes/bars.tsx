@@ -3,9 +3,11 @@ import { memo } from 'react';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { useFollowed } from '../../features/requests/following.ts';
 import { hueOf } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { hostOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import { perSession } from '../../session/per-session.ts';
 import { useComponent, useMachine, useMirror } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
 import { labelledIn, labelOf } from '../messages/label.ts';
@@ -68,24 +70,28 @@ function Passing({ room, otherwise }: { readonly room: number; readonly otherwis
 
 /** What it has written down of what the user asked for, in one line. */
 function Counts({ isNarrow }: { readonly isNarrow: boolean }) {
-  const text = useMirror('now', countsText);
-  if (isNarrow && mirror.unboundPods().length > 0) return null;
+  const session = useSession();
+  const text = useMirror('now', () => countsText(session));
+  if (isNarrow && session.mirror.unboundPods().length > 0) return null;
   return <span className={styles.last}>{text}</span>;
 }
 
-let counted:
-  | { readonly pods: readonly string[]; readonly waiting: readonly string[]; readonly text: string }
-  | undefined;
+interface Cache {
+  counted?: { readonly pods: readonly string[]; readonly waiting: readonly string[]; readonly text: string };
+}
 
-function countsText(): string {
-  const pods = mirror.keysOfKind('Pod');
-  const waiting = mirror.unboundPods();
-  if (counted?.pods !== pods || counted.waiting !== waiting) {
+const cacheOf = perSession((): Cache => ({}));
+
+function countsText(session: Session): string {
+  const cache = cacheOf(session);
+  const pods = session.mirror.keysOfKind('Pod');
+  const waiting = session.mirror.unboundPods();
+  if (cache.counted?.pods !== pods || cache.counted.waiting !== waiting) {
     const own = pods.filter((key) => !isSystemPodKey(key)).length;
-    const without = waiting.filter((key) => mirror.object<Pod>(key) !== undefined).length;
-    counted = { pods, waiting, text: TEXT.podsWithNode(own, without) };
+    const without = waiting.filter((key) => session.mirror.object<Pod>(key) !== undefined).length;
+    cache.counted = { pods, waiting, text: TEXT.podsWithNode(own, without) };
   }
-  return counted.text;
+  return cache.counted.text;
 }
 
 interface Backend {

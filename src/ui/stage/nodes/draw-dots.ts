@@ -2,7 +2,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { podColour } from '../pod-status.ts';
 import type { PodGrid, Slots } from '../slots.ts';
 
@@ -14,7 +14,12 @@ interface Dots {
 }
 
 /** Draws pods as small shapes, a shape per status. */
-export function drawDots(canvas: HTMLCanvasElement, { slots, grid, isLost }: Dots, scale: number): void {
+export function drawDots(
+  mirror: Mirror,
+  canvas: HTMLCanvasElement,
+  { slots, grid, isLost }: Dots,
+  scale: number,
+): void {
   const context = canvas.getContext('2d');
   if (context === null) return;
   context.setTransform(scale, 0, 0, scale, 0, 0);

@@ -2,8 +2,9 @@ import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { hueOf } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { useSession } from '../../session/context.ts';
 import { hostOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useComponent, useMirror } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import { right } from '../geometry.ts';
@@ -29,9 +30,10 @@ const TWO_LINES = 44;
 
 /** The band through all machines with a member of etcd: its head counts those that agree. */
 export const QuorumNode = memo(function QuorumNode(_: NodeProps<FlowNode>) {
+  const { mirror } = useSession();
   const { cards, members, measures } = useDrawn().layout;
   const leader = useProcess('etcd');
-  const lastUp = useMirror('any-machine', () => lastRunning(members));
+  const lastUp = useMirror('any-machine', () => lastRunning(mirror, members));
   const band = cards.quorum!;
   const { voters, needed, inTouch } = (fieldsOf(leader).quorum as Quorum | undefined) ?? {
     voters: members.length,
@@ -61,7 +63,7 @@ export const QuorumNode = memo(function QuorumNode(_: NodeProps<FlowNode>) {
 
 const ofEtcd = (words: string): string => `${TEXT.etcd}: ${words}`;
 
-function lastRunning(members: readonly PartBox[]): string | undefined {
+function lastRunning(mirror: Mirror, members: readonly PartBox[]): string | undefined {
   return members.findLast(({ id }) => mirror.component(id)?.running === true)?.id;
 }
 

@@ -2,8 +2,9 @@ import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
 import { hueOf } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useMirror, useObject } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
@@ -15,6 +16,7 @@ import styles from './services.module.css';
 
 /** A Service of the user's: one address, and how many pods are behind it. */
 export const ServiceNode = memo(function ServiceNode({ data: { key } }: NodeProps<FlowNode>) {
+  const { mirror } = useSession();
   const { name, address, ports, ready, all } = useService(key);
   const { services, measures, hasBand } = useDrawn().layout;
   const { width = 0 } = services.find(({ id }) => id === key)?.rect ?? {};
@@ -96,11 +98,12 @@ interface ServiceView {
 }
 
 function useService(key: string): ServiceView {
+  const { mirror } = useSession();
   const service = useObject<Service>(key);
   const { namespace, name } = splitKey(key);
   const topic = `service-slices:${namespace}/${name}`;
   const slices = useMirror(topic, () => mirror.slicesOfService(namespace, name));
-  const { ready, all } = useMirror(topic, () => countEndpoints(slices));
+  const { ready, all } = useMirror(topic, () => countEndpoints(mirror, slices));
   const { clusterIP, ports = [] } = service?.spec ?? {};
   const isHeadless = clusterIP === 'None' || clusterIP === '';
   return {
@@ -115,7 +118,7 @@ function useService(key: string): ServiceView {
 /** Cached by the slices themselves, so that equal counts are the same value. */
 const counts = new WeakMap<readonly string[], { ready: number; all: number }>();
 
-function countEndpoints(slices: readonly string[]): { readonly ready: number; readonly all: number } {
+function countEndpoints(mirror: Mirror, slices: readonly string[]): { readonly ready: number; readonly all: number } {
   let ready = 0;
   let all = 0;
   for (const key of slices) {

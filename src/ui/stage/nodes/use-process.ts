@@ -1,7 +1,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ComponentView } from '../../../model/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { componentOf } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { useAddresses } from '../../session/selectors.ts';
 
 /** A view's fields, of which any may be missing. */
@@ -12,6 +13,7 @@ export const number = (value: unknown): number | undefined => (typeof value === 
 
 /** The process that a card shows when there are several: the leader, else one that runs. */
 export function useProcess(component: string): ComponentView | undefined {
+  const { mirror } = useSession();
   const id = useAddresses()
     .filter((address) => componentOf(address) === component)
     .join(' ');
@@ -22,12 +24,12 @@ export function useProcess(component: string): ComponentView | undefined {
         for (const stop of stops) stop();
       };
     },
-    [id],
+    [mirror, id],
   );
-  return useSyncExternalStore(subscribe, () => shownOf(id.split(' ')));
+  return useSyncExternalStore(subscribe, () => shownOf(mirror, id.split(' ')));
 }
 
-export function shownOf(addresses: readonly string[]): ComponentView | undefined {
+export function shownOf(mirror: Mirror, addresses: readonly string[]): ComponentView | undefined {
   const views = addresses.map((address) => mirror.component(address));
   const running = views.filter((view) => view?.running === true);
   // A leader that was cut off still takes itself for one: the newest term counts.

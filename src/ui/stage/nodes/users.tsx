@@ -6,8 +6,8 @@ import { followOne } from '../../features/requests/following.ts';
 import { letUsersIn, mainUsers } from '../../features/requests/users.ts';
 import { Button } from '../../kit/Button.tsx';
 import { hueOf } from '../../kit/hues.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
@@ -19,6 +19,7 @@ import styles from './users.module.css';
 
 /** The users of the lower edge; renders once a second, and when one of their requests fails. */
 function useMainUsers(): UsersView | undefined {
+  const { mirror } = useSession();
   useMirror('users', () => {
     const users = mainUsers(mirror.users);
     if (users === undefined) return '';
@@ -44,6 +45,7 @@ function saysOf(users: UsersView | undefined, first: string | undefined): readon
 
 /** The lower edge of the stage: requests come from here, and what became of them is told here. */
 export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
+  const session = useSession();
   const { structure, layout, hasHands } = useDrawn();
   const { width, measures } = layout;
   const users = useMainUsers();
@@ -71,7 +73,7 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
         <span>{fitting(says, room)}</span>
       </Part>
       {users === undefined && first !== undefined && hasHands && (
-        <Button small className={`nopan ${styles.begin}`} onClick={() => letUsersIn(first)}>
+        <Button small className={`nopan ${styles.begin}`} onClick={() => letUsersIn(session, first)}>
           {TEXT.letUsersIn}
         </Button>
       )}
@@ -85,6 +87,7 @@ export const UsersNode = memo(function UsersNode(_: NodeProps<FlowNode>) {
 });
 
 function Figures({ users }: { readonly users: UsersView }) {
+  const session = useSession();
   const { spec, total, seconds, isAsking } = users;
   const { hasHands } = useDrawn();
   const percent = percentNow(seconds);
@@ -105,7 +108,7 @@ function Figures({ users }: { readonly users: UsersView }) {
         <Button
           small
           className="nopan"
-          onClick={() => void followOne({ isBad, users: users.name })}
+          onClick={() => void followOne(session, { isBad, users: users.name })}
           disabled={percent === undefined}
         >
           {TEXT.followOne}
@@ -128,6 +131,7 @@ const SECONDS = 60;
 
 /** The last minute, second by second: what was answered below, the rest above it. */
 function Minute({ users: { seconds } }: { readonly users: UsersView }) {
+  const { mirror } = useSession();
   const last = Math.floor(mirror.now / 1_000);
   const most = Math.max(1, ...seconds.map(({ sent }) => sent));
   let [good, bad] = ['', ''];

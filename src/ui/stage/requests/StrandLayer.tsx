@@ -3,7 +3,7 @@ import { CLOUD, CLOUD_HOST } from '../../features/cloud/use-cloud.ts';
 import { followOne } from '../../features/requests/following.ts';
 import { entryOf, mainUsers } from '../../features/requests/users.ts';
 import { hueOf } from '../../kit/hues.ts';
-import { mirror } from '../../session/mirror.ts';
+import { useSession } from '../../session/context.ts';
 import { useMachine, useMirror, useRevision } from '../../session/selectors.ts';
 import { isStill } from '../../session/story.ts';
 import { type Point, type Rect, svgPath } from '../geometry.ts';
@@ -17,8 +17,10 @@ import styles from './StrandLayer.module.css';
 import { type Strand, strandsOf, tabOf, trunkAt } from './strands.ts';
 
 /** Where requests end; renders only when that changes, not with every request. */
-export const useEnds = (): readonly End[] =>
-  JSON.parse(useMirror('users', () => JSON.stringify(endsOf(mainUsers(mirror.users))))) as End[];
+export const useEnds = (): readonly End[] => {
+  const { mirror } = useSession();
+  return JSON.parse(useMirror('users', () => JSON.stringify(endsOf(mirror, mainUsers(mirror.users))))) as End[];
+};
 
 /** The ways of requests. A press on one follows its newest request; the keyboard has the keys of the Users for that. */
 export const StrandLayer = memo(function StrandLayer({
@@ -28,13 +30,14 @@ export const StrandLayer = memo(function StrandLayer({
   readonly layout: Layout;
   readonly words: Rect | undefined;
 }) {
+  const session = useSession();
   const ends = useEnds();
-  const entry = useMirror('users', () => entryOf(mainUsers(mirror.users)));
+  const entry = useMirror('users', () => entryOf(session.mirror, mainUsers(session.mirror.users)));
   const role = useRole('users');
   const id = useId();
   // Pods take other seats.
   useRevision();
-  const strands = strandsOf(layout, entry, ends).toSorted((a, b) => Number(a.isBad) - Number(b.isBad));
+  const strands = strandsOf(session, layout, entry, ends).toSorted((a, b) => Number(a.isBad) - Number(b.isBad));
   if (strands.length === 0) return null;
   const { width, height } = layout;
   const tab = tabOf(layout, entry);
@@ -71,16 +74,17 @@ function inTheWay(layout: Layout, entry: string | undefined): readonly Rect[] {
 const GLOWS_MS = 500;
 
 function OneStrand({ strand: { points, ends, isBad }, clip }: { readonly strand: Strand; readonly clip: string }) {
+  const session = useSession();
   const glow = useRef<SVGPathElement>(null);
   useEffect(() => {
     let light: Animation | undefined;
-    return mirror.subscribe('users', () => {
+    return session.mirror.subscribe('users', () => {
       if (light?.playState === 'running') return;
-      const { ended = [] } = mainUsers(mirror.users) ?? {};
+      const { ended = [] } = mainUsers(session.mirror.users) ?? {};
       if (!ended.some(({ endpoint }) => ends.some((end) => end.endpoint === endpoint)) || isStill()) return;
       light = glow.current?.animate({ opacity: [1, 0] }, { duration: GLOWS_MS, easing: 'steps(5)' });
     });
-  }, [ends]);
+  }, [session, ends]);
   const d = svgPath(points);
   const { endpoint } = ends.find((end) => end.isBad === isBad) ?? {};
   return (
@@ -88,7 +92,7 @@ function OneStrand({ strand: { points, ends, isBad }, clip }: { readonly strand:
     <g
       className={`nopan ${styles.strand}`}
       data-strand={isBad ? 'bad' : 'good'}
-      onClick={() => void followOne({ endpoint, isBad })}
+      onClick={() => void followOne(session, { endpoint, isBad })}
     >
       <title>{isBad ? TEXT.followFailed : TEXT.followOne}</title>
       <g clipPath={clip}>
@@ -113,6 +117,7 @@ function Tip({ from, at, isBad }: { readonly from: Point; readonly at: Point; re
 }
 
 function Tab({ place, node, ends }: { readonly place: Rect; readonly node: string; readonly ends: readonly End[] }) {
+  const { mirror } = useSession();
   const isOn = useMachine(node)?.powered === true;
   const { service, spec } = mainUsers(mirror.users) ?? {};
   const isPicked = service !== undefined && !spec?.keepAlive && ends.length > 1;

@@ -3,7 +3,7 @@ import type { UsersView } from '../../../model/cluster.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import { entryOf } from '../../features/requests/users.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 
 /** Where requests end just now. */
 export interface End {
@@ -22,7 +22,7 @@ export interface Listed {
 }
 
 /** What the EndpointSlices of the Service with this key say. */
-export function listedBy(service: string): readonly Listed[] {
+export function listedBy(mirror: Mirror, service: string): readonly Listed[] {
   const { namespace, name } = splitKey(service);
   return mirror
     .slicesOfService(namespace, name)
@@ -38,12 +38,12 @@ export function listedBy(service: string): readonly Listed[] {
 const TURNS = 6;
 
 /** The endpoints that get requests, and whether the last ones were answered there. */
-export function endsOf(users: UsersView | undefined): readonly End[] {
+export function endsOf(mirror: Mirror, users: UsersView | undefined): readonly End[] {
   const last = users?.seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
   if (users === undefined || last === undefined) return [];
   const asked = users.endpoints.filter(({ lately }) => lately.sent > 0);
   const quietMs = (1_000 * TURNS * asked.length) / (users.spec.perSecond ?? 1);
-  const ready = (users.service === undefined ? [] : listedBy(users.service)).filter(({ isReady }) => isReady);
+  const ready = (users.service === undefined ? [] : listedBy(mirror, users.service)).filter(({ isReady }) => isReady);
   const isSilent = users.seconds.slice(-2).every(({ answered }) => answered === 0);
   const listed = new Set(isSilent ? [] : ready.map(({ address }) => address));
   const ends: End[] = [];
@@ -53,7 +53,7 @@ export function endsOf(users: UsersView | undefined): readonly End[] {
     if (newest.at === last.at) unsent -= unansweredOf(newest);
     ends.push({ endpoint: address, node, pod, isBad: unansweredOf(newest) > 0 });
   }
-  const entry = entryOf(users);
+  const entry = entryOf(mirror, users);
   if (unsent <= 0 || entry === undefined || !users.isAsking) return ends;
   return [...(isSilent ? [] : ends), { node: entry, isBad: true }];
 }

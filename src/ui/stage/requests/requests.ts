@@ -1,7 +1,6 @@
 import { entryOf, mainUsers } from '../../features/requests/users.ts';
 import { colour } from '../../kit/colours.ts';
-import { mirror } from '../../session/mirror.ts';
-import { playback } from '../../session/playback.ts';
+import type { Session } from '../../session/session.ts';
 import { pathOf, pointAt } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
 import { type Scene, toScreen } from '../messages/screen.ts';
@@ -13,16 +12,22 @@ import { strandsOf } from './strands.ts';
 const SLOW = 0.05;
 
 /** Whether a request is on its way, slowly enough to be seen there. */
-export const isRequestSeen = (): boolean =>
-  playback.getState().rate <= SLOW &&
-  mainUsers(mirror.users)?.inFlight.some(({ hops }) => (hops.at(-1)?.at ?? 0) > mirror.now) === true;
+export const isRequestSeen = (session: Session): boolean =>
+  session.playback.getState().rate <= SLOW &&
+  mainUsers(session.mirror.users)?.inFlight.some(({ hops }) => (hops.at(-1)?.at ?? 0) > session.mirror.now) === true;
 
 /** Draws each request where it is on its strand; true while one moves. */
-export function paintRequests(context: CanvasRenderingContext2D, scene: Scene, layout: Layout, now: number): boolean {
-  if (scene.isStill || !isRequestSeen()) return false;
-  const users = mainUsers(mirror.users);
-  const entry = entryOf(users);
-  const strands = strandsOf(layout, entry, endsOf(users));
+export function paintRequests(
+  session: Session,
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  layout: Layout,
+  now: number,
+): boolean {
+  if (scene.isStill || !isRequestSeen(session)) return false;
+  const users = mainUsers(session.mirror.users);
+  const entry = entryOf(session.mirror, users);
+  const strands = strandsOf(session, layout, entry, endsOf(session.mirror, users));
   for (const { hops, endpoint } of users?.inFlight ?? []) {
     const strand = strands.find(({ ends }) => ends.some((end) => end.endpoint === endpoint));
     const next = hops.findIndex(({ at }) => at > now);
@@ -35,5 +40,5 @@ export function paintRequests(context: CanvasRenderingContext2D, scene: Scene, l
     const at = toScreen(pointAt(path, start + ((end - start) * (now - from.at)) / (to.at - from.at)), scene.transform);
     drawShape(context, end < start ? 'ring' : 'disc', at, 5 * scene.transform[2], colour('var(--ink)'), false);
   }
-  return playback.getState().rate > 0;
+  return session.playback.getState().rate > 0;
 }

@@ -1,4 +1,5 @@
 import { CLOUD, CLOUD_HOST } from '../../features/cloud/use-cloud.ts';
+import type { Session } from '../../session/session.ts';
 import { bottom, type Point, type Rect, rect } from '../geometry.ts';
 import { balancerAt } from '../layout/cloud.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
@@ -41,7 +42,12 @@ export function tabOf(layout: Layout, entry: string | undefined): Rect | undefin
 }
 
 /** The strands to these ends, from left to right. */
-export function strandsOf(layout: Layout, entry: string | undefined, ends: readonly End[]): readonly Strand[] {
+export function strandsOf(
+  session: Session,
+  layout: Layout,
+  entry: string | undefined,
+  ends: readonly End[],
+): readonly Strand[] {
   const { cards, machines, under, measures } = layout;
   const from = cards.users?.y;
   if (from === undefined) return [];
@@ -87,13 +93,19 @@ export function strandsOf(layout: Layout, entry: string | undefined, ends: reado
       const points = column === trunk ? [up[0]!, { x, y: level + measures.tab / 2 + 6 }] : up;
       return { id: `${box.name} ${ends[0]?.endpoint}`, ends, isBad, points };
     }
-    const points = [...up, ...into(layout, box, isFew ? ends[0]?.pod : undefined, isFew || isBad)];
+    const points = [...up, ...into(session, layout, box, isFew ? ends[0]?.pod : undefined, isFew || isBad)];
     return { id: `${box.name} ${isFew ? ends[0]?.endpoint : ''}`, ends, isBad, points };
   });
 }
 
 /** From the rail to the pod where no words are in the way, else to the edge of its card. */
-function into(layout: Layout, box: MachineBox, pod: string | undefined, goesUp: boolean): readonly Point[] {
+function into(
+  session: Session,
+  layout: Layout,
+  box: MachineBox,
+  pod: string | undefined,
+  goesUp: boolean,
+): readonly Point[] {
   const x = columnOf(layout, box);
   const edge = bottom(box.rect);
   if (!isLowest(layout, box))
@@ -103,11 +115,11 @@ function into(layout: Layout, box: MachineBox, pod: string | undefined, goesUp: 
           { x: box.rect.x + 2, y: edge - 8 },
         ]
       : [];
-  const { slots, grid } = seatsOf(box, layout.measures);
+  const { slots, grid } = seatsOf(session, box, layout.measures);
   const slot = pod === undefined ? -1 : slots.indexOf(pod);
   if (slot < 0 || slot % grid.columns !== 0 || !['named', 'short'].includes(grid.mode) || box.figures !== undefined)
     return [{ x, y: edge }];
-  const seat = placeOf(box, pod!, layout.measures);
+  const seat = placeOf(session, box, pod!, layout.measures);
   if (slot + grid.columns >= slots.length) return [{ x, y: bottom(seat) - 3 }];
   const [side, y] = [box.rect.x + 7, seat.y + seat.height / 2 - 2];
   return [

@@ -1,6 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { attempt } from '../../session/cluster.ts';
+import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
 import { TEXT } from '../text.ts';
 import { CELL } from './places.ts';
@@ -21,6 +22,7 @@ const REACH = 50;
 
 /** The edge of a workload's pods: dragged, or moved with the arrow keys and Enter, it asks for another number. */
 export function Edge({ of, replicas, dragged, onDrag }: EdgeProps) {
+  const session = useSession();
   const flow = useStoreApi();
   const grabbedAt = useRef<number>(undefined);
   const ref = splitKey(of);
@@ -31,7 +33,7 @@ export function Edge({ of, replicas, dragged, onDrag }: EdgeProps) {
     onDrag(undefined);
   };
   const ask = (): void => {
-    if (value !== replicas) void attempt({ act: 'scale', ref, replicas: value });
+    if (value !== replicas) void attempt(session, { act: 'scale', ref, replicas: value });
     letGo();
   };
   const grab = (event: PointerEvent): void => {

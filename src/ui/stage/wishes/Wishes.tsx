@@ -1,7 +1,7 @@
 import { memo, useState } from 'react';
 import { type Cell, MOST_CELLS } from '../../features/summaries/glance.ts';
+import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
-import { view } from '../../session/view.ts';
 import { useDrawn } from '../context.ts';
 import type { Layout, Part as PartBox } from '../layout/types.ts';
 import card from '../nodes/card.module.css';
@@ -15,8 +15,9 @@ import styles from './Wishes.module.css';
 
 /** What was asked for, and how much of it is there. */
 export const Wishes = memo(function Wishes({ layout }: { readonly layout: Layout }) {
+  const session = useSession();
   useRevision();
-  const { places, more, end } = wishPlaces(layout, useToldParts());
+  const { places, more, end } = wishPlaces(session.mirror, layout, useToldParts());
   const { y: top, height } = layout.cards.kubectl ?? {};
   return (
     <div className={`nopan ${styles.wishes}`}>
@@ -28,7 +29,7 @@ export const Wishes = memo(function Wishes({ layout }: { readonly layout: Layout
           type="button"
           className={styles.more}
           style={{ left: end, top, height }}
-          onClick={() => view.setState({ selection: null, sheet: 'inspector' })}
+          onClick={() => session.view.setState({ selection: null, sheet: 'inspector' })}
         >
           {TEXT.more(more)}
         </button>

@@ -1,7 +1,7 @@
 import { type Glance, MOST_CELLS } from '../../features/summaries/glance.ts';
 import { GLANCES } from '../../features/summaries/index.ts';
 import { splitKey } from '../../session/keys.ts';
-import { mirror } from '../../session/mirror.ts';
+import type { Mirror } from '../../session/mirror.ts';
 import { rect, right } from '../geometry.ts';
 import type { Layout, Part } from '../layout/types.ts';
 import { measureText } from '../measure-text.ts';
@@ -22,11 +22,11 @@ const KEYS = 128;
 const MORE = 64;
 const GAP = 8;
 
-function allWishes(): readonly Wish[] {
+function allWishes(mirror: Mirror): readonly Wish[] {
   return Object.entries(GLANCES).flatMap(([kind, { word = kind, of }]) =>
     mirror.keysOfKind(kind).flatMap((id) => {
       const { namespace, name } = splitKey(id);
-      const glance = isSystemNamespace(namespace) ? undefined : of(mirror.object(id)!);
+      const glance = isSystemNamespace(namespace) ? undefined : of(mirror.object(id)!, mirror);
       if (glance === undefined) return [];
       // Twelve of sixty would say nothing true.
       const cells = (glance.replicas ?? 0) > MOST_CELLS ? [] : glance.cells?.slice(0, MOST_CELLS);
@@ -44,6 +44,7 @@ function widthOf({ kind, name, says, cells = [], replicas, isBrief }: Wish): num
 
 /** What was asked for stands beside who asked, in one row; `first` are shown before others when not all have room. */
 export function wishPlaces(
+  mirror: Mirror,
   { cards, width, measures }: Layout,
   first: { has(key: string): boolean } = new Set(),
 ): { readonly places: readonly (Wish & Part)[]; readonly more: number; readonly end: number } {
@@ -52,7 +53,7 @@ export function wishPlaces(
   let x = right(kubectl) + measures.gap;
   const limit = width - measures.margin - (cards['system-services'] === undefined ? 0 : KEYS);
   const fits = (some: readonly Wish[]): boolean => some.reduce((sum, one) => sum + widthOf(one) + GAP, x) <= limit;
-  const all = allWishes();
+  const all = allWishes(mirror);
   const brief = all.map((one) => ({ ...one, isBrief: true }));
   const bare = brief.map((one) => ({ ...one, cells: one.cells && [] }));
   const whole = [all, brief, bare].find(fits);

@@ -4,8 +4,8 @@ import { Badge } from '../../../kit/Badge.tsx';
 import { COMPONENTS } from '../../../kit/components.ts';
 import { componentName } from '../../../kit/hues.ts';
 import { Icon } from '../../../kit/icons.tsx';
+import { useSession } from '../../../session/context.ts';
 import { componentOf, hostOf } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import type { Selection } from '../../../session/view.ts';
 import { CloudPanel } from '../../cloud/CloudPanel.tsx';
 import { CLOUD } from '../../cloud/use-cloud.ts';
@@ -107,6 +107,7 @@ function State({ process }: { readonly process: ComponentView | undefined }) {
 
 /** Static pods run most of the control plane: the pod is what the API knows of the process. */
 function Origin({ process: { component, host, startedAt } }: { readonly process: ComponentView }) {
+  const { mirror } = useSession();
   const pod = COMPONENTS[component]?.pod;
   const key = `Pod/kube-system/${pod}-${host}`;
   return (
@@ -124,6 +125,7 @@ function Origin({ process: { component, host, startedAt } }: { readonly process:
 
 /** Why a process did what it did last: it is the newest request of its own that is asked about. */
 function LastAct({ address }: { readonly address: string }) {
+  const { mirror } = useSession();
   const id = useSlowMirror('messages', () => lastActOf(mirror.messages, address));
   return id === undefined ? null : <Why target={id} title={TEXT.whyLastAct} />;
 }

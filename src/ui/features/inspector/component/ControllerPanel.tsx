@@ -1,8 +1,8 @@
 import { viewOf } from '../../../../model/views/components.ts';
 import type { ControllerView } from '../../../../model/views/controller-manager.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { useSession } from '../../../session/context.ts';
 import { componentOf, hostOf } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import { selectComponent } from '../../../session/view.ts';
 import { whenText } from '../numbers.ts';
 import { Facts, Head, Lead, Note, Section } from '../parts.tsx';
@@ -21,6 +21,7 @@ interface ControllerPanelProps {
 
 /** One controller: what it is for, and what it is busy with. */
 export function ControllerPanel({ address, controller }: ControllerPanelProps) {
+  const session = useSession();
   const process = useSlowComponent(address);
   const manager = viewOf(process, 'controller-manager', 'cloud-controller-manager', 'local-path-provisioner');
   const { name, does } = aboutController(controller);
@@ -44,7 +45,7 @@ export function ControllerPanel({ address, controller }: ControllerPanelProps) {
         ) : (
           <Work fields={fields} />
         )}
-        <Button small onClick={() => selectComponent(address)}>
+        <Button small onClick={() => selectComponent(session, address)}>
           {TEXT.allControllers}
         </Button>
       </Section>
@@ -74,6 +75,7 @@ function Work({ fields }: { readonly fields: ControllerView }) {
 }
 
 function LastAct({ address, controller }: ControllerPanelProps) {
+  const { mirror } = useSession();
   const id = useSlowMirror('messages', () => lastActOf(mirror.messages, address, controller));
   return id === undefined ? null : <Why target={id} title={TEXT.whyLastAct} />;
 }

@@ -1,5 +1,6 @@
 import type { RunningComponent } from '../../../../model/cluster.ts';
 import type { ControllerView } from '../../../../model/views/controller-manager.ts';
+import { useSession } from '../../../session/context.ts';
 import { select } from '../../../session/view.ts';
 import { whenText } from '../numbers.ts';
 import { Note, Section } from '../parts.tsx';
@@ -38,6 +39,7 @@ export function ControllerManager({
 }
 
 function Controller({ controller, address }: { readonly controller: ControllerView; readonly address: string }) {
+  const session = useSession();
   const { name, queued = 0, working = [], failing = 0, syncs = 0, lastSync } = controller;
   const doing = working[0];
   return (
@@ -47,7 +49,7 @@ function Controller({ controller, address }: { readonly controller: ControllerVi
           <button
             type="button"
             className={styles.open}
-            onClick={() => select({ type: 'component', address, actor: name })}
+            onClick={() => select(session, { type: 'component', address, actor: name })}
           >
             {aboutController(name).name}
           </button>

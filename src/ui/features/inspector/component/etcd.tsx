@@ -1,8 +1,9 @@
 import type { RunningComponent } from '../../../../model/cluster.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import type { EtcdMember, EtcdView } from '../../../../model/views/etcd.ts';
+import { useSession } from '../../../session/context.ts';
 import { componentOf, hostOf } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
+import type { Mirror } from '../../../session/mirror.ts';
 import { isLeading, shownOf } from '../../../stage/nodes/use-process.ts';
 import { EtcdChanges } from '../EtcdChanges.tsx';
 import { EtcdLog } from '../EtcdLog.tsx';
@@ -16,10 +17,11 @@ import { useSecond } from '../use-slow.ts';
 
 /** One member of etcd: its part in the group, the group as it sees it, the end of its log, and what it stores. */
 export function Etcd({ process }: { readonly process: RunningComponent<'etcd'> }) {
+  const { mirror } = useSession();
   useSecond();
   const view = process.view;
   const { members, served, log, role, election } = view;
-  const leading = leaderOf(view);
+  const leading = leaderOf(mirror, view);
   const quorum = leading?.quorum ?? view.quorum;
   const isAlone = members.length <= 1;
   return (
@@ -80,9 +82,10 @@ export function Etcd({ process }: { readonly process: RunningComponent<'etcd'> }
 
 /** A member that is down: it can still be taken out of the group, or has been. */
 export function EtcdDown({ address }: { readonly address: string }) {
+  const { mirror } = useSession();
   useSecond();
   const host = hostOf(address);
-  const leading = leaderOfAll();
+  const leading = leaderOfAll(mirror);
   if (leading === undefined) return null;
   const { members, quorum } = leading;
   const own = members.find((member) => member.host === host);
@@ -97,13 +100,16 @@ export function EtcdDown({ address }: { readonly address: string }) {
 }
 
 /** What the leader of the newest term says, whoever that is. */
-function leaderOfAll(): EtcdView | undefined {
-  const shown = shownOf(mirror.addresses().filter((address) => componentOf(address) === 'etcd'));
+function leaderOfAll(mirror: Mirror): EtcdView | undefined {
+  const shown = shownOf(
+    mirror,
+    mirror.addresses().filter((address) => componentOf(address) === 'etcd'),
+  );
   return isLeading(shown) ? viewOf(shown, 'etcd') : undefined;
 }
 
 /** The leader knows how far each member is: its view, if this member follows it. */
-function leaderOf({ leader, members, term }: EtcdView): EtcdView | undefined {
+function leaderOf(mirror: Mirror, { leader, members, term }: EtcdView): EtcdView | undefined {
   const host = members.find(({ name }) => name === leader)?.host;
   const process = host === undefined ? undefined : mirror.component(`etcd@${host}`);
   const view = viewOf(process, 'etcd');

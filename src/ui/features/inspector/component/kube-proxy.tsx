@@ -1,6 +1,7 @@
 import type { RunningComponent } from '../../../../model/cluster.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { durationText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
 import { showTab } from '../../acts/acts.ts';
 import { spaced, whenText } from '../numbers.ts';
 import { Facts, Note, ObjectLink, Section, Sure } from '../parts.tsx';
@@ -8,6 +9,7 @@ import { TEXT } from '../text.ts';
 import styles from './component.module.css';
 
 export function KubeProxy({ process }: { readonly process: RunningComponent<'kube-proxy'> }) {
+  const session = useSession();
   const { mode, services, endpoints, waiting, lagMs, lastSync } = process.view;
   return (
     <>
@@ -29,7 +31,7 @@ export function KubeProxy({ process }: { readonly process: RunningComponent<'kub
           ]}
         />
         <Note icon="info">{TEXT.proxyNote}</Note>
-        <Button small className={styles.more} onClick={() => showTab('rules')}>
+        <Button small className={styles.more} onClick={() => showTab(session, 'rules')}>
           {TEXT.showRules}
         </Button>
       </Section>

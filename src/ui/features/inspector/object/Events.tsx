@@ -1,7 +1,7 @@
 import type { Event } from '../../../../model/api/generated/types.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import { Icon } from '../../../kit/icons.tsx';
-import { mirror } from '../../../session/mirror.ts';
+import { useSession } from '../../../session/context.ts';
 import { ageText, virtualTime } from '../api-time.ts';
 import { Note, Section } from '../parts.tsx';
 import { TEXT } from '../text.ts';
@@ -11,6 +11,7 @@ import styles from './object.module.css';
 
 /** The API Events about one object, newest last, as `kubectl describe` ends. */
 export function ObjectEvents({ of }: { readonly of: ObjectRef }) {
+  const { mirror } = useSession();
   const now = useSecond();
   const count = useSlowMirror('kind:Event', () => mirror.countOfKind('Event'));
   // A repeated Event changes its count and no number of Events: hence the second too.

@@ -2,11 +2,10 @@ import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../model/api/generated/types.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
-import { cluster, isConnected } from '../../../session/cluster.ts';
+import { useSession } from '../../../session/context.ts';
 import { splitKey } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
-import { view } from '../../../session/view.ts';
+import type { Session } from '../../../session/session.ts';
 import { RunButton } from '../../terminal/RunButton.tsx';
 import { Section } from '../parts.tsx';
 import { useSecond, useSlowMirror } from '../use-slow.ts';
@@ -16,11 +15,12 @@ import { OFFERS as T } from './text.ts';
 
 /** What can be done with an object, each with the command that does the same. */
 export function Offers({ objectKey }: { readonly objectKey: string }) {
+  const session = useSession();
   const object = useObject(objectKey);
   // A restart is stamped with the time; what else there is to offer follows from other objects too.
   useSecond();
-  useSlowMirror('revision', () => mirror.etcdRevision);
-  const offers = offersFor(objectKey, mirror);
+  useSlowMirror('revision', () => session.mirror.etcdRevision);
+  const offers = offersFor(objectKey, session.mirror);
   if (object === undefined || offers.length === 0) return null;
   const { kind } = splitKey(objectKey);
   return (
@@ -37,7 +37,7 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
             <Button
               look={isDanger ? 'danger' : 'outlined'}
               className={styles.button}
-              onClick={() => void perform(acts)}
+              onClick={() => void perform(session, acts)}
             >
               {label}
             </Button>
@@ -50,13 +50,13 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
 }
 
 /** One after the other; the first that is refused says why, and ends it. */
-async function perform(acts: readonly Input[]): Promise<void> {
-  if (!isConnected()) return;
-  view.setState({ refusal: null });
+async function perform(session: Session, acts: readonly Input[]): Promise<void> {
+  if (!session.source.isConnected()) return;
+  session.view.setState({ refusal: null });
   for (const input of acts) {
-    const { error } = await cluster().input(input);
+    const { error } = await session.source.input(input);
     if (error !== undefined) {
-      view.setState({ refusal: { act: input.act, message: error.message } });
+      session.view.setState({ refusal: { act: input.act, message: error.message } });
       return;
     }
   }
@@ -85,12 +85,13 @@ function Row({ line, children }: { readonly line: string; readonly children: Rea
 const MOST_COPIES = 500;
 
 function Scale({ objectKey, deployment }: { readonly objectKey: string; readonly deployment: Deployment }) {
+  const session = useSession();
   const now = deployment.spec?.replicas ?? 1;
   const [asked, setAsked] = useState<number>();
   const replicas = asked ?? now;
   const ref = refOf(objectKey, deployment);
   const scale = (): void => {
-    void perform([{ act: 'scale', ref, replicas }]);
+    void perform(session, [{ act: 'scale', ref, replicas }]);
     setAsked(undefined);
   };
   const change = (to: number): void => setAsked(Math.min(MOST_COPIES, Math.max(0, Math.trunc(to) || 0)));
@@ -131,6 +132,7 @@ function ImageOf({
   objectKey,
   workload,
 }: ImageProps & { readonly container: Container }) {
+  const session = useSession();
   const [asked, setAsked] = useState<string>();
   const wanted = (asked ?? image).trim();
   const ref = refOf(objectKey, workload);
@@ -138,7 +140,7 @@ function ImageOf({
   const patch = { spec: { template: { spec: { containers: [{ name, image: wanted }] } } } };
   const isNew = wanted !== image && wanted !== '';
   const set = (): void => {
-    if (isNew) void perform([{ act: 'patch', ref, type: 'strategic', patch, line }]);
+    if (isNew) void perform(session, [{ act: 'patch', ref, type: 'strategic', patch, line }]);
     setAsked(undefined);
   };
   return (

@@ -1,7 +1,7 @@
 import type { Event, Pod } from '../../../../model/api/generated/types.ts';
 import type { Candidate } from '../../../../model/views/scheduler.ts';
+import { useSession } from '../../../session/context.ts';
 import { splitKey } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import { useKeysOfKind } from '../../../session/selectors.ts';
 import { Facts, Folded, Lead, Note, ObjectLink, Section } from '../parts.tsx';
 import { useAnswer } from '../use-answer.ts';
@@ -46,6 +46,7 @@ function costOf({ victims }: Candidate): string {
 
 /** For whom a pod had to go; its Event still knows when the pod is gone. */
 export function Preemptor({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   const { kind, namespace, name } = splitKey(of);
   const uid = mirror.object(of)?.metadata.uid;
   const related = useKeysOfKind('Event')

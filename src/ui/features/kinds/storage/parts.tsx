@@ -8,15 +8,16 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
+import { useSession } from '../../../session/context.ts';
 import { keyOf } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
+import type { Mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
 import { claimKeyIn, placeOf } from '../../../session/volumes.ts';
 import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../inspector/parts.tsx';
 import { TEXT } from './text.ts';
 
 /** All objects of a kind, as the mirror has them now. */
-export const allOf = <T extends KubernetesObject>(kind: T['kind']): T[] =>
+export const allOf = <T extends KubernetesObject>(mirror: Mirror, kind: T['kind']): T[] =>
   mirror.keysOfKind(kind).map((key) => mirror.object<T>(key) as T);
 
 export const keyFor = ({ kind, metadata }: KubernetesObject): string => keyOf(kind, metadata.namespace, metadata.name);
@@ -44,10 +45,11 @@ export function Chain({
   readonly claim?: PersistentVolumeClaim;
   readonly volume?: PersistentVolume;
 }) {
+  const { mirror } = useSession();
   const uses = (pod: Pod): boolean | undefined =>
     claim && pod.spec.volumes?.some((one) => claimKeyIn(pod, one) === keyFor(claim));
-  const pods = allOf<Pod>('Pod').filter(uses).map(keyFor);
-  const attachment = allOf<VolumeAttachment>('VolumeAttachment').find(
+  const pods = allOf<Pod>(mirror, 'Pod').filter(uses).map(keyFor);
+  const attachment = allOf<VolumeAttachment>(mirror, 'VolumeAttachment').find(
     ({ spec, status }) => status?.attached && spec.source.persistentVolumeName === volume?.metadata.name,
   );
   return (

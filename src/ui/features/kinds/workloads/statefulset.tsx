@@ -1,7 +1,7 @@
 import type { Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import { say } from '../../../../words/index.ts';
+import { useSession } from '../../../session/context.ts';
 import { splitKey } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
 import { isReady } from '../../health/apps/conditions.ts';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
@@ -16,6 +16,7 @@ import { WORDS } from './text.ts';
 export const statefulSet: KindPage = { about: WORDS.aboutStatefulSet, Body };
 
 function Body({ of }: { readonly of: string }) {
+  const { mirror } = useSession();
   const set = useObject<StatefulSet>(of);
   if (set === undefined) return null;
   const {
@@ -67,6 +68,7 @@ function Body({ of }: { readonly of: string }) {
 
 /** The pod that holds everything up, and why. */
 function Waiting({ set, keys }: { readonly set: StatefulSet; readonly keys: readonly string[] }) {
+  const { mirror } = useSession();
   const pod = keys.map((key) => mirror.object<Pod>(key)).find((one) => one && !isReady(one));
   const held = pod && whyHeld(pod, surroundingsIn(mirror));
   if (pod === undefined || (!held && set.spec.podManagementPolicy === 'Parallel')) return null;

@@ -1,7 +1,7 @@
 import type { Scaling } from '../../../../model/api/autoscalers.ts';
 import { viewOf } from '../../../../model/views/components.ts';
+import { useSession } from '../../../session/context.ts';
 import { componentOf } from '../../../session/keys.ts';
-import { mirror } from '../../../session/mirror.ts';
 import { useSlowMirror } from '../../inspector/use-slow.ts';
 
 /** What controllers know of an object and do not write into it. */
@@ -12,6 +12,7 @@ interface WorkedOut {
 
 /** From the controller manager that leads; undefined while none does, or before its first look at the object. */
 export function useWorkedOut<Field extends keyof WorkedOut>(field: Field, key: string): WorkedOut[Field] | undefined {
+  const { mirror } = useSession();
   return useSlowMirror('now', () => {
     const managers = mirror.addresses().filter((address) => componentOf(address) === 'controller-manager');
     const controllers = managers.flatMap(

@@ -4,8 +4,8 @@ import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { copyText } from '../../../kit/hand-over.ts';
+import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
-import { view } from '../../../session/view.ts';
 import type { Picture } from '../frame/picture.ts';
 import { TEXT } from '../text.ts';
 import styles from './copy.module.css';
@@ -17,13 +17,14 @@ const HOME = new URL('.', location.href).href;
 
 /** Writes the snippet that shows this run or lesson in somebody's site. */
 export function EmbedDialog() {
+  const session = useSession();
   const [found, setFound] = useState<readonly Offer[] | Error>();
   const [chosen, choose] = useState(0);
-  useEffect(() => void offers().then(setFound, setFound), []);
+  useEffect(() => void offers(session).then(setFound, setFound), [session]);
   const all = found instanceof Error ? undefined : found;
   const offer = all?.[chosen];
   return (
-    <Dialog title={TEXT.copyEmbed} closeLabel={TEXT.close} onClose={() => view.setState({ dialog: null })}>
+    <Dialog title={TEXT.copyEmbed} closeLabel={TEXT.close} onClose={() => session.view.setState({ dialog: null })}>
       {found instanceof Error && <p role="alert">{TEXT.noEmbed(found.message)}</p>}
       {all?.length === 0 && <p>{TEXT.nothingDone}</p>}
       {all !== undefined && offer !== undefined && (

@@ -4,7 +4,7 @@ import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { takeMoment } from '../../../features/moment/moment.ts';
 import { clockText } from '../../../kit/time.ts';
-import { mirror } from '../../../session/mirror.ts';
+import type { Session } from '../../../session/session.ts';
 import { TEXT } from '../text.ts';
 import type { Story } from './recipes.ts';
 
@@ -17,17 +17,17 @@ export interface Offer {
 }
 
 /** The run, once something was done in it, and the lesson that is open. */
-export async function offers(): Promise<readonly Offer[]> {
-  return (await Promise.all([ofRun(), ofLesson()])).filter((offer) => offer !== undefined);
+export async function offers(session: Session): Promise<readonly Offer[]> {
+  return (await Promise.all([ofRun(session), ofLesson(session)])).filter((offer) => offer !== undefined);
 }
 
-async function ofRun(): Promise<Offer | undefined> {
-  const { sight: _, ...run } = await takeMoment(true);
+async function ofRun(session: Session): Promise<Offer | undefined> {
+  const { sight: _, ...run } = await takeMoment(session, true);
   const times = [...new Set(run.inputs.map(({ at }) => at))];
   if (times.length === 0) return undefined;
   const parts = times.map((at, i) => {
     const next = times[i + 1];
-    const mark = mirror.record.marks.find((one) => one.at >= at && one.at < (next ?? Number.POSITIVE_INFINITY));
+    const mark = session.mirror.record.marks.find((one) => one.at >= at && one.at < (next ?? Number.POSITIVE_INFINITY));
     return {
       name: `${clockText(at).slice(0, -4)} ${mark === undefined ? '' : say(mark.fact)}`,
       from: `${Math.ceil(at) / 1000}`,
@@ -37,8 +37,8 @@ async function ofRun(): Promise<Offer | undefined> {
   return { name: TEXT.thisRun, story: { run: await runToPayload({ ...run, shown: undefined }) }, parts };
 }
 
-async function ofLesson(): Promise<Offer | undefined> {
-  const { lesson, id, text } = lessonStore.getState();
+async function ofLesson(session: Session): Promise<Offer | undefined> {
+  const { lesson, id, text } = lessonStore(session).getState();
   if (lesson === undefined) return undefined;
   return {
     name: TEXT.theLesson(lesson.title),

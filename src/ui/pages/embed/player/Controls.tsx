@@ -7,18 +7,21 @@ import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { Marks } from '../../../kit/Marks.tsx';
 import { clockText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
-import { story } from '../../../session/story.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
 import { TEXT } from '../text.ts';
 import styles from './Controls.module.css';
-import { type Show, showing } from './show.ts';
+import { type Show, showingStore } from './show.ts';
 
 /** Below the diagram: how far the story is told, and the way through it; at a fixed speed, what runs time. */
 export function Controls({ show, options }: { readonly show: Show; readonly options: EmbedOptions }) {
-  const { isPlaying, hasPrevious, isOver } = useStore(showing);
+  const session = useSession();
+  const { isPlaying, hasPrevious, isOver } = useStore(showingStore(session));
   const isStory = usePlayback((state) => state.speed === 'story');
-  const button = useStore(lessonStore, (state) => (state.phase === 'before' ? stopOf(state)?.button : undefined));
+  const button = useStore(lessonStore(session), (state) =>
+    state.phase === 'before' ? stopOf(state)?.button : undefined,
+  );
   const restarts = isStory && isOver;
   return (
     <div role="toolbar" aria-label={TEXT.controls} className={styles.controls}>
@@ -59,8 +62,9 @@ export function Controls({ show, options }: { readonly show: Show; readonly opti
 
 /** A lesson counts its stops; a single story, its beats. */
 function Progress({ title }: { readonly title: string }) {
-  const { lesson, index } = useStore(lessonStore);
-  const { told, story: present, beat } = useStore(story);
+  const session = useSession();
+  const { lesson, index } = useStore(lessonStore(session));
+  const { told, story: present, beat } = useStore(session.story);
   if (lesson !== undefined && lesson.stops.length > 1) return <Marks place={index + 1} count={lesson.stops.length} />;
   if (told === undefined || beat === undefined) return <p className={styles.title}>{title}</p>;
   return <Marks place={told.beat + 1} count={present?.isWhole ? present.beats.length : undefined} />;
@@ -76,8 +80,12 @@ function Clock() {
 
 /** To the whole page at this moment; to the story's beginning when the moment is too much for a link. */
 function OpenLink({ options }: { readonly options: EmbedOptions }) {
+  const session = useSession();
   const [run, setRun] = useState(options.run);
-  useEffect(() => followMoment((moment) => runToPayload(moment).then(setRun, () => setRun(options.run))), [options]);
+  useEffect(
+    () => followMoment(session, (moment) => runToPayload(moment).then(setRun, () => setRun(options.run))),
+    [session, options],
+  );
   return (
     <a className={styles.open} href={linkOf({ ...options, run })} target="_blank" rel="noopener" aria-label={TEXT.open}>
       <span>{TEXT.open}</span>

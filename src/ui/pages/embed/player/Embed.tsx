@@ -7,6 +7,7 @@ import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
+import { useSession } from '../../../session/context.ts';
 import { usePlayback } from '../../../session/selectors.ts';
 import { Diagram } from '../../../stage/Diagram.tsx';
 import type { EmbedOptions } from '../options.ts';
@@ -23,9 +24,10 @@ interface EmbedProps {
 
 /** The diagram without anything around it, for a frame in somebody's page. */
 export function Embed({ show, options }: EmbedProps) {
-  const stop = useStore(lessonStore, (state) => stopOf(state));
-  const isTold = useStore(lessonStore, (state) => state.phase === 'playing');
-  const setback = useStore(lessonStore, (state) => state.problems[0]);
+  const session = useSession();
+  const stop = useStore(lessonStore(session), (state) => stopOf(state));
+  const isTold = useStore(lessonStore(session), (state) => state.phase === 'playing');
+  const setback = useStore(lessonStore(session), (state) => state.problems[0]);
   const problem = usePlayback((state) => state.stopped) ?? setback;
   const isInPage = usePlayback((state) => state.fallback !== undefined);
   const isLow = useMedia('(max-height: 399px)');

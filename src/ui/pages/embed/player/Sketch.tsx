@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { lessonStore } from '../../../features/lesson/store.ts';
-import { playback } from '../../../session/playback.ts';
-import { story } from '../../../session/story.ts';
+import { useSession } from '../../../session/context.ts';
 import { sketchOf } from '../frame/poster.ts';
 import { FRAME_WORDS } from '../frame/words.ts';
 import type { EmbedOptions } from '../options.ts';
@@ -10,20 +9,21 @@ import { pictureNow } from './events.ts';
 
 /** In a frame too low for the diagram the story is told on the picture that stood there before Play. */
 export function Sketch({ title, options }: { readonly title: string; readonly options: EmbedOptions }) {
+  const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let drawn = '';
     const draw = (): void => {
-      const picture = pictureNow(title);
+      const picture = pictureNow(session, title);
       if (JSON.stringify(picture) === drawn) return;
       drawn = JSON.stringify(picture);
       element.current?.replaceChildren(sketchOf(picture, FRAME_WORDS[options.lang], options.caption).stage);
     };
-    const stops = [playback, story, lessonStore].map((store) => store.subscribe(draw));
+    const stops = [session.playback, session.story, lessonStore(session)].map((store) => store.subscribe(draw));
     draw();
     return () => {
       for (const stop of stops) stop();
     };
-  }, [title, options]);
+  }, [session, title, options]);
   return <div ref={element} className={styles.sketch} />;
 }

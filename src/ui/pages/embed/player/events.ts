@@ -1,33 +1,42 @@
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
-import { mirror } from '../../../session/mirror.ts';
-import { playback } from '../../../session/playback.ts';
-import { story } from '../../../session/story.ts';
+import type { Session } from '../../../session/session.ts';
 import type { Picture } from '../frame/picture.ts';
 import type { EmbedEvent } from '../protocol.ts';
 import { pictureOf } from './picture-of.ts';
-import { showing } from './show.ts';
+import { showingStore } from './show.ts';
 
 /** What the stage shows just now. */
-export function pictureNow(title: string): Picture {
-  const { beat } = story.getState();
-  const own = sentenceOf(lessonStore.getState())?.replaceAll('`', '');
-  const caption = playback.getState().speed === 'story' ? undefined : mirror.captions.at(-1);
+export function pictureNow(session: Session, title: string): Picture {
+  const { beat } = session.story.getState();
+  const own = sentenceOf(lessonStore(session).getState())?.replaceAll('`', '');
+  const caption = session.playback.getState().speed === 'story' ? undefined : session.mirror.captions.at(-1);
   if (own !== undefined || beat === undefined)
-    return pictureOf(mirror, { title, lead: own ?? (caption === undefined ? title : say(caption.fact)), rest: '' }, []);
-  return pictureOf(mirror, { ...beatText(beat.fact), title }, beat.parts);
+    return pictureOf(
+      session.mirror,
+      { title, lead: own ?? (caption === undefined ? title : say(caption.fact)), rest: '' },
+      [],
+    );
+  return pictureOf(session.mirror, { ...beatText(beat.fact), title }, beat.parts);
 }
 
 /** Tells the page around how the story goes. */
-export function tellEvents(title: string, tell: (event: EmbedEvent) => void): void {
-  story.subscribe(({ beat, told, story: present }, before) => {
+export function tellEvents(session: Session, title: string, tell: (event: EmbedEvent) => void): void {
+  session.story.subscribe(({ beat, told, story: present }, before) => {
     if (beat === undefined || told === undefined || beat === before.beat) return;
     const { lead, rest } = beatText(beat.fact);
     const count = present?.isWhole ? present.beats.length : undefined;
     const sentence = `${lead} ${rest}`.trim();
-    tell({ event: 'beat', place: told.beat + 1, count, sentence, seconds: beat.to / 1000, picture: pictureNow(title) });
+    tell({
+      event: 'beat',
+      place: told.beat + 1,
+      count,
+      sentence,
+      seconds: beat.to / 1000,
+      picture: pictureNow(session, title),
+    });
   });
-  lessonStore.subscribe((now, before) => {
+  lessonStore(session).subscribe((now, before) => {
     const { index, phase, answers, problems } = now;
     const { name = '', question } = stopOf(now) ?? {};
     const choice = answers[index];
@@ -36,10 +45,10 @@ export function tellEvents(title: string, tell: (event: EmbedEvent) => void): vo
       tell({ event: 'answered', stop: name, answer: answer?.text ?? null, right: answer?.right === true });
     }
     if (phase === 'reached' && (before.phase !== phase || before.index !== index))
-      tell({ event: 'stop', place: index + 1, name, picture: pictureNow(title) });
+      tell({ event: 'stop', place: index + 1, name, picture: pictureNow(session, title) });
     if (problems !== before.problems) for (const message of problems) tell({ event: 'error', message });
   });
-  showing.subscribe(({ isOver }, before) => {
+  showingStore(session).subscribe(({ isOver }, before) => {
     // After the last stop or beat has been told of.
     if (isOver && !before.isOver) queueMicrotask(() => tell({ event: 'end' }));
   });

@@ -1,9 +1,11 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
-import { cluster } from '../../../session/cluster.ts';
-import { playback } from '../../../session/playback.ts';
+import { SessionContext } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
+import type { Session } from '../../../session/session.ts';
+import { createSession } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
 import type { Command } from '../protocol.ts';
 import { Embed } from './Embed.tsx';
@@ -18,7 +20,8 @@ export const openPlayer: OpenPlayer = async (opening) => {
   const { options, tell } = opening;
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
-  const first = await Promise.race([openShow(opening), engineFails()]);
+  const session = createSession(createWorkerSource());
+  const first = await Promise.race([openShow(session, opening), engineFails(session)]);
   const root = createRoot(document.getElementById('root') as HTMLElement);
   let show = first;
   const present = (next: Show): void => {
@@ -26,37 +29,40 @@ export const openPlayer: OpenPlayer = async (opening) => {
     show = next;
     root.render(
       <StrictMode>
-        <Embed show={show} options={options} />
+        <SessionContext value={session}>
+          <Embed show={show} options={options} />
+        </SessionContext>
       </StrictMode>,
     );
   };
   present(first);
-  tellEvents(first.title, tell);
+  tellEvents(session, first.title, tell);
   let isOnScreen = true;
   const see = (isSeen: boolean): void => {
     isOnScreen = isSeen;
-    cluster().visible(isSeen && document.visibilityState === 'visible');
+    session.source.visible(isSeen && document.visibilityState === 'visible');
   };
   // After the engine's own listener for hidden tabs, which knows less.
   document.addEventListener('visibilitychange', () => see(isOnScreen));
   return {
     see,
-    obey: (command) => void obey(show, command, present).catch(({ message }) => tell({ event: 'error', message })),
-    place: () => ({ bookmark: show === first ? show.bookmark() : undefined, picture: pictureNow(show.title) }),
+    obey: (command) =>
+      void obey(session, show, command, present).catch(({ message }) => tell({ event: 'error', message })),
+    place: () => ({ bookmark: show === first ? show.bookmark() : undefined, picture: pictureNow(session, show.title) }),
   };
 };
 
-async function openShow({ options, bookmark }: Opening): Promise<Show> {
-  if (options.run === undefined) return openLessonShow(options, bookmark);
-  return openRunShow(await runFromPayload(options.run), options, bookmark);
+async function openShow(session: Session, { options, bookmark }: Opening): Promise<Show> {
+  if (options.run === undefined) return openLessonShow(session, options, bookmark);
+  return openRunShow(session, await runFromPayload(options.run), options, bookmark);
 }
 
-async function engineFails(): Promise<never> {
-  const { missing, stopped } = await when(playback, (now) => (now.missing ?? now.stopped) !== undefined);
+async function engineFails(session: Session): Promise<never> {
+  const { missing, stopped } = await when(session.playback, (now) => (now.missing ?? now.stopped) !== undefined);
   throw new Error(missing ?? stopped);
 }
 
-async function obey(show: Show, said: Command, present: (next: Show) => void): Promise<void> {
+async function obey(session: Session, show: Show, said: Command, present: (next: Show) => void): Promise<void> {
   switch (said.command) {
     case 'play':
     case 'pause':
@@ -68,8 +74,8 @@ async function obey(show: Show, said: Command, present: (next: Show) => void): P
       return show.seek(said.to);
     case 'act': {
       const typed = typeof said.act === 'string' && { act: 'type', terminal: 'page', text: `${said.act}\n` };
-      const outcome = cluster().input(readAct(typed || said.act, 'act'));
-      const next = await showFromNow(show.title);
+      const outcome = session.source.input(readAct(typed || said.act, 'act'));
+      const next = await showFromNow(session, show.title);
       present(next);
       const { error, results } = await outcome;
       const refusal = error ?? results?.find(({ verb }) => verb === 'failed')?.status;

@@ -1,31 +1,37 @@
 import type { Run } from '../../../../worker/protocol.ts';
-import { cluster } from '../../../session/cluster.ts';
-import { connectEngine } from '../../../session/connect.ts';
 import { loadRun } from '../../../session/load-run.ts';
-import { playback } from '../../../session/playback.ts';
-import { nextBeat, story } from '../../../session/story.ts';
+import type { Session } from '../../../session/session.ts';
+import { nextBeat } from '../../../session/story.ts';
 import { when } from '../../../session/when.ts';
 import type { EmbedOptions } from '../options.ts';
 import { TEXT } from '../text.ts';
 import type { Bookmark } from './player.ts';
-import { type Show, showing } from './show.ts';
+import { type Show, showingStore } from './show.ts';
 
 /** Replays a run, and stands before the first beat after `from`. */
-export async function openRunShow(run: Run, options: EmbedOptions, bookmark: Bookmark | undefined): Promise<Show> {
+export async function openRunShow(
+  session: Session,
+  run: Run,
+  options: EmbedOptions,
+  bookmark: Bookmark | undefined,
+): Promise<Show> {
   const from = options.from === undefined ? (run.inputs[0]?.at ?? 0) : timeIn(run, options.from);
   const to = options.to === undefined ? Number.POSITIVE_INFINITY : timeIn(run, options.to);
   if (to < from) throw new Error(TEXT.endsBeforeStart);
-  connectEngine({ playing: false, speed: options.speed });
+  session.source.speed(options.speed);
   const shown = bookmark?.at ?? from;
   // The last story goes on beyond the moment at which the run was saved.
-  await loadRun(shown > run.until.at ? { ...run, until: { ...run.until, at: shown }, shown } : { ...run, shown });
-  return new RunShow(run, from, to);
+  await loadRun(
+    session,
+    shown > run.until.at ? { ...run, until: { ...run.until, at: shown }, shown } : { ...run, shown },
+  );
+  return new RunShow(session, run, from, to);
 }
 
 /** What follows from an act that the page around has just sent. */
-export async function showFromNow(name: string): Promise<Show> {
-  const run = await cluster().query({ ask: 'run', isQuick: true });
-  return new RunShow({ ...run, name }, run.inputs.at(-1)?.at ?? 0, Number.POSITIVE_INFINITY);
+export async function showFromNow(session: Session, name: string): Promise<Show> {
+  const run = await session.source.query({ ask: 'run', isQuick: true });
+  return new RunShow(session, { ...run, name }, run.inputs.at(-1)?.at ?? 0, Number.POSITIVE_INFINITY);
 }
 
 function timeIn({ until }: Run, seconds: string | number): number {
@@ -34,18 +40,19 @@ function timeIn({ until }: Run, seconds: string | number): number {
   return Math.min(Number(seconds) * 1000, until.at);
 }
 
-const isStory = (): boolean => playback.getState().speed === 'story';
+const isStory = (session: Session): boolean => session.playback.getState().speed === 'story';
 
 /** A fault's first beat takes no time: it is told as soon as the story is known, and must not be passed. */
-async function tellFirstBeat(): Promise<void> {
-  const heardAll = (): Promise<unknown> => cluster().query({ ask: 'run', isQuick: true });
+async function tellFirstBeat(session: Session): Promise<void> {
+  const heardAll = (): Promise<unknown> => session.source.query({ ask: 'run', isQuick: true });
   await heardAll();
-  await when(story, ({ told, story: present }) => told === undefined || present !== undefined);
+  await when(session.story, ({ told, story: present }) => told === undefined || present !== undefined);
   await heardAll();
-  if (story.getState().beat === undefined) nextBeat();
+  if (session.story.getState().beat === undefined) nextBeat(session);
 }
 
 class RunShow implements Show {
+  private readonly session: Session;
   readonly title: string;
   readonly #run: Run;
   readonly #from: number;
@@ -55,14 +62,15 @@ class RunShow implements Show {
   readonly #unsubscribe: readonly (() => void)[];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(run: Run, from: number, to: number) {
+  constructor(session: Session, run: Run, from: number, to: number) {
+    this.session = session;
     this.title = run.name === 'main' ? TEXT.aRun : run.name;
     this.#run = run;
     this.#from = from;
     this.#to = to;
     this.#unsubscribe = [
-      playback.subscribe(() => this.#update()),
-      story.subscribe(({ beat }, before) => {
+      session.playback.subscribe(() => this.#update()),
+      session.story.subscribe(({ beat }, before) => {
         this.#update();
         if (beat === before.beat || beat === undefined) return;
         this.#seen.add(beat.to);
@@ -73,35 +81,35 @@ class RunShow implements Show {
   }
 
   setPlaying(isPlaying: boolean): void {
-    showing.setState({ isPlaying });
-    if (!isStory()) cluster()[isPlaying ? 'play' : 'pause']();
-    else if (isPlaying && story.getState().beat === undefined) this.next();
+    showingStore(this.session).setState({ isPlaying });
+    if (!isStory(this.session)) this.session.source[isPlaying ? 'play' : 'pause']();
+    else if (isPlaying && this.session.story.getState().beat === undefined) this.next();
     else this.#goOnInTime();
   }
 
   next(): void {
-    if (showing.getState().isOver) return;
-    if (!isStory()) cluster().step();
-    else if (story.getState().beat === undefined) void tellFirstBeat();
-    else nextBeat();
+    if (showingStore(this.session).getState().isOver) return;
+    if (!isStory(this.session)) this.session.source.step();
+    else if (this.session.story.getState().beat === undefined) void tellFirstBeat(this.session);
+    else nextBeat(this.session);
   }
 
   previous(): void {
     const at = this.#before();
-    if (at >= this.#from) cluster().seek(at);
+    if (at >= this.#from) this.session.source.seek(at);
   }
 
   seek(to: string | number): void {
-    cluster().seek(Math.min(Math.max(timeIn(this.#run, to), this.#from), this.#to));
+    this.session.source.seek(Math.min(Math.max(timeIn(this.#run, to), this.#from), this.#to));
   }
 
   restart(): void {
-    cluster().seek(this.#from);
-    if (isStory()) void tellFirstBeat();
+    this.session.source.seek(this.#from);
+    if (isStory(this.session)) void tellFirstBeat(this.session);
   }
 
   bookmark(): Bookmark {
-    return { at: story.getState().beat?.to ?? playback.getState().frameNow };
+    return { at: this.session.story.getState().beat?.to ?? this.session.playback.getState().frameNow };
   }
 
   close(): void {
@@ -111,14 +119,14 @@ class RunShow implements Show {
 
   #before(): number {
     const { at } = this.bookmark();
-    const known = [...this.#seen, ...story.getState().list.map((told) => told.at)];
+    const known = [...this.#seen, ...this.session.story.getState().list.map((told) => told.at)];
     return Math.max(...known.filter((one) => one < at));
   }
 
   /** When the next beat is complete or the next story begins; undefined when nothing follows. */
   #nextAt(): number | undefined {
-    const { story: present, told } = story.getState();
-    const { frameNow } = playback.getState();
+    const { story: present, told } = this.session.story.getState();
+    const { frameNow } = this.session.playback.getState();
     const beat = told && present?.beats[told.beat + 1];
     if (beat !== undefined) return beat.to;
     if (told !== undefined && !present?.isWhole) return frameNow;
@@ -126,15 +134,16 @@ class RunShow implements Show {
   }
 
   #update(): void {
-    const { frameNow, playing } = playback.getState();
-    const nextAt = isStory() ? this.#nextAt() : frameNow;
+    const { frameNow, playing } = this.session.playback.getState();
+    const nextAt = isStory(this.session) ? this.#nextAt() : frameNow;
     const isOver = nextAt === undefined || nextAt > this.#to;
     if (isOver && playing) this.setPlaying(false);
-    showing.setState({ isOver, hasPrevious: this.#before() >= this.#from });
+    showingStore(this.session).setState({ isOver, hasPrevious: this.#before() >= this.#from });
   }
 
   #goOnInTime(): void {
     clearTimeout(this.#timer);
-    if (showing.getState().isPlaying) this.#timer = setTimeout(() => this.next(), story.getState().standsMs);
+    if (showingStore(this.session).getState().isPlaying)
+      this.#timer = setTimeout(() => this.next(), this.session.story.getState().standsMs);
   }
 }

@@ -1,4 +1,5 @@
-import { createStore } from 'zustand/vanilla';
+import { createImmerStore } from '../../../kit/immer-store.ts';
+import { perSession } from '../../../session/per-session.ts';
 import type { Bookmark } from './player.ts';
 
 /** The story of an embed, a lesson or a run, between `from` and `to`. */
@@ -22,4 +23,6 @@ interface Showing {
   readonly isOver: boolean;
 }
 
-export const showing = createStore<Showing>(() => ({ isPlaying: false, hasPrevious: false, isOver: false }));
+export const showingStore = perSession(() =>
+  createImmerStore<Showing>({ isPlaying: false, hasPrevious: false, isOver: false }),
+);

@@ -4,21 +4,21 @@ import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import parts from '../../../kit/Form.module.css';
 import { clockText, durationText } from '../../../kit/time.ts';
-import { cluster } from '../../../session/cluster.ts';
 import { beginComparison } from '../../../session/comparison.ts';
+import { useSession } from '../../../session/context.ts';
 import { componentOf } from '../../../session/keys.ts';
-import { past } from '../../../session/past.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';
-import { view } from '../../../session/view.ts';
+import type { Session } from '../../../session/session.ts';
 import { TEXT } from '../text.ts';
 import styles from './dialogs.module.css';
 
-const close = (): void => view.setState({ dialog: null });
+const close = (session: Session): void => session.view.setState({ dialog: null });
 
 /** Branches of the run, what its past costs, and another cluster to put beside it. */
 export function HistoryDialog() {
+  const session = useSession();
   return (
-    <Dialog title={TEXT.history} closeLabel={TEXT.close} onClose={close}>
+    <Dialog title={TEXT.history} closeLabel={TEXT.close} onClose={() => close(session)}>
       <Branches />
       <Kept />
       <CompareWithOther />
@@ -27,6 +27,7 @@ export function HistoryDialog() {
 }
 
 function Branches() {
+  const session = useSession();
   const known = usePast((state) => state.view);
   const newest = usePlayback((state) => state.newest);
   return (
@@ -44,7 +45,7 @@ function Branches() {
                 aria-label={TEXT.branchName(name)}
                 defaultValue={name}
                 maxLength={60}
-                onBlur={(event) => cluster().renameBranch(id, event.currentTarget.value)}
+                onBlur={(event) => session.source.renameBranch(id, event.currentTarget.value)}
                 onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
               />
               <span className={styles.grow}>
@@ -58,7 +59,7 @@ function Branches() {
                 <b>{TEXT.shownBranch}</b>
               ) : (
                 <>
-                  <Button small onClick={() => cluster().seek(Number.MAX_VALUE, id)}>
+                  <Button small onClick={() => session.source.seek(Number.MAX_VALUE, id)}>
                     {TEXT.switchTo}
                   </Button>
                   <Button
@@ -66,7 +67,7 @@ function Branches() {
                     look="plain"
                     icon="cross"
                     label={TEXT.deleteBranch(name)}
-                    onClick={() => cluster().deleteBranch(id)}
+                    onClick={() => session.source.deleteBranch(id)}
                   />
                 </>
               )}
@@ -93,6 +94,7 @@ function Kept() {
 
 /** What the shown cluster can be put beside: other branches, and itself with one difference. */
 function CompareWithOther() {
+  const session = useSession();
   const known = usePast((state) => state.view);
   const [chosen, setChosen] = useState('');
   const id = useId();
@@ -115,11 +117,11 @@ function CompareWithOther() {
   const choice = choices.find(({ title }) => title === chosen) ?? choices[0];
   const begin = (): void => {
     if (choice === undefined) return;
-    beginComparison(choice.what, choice.title);
-    past.setState({ begun: undefined });
-    cluster().compare(choice.what);
+    beginComparison(session, choice.what, choice.title);
+    session.past.setState({ begun: undefined });
+    session.source.compare(choice.what);
     // Two diagrams need the room of the guide.
-    view.setState({ dialog: null, sheet: null });
+    session.view.setState({ dialog: null, sheet: null });
   };
   return (
     <section className={parts.section}>

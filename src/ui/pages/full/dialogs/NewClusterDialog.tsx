@@ -2,19 +2,20 @@ import { type FormEvent, type InputHTMLAttributes, useId, useRef, useState } fro
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import parts from '../../../kit/Form.module.css';
-import { cluster } from '../../../session/cluster.ts';
+import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
-import { playback } from '../../../session/playback.ts';
-import { view } from '../../../session/view.ts';
+import { useSession } from '../../../session/context.ts';
+import type { Session } from '../../../session/session.ts';
 import { TEXT } from '../text.ts';
 import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
 
-const close = (): void => view.setState({ dialog: null });
+const close = (session: Session): void => session.view.setState({ dialog: null });
 
 type Switch = 'addons' | 'cloud' | 'cloudController' | 'nftables';
 
 /** Options of another cluster; making it throws the current one away. */
 export function NewClusterDialog() {
+  const session = useSession();
   const [form, setForm] = useState({ ...lastForm });
   const [errors, setErrors] = useState<FormErrors>({});
   const element = useRef<HTMLFormElement>(null);
@@ -35,8 +36,8 @@ export function NewClusterDialog() {
       element.current?.querySelector<HTMLInputElement>(`[name="${first}"]`)?.focus();
       return;
     }
-    cluster().create(read.options, { playing: true, speed: playback.getState().speed });
-    close();
+    createCluster(session, read.options, { playing: true, speed: session.playback.getState().speed });
+    close(session);
   };
   const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile'>) => ({
     name,
@@ -56,7 +57,7 @@ export function NewClusterDialog() {
     </label>
   );
   return (
-    <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={close}>
+    <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={() => close(session)}>
       <form ref={element} noValidate onSubmit={onSubmit} className={parts.form}>
         <Profile value={form.profile} onValue={(profile) => change({ profile })} />
         {check('cloud')}
@@ -84,7 +85,7 @@ export function NewClusterDialog() {
         {check('nftables')}
         <p className={parts.note}>{TEXT.newClusterNote}</p>
         <div className={parts.buttons}>
-          <Button onClick={close}>{TEXT.cancel}</Button>
+          <Button onClick={() => close(session)}>{TEXT.cancel}</Button>
           <Button type="submit" look="primary">
             {TEXT.create}
           </Button>

@@ -2,9 +2,10 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { ClassButton } from '../../../features/teach/ClassButton.tsx';
-import { wall } from '../../../features/teach/wall.ts';
+import { wallStore } from '../../../features/teach/wall.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { clockText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
@@ -15,7 +16,8 @@ const AWAKE_MS = 4_000;
 
 /** Where in the lesson this is and, while somebody reaches for them, the tools. */
 export function Bar() {
-  const tool = useStore(wall, (state) => state.tool);
+  const session = useSession();
+  const tool = useStore(wallStore(session), (state) => state.tool);
   return (
     <div className={styles.bar}>
       <Status />
@@ -28,7 +30,7 @@ export function Bar() {
             icon={icon}
             label={TEXT.withKey(TEXT.labels[id], key)}
             aria-pressed={id === 'pen' || id === 'spotlight' ? id === tool : undefined}
-            onClick={run}
+            onClick={() => run(session)}
             // With the focus in it, the bar would stay on the wall.
             onMouseDown={(event) => event.preventDefault()}
           >
@@ -46,10 +48,11 @@ export function Bar() {
 }
 
 function Status() {
+  const session = useSession();
   const now = useNow();
   const isPlaying = usePlayback((state) => state.playing);
-  const { lesson, index, auto } = useStore(lessonStore);
-  const isAiming = useStore(wall, ({ tool, spot }) => tool === 'spotlight' && spot === undefined);
+  const { lesson, index, auto } = useStore(lessonStore(session));
+  const isAiming = useStore(wallStore(session), ({ tool, spot }) => tool === 'spotlight' && spot === undefined);
   const isPaused = lesson === undefined ? !isPlaying : auto === 'nothing';
   const stop = lesson && `${index + 1}/${lesson.stops.length} ${lesson.stops[index]?.name}`;
   return (

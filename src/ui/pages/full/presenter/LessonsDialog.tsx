@@ -7,22 +7,24 @@ import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { chooseFile } from '../../../kit/hand-over.ts';
-import { view } from '../../../session/view.ts';
+import { useSession } from '../../../session/context.ts';
+import type { Session } from '../../../session/session.ts';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
 
-const close = (): void => view.setState({ dialog: null });
+const close = (session: Session): void => session.view.setState({ dialog: null });
 
-function present(source?: Lesson | string, id?: string): void {
-  close();
-  if (source === undefined) closeLesson();
-  else void openLesson(source, { id });
+function present(session: Session, source?: Lesson | string, id?: string): void {
+  close(session);
+  if (source === undefined) closeLesson(session);
+  else void openLesson(session, source, { id });
 }
 
 /** Puts another lesson on the wall, without leaving the presentation or the class. */
 export function LessonsDialog() {
+  const session = useSession();
   return (
-    <Dialog title={TEXT.lessons.title} closeLabel={TEXT.lessons.close} onClose={close}>
+    <Dialog title={TEXT.lessons.title} closeLabel={TEXT.lessons.close} onClose={() => close(session)}>
       {Object.entries(COURSE).map(([shelf, ids]) => (
         <section key={shelf} className={form.section}>
           <h3 className={form.heading}>{TEXT.lessons.shelves[shelf as Shelf]}</h3>
@@ -34,8 +36,10 @@ export function LessonsDialog() {
         </section>
       ))}
       <div className={form.buttons}>
-        <Button onClick={() => present()}>{TEXT.lessons.none}</Button>
-        <Button onClick={() => chooseFile('.yaml,.yml', (file) => void file.text().then(present))}>
+        <Button onClick={() => present(session)}>{TEXT.lessons.none}</Button>
+        <Button
+          onClick={() => chooseFile('.yaml,.yml', (file) => void file.text().then((text) => present(session, text)))}
+        >
           {TEXT.lessons.file}
         </Button>
       </div>
@@ -44,10 +48,11 @@ export function LessonsDialog() {
 }
 
 function Offer({ id }: { readonly id: string }) {
+  const session = useSession();
   const [lesson, setLesson] = useState<Lesson>();
   useEffect(() => void lessonNamed(id).then(setLesson), [id]);
   return (
-    <Button small disabled={lesson === undefined} title={lesson?.tagline} onClick={() => present(lesson, id)}>
+    <Button small disabled={lesson === undefined} title={lesson?.tagline} onClick={() => present(session, lesson, id)}>
       {lesson?.title ?? id}
     </Button>
   );

@@ -4,15 +4,15 @@ import { Goal } from '../../../features/lesson/Goal.tsx';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { Experiment } from '../../../features/teach/Experiment.tsx';
 import { Poll } from '../../../features/teach/Poll.tsx';
-import { room } from '../../../features/teach/room.ts';
+import { roomStore } from '../../../features/teach/room.ts';
 import { Spotlight } from '../../../features/teach/Spotlight.tsx';
 import { experimentNow, questionNow } from '../../../features/teach/scene.ts';
 import { POLL } from '../../../features/teach/text.ts';
-import { wall } from '../../../features/teach/wall.ts';
-import { direction } from '../../../session/direction.ts';
+import { wallStore } from '../../../features/teach/wall.ts';
+import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { usePreferences } from '../../../session/selectors.ts';
-import { view } from '../../../session/view.ts';
+import type { Session } from '../../../session/session.ts';
 import { Dock } from '../Dock.tsx';
 import { Notices } from '../Notices.tsx';
 import { Bar } from './Bar.tsx';
@@ -32,19 +32,20 @@ interface PresenterProps {
 
 /** The arrangement for a room: full screen, large type, the stage and its sentence. Driven by keys or a clicker. */
 export function Presenter({ stage, caption, details }: PresenterProps) {
+  const session = useSession();
   const element = useRef<HTMLElement>(null);
-  const { isBlank, tool, spot } = useStore(wall);
-  const lesson = useStore(lessonStore);
+  const { isBlank, tool, spot } = useStore(wallStore(session));
+  const lesson = useStore(lessonStore(session));
   const { problems } = lesson;
   const goal = stopOf(lesson)?.goal;
   usePreferences((state) => state.dockOpen);
-  const says = useStore(direction, (state) => state.says);
-  useLayoutEffect(clearWall, []);
+  const says = useStore(session.direction, (state) => state.says);
+  useLayoutEffect(() => clearWall(session), [session]);
   useEffect(() => element.current?.focus(), []);
-  useEffect(fullScreen, []);
-  useEffect(listenToPresenterKeys, []);
-  useEffect(serveNotes, []);
-  useEffect(tellAsides, []);
+  useEffect(() => fullScreen(session), [session]);
+  useEffect(() => listenToPresenterKeys(session), [session]);
+  useEffect(() => serveNotes(session), [session]);
+  useEffect(() => tellAsides(session), [session]);
   // What is typed right after T must not be taken for more keys of the presenter.
   useEffect(() => void import('../../../features/terminal/Terminal.tsx'), []);
   return (
@@ -52,8 +53,11 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
       <h1 className="visually-hidden">{TEXT.title}</h1>
       <Bar />
       <div className={styles.columns}>
-        <div className={styles.diagram} onClickCapture={tool === 'spotlight' ? aim : undefined}>
-          {experimentNow() ? (
+        <div
+          className={styles.diagram}
+          onClickCapture={tool === 'spotlight' ? (event) => aim(session, event) : undefined}
+        >
+          {experimentNow(session) ? (
             <>
               <Experiment sentence={says?.lead} />
               <Notices addressProblems={[]} />
@@ -85,44 +89,52 @@ export function Presenter({ stage, caption, details }: PresenterProps) {
         <Dock />
       </div>
       {isBlank && (
-        <div className={styles.blank} role="status" aria-label={TEXT.blank} onPointerUp={() => setBlank(false)} />
+        <div
+          className={styles.blank}
+          role="status"
+          aria-label={TEXT.blank}
+          onPointerUp={() => setBlank(session, false)}
+        />
       )}
     </main>
   );
 }
 
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
-function clearWall(): () => void {
+function clearWall(session: Session): () => void {
   const { dataset } = document.documentElement;
   const { dockOpen } = preferences.getState();
-  const { saysOnStage = true } = lessonStore.getState();
+  const { saysOnStage = true } = lessonStore(session).getState();
   dataset.presenting = '';
   preferences.setState({ dockOpen: false });
-  view.setState({ selection: null, sheet: null });
-  lessonStore.setState({ saysOnStage: true });
+  session.view.setState({ selection: null, sheet: null });
+  lessonStore(session).setState({ saysOnStage: true });
   return () => {
     delete dataset.presenting;
-    setBlank(false);
-    wall.setState({ tool: undefined, spot: undefined });
+    setBlank(session, false);
+    wallStore(session).setState({ tool: undefined, spot: undefined });
     preferences.setState({ dockOpen });
-    lessonStore.setState({ saysOnStage });
+    lessonStore(session).setState({ saysOnStage });
   };
 }
 
-function aim(event: MouseEvent): void {
+function aim(session: Session, event: MouseEvent): void {
   event.stopPropagation();
-  wall.setState({ spot: (event.target as Element).closest<HTMLElement>('[data-part]')?.dataset.part });
+  wallStore(session).setState({ spot: (event.target as Element).closest<HTMLElement>('[data-part]')?.dataset.part });
 }
 
 /** The question waits here until the teacher goes on. Hands are seen by all anyway; votes are not shown before that. */
 function ShowOfHands() {
-  const { hands, votes } = useStore(wall);
-  const students = useStore(room, (state) => state.students);
-  const question = questionNow();
+  const session = useSession();
+  const { hands, votes } = useStore(wallStore(session));
+  const students = useStore(roomStore(session), (state) => state.students);
+  const question = questionNow(session);
   if (question === undefined) return null;
   const { id, answers } = question;
   const raise = (answer: number): void =>
-    wall.setState({ hands: { ...hands, [id]: answers.map((_, i) => (hands[id]?.[i] ?? 0) + Number(i === answer)) } });
+    wallStore(session).setState({
+      hands: { ...hands, [id]: answers.map((_, i) => (hands[id]?.[i] ?? 0) + Number(i === answer)) },
+    });
   const voted = votes[id]?.reduce((sum, count) => sum + count, 0) ?? 0;
   return (
     <Poll

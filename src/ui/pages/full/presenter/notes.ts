@@ -6,49 +6,57 @@ import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { feedStage } from '../../../features/teach/feed.ts';
 import { type FromNotes, type Notes, openNotesLine, type ToNotes } from '../../../features/teach/notes-line.ts';
 import { letterOf } from '../../../features/teach/Poll.tsx';
-import { room } from '../../../features/teach/room.ts';
+import { roomStore } from '../../../features/teach/room.ts';
 import { countsOf, questionNow } from '../../../features/teach/scene.ts';
 import { NOTES, ROOM } from '../../../features/teach/text.ts';
-import { wall } from '../../../features/teach/wall.ts';
+import { wallStore } from '../../../features/teach/wall.ts';
 import { store, stored } from '../../../kit/stored.ts';
-import { cluster } from '../../../session/cluster.ts';
+import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
-import { story } from '../../../session/story.ts';
+import type { Session } from '../../../session/session.ts';
 import { move, setBlank } from './moves.ts';
 
 /** The window finds this tab again after a reload. */
 const KEY = 'orrery.stage';
 const STAGE = stored('sessionStorage', KEY) ?? Date.now().toString(36);
-let opened: Window | null = null;
+interface NotesWindow {
+  opened: Window | null;
+}
 
-export const hasNotesWindow = (): boolean => opened?.closed === false;
+const notesWindowOf = perSession((): NotesWindow => ({ opened: null }));
+
+export const hasNotesWindow = (session: Session): boolean => notesWindowOf(session).opened?.closed === false;
 
 /** Opens the teacher's second window, or brings it to the front. */
-export function openNotes(): void {
+export function openNotes(session: Session): void {
+  const notesWindow = notesWindowOf(session);
   store('sessionStorage', KEY, STAGE);
-  if (!hasNotesWindow()) opened = open(`class.html#notes=${STAGE}`, `notes-${STAGE}`, 'popup,width=1280,height=800');
-  if (opened === null) say(NOTES.blocked);
-  else opened.focus();
+  if (!hasNotesWindow(session))
+    notesWindow.opened = open(`class.html#notes=${STAGE}`, `notes-${STAGE}`, 'popup,width=1280,height=800');
+  if (notesWindow.opened === null) say(session, NOTES.blocked);
+  else notesWindow.opened.focus();
 }
 
 /** Keeps that window informed while there is one, and does what it asks for; what comes back ends this. */
-export function serveNotes(): () => void {
+export function serveNotes(session: Session): () => void {
   let ends: (() => void)[] = [];
   const hush = (): void => {
     for (const end of ends.splice(0)) end();
   };
-  const tell = (): void => line.say({ type: 'notes', notes: notesNow() });
+  const tell = (): void => line.say({ type: 'notes', notes: notesNow(session) });
   const line = openNotesLine<FromNotes, ToNotes>(STAGE, (message) => {
     // On a single screen the notes may cover the stage, which is to go on all the same.
-    cluster().visible(!wall.getState().isBlank);
-    if (message.type === 'move') move(message.move);
+    session.source.visible(!wallStore(session).getState().isBlank);
+    if (message.type === 'move') move(session, message.move);
     else if (message.type === 'stop') {
-      setBlank(false);
-      void goTo(message.index);
+      setBlank(session, false);
+      void goTo(session, message.index);
     } else hush();
     if (message.type !== 'hello') return;
-    ends = [lessonStore, story, wall, room].map((one) => one.subscribe(tell));
-    ends.push(feedStage((news) => line.say({ type: 'news', news })));
+    ends = [lessonStore(session), session.story, wallStore(session), roomStore(session)].map((one) =>
+      one.subscribe(tell),
+    );
+    ends.push(feedStage(session, (news) => line.say({ type: 'news', news })));
     tell();
   });
   return () => {
@@ -57,18 +65,18 @@ export function serveNotes(): () => void {
   };
 }
 
-function notesNow(): Notes {
-  const lesson = lessonStore.getState();
+function notesNow(session: Session): Notes {
+  const lesson = lessonStore(session).getState();
   const stop = stopOf(lesson);
-  const question = questionNow();
+  const question = questionNow(session);
   const right = stop?.question?.answers.findIndex((answer) => answer.right);
-  const { name, state, students } = room.getState();
+  const { name, state, students } = roomStore(session).getState();
   return {
     stops: lesson.lesson?.stops.map((one) => one.name) ?? [],
     index: lesson.index,
     text: [stop?.notes, ...mistakesIn(stop?.question)].filter(Boolean).join('\n\n') || undefined,
-    coming: comingNow()?.replaceAll('`', ''),
-    question: question && { ...question, right, counts: countsOf(question) },
+    coming: comingNow(session)?.replaceAll('`', ''),
+    question: question && { ...question, right, counts: countsOf(session, question) },
     room: name && (state === 'live' ? ROOM.following(students) : ROOM.states[state]),
   };
 }
@@ -77,10 +85,10 @@ function notesNow(): Notes {
 const mistakesIn = (question: Question | undefined): string[] =>
   question?.answers.flatMap(({ right }, i) => (right ? [] : `${letterOf(i)} · ${verdictOf(question, i)[1]}`)) ?? [];
 
-function comingNow(): string | undefined {
-  const state = lessonStore.getState();
+function comingNow(session: Session): string | undefined {
+  const state = lessonStore(session).getState();
   if (state.lesson === undefined) {
-    const { story: present, told } = story.getState();
+    const { story: present, told } = session.story.getState();
     const beat = told && present?.beats[told.beat + 1];
     return beat && beatText(beat.fact).lead;
   }

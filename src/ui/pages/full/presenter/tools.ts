@@ -1,11 +1,11 @@
 import { runAct, showTab } from '../../../features/acts/acts.ts';
 import { isPressable, isWriting } from '../../../features/acts/shortcuts.ts';
-import { drawing } from '../../../features/faults/drawing.ts';
+import { drawingStore } from '../../../features/faults/drawing.ts';
 import { MOVE_KEYS } from '../../../features/teach/notes-line.ts';
-import { type Wall, wall } from '../../../features/teach/wall.ts';
+import { type Wall, wallStore } from '../../../features/teach/wall.ts';
 import type { IconName } from '../../../kit/icons.tsx';
 import { preferences } from '../../../session/preferences.ts';
-import { view } from '../../../session/view.ts';
+import type { Session } from '../../../session/session.ts';
 import { move, playOrPause, setBlank } from './moves.ts';
 import { hasNotesWindow, openNotes } from './notes.ts';
 import type { TEXT } from './text.ts';
@@ -15,46 +15,51 @@ interface Tool {
   readonly key: string;
   /** Stands in the place of its name. */
   readonly icon?: IconName;
-  run(): void;
+  run(session: Session): void;
 }
 
-const leave = (): void => view.setState({ presenting: false });
-const take = (tool: Wall['tool']): void =>
-  wall.setState((now) => ({ tool: now.tool === tool ? undefined : tool, spot: undefined }));
+const leave = (session: Session): void => session.view.setState({ presenting: false });
+const take = (session: Session, tool: Wall['tool']): void =>
+  wallStore(session).setState((now) => ({ tool: now.tool === tool ? undefined : tool, spot: undefined }));
 const closeDock = (): void => preferences.setState({ dockOpen: false });
 // Without a click before it, or in a frame that may not, the browser refuses: then it is as large as the window.
 const fillScreen = (): void => void document.documentElement.requestFullscreen?.().catch(() => undefined);
 
 /** What a teacher has at hand, in the order of the bar. */
 export const TOOLS: readonly Tool[] = [
-  { id: 'previous', key: 'PageUp', icon: 'arrowLeft', run: () => move('previous') },
-  { id: 'next', key: 'PageDown', icon: 'arrowRight', run: () => move('next') },
-  { id: 'spotlight', key: 'S', run: () => take('spotlight') },
-  { id: 'pen', key: 'D', run: () => take('pen') },
-  { id: 'terminal', key: 'T', run: () => (preferences.getState().dockOpen ? closeDock() : showTab('terminal')) },
-  { id: 'break', key: 'K', run: () => runAct('break') },
-  { id: 'blank', key: 'B', run: () => move('blank') },
-  { id: 'lessons', key: 'L', run: () => view.setState({ dialog: 'lessons' }) },
+  { id: 'previous', key: 'PageUp', icon: 'arrowLeft', run: (session) => move(session, 'previous') },
+  { id: 'next', key: 'PageDown', icon: 'arrowRight', run: (session) => move(session, 'next') },
+  { id: 'spotlight', key: 'S', run: (session) => take(session, 'spotlight') },
+  { id: 'pen', key: 'D', run: (session) => take(session, 'pen') },
+  {
+    id: 'terminal',
+    key: 'T',
+    run: (session) => (preferences.getState().dockOpen ? closeDock() : showTab(session, 'terminal')),
+  },
+  { id: 'break', key: 'K', run: (session) => runAct(session, 'break') },
+  { id: 'blank', key: 'B', run: (session) => move(session, 'blank') },
+  { id: 'lessons', key: 'L', run: (session) => session.view.setState({ dialog: 'lessons' }) },
   { id: 'notes', key: 'N', run: openNotes },
-  { id: 'class', key: 'C', run: () => runAct('class') },
-  { id: 'link', key: 'U', icon: 'copy', run: () => runAct('copy-link') },
+  { id: 'class', key: 'C', run: (session) => runAct(session, 'class') },
+  { id: 'link', key: 'U', icon: 'copy', run: (session) => runAct(session, 'copy-link') },
   { id: 'fullScreen', key: 'F', icon: 'fit', run: fillScreen },
   { id: 'leave', key: 'Esc', icon: 'close', run: leave },
 ];
 
 /** What Escape puts away before it leaves the presentation. */
-function topmost(): (() => void) | undefined {
-  const { selection, dialog, contextMenu } = view.getState();
-  if (wall.getState().isBlank) return () => setBlank(false);
-  if (wall.getState().tool !== undefined) return () => take(undefined);
-  if (selection ?? dialog ?? contextMenu ?? drawing.getState().form) return () => runAct('clear-selection');
+function topmost(session: Session): (() => void) | undefined {
+  const { selection, dialog, contextMenu } = session.view.getState();
+  if (wallStore(session).getState().isBlank) return () => setBlank(session, false);
+  if (wallStore(session).getState().tool !== undefined) return () => take(session, undefined);
+  if (selection ?? dialog ?? contextMenu ?? drawingStore(session).getState().form)
+    return () => runAct(session, 'clear-selection');
   return preferences.getState().dockOpen ? closeDock : undefined;
 }
 
 /** Full screen as long as it is shown. The browser keeps Escape there for itself, and also leaves it for a new window. */
-export function fullScreen(): () => void {
+export function fullScreen(session: Session): () => void {
   const onChange = (): void => {
-    if (document.fullscreenElement === null && !hasNotesWindow()) (topmost() ?? leave)();
+    if (document.fullscreenElement === null && !hasNotesWindow(session)) (topmost(session) ?? leave)(session);
   };
   fillScreen();
   document.addEventListener('fullscreenchange', onChange);
@@ -64,11 +69,11 @@ export function fullScreen(): () => void {
   };
 }
 
-function meaningOf(key: string, place: EventTarget | null): (() => void) | undefined {
-  const { dialog, contextMenu } = view.getState();
-  if (wall.getState().isBlank) return key === 'Shift' ? undefined : () => setBlank(false);
+function meaningOf(session: Session, key: string, place: EventTarget | null): ((session: Session) => void) | undefined {
+  const { dialog, contextMenu } = session.view.getState();
+  if (wallStore(session).getState().isBlank) return key === 'Shift' ? undefined : () => setBlank(session, false);
   if (dialog ?? contextMenu) return undefined;
-  if (key === 'Escape') return topmost() ?? leave;
+  if (key === 'Escape') return topmost(session) ?? leave;
   // Many clickers have a button that starts a slide show with it, and would reload the page.
   if (key === 'F5') return fillScreen;
   // A clicker works also while the keyboard is in the terminal.
@@ -76,20 +81,20 @@ function meaningOf(key: string, place: EventTarget | null): (() => void) | undef
   if (isControl ? key.startsWith('Arrow') : isWriting(place) && !key.startsWith('Page')) return undefined;
   if (key.startsWith('Arrow') && place instanceof Element && place.matches('[data-part]:focus-visible'))
     return undefined;
-  if (key === ' ') return isPressable(place) ? undefined : playOrPause;
+  if (key === ' ') return isPressable(place) ? undefined : () => playOrPause(session);
   const to = MOVE_KEYS[key];
-  return to === undefined ? TOOLS.find((tool) => tool.key === key.toUpperCase())?.run : () => move(to);
+  return to === undefined ? TOOLS.find((tool) => tool.key === key.toUpperCase())?.run : () => move(session, to);
 }
 
 /** Takes the keys that mean something else here than on the page; what comes back ends this. */
-export function listenToPresenterKeys(): () => void {
+export function listenToPresenterKeys(session: Session): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const run = meaningOf(event.key, event.composedPath()[0] ?? null);
+    const run = meaningOf(session, event.key, event.composedPath()[0] ?? null);
     if (run === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    run();
+    run(session);
   };
   document.addEventListener('keydown', onKeyDown, { capture: true });
   return () => document.removeEventListener('keydown', onKeyDown, { capture: true });

@@ -1,4 +1,4 @@
-import type { Telling } from '../model/story.ts';
+import type { Telling } from './story.ts';
 
 /** Real time between two of the virtual times of a `Lead`. */
 export const SAMPLE_MS = 50;
