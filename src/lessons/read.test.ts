@@ -6,14 +6,14 @@ const COMMAND = 'kubectl delete pod $pod';
 
 it.each([
   ['until:', 'untill:', 'Line 10: There is no field "untill". Did you mean "until"?'],
-  ['are: ready', 'are: happy', 'Line 10: "happy" will not do for "are". Right would be: ready, unready'],
+  ['are: ready', 'are: happy', 'Line 10: "happy" is not valid for "are". Valid values are: ready, unready'],
   ['pods: app=web, are: ready', 'seconds: 5', 'Line 10: A stop waits for something to happen, never for seconds.'],
-  ['count: 3', 'count: many', 'Line 10: "many" will not do for "count". Right would be: 3, 3..5'],
+  ['count: 3', 'count: many', 'Line 10: "many" is not valid for "count". Valid values are: 3, 3..5'],
   ['Each worker', '<img src=x> Each', 'Line 11: Sentences are plain text, and <img src=x> is markup.'],
   ['button: Deploy', 'button: Yes', 'Line 7: Write a text for "button"; here it has true or false. If it is meant'],
   ['right: true', 'right: false', 'Line 19: Exactly one answer has to say "right: true".'],
   ['title:', 'tagline:', 'Line 1: "title" is missing in the lesson.'],
-  ['lesson: 1', 'lesson: 2', 'Line 1: "2" will not do for "lesson". Right would be: 1.'],
+  ['lesson: 1', 'lesson: 2', 'Line 1: "2" is not valid for "lesson". Valid values are: 1.'],
   ['workers: 3', 'podSubnet: x', 'Line 3: podSubnet has to be a network'],
   [COMMAND, 'apply: shop.yaml', 'Line 27: There is no file named "shop.yaml".'],
   [COMMAND, 'break: { kind: partition, ms: 1 }', 'Line 27: partition has no option named ms'],

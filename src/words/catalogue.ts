@@ -30,10 +30,10 @@ export type Value = string | number | boolean;
 
 type Split<List> = List extends `${infer First}, ${infer Rest}` ? [First, ...Split<Rest>] : [List];
 type InOrder<Names extends unknown[]> = {
-  [Index in keyof Names]: Names[Index] extends `${string}?` ? Value | undefined : Value;
+  [Index in keyof Names]: Names[Index] extends `${string}?` ? Value | null | undefined : Value;
 };
 type ByName<Name> = { readonly [Key in Exclude<Name, `${string}?`> & string]: Value } & {
-  readonly [Key in Name & string as Key extends `${infer Optional}?` ? Optional : never]?: Value;
+  readonly [Key in Name & string as Key extends `${infer Optional}?` ? Optional : never]?: Value | null;
 };
 
 /** What the code gets of a catalogue: a string for a plain key, and a function for a key that names values. */
@@ -84,7 +84,7 @@ function entry(key: string, message: string, code: string): [string, unknown] {
   const say = (...given: Record<string, Value>[]): unknown => {
     compiled ??= compile(message);
     const named = Object.fromEntries(
-      values.map((value, index) => [value, isByName ? given[0]?.[value] : given[index]]),
+      values.map((value, index) => [value, (isByName ? given[0]?.[value] : given[index]) ?? undefined]),
     );
     return format(compiled, code, named as Record<string, Value>, { formatters: FORMATTERS });
   };

@@ -1,4 +1,6 @@
-import { phrase } from '../../words/spoken.ts';
+import { TEXT } from './text.ts';
+
+const NAMES = TEXT.controllerNames;
 
 interface Controller {
   readonly label: string;
@@ -12,49 +14,49 @@ interface Controller {
 
 /** The controllers that the diagram names, in the order in which a Deployment meets them. */
 export const CONTROLLERS: readonly Controller[] = [
-  { label: phrase('Deployment'), width: 69, part: 'controller/deployment-controller' },
-  { label: phrase('ReplicaSet'), width: 61, part: 'controller/replicaset-controller' },
-  { label: phrase('EndpointSlice'), width: 78, part: 'controller/endpointslice-controller' },
+  { label: NAMES.deployment, width: 69, part: 'controller/deployment-controller' },
+  { label: NAMES.replicaSet, width: 61, part: 'controller/replicaset-controller' },
+  { label: NAMES.endpointSlice, width: 78, part: 'controller/endpointslice-controller' },
   {
-    label: phrase('Node lifecycle'),
+    label: NAMES.nodeLifecycle,
     width: 81,
     part: 'controller/node-lifecycle-controller',
     speaksAs: 'node-controller',
   },
-  { label: phrase('Taint eviction'), width: 76, part: 'controller/taint-eviction-controller' },
-  { label: phrase('DaemonSet'), width: 66, part: 'controller/daemon-set-controller' },
+  { label: NAMES.taintEviction, width: 76, part: 'controller/taint-eviction-controller' },
+  { label: NAMES.daemonSet, width: 66, part: 'controller/daemon-set-controller' },
   {
-    label: phrase('Garbage collector'),
+    label: NAMES.garbageCollector,
     width: 102,
     part: 'controller/garbage-collector-controller',
     speaksAs: 'generic-garbage-collector',
   },
-  { label: phrase('Namespace'), width: 68, part: 'controller/namespace-controller' },
-  { label: phrase('Node IPAM'), width: 64, part: 'controller/node-ipam-controller' },
+  { label: NAMES.namespace, width: 68, part: 'controller/namespace-controller' },
+  { label: NAMES.nodeIPAM, width: 64, part: 'controller/node-ipam-controller' },
   {
-    label: phrase('ServiceAccount'),
+    label: NAMES.serviceAccount,
     width: 90,
     part: 'controller/serviceaccount-controller',
     speaksAs: 'service-account-controller',
   },
-  { label: phrase('Quota'), width: 35, part: 'controller/resourcequota-controller' },
+  { label: NAMES.quota, width: 35, part: 'controller/resourcequota-controller' },
   {
-    label: phrase('Pod GC'),
+    label: NAMES.podGC,
     width: 44,
     part: 'controller/pod-garbage-collector-controller',
     speaksAs: 'pod-garbage-collector',
   },
-  { label: phrase('StatefulSet'), width: 63, part: 'controller/statefulset-controller' },
-  { label: phrase('Job'), width: 22, part: 'controller/job-controller' },
-  { label: phrase('CronJob'), width: 49, part: 'controller/cronjob-controller' },
+  { label: NAMES.statefulSet, width: 63, part: 'controller/statefulset-controller' },
+  { label: NAMES.job, width: 22, part: 'controller/job-controller' },
+  { label: NAMES.cronJob, width: 49, part: 'controller/cronjob-controller' },
   {
-    label: phrase('Autoscaler'),
+    label: NAMES.autoscaler,
     width: 62,
     part: 'controller/horizontal-pod-autoscaler-controller',
     speaksAs: 'horizontal-pod-autoscaler',
   },
   {
-    label: phrase('Volumes'),
+    label: NAMES.volumes,
     width: 49,
     part: 'controller/persistentvolume-controller',
     speaksAs: 'persistent-volume-binder',

@@ -1,201 +1,48 @@
-import type { PodLook } from '../../model/pod-status.ts';
-import type { Counted } from '../../words/beat-facts.ts';
-import { spoken } from '../../words/spoken.ts';
+import english from '../../languages/en/diagram.json';
+import { catalogue } from '../../words/catalogue.ts';
 
-const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`;
+const MESSAGES = catalogue('diagram', english);
 
-/** What the diagram says. Lists are wordings of one thing, from long to short: the first that fits is shown. */
-export const TEXT = spoken('diagram', {
-  diagram: 'Diagram of the cluster. Arrow keys move between its parts, Enter selects.',
-  starting: 'Starting a cluster…',
-  running: 'running',
-  down: 'down',
-  isDown: 'does not run',
+export const TEXT = {
+  ...MESSAGES,
+  // Lists are wordings of one thing, from long to short: the first that fits is shown.
+  etcdIs: Object.values(MESSAGES.etcdIs),
+  schedulerIs: Object.values(MESSAGES.schedulerIs),
+  controllerManagerIs: Object.values(MESSAGES.controllerManagerIs),
+  cloudIs: Object.values(MESSAGES.cloudIs),
+  cloudNotInstalled: [MESSAGES.cloudNotInstalled.state, MESSAGES.cloudNotInstalled.effect] as const,
+  notAsked: Object.values(MESSAGES.notAsked),
+  apiserverIs: Object.values(MESSAGES.apiserverIs),
+  loadBalancerIs: Object.values(MESSAGES.loadBalancerIs),
+  isQuorum: Object.values(MESSAGES.isQuorum),
+  memberHas: Object.values(MESSAGES.memberHas),
+  memberBehind: Object.values(MESSAGES.memberBehind),
+  memberLost: Object.values(MESSAGES.memberLost),
+  usersHaveNobody: Object.values(MESSAGES.usersHaveNobody),
+  usersCall: (whom: string) => Object.values(MESSAGES.usersCall).map((say) => say(whom)),
+  usersWait: (whom: string) => Object.values(MESSAGES.usersWait).map((say) => say(whom)),
+  usersAsked: (whom: string) => Object.values(MESSAGES.usersAsked).map((say) => say(whom)),
+  entry: Object.values(MESSAGES.entry),
+  entryDown: Object.values(MESSAGES.entryDown),
+  rulesPick: Object.values(MESSAGES.rulesPick),
+  noService: Object.values(MESSAGES.noService),
+  usersAsk: (whom: string, from = 'outside') => [
+    MESSAGES.usersAsk.long(whom, from.split('/').at(-1) ?? from),
+    MESSAGES.usersAsk.short(whom),
+  ],
 
-  etcd: 'etcd',
-  revision: (revision: string) => `rev ${revision}`,
-  keys: (count: string) => `${count} keys`,
-  etcdIs: ['remembers everything', 'remembers'],
-  scheduler: 'Scheduler',
-  schedulerIs: ['picks a node for each new pod', 'picks nodes for pods', 'picks nodes'],
-  waitForPlace: (count: number) => (count === 1 ? '1 pod waits for a place' : `${count} pods wait for a place`),
-  pendingPods: (count: number) => (count === 1 ? '1 pod without a node' : `${count} pods without a node`),
-  noPending: 'no pod waits for a node',
-  wentTo: (node: string | undefined, possible: number, all: number) =>
-    node === undefined
-      ? `has no place: 0 of ${many(all, 'node')} would do`
-      : `went to ${node}: ${possible} of ${all} would do`,
-  controller: (name: string) => `${name} controller`,
-  controllers: 'Controller',
-  controllerManager: 'Controller manager',
-  controllerManagerIs: ['keeps things as you asked for them', 'keeps things as asked', 'keeps order'],
-  cloud: 'Cloud controller',
-  cloudManager: 'Cloud controller manager',
-  cloudIs: ['orders load balancers and routes', 'asks the cloud'],
-  cloudWhy: 'not in this cluster',
-  machineGone: 'Gone',
-  heldByCloud: {
-    'node.cloudprovider.kubernetes.io/uninitialized': 'Tainted',
-    'node.kubernetes.io/network-unavailable': 'No route',
-  } as Readonly<Partial<Record<string, string>>>,
-  cloudNotInstalled: ['not installed', 'Without it nodes stay tainted, and pods pending.'],
-  cloudHint: 'No cloud: no load balancers, routes or machines to look after.',
-  apiserver: 'API server',
-  notAsked: ['not asked: requests do not pass here', 'not asked'],
-  apiserverIs: ['all parts talk through it', 'the only door'],
-  podsWithNode: (pods: number, without: number) => {
-    if (pods === 0) return 'no pods of yours';
-    if (without === 0) return pods === 1 ? '1 pod, with a node' : `${pods} pods, each with a node`;
-    return without === pods
-      ? `${many(pods, 'pod')}, none with a node`
-      : `${without} of ${many(pods, 'pod')} without a node`;
+  heldByCloud: MESSAGES.heldByCloud as Readonly<Partial<Record<string, string>>>,
+  roles: MESSAGES.roles as Readonly<Partial<Record<string, string>>>,
+  podsWithNode(pods: number, without: number): string {
+    const { none, all, waiting, some } = MESSAGES.podsWithNode;
+    if (pods === 0) return none;
+    if (without === 0) return all(pods);
+    return without === pods ? waiting(pods) : some(pods, without);
   },
-  on: (what: string, host: string) => `${what} on ${host}`,
-
-  loadBalancer: 'Load balancer',
-  loadBalancerIs: ['passes each request to an API server that answers', 'passes requests on'],
-  backends: (up: number, all: number) => `${up} of ${all} API servers up`,
-  answer: (up: number, all: number) => `${up} of ${all} answer`,
-  leads: 'leads',
-  waits: 'waits',
-  etcdMember: 'etcd member',
-  term: (term: number) => `term ${term}`,
-  ofMembers: (agreeing: number, all: number) => `${agreeing} of ${all} agree`,
-  isQuorum: ['that is a quorum', 'a quorum'],
-  noQuorum: (needed: number) => `${needed} are needed`,
-  roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', 'pre-candidate': 'Candidate' } as Readonly<
-    Partial<Record<string, string>>
-  >,
-  lost: 'Lost',
-  removed: 'removed',
-  memberHas: ['etcd has every write', 'has every write'],
-  memberBehind: ['etcd is still catching up', 'is catching up'],
-  memberLost: ['etcd does not answer', 'no answer'],
-  etcdOnly: 'etcd only',
-
-  kubectl: 'kubectl',
-  kubectlLabel: 'kubectl, on your computer',
-  you: 'you',
-  users: 'Users',
-  usersHaveNobody: ['will call your Services: there is none yet', 'nobody to call yet'],
-  usersCall: (service: string) => [`have not called Service ${service} yet`, `have not called ${service}`],
-  usersWait: (whom: string) => [`wait for ${whom}`, 'wait'],
-  usersAsk: (whom: string, from = 'outside') => [`call ${whom} from ${from.split('/').at(-1)}`, `call ${whom}`],
-  usersAsked: (whom: string) => [`have called ${whom}`, 'have left'],
-  letUsersIn: 'Let them in',
-  aSecond: 'requests a second',
-  answered: 'answered',
-  failedSoFar: 'failed so far',
-  minuteAgo: '1 minute ago',
-  now: 'now',
-  entry: ['requests come in here', 'the way in'],
-  entryDown: ['the way in is down', 'no way in'],
-  rulesPick: ['this node’s rules pick a pod', 'rules pick a pod', 'rules pick'],
-  meanwhile: ({ requests, unanswered }: Counted) =>
-    unanswered === 0 ? `all ${requests} requests were answered` : `${unanswered} of ${requests} requests failed`,
-  followFailed: 'Follow one that failed',
-  followOne: 'Follow one',
-  lastMinute: 'Requests of the last minute: answered ones and others, second by second',
-
-  node: 'Node',
-  machine: 'Machine',
-  ready: 'Ready',
-  notReady: 'NotReady',
-  noPower: 'No power',
-  apiSays: (status: string) => `API: ${status}`,
-  noNode: 'not registered',
-  partsRunHere: 'The parts above run here, as pods of their own.',
-  pullPlug: (name: string) => `Pull the plug of ${name}`,
-  plugIn: (name: string) => `Plug ${name} in again`,
-  cutWire: 'Cut this wire',
-  tainted: 'Tainted',
-  cordoned: 'cordoned',
-  zone: (name: string) => `zone ${name}`,
-  pods: (count: number) => many(count, 'pod'),
-  podsOf: (count: number, running: number) => (count === running ? 'pods run' : `pods, ${running} run`),
-  cpu: 'CPU',
-  memory: 'Memory',
-  asked: (share: number) => `${Math.round(share * 100)} % asked for`,
-  agents: { kubelet: 'kubelet', containerd: 'containerd', cni: 'CNI', 'kube-proxy': 'kube-proxy' },
-
-  service: 'Service',
-  nodePort: (port: number) => `node port ${port}`,
-  endpoints: (ready: number, all: number) => `${ready} of ${all} endpoints ready`,
-  noEndpoints: 'no endpoints',
-  nobodyBehind: 'nobody behind it',
+  podsOf: (count: number, running: number) => (count === running ? MESSAGES.allPodsRun : MESSAGES.podsOf(running)),
+  asked: (share: number) => MESSAGES.asked(Math.round(share * 100)),
   podsBehind: (ready: number, all: number) =>
-    ready === all ? `${many(all, 'pod')} behind it` : `${ready} of ${many(all, 'pod')} ready`,
-  addresses: (count: number) => many(count, 'address', 'addresses'),
-  stillListed: 'still listed as ready',
+    ready === all ? MESSAGES.podsBehind(all) : MESSAGES.podsReady(ready, all),
   listedReady: (ready: number, all: number) =>
-    ready === all ? 'ready' : ready === 0 ? 'not ready' : `${ready} of ${all} ready`,
-  headless: 'headless',
-  noService: ['Services: one address for many pods. You have none yet.', 'no Service of yours yet'],
-  workers: 'Workers',
-  workersAre: 'run your pods',
-  noPods: 'nothing runs here yet',
-
-  idleLead: 'A working model of Kubernetes.',
-  idleRest: 'Ask for something, and watch who does what.',
-  more: (count: number) => `${count} more`,
-  moreNodes: (count: number) => `and ${many(count, 'more node')}`,
-  moreServices: (count: number) => `and ${many(count, 'more Service')}`,
-  showWhole: 'Show the whole cluster',
-  askFor: (count: number) => `ask for ${count}`,
-  copiesOf: (name: string) => `Copies of ${name}`,
-  dragToScale: 'Drag for more or fewer copies, or use the arrow keys and Enter',
-  previous: 'The one before',
-  next: 'Next',
-  placeOf: (place: number, count: number | undefined) => `${place} of ${count ?? '…'}`,
-  later: (time: string) => `${time} later`,
-
-  zoomIn: 'Zoom in',
-  zoomOut: 'Zoom out',
-  fit: 'Show all',
-  minimap: 'Map',
-  heartbeats: 'Heartbeats',
-  legend: 'What the shapes mean',
-  podLabel: {
-    name: (name?: string, namespace?: string) => `Pod ${name}${namespace === 'default' ? '' : ` in ${namespace}`}`,
-    ready: (ready: number, containers: number) => `${ready} of ${containers} ready`,
-    restarts: (restarts: number) => `${restarts} restarts`,
-    place: (node: string | undefined, isLost: boolean) =>
-      node === undefined ? 'no node yet' : `on ${node}${isLost ? ', which is not heard of' : ''}`,
-  },
-  podIs: {
-    pending: 'has a place, is not started',
-    pulling: 'waits for its image',
-    starting: 'starts',
-    running: 'runs',
-    'not-ready': 'runs, is not ready',
-    'crash-loop': 'keeps failing',
-    terminating: 'is being ended',
-    unknown: 'nobody hears of it',
-    succeeded: 'is done',
-    failed: 'has failed',
-  } satisfies Record<PodLook, string>,
-  looks: {
-    pending: 'Pending: no node yet',
-    pulling: 'Pulling its image',
-    starting: 'Starting',
-    running: 'Running and ready',
-    'not-ready': 'Running, not ready',
-    'crash-loop': 'Keeps failing',
-    terminating: 'Terminating',
-    unknown: 'Unknown: node not heard of',
-    succeeded: 'Succeeded',
-    failed: 'Failed',
-  } satisfies Record<PodLook, string>,
-  traffic: {
-    request: 'Request',
-    response: 'Answer',
-    watch: 'Watch event',
-    etcd: 'To and from etcd',
-    failed: 'Refused or failed',
-  },
-  wires: {
-    partition: 'Connection cut',
-    'link-latency': 'Slow connection',
-    'message-drop': 'Loses packets',
-  },
-} as const);
+    ready === all ? MESSAGES.allListedReady(all) : MESSAGES.listedReady(ready, all),
+};

@@ -1,4 +1,3 @@
-import { phrase } from '../../../words/spoken.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
@@ -7,6 +6,7 @@ import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../sess
 import { type DockTab, openBreak, type Selection } from '../../session/view.ts';
 import { drawingStore, endDrawing } from '../faults/drawing.ts';
 import { type Act, connected } from './act.ts';
+import { LABELS } from './labels.ts';
 import { LESSON_ACTS, turnLesson } from './lesson-acts.ts';
 import { copyLink, openRun, saveRun } from './runs.ts';
 import { TEXT } from './text.ts';
@@ -22,7 +22,7 @@ const always = (): boolean => true;
 const TIME: readonly Act[] = [
   {
     id: 'play-pause',
-    label: phrase('Play or pause'),
+    label: LABELS['play-pause'],
     keys: [' '],
     group: 'time',
     enabled: connected,
@@ -30,7 +30,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step',
-    label: phrase('Go on: the next beat of the story'),
+    label: LABELS.step,
     keys: ['ArrowRight', '.', 'PageDown'],
     group: 'time',
     enabled: connected,
@@ -45,7 +45,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step-back',
-    label: phrase('Back a beat'),
+    label: LABELS['step-back'],
     keys: ['ArrowLeft', ',', 'PageUp'],
     group: 'time',
     enabled: connected,
@@ -58,7 +58,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'to-newest',
-    label: phrase('Return to the newest moment'),
+    label: LABELS['to-newest'],
     keys: ['0'],
     group: 'time',
     enabled: (session) => connected(session) && isInPast(session),
@@ -66,7 +66,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'step-selected',
-    label: phrase('Step to the next message of the selected component'),
+    label: LABELS['step-selected'],
     keys: ['Shift+>', 'Shift+.'],
     group: 'time',
     enabled: (session, target) => connected(session) && target?.type === 'component',
@@ -76,7 +76,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'run-until-idle',
-    label: phrase('Run until nothing is on its way'),
+    label: LABELS['run-until-idle'],
     keys: ['End'],
     group: 'time',
     enabled: (session) => connected(session) && (!session.mirror.settled || hasNextBeat(session.story.getState())),
@@ -84,7 +84,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'slower',
-    label: phrase('Slower'),
+    label: LABELS.slower,
     keys: ['['],
     group: 'time',
     enabled: connected,
@@ -92,7 +92,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'faster',
-    label: phrase('Faster'),
+    label: LABELS.faster,
     keys: [']'],
     group: 'time',
     enabled: connected,
@@ -100,7 +100,7 @@ const TIME: readonly Act[] = [
   },
   {
     id: 'story',
-    label: phrase('Tell the story'),
+    label: LABELS.story,
     keys: ['s'],
     group: 'time',
     enabled: connected,
@@ -111,7 +111,7 @@ const TIME: readonly Act[] = [
 const VIEW: readonly Act[] = [
   {
     id: 'clear-selection',
-    label: phrase('Select nothing'),
+    label: LABELS['clear-selection'],
     keys: ['Escape'],
     group: 'view',
     enabled: always,
@@ -125,7 +125,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-guide',
-    label: phrase('Show or hide the guide'),
+    label: LABELS['toggle-guide'],
     keys: ['g'],
     group: 'view',
     enabled: always,
@@ -133,7 +133,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-lanes',
-    label: phrase('Show or hide the lanes of the timeline'),
+    label: LABELS['toggle-lanes'],
     keys: ['l'],
     group: 'view',
     enabled: always,
@@ -141,7 +141,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-dock',
-    label: phrase('Show or hide the panel below'),
+    label: LABELS['toggle-dock'],
     keys: ['d'],
     group: 'view',
     enabled: always,
@@ -149,7 +149,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-yaml',
-    label: phrase('Edit and apply YAML'),
+    label: LABELS['tab-yaml'],
     keys: ['y'],
     group: 'view',
     enabled: always,
@@ -160,7 +160,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-terminal',
-    label: phrase('Open a terminal'),
+    label: LABELS['tab-terminal'],
     keys: ['`'],
     group: 'view',
     enabled: always,
@@ -168,7 +168,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-events',
-    label: phrase('Show events'),
+    label: LABELS['tab-events'],
     keys: ['e'],
     group: 'view',
     enabled: always,
@@ -176,7 +176,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-messages',
-    label: phrase('Show messages'),
+    label: LABELS['tab-messages'],
     keys: ['m'],
     group: 'view',
     enabled: always,
@@ -184,7 +184,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'tab-rules',
-    label: phrase('Show packet filter rules'),
+    label: LABELS['tab-rules'],
     keys: ['r'],
     group: 'view',
     enabled: always,
@@ -192,7 +192,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'toggle-periodic',
-    label: phrase('Show or hide heartbeats'),
+    label: LABELS['toggle-periodic'],
     keys: ['h'],
     group: 'view',
     enabled: always,
@@ -200,7 +200,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'next-theme',
-    label: phrase('Next theme'),
+    label: LABELS['next-theme'],
     keys: ['t'],
     group: 'view',
     enabled: always,
@@ -209,7 +209,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'present',
-    label: phrase('Present'),
+    label: LABELS.present,
     keys: ['p'],
     group: 'view',
     enabled: always,
@@ -217,7 +217,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'break',
-    label: phrase('Break…'),
+    label: LABELS.break,
     keys: ['b'],
     group: 'fault',
     enabled: connected,
@@ -225,7 +225,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'new-cluster',
-    label: phrase('New cluster…'),
+    label: LABELS['new-cluster'],
     keys: ['n'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
@@ -233,35 +233,35 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'save-run',
-    label: phrase('Save this run…'),
+    label: LABELS['save-run'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void saveRun(session),
   },
   {
     id: 'open-run',
-    label: phrase('Open a run…'),
+    label: LABELS['open-run'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: openRun,
   },
   {
     id: 'copy-link',
-    label: phrase('Copy a link to this moment'),
+    label: LABELS['copy-link'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void copyLink(session),
   },
   {
     id: 'copy-embed',
-    label: phrase('Copy embed…'),
+    label: LABELS['copy-embed'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => session.view.setState({ dialog: 'embed' }),
   },
   {
     id: 'history',
-    label: phrase('Branches and comparing…'),
+    label: LABELS.history,
     keys: ['i'],
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
@@ -269,7 +269,7 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'objects',
-    label: phrase('All objects'),
+    label: LABELS.objects,
     keys: ['o'],
     group: 'view',
     enabled: always,
@@ -277,21 +277,21 @@ const VIEW: readonly Act[] = [
   },
   {
     id: 'bridge',
-    label: phrase('Use your own kubectl…'),
+    label: LABELS.bridge,
     group: 'cluster',
     enabled: connected,
     run: (session) => session.view.setState({ dialog: 'bridge' }),
   },
   {
     id: 'class',
-    label: phrase('Teach a class…'),
+    label: LABELS.class,
     group: 'view',
     enabled: connected,
     run: (session) => session.view.setState({ dialog: 'class' }),
   },
   {
     id: 'keys',
-    label: phrase('Keyboard shortcuts'),
+    label: LABELS.keys,
     keys: ['?'],
     group: 'view',
     enabled: always,

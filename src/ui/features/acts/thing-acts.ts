@@ -1,6 +1,5 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { attempt } from '../../session/cluster.ts';
 import { componentOf, hostOf, splitKey } from '../../session/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
@@ -11,12 +10,13 @@ import { canCrash } from '../faults/crashable.ts';
 import { startDrawing } from '../faults/drawing.ts';
 import { wiresOf } from '../faults/sides.ts';
 import { type Act, connected } from './act.ts';
+import { LABELS } from './labels.ts';
 
 /** What can be done with an object. */
 export const OBJECT_ACTS: readonly Act[] = [
   {
     id: 'delete',
-    label: phrase('Delete'),
+    label: LABELS.delete,
     keys: ['Delete'],
     group: 'object',
     needsTarget: true,
@@ -31,7 +31,7 @@ export const OBJECT_ACTS: readonly Act[] = [
   },
   {
     id: 'cordon',
-    label: phrase('Cordon'),
+    label: LABELS.cordon,
     group: 'object',
     needsTarget: true,
     enabled: (session, target) =>
@@ -40,7 +40,7 @@ export const OBJECT_ACTS: readonly Act[] = [
   },
   {
     id: 'uncordon',
-    label: phrase('Uncordon'),
+    label: LABELS.uncordon,
     group: 'object',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isCordoned(session.mirror, target),
@@ -52,7 +52,7 @@ export const OBJECT_ACTS: readonly Act[] = [
 export const FAULT_ACTS: readonly Act[] = [
   {
     id: 'power-off',
-    label: phrase('Cut the power'),
+    label: LABELS['power-off'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === true,
@@ -60,7 +60,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'power-on',
-    label: phrase('Switch it on again'),
+    label: LABELS['power-on'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === false,
@@ -68,7 +68,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'reboot',
-    label: phrase('Reboot'),
+    label: LABELS.reboot,
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isPowered(session.mirror, machineOf(target)) === true,
@@ -76,7 +76,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'kubelet-stop',
-    label: phrase('Stop the kubelet'),
+    label: LABELS['kubelet-stop'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isRunning(session.mirror, agentOf(target, 'kubelet')),
@@ -85,7 +85,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'runtime-stop',
-    label: phrase('Stop containerd'),
+    label: LABELS['runtime-stop'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isRunning(session.mirror, agentOf(target, 'containerd')),
@@ -94,7 +94,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'proxy-stop',
-    label: phrase('Keep kube-proxy down'),
+    label: LABELS['proxy-stop'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -104,7 +104,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'cut-off',
-    label: phrase('Cut its network'),
+    label: LABELS['cut-off'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -113,7 +113,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'reconnect',
-    label: phrase('Connect it again'),
+    label: LABELS.reconnect,
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && isCutOff(session.mirror, target),
@@ -123,7 +123,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'component-crash',
-    label: phrase('Crash'),
+    label: LABELS['component-crash'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -137,7 +137,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'component-stop',
-    label: phrase('Crash, and keep it down'),
+    label: LABELS['component-stop'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -152,7 +152,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'container-crash',
-    label: phrase('Crash a container'),
+    label: LABELS['container-crash'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && podOf(session.mirror, target)?.status?.phase === 'Running',
@@ -160,7 +160,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'container-oom',
-    label: phrase('Run it out of memory'),
+    label: LABELS['container-oom'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && podOf(session.mirror, target)?.status?.phase === 'Running',
@@ -168,7 +168,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'image-gone',
-    label: phrase('Take its image away'),
+    label: LABELS['image-gone'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -179,7 +179,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'probe-fail',
-    label: phrase('Fail its readiness probe'),
+    label: LABELS['probe-fail'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
@@ -191,14 +191,14 @@ export const FAULT_ACTS: readonly Act[] = [
   ...CLOUD_ACTS,
   {
     id: 'registry-down',
-    label: phrase('Take the image registry away'),
+    label: LABELS['registry-down'],
     group: 'fault',
     enabled: (session) => connected(session) && !isGone(session.mirror, undefined),
     run: (session) => inject(session, { kind: 'image-pull-error' }),
   },
   {
     id: 'draw-cut',
-    label: phrase('Draw a cut on the diagram…'),
+    label: LABELS['draw-cut'],
     keys: ['x'],
     group: 'fault',
     needsTarget: true,
@@ -211,7 +211,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'break-more',
-    label: phrase('Break it another way…'),
+    label: LABELS['break-more'],
     group: 'fault',
     needsTarget: true,
     enabled: (session, target) => connected(session) && canBreak(session.mirror, target),
@@ -219,7 +219,7 @@ export const FAULT_ACTS: readonly Act[] = [
   },
   {
     id: 'heal-all',
-    label: phrase('Heal everything'),
+    label: LABELS['heal-all'],
     group: 'fault',
     enabled: (session) => connected(session) && session.mirror.faults.length + session.mirror.planned.length > 0,
     run: (session) => void attempt(session, { act: 'heal' }),

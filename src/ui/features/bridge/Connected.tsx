@@ -11,7 +11,7 @@ export function Connected() {
   const isTaken = useStore(bridgeStore(session), ({ state }) => state === 'taken');
   const present = useStore(bridgeStore(session), (state) => state.present);
   if (!isTaken && present.length === 0) return null;
-  const label = isTaken ? TEXT.elsewhere : TEXT.connected(present);
+  const label = isTaken ? TEXT.elsewhere : TEXT.connected(present.length, present[0], present[1]);
   return (
     <Button look="word" label={label} onClick={() => session.view.setState({ dialog: 'bridge' })}>
       <span className={styles.lamp} data-on={!isTaken} />

@@ -1,8 +1,4 @@
-import { spoken } from '../../../words/spoken.ts';
+import english from '../../../languages/en/caption.json';
+import { catalogue } from '../../../words/catalogue.ts';
 
-/** What is said of what happens at a fixed speed. */
-export const TEXT = spoken('caption', {
-  caption: 'What just happened',
-  message: (label: string) => `Message: ${label}`,
-  skipped: (text: string) => `${text} skipped`,
-} as const);
+export const TEXT = catalogue('caption', english);

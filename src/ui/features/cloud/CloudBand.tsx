@@ -79,7 +79,7 @@ export function CloudBand(): ReactNode {
         ))}
         {balancers.length === 0 && (
           <span className={styles.cell} style={{ left: trunk + CLEAR }}>
-            {fitting(TEXT.noBalancer, room - (offers ? KEY_WIDTH : 0))}
+            {fitting([TEXT.noBalancer], room - (offers ? KEY_WIDTH : 0))}
           </span>
         )}
       </Part>

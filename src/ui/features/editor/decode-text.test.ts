@@ -26,7 +26,7 @@ it('refuses other encodings, and says why', () => {
   expect(refusalOf(latin)).toBe(
     'web.yaml is not UTF-8: line 2 has a byte 0xE9, which is “é” in Windows-1252. Save it as UTF-8.',
   );
-  expect(refusalOf(wide(TEXT_OF, true))).toContain('UTF-16 without its mark');
+  expect(refusalOf(wide(TEXT_OF, true))).toContain('UTF-16 without a byte order mark');
   expect(refusalOf(Uint8Array.of(0xff, 0xfe, 0, 0, 97, 0, 0, 0))).toContain('UTF-32');
   expect(refusalOf(Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0))).toContain('is no text');
 });

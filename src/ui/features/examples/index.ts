@@ -1,4 +1,5 @@
-import { phrase } from '../../../words/spoken.ts';
+import english from '../../../languages/en/examples.json';
+import { catalogue } from '../../../words/catalogue.ts';
 import antiAffinity from './anti-affinity.yaml?raw';
 import autoscaler from './autoscaler.yaml?raw';
 import crashLoop from './crash-loop.yaml?raw';
@@ -30,6 +31,8 @@ import topologySpread from './topology-spread.yaml?raw';
 import volume from './volume.yaml?raw';
 import web from './web.yaml?raw';
 
+const TEXT = catalogue('examples', english);
+
 export interface ExampleStep {
   /** Told apart from the other steps by it; empty when there is only one. */
   readonly label: string;
@@ -51,203 +54,167 @@ const one = (text: string): readonly ExampleStep[] => [{ label: '', text }];
 export const EXAMPLES: readonly Example[] = [
   {
     id: 'web',
-    title: phrase('Deployment and Service'),
-    description: phrase('Three web servers, and one address that spreads requests over those that are ready.'),
+    ...TEXT.web,
     steps: one(web),
     page: 'concepts/services-networking/service/',
   },
   {
     id: 'statefulset',
-    title: phrase('StatefulSet'),
-    description: phrase(
-      'db-0, db-1 and db-2 start in order, each with its own volume. Delete one: it comes back with its name and its data.',
-    ),
+    ...TEXT.statefulset,
     steps: one(statefulSet),
     page: 'concepts/workloads/controllers/statefulset/',
   },
   {
     id: 'job',
-    title: phrase('Job'),
-    description: phrase('Five pieces of work, two at a time. Pods that are done stay, with their logs.'),
+    ...TEXT.job,
     steps: one(job),
     page: 'concepts/workloads/controllers/job/',
   },
   {
     id: 'cronjob',
-    title: phrase('CronJob'),
-    description: phrase('A new Job every minute. The last three are kept.'),
+    ...TEXT.cronjob,
     steps: one(cronJob),
     page: 'concepts/workloads/controllers/cron-jobs/',
   },
   {
     id: 'autoscaler',
-    title: phrase('Autoscaler'),
-    description: phrase(
-      'Send requests to the Service shop and it gets more pods. Stop, and five minutes later they go again.',
-    ),
+    ...TEXT.autoscaler,
     steps: [
       { label: '1. metrics-server', text: metricsServer },
-      { label: phrase('2. app and autoscaler'), text: autoscaler },
+      { label: TEXT.steps.appAndAutoscaler, text: autoscaler },
     ],
     page: 'tasks/run-application/horizontal-pod-autoscale-walkthrough/',
   },
   {
     id: 'load-balancer',
-    title: phrase('A public address'),
-    description: phrase('In a cloud the Service gets a load balancer; anywhere else its address stays pending.'),
+    ...TEXT['load-balancer'],
     steps: one(loadBalancer),
     page: 'tasks/access-application-cluster/create-external-load-balancer/',
   },
   {
     id: 'ingress',
-    title: phrase('Ingress'),
-    description: phrase('One address for two apps: a controller sends each request on by its path.'),
+    ...TEXT.ingress,
     steps: one(ingress),
     page: 'concepts/services-networking/ingress/',
   },
   {
     id: 'network-policy',
-    title: phrase('NetworkPolicy'),
-    description: phrase('A web server that only pods with a certain label can reach. All others hear nothing.'),
+    ...TEXT['network-policy'],
     steps: one(networkPolicy),
     page: 'concepts/services-networking/network-policies/',
   },
   {
     id: 'nginx-deployment',
     title: 'nginx Deployment',
-    description: phrase('A Deployment makes a ReplicaSet, which makes three pods.'),
+    ...TEXT['nginx-deployment'],
     steps: one(nginxDeployment),
     page: 'concepts/workloads/controllers/deployment/',
   },
   {
     id: 'rolling-update',
-    title: phrase('Rolling update to a bad image'),
-    description: phrase(
-      'The new version cannot be pulled: the rollout stops and three of the four old pods keep serving.',
-    ),
+    ...TEXT['rolling-update'],
     steps: [
-      { label: phrase('1. working version'), text: rolloutGood },
-      { label: phrase('2. bad version'), text: rolloutBad },
+      { label: TEXT.steps.workingVersion, text: rolloutGood },
+      { label: TEXT.steps.badVersion, text: rolloutBad },
     ],
     page: 'concepts/workloads/controllers/deployment/#failed-deployment',
   },
   {
     id: 'daemonset',
-    title: phrase('DaemonSet'),
-    description: phrase('One pod on every node, the control plane included.'),
+    ...TEXT.daemonset,
     steps: one(daemonSet),
     page: 'concepts/workloads/controllers/daemonset/',
   },
   {
     id: 'liveness-exec',
-    title: phrase('Liveness probe'),
-    description: phrase('After half a minute the probe fails three times, and the kubelet restarts the container.'),
+    ...TEXT['liveness-exec'],
     steps: one(livenessExec),
     page: 'tasks/configure-pod-container/configure-liveness-readiness-startup-probes/',
   },
   {
     id: 'readiness',
-    title: phrase('Readiness probe'),
-    description: phrase(
-      'The pod runs at once, but gets into the Service only after 20 seconds, when its probe succeeds.',
-    ),
+    ...TEXT.readiness,
     steps: one(readiness),
     page: 'concepts/configuration/liveness-readiness-startup-probes/',
   },
   {
     id: 'crash-loop',
-    title: phrase('Crash loop'),
-    description: phrase('A container that keeps failing is restarted after longer and longer waits.'),
+    ...TEXT['crash-loop'],
     steps: one(crashLoop),
     page: 'concepts/workloads/pods/pod-lifecycle/#container-restarts',
   },
   {
     id: 'init-containers',
-    title: phrase('Init containers'),
-    description: phrase('Two containers have to succeed, one after the other, before the app starts.'),
+    ...TEXT['init-containers'],
     steps: one(initContainers),
     page: 'concepts/workloads/pods/init-containers/',
   },
   {
     id: 'too-big',
-    title: phrase('Requests that do not fit'),
-    description: phrase('No node has 64 free CPUs: the pod stays Pending, and says why for every node.'),
+    ...TEXT['too-big'],
     steps: one(tooBig),
     page: 'concepts/configuration/manage-resources-containers/',
   },
   {
     id: 'node-affinity',
-    title: phrase('Node affinity'),
-    description: phrase('Two nodes are allowed and one of them is preferred: kind-worker3 gets the pod.'),
+    ...TEXT['node-affinity'],
     steps: one(nodeAffinity),
     page: 'concepts/scheduling-eviction/assign-pod-node/',
   },
   {
     id: 'anti-affinity',
-    title: phrase('Pods that avoid each other'),
-    description: phrase('Four pods that do not share a node, on three workers: the fourth stays Pending.'),
+    ...TEXT['anti-affinity'],
     steps: one(antiAffinity),
     page: 'concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity',
   },
   {
     id: 'topology-spread',
-    title: phrase('Topology spread'),
-    description: phrase('Six pods, two on each of the three workers.'),
+    ...TEXT['topology-spread'],
     steps: one(topologySpread),
     page: 'concepts/scheduling-eviction/topology-spread-constraints/',
   },
   {
     id: 'scheduling-gates',
-    title: phrase('Scheduling gate'),
-    description: phrase('The scheduler does not look at the pod before its gate is taken away.'),
+    ...TEXT['scheduling-gates'],
     steps: [
-      { label: phrase('1. gate closed'), text: gateClosed },
-      { label: phrase('2. gate open'), text: gateOpen },
+      { label: TEXT.steps.gateClosed, text: gateClosed },
+      { label: TEXT.steps.gateOpen, text: gateOpen },
     ],
     page: 'concepts/scheduling-eviction/pod-scheduling-readiness/',
   },
   {
     id: 'replicationcontroller',
-    title: phrase('ReplicationController'),
-    description: phrase('Two pods, kept alive by the forerunner of the ReplicaSet.'),
+    ...TEXT.replicationcontroller,
     steps: one(replicationController),
     page: 'concepts/workloads/controllers/replicationcontroller/',
   },
   {
     id: 'preemption',
-    title: phrase('Priority and preemption'),
-    description: phrase('The workers are full when an urgent pod comes: one of lower priority has to go.'),
+    ...TEXT.preemption,
     steps: [
-      { label: phrase('1. fill the nodes'), text: preemptionFull },
-      { label: phrase('2. an urgent pod'), text: preemptionUrgent },
+      { label: TEXT.steps.fillTheNodes, text: preemptionFull },
+      { label: TEXT.steps.anUrgentPod, text: preemptionUrgent },
     ],
     page: 'concepts/scheduling-eviction/pod-priority-preemption/',
   },
   {
     id: 'volume',
-    title: phrase('Data that outlives its pod'),
-    description: phrase(
-      'A claim gets a volume. Delete the pod: the next one finds the data there, but its emptyDir is empty.',
-    ),
+    ...TEXT.volume,
     steps: one(volume),
     page: 'concepts/storage/persistent-volumes/',
   },
   {
     id: 'custom-resource',
-    title: phrase('A kind of your own'),
-    description: phrase(
-      'A definition adds the kind Backup. Its objects are checked, completed and stored, and nothing else happens.',
-    ),
+    ...TEXT['custom-resource'],
     steps: [
-      { label: phrase('1. the definition'), text: customDefinition },
-      { label: phrase('2. an object'), text: customObject },
+      { label: TEXT.steps.theDefinition, text: customDefinition },
+      { label: TEXT.steps.anObject, text: customObject },
     ],
     page: 'tasks/extend-kubernetes/custom-resources/custom-resource-definitions/',
   },
   {
     id: 'quota',
-    title: phrase('Quota and limit range'),
-    description: phrase('The namespace may have three pods: the other two of five are refused, and try again later.'),
+    ...TEXT.quota,
     steps: one(quota),
     page: 'concepts/policy/resource-quotas/',
   },

@@ -47,7 +47,7 @@ export function DrawingBar() {
             onClick={() => drawingStore(session).setState({ side: one })}
           >
             <b>{one === 'a' ? TEXT.sideA : TEXT.sideB}</b>
-            <span className={styles.names}>{TEXT.onSide(spokenSide(form[one]), one)}</span>
+            <span className={styles.names}>{spokenSide(form[one]).join(', ') || TEXT.emptySide[one]}</span>
           </button>
         ))}
         <span className={styles.end}>

@@ -1,8 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const csiDriver: KindPage = {
-  about: phrase(
-    'Says how Kubernetes should treat the volumes of one storage driver, such as whether they must be attached first.',
-  ),
+  about: ABOUT.csiDriver,
 };

@@ -1,15 +1,13 @@
 import type { DaemonSet } from '../../../model/api/generated/types.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../inspector/object/Conditions.tsx';
 import { TEXT } from '../inspector/text.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
 export const daemonSet: KindPage = {
-  about: phrase(
-    'One pod on every node that fits. It makes each pod for one certain node; the scheduler still binds it.',
-  ),
+  about: ABOUT.daemonSet,
   Body,
 };
 

@@ -1,15 +1,13 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../inspector/object/Conditions.tsx';
 import { TEXT } from '../inspector/text.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
 export const deployment: KindPage = {
-  about: phrase(
-    'A wish: so many pods made from this template. It makes no pods itself, but ReplicaSets, one for each version of the template.',
-  ),
+  about: ABOUT.deployment,
   Body,
 };
 

@@ -1,5 +1,4 @@
 import type { Endpoint, EndpointSlice } from '../../../model/api/generated/types.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Table } from '../../kit/Table.tsx';
@@ -8,11 +7,10 @@ import styles from '../inspector/object/object.module.css';
 import { Note, ObjectLink, Section } from '../inspector/parts.tsx';
 import { TEXT } from '../inspector/text.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const endpointSlice: KindPage = {
-  about: phrase(
-    'The addresses behind a Service and whether each is ready. The EndpointSlice controller writes it; kube-proxies read it.',
-  ),
+  about: ABOUT.endpointSlice,
   Body,
 };
 

@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const ingressClass: KindPage = {
-  about: phrase('Says which program looks after the Ingresses that name it.'),
+  about: ABOUT.ingressClass,
 };

@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const lease: KindPage = {
-  about: phrase('A sign of life with a time on it: the heartbeat of a node, or the claim of a process that it leads.'),
+  about: ABOUT.lease,
 };

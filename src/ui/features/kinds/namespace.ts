@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const namespace: KindPage = {
-  about: phrase('A room for names. It keeps names apart and quotas together; it does not keep traffic apart.'),
+  about: ABOUT.namespace,
 };

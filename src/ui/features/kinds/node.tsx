@@ -1,7 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
@@ -16,11 +15,10 @@ import { Chips, ComponentLink, Facts, Meter, Note, ObjectList, Section, Sure, Wa
 import { TEXT } from '../inspector/text.ts';
 import type { KindPage } from './kind.ts';
 import { requestedOn } from './requests.ts';
+import { ABOUT } from './text.ts';
 
 export const node: KindPage = {
-  about: phrase(
-    'The record of a machine, kept up to date by its kubelet. The machine can be dead while the record still says Ready.',
-  ),
+  about: ABOUT.node,
   Body,
   More,
   Badge: StatusBadge,

@@ -58,7 +58,7 @@ function Unbound() {
         status?.phase,
         spec.capacity?.storage,
         ...(spec.accessModes ?? []),
-        TEXT.ofClass(spec.storageClassName),
+        TEXT.ofClass(spec.storageClassName || undefined),
       ];
       return [metadata.name, terms.join(', ')] as const;
     });

@@ -2,7 +2,6 @@ import type { Container, ContainerState, ContainerStatus, Pod } from '../../../m
 import type { PodLook } from '../../../model/pod-status.ts';
 import { podState } from '../../../model/pod-status.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useObject } from '../../session/selectors.ts';
@@ -17,11 +16,10 @@ import { useSecond } from '../inspector/use-slow.ts';
 import { WhyWaits } from '../inspector/WhyWaits.tsx';
 import type { KindPage } from './kind.ts';
 import { PodVolumes } from './storage/parts.tsx';
+import { ABOUT } from './text.ts';
 
 export const pod: KindPage = {
-  about: phrase(
-    'Containers that share one address and run together on one node. A pod never moves: if it is lost, something may make another, with another name and address.',
-  ),
+  about: ABOUT.pod,
   Body,
   More,
   Badge: StatusBadge,

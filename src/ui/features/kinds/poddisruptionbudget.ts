@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const podDisruptionBudget: KindPage = {
-  about: phrase('How many pods may be missing at once when somebody evicts them on purpose.'),
+  about: ABOUT.podDisruptionBudget,
 };

@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const podTemplate: KindPage = {
-  about: phrase('A description of pods that is kept for later use. No pod comes of it by itself.'),
+  about: ABOUT.podTemplate,
 };

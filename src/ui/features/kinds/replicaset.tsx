@@ -1,16 +1,14 @@
 import type { ReplicaSet, ReplicationController } from '../../../model/api/generated/types.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../inspector/object/Conditions.tsx';
 import { TEXT } from '../inspector/text.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 import { WORDS } from './workloads/text.ts';
 
 export const replicaSet: KindPage = {
-  about: phrase(
-    'Keeps so many pods of one template: it counts those that match its selector, makes what is missing, deletes what is too much.',
-  ),
+  about: ABOUT.replicaSet,
   Body,
 };
 

@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const resourceQuota: KindPage = {
-  about: phrase('A limit for a whole namespace. The API server refuses what would exceed it.'),
+  about: ABOUT.resourceQuota,
 };

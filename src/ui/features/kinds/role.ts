@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const role: KindPage = {
-  about: phrase('A list of things that may be done in one namespace.'),
+  about: ABOUT.role,
 };

@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const roleBinding: KindPage = {
-  about: phrase('Gives the permissions of a role to someone, in one namespace.'),
+  about: ABOUT.roleBinding,
 };

@@ -1,8 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const runtimeClass: KindPage = {
-  about: phrase(
-    'A way to run containers, such as in a sandbox of its own. A node can only do it if its container runtime was set up for it.',
-  ),
+  about: ABOUT.runtimeClass,
 };

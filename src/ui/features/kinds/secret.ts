@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const secret: KindPage = {
-  about: phrase('Like a ConfigMap, for what should not be shown around. Encoded, not encrypted.'),
+  about: ABOUT.secret,
 };

@@ -1,6 +1,5 @@
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { phrase } from '../../../words/spoken.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
@@ -14,11 +13,10 @@ import { TEXT } from '../inspector/text.ts';
 import { useSlowComponent } from '../inspector/use-slow.ts';
 import { EndpointTable } from './endpointslice.tsx';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const service: KindPage = {
-  about: phrase(
-    'One name and one virtual address for a changing set of pods. No process listens there: rules on every node lead connections to a pod.',
-  ),
+  about: ABOUT.service,
   Body,
 };
 

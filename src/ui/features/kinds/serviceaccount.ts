@@ -1,6 +1,6 @@
-import { phrase } from '../../../words/spoken.ts';
 import type { KindPage } from './kind.ts';
+import { ABOUT } from './text.ts';
 
 export const serviceAccount: KindPage = {
-  about: phrase('Who a pod is when it talks to the API server.'),
+  about: ABOUT.serviceAccount,
 };

@@ -91,7 +91,7 @@ export function Hints({ goal, onMark }: { readonly goal: Wanted; onMark?(text: s
               if (mark) onMark?.(mark);
             }}
           >
-            {`${i + 1}. ${TEXT.goal.levels[i]}`}
+            {`${i + 1}. ${Object.values(TEXT.goal.levels)[i]}`}
           </Button>
         ))}
       </div>

@@ -37,7 +37,11 @@ export function Poll({ question: { ask, answers, right, counts = [] }, chosen, h
               {plain(text)}
               {i === chosen && right !== undefined && <small>{POLL.yours}</small>}
             </span>
-            {all > 0 && <span className={styles.share}>{POLL.share(counts[i] ?? 0, all)}</span>}
+            {all > 0 && (
+              <span className={styles.share}>
+                {POLL.share(Math.round((100 * (counts[i] ?? 0)) / all), counts[i] ?? 0)}
+              </span>
+            )}
             {all > 0 && <span className={styles.bar} style={{ scale: `${(counts[i] ?? 0) / all} 1` }} />}
           </button>
         ))}

@@ -99,7 +99,7 @@ function open(session: Session, { message, mark }: Shown): void {
 }
 
 function spokenText({ message, mark }: Shown): string {
-  if (mark !== undefined) return TEXT.spokenMark(say(mark.fact), clockText(mark.at));
+  if (mark !== undefined) return `${say(mark.fact).replace(/\.$/, '')}, ${clockText(mark.at)}`;
   return message === undefined ? '' : TEXT.spoken(message.label, message.from, message.to, clockText(message.sentAt));
 }
 

@@ -1,38 +1,9 @@
-import { spoken } from '../../../words/spoken.ts';
+import english from '../../../languages/en/embed.json';
+import { catalogue } from '../../../words/catalogue.ts';
 
-/** What the embed says. */
-export const TEXT = spoken('embed', {
-  controls: 'Time',
-  play: 'Play',
-  pause: 'Pause',
-  step: 'Step',
-  next: 'Next',
-  previous: 'The one before',
-  restart: 'Start again',
-  open: 'Open in Orrery',
-  clock: 'Time since the cluster was ready',
-  close: 'Close',
-  inPage: 'The engine runs in this frame’s own thread: its page does not allow a worker.',
-  aRun: 'A story of a cluster',
-  needsTerminal: 'Mending this cluster takes a terminal: “Open in Orrery” has one.',
-  endsBeforeStart: '“to” comes before “from”',
-  noSecond: (given: string, last: number) => `“${given}” is no second of this run, which goes from 0 to ${last}`,
-  noStop: (given: string, names: readonly string[]) => `there is no stop “${given}”; the stops are ${names.join(', ')}`,
-  copyEmbed: 'Copy embed',
-  nothingDone: 'Nothing has happened yet. Apply or break something, and that story can go into a page of yours.',
-  noEmbed: (why: string) => `This cannot be embedded: ${why}.`,
-  story: 'Story',
-  thisRun: 'What was done here',
-  theLesson: (title: string) => `Lesson: ${title}`,
-  from: 'Begins with',
-  to: 'Ends after',
-  preview: 'Preview',
-  site: 'Your site',
-  title: 'Title',
-  into: (file: string) => `Paste into ${file}`,
-  copy: 'Copy',
-  copied: 'Copied',
-  copyByHand: 'Select it and copy',
-  loadsFrom: (home: string) =>
-    `The story is in the snippet. Orrery itself comes from ${home}, which your readers have to be able to reach.`,
-} as const);
+const MESSAGES = catalogue('embed', english);
+
+export const TEXT = {
+  ...MESSAGES,
+  noStop: (given: string, names: readonly string[]) => MESSAGES.noStop(given, names.join(', ')),
+};

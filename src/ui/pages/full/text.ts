@@ -1,133 +1,16 @@
-import { spoken } from '../../../words/spoken.ts';
+import english from '../../../languages/en/app.json';
+import { catalogue } from '../../../words/catalogue.ts';
 import type { Missed } from '../../../worker/protocol.ts';
 
-/** What the shell says. */
-export const TEXT = spoken('app', {
-  product: 'Orrery',
-  title: 'A working model of Kubernetes',
-  time: 'Time',
-  play: 'Play',
-  pause: 'Pause',
-  step: 'Step',
-  tells: { gist: 'Tells the gist', parts: 'Tells every part', messages: 'Tells every message' },
-  howMuch: 'How much is told',
-  tellings: { gist: 'The gist', parts: 'Every part', messages: 'Every message' },
-  tellingHints: { gist: 'what changes', parts: 'who does what', messages: 'one by one' },
-  yourPace: 'At your pace',
-  paces: { calm: 'Calm', normal: 'Normal', quick: 'Quick' },
-  fixedSpeed: 'No story: a fixed speed',
-  runsAt: (rate: string) => `Runs at ${rate}`,
-  clock: 'Time since the cluster was ready',
-  newCluster: 'New cluster…',
-  theme: 'Theme',
-  language: 'Language',
-  machineTranslated: 'machine-translated',
-  themes: {
-    system: 'As the system',
-    light: 'Light',
-    dark: 'Dark',
-    contrast: 'High contrast',
-    projector: 'Projector',
-  },
-  guide: 'Guide',
-  learn: 'Learn',
-  guideHint: 'A guide through what happens here (G)',
-  menu: { cluster: 'Cluster', run: 'This run', lessons: 'Lessons', page: 'This page' },
-  panels: 'Panels',
-  besideDiagram: 'Beside the diagram',
-  inspector: 'Details',
-  close: 'Close',
-  diagram: 'Diagram of the cluster',
-  timeline: 'Timeline',
-  tabs: { terminal: 'Terminal', yaml: 'YAML', events: 'Events', messages: 'Messages', rules: 'Rules', trace: 'Trace' },
-  resizeDock: 'Height of this panel',
-  resizeInspector: 'Width of the details',
-  loading: 'Loading…',
-  stopped: 'The engine stopped because of an error of its own.',
-  fallback:
-    'The engine runs in the page itself, because no worker could be started. Everything works, if less smoothly.',
-  missing: 'The engine could not be loaded, so nothing moves here. Reload the page to try again.',
-  making: 'Another cluster is being made…',
-  copyRun: 'Copy the run',
-  history: 'Branches and comparing',
-  branches: 'Branches of this run',
-  branchesNote:
-    'Drag the playhead of the timeline to look back. Whatever you do in the past begins a new branch there; the other futures stay.',
-  branchName: (name: string) => `Name of the branch ${name}`,
-  branchFacts: (from: string | undefined, end: string, acts: number) =>
-    `${from === undefined ? 'from the beginning' : `left ${from}`}, until ${end}, ${acts === 1 ? '1 act' : `${acts} acts`}`,
-  deletedBranch: 'a deleted branch',
-  shownBranch: 'shown',
-  switchTo: 'Show',
-  deleteBranch: (name: string) => `Delete the branch ${name}`,
-  allKept: 'The whole run is kept: every moment of it is quick to reach.',
-  keptFor: (text: string) => `History of the last ${text} kept; earlier moments are replayed and take longer.`,
-  keptMemory: (used: string, limit: string) => `It takes about ${used} MB of at most ${limit} MB.`,
-  compare: 'Compare the shown cluster with',
-  compareNote: 'Both run side by side on the same clock, and what differs between them is marked and listed.',
-  compareNow: 'Compare',
-  branchNamed: (name: string) => `the branch “${name}”`,
-  withMembers: (count: number) => `itself with ${count} etcd member${count === 1 ? '' : 's'}`,
-  withSurge: (value: number) => `itself with maxSurge ${value} in every Deployment`,
-  withReplicas: (count: number) => `itself with ${count} ${count === 1 ? 'replica' : 'replicas'} in every Deployment`,
-  withProbe: (seconds: number) => `itself ${seconds === 0 ? 'without' : 'with'} readiness probes`,
-  withPreStop: (seconds: number) =>
-    seconds === 0 ? 'itself without preStop hooks' : `itself with a preStop sleep of ${seconds} s`,
-  withSeed: 'itself with another seed',
-  saveRun: 'Save to a file',
-  loadingRun: (percent: number) => `Replaying the run: ${percent} %`,
-  loadedExactly: (name: string) => `Loaded “${name}”: it replays exactly as it was saved.`,
-  loadedDiffers: (name: string, at: string) =>
-    `Loaded “${name}”: the same acts at the same moments. From ${at} on this version of Orrery takes another turn than the one that saved it.`,
+const MESSAGES = catalogue('app', english);
+
+export const TEXT = {
+  ...MESSAGES,
   loadedWithout: (name: string, missed: readonly Missed[]) =>
-    `Loaded “${name}”, but not all that was done in it can still be done: ${missed.map(({ act, why }) => `${act} (${why})`).join('; ')}.`,
-  notLoaded: (name: string, why: string) => `Could not load ${name}: ${why}. The present run goes on.`,
-  copied: 'Copied',
-  refused: (act: string, why: string) => {
-    // A fault has a name for the engine only.
-    if (act === 'heal') return 'It is healed already.';
-    if (why === 'context deadline exceeded') return 'No answer came in time (context deadline exceeded).';
-    return `Not done: ${why.replace(/\.$/, '')}.`;
+    MESSAGES.loadedWithout(name, missed.map(({ act, why }) => `${act} (${why})`).join('; ')),
+  refused(act: string, why: string): string {
+    // The engine's refusal names the fault by an id that the reader has never seen.
+    if (act === 'heal') return MESSAGES.alreadyHealed;
+    return why === 'context deadline exceeded' ? MESSAGES.timedOut(why) : MESSAGES.notDone(why.replace(/\.$/, ''));
   },
-  activeFaults: (count: number, planned: number) =>
-    [(count > 0 || planned === 0) && (count === 1 ? '1 fault' : `${count} faults`), planned > 0 && `${planned} planned`]
-      .filter(Boolean)
-      .join(', '),
-  healAll: 'Heal everything',
-  allFaults: 'All faults…',
-  whatToDo: 'What to do with it',
-  showDetails: 'Show details',
-  keys: 'Keyboard shortcuts',
-  moveOnDiagram: 'Move between the parts of the diagram',
-  profile: 'Control plane',
-  profiles: { kind: 'One machine', ha: 'Three machines behind a load balancer' },
-  controlPlanes: 'Control-plane nodes',
-  controlPlanesHint: '1 to 7; more than one get a load balancer',
-  etcdMembers: 'etcd members',
-  etcdMembersHint: '1 to 7; more than there are control-plane machines get machines of their own',
-  workers: 'Worker nodes',
-  workersHint: (most: number) => `1 to ${most}`,
-  cpuPerNode: 'CPU of each node',
-  memoryPerNode: 'Memory of each node',
-  zones: 'Zones, if any',
-  seed: 'Seed',
-  addons: 'With CoreDNS, kube-proxy and the pod network',
-  cloud: 'In a cloud, with load balancers, routes and disks',
-  cloudController: 'With its cloud controller manager installed',
-  managedHint: '1 to 7, or 0: the cloud runs it for you',
-  nftables: 'kube-proxy writes nftables instead of iptables',
-  newClusterNote:
-    'The present run and its branches go. To keep it, save it first from the Orrery menu. The same seed and the same acts give the same run.',
-  wrong: {
-    whole: (least: number, most: number) => `This has to be a whole number from ${least} to ${most}.`,
-    atLeast: (least: number) => `At least ${least}.`,
-    atMost: (most: number | string) => `At most ${most}.`,
-    cpu: 'Cores such as 8 or 0.5, or thousandths such as 500m.',
-    memory: 'A size such as 16Gi or 2000M.',
-    label: (bad: string) => `“${bad}” cannot be a label: letters, digits, - and . only.`,
-    twice: (twice: string) => `“${twice}” is there twice.`,
-    tooSmall: (least: string) => `At least ${least}: the node’s own parts need some.`,
-  },
-  cancel: 'Cancel',
-  create: 'Create',
-} as const);
+};

@@ -25,7 +25,7 @@ export function ApiServer({ process }: { readonly process: RunningComponent<'api
       </Section>
       <Section title={TEXT.pipeline}>
         <ol className={styles.stages}>
-          {TEXT.stages.map(([name, what]) => (
+          {Object.values(TEXT.stages).map(({ name, what }) => (
             <li key={name}>
               <b>{name}</b> <span>{what}</span>
             </li>

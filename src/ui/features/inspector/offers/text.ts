@@ -1,36 +1,9 @@
-import { spoken } from '../../../../words/spoken.ts';
+import english from '../../../../languages/en/inspector/offers.json';
+import { catalogue } from '../../../../words/catalogue.ts';
 
-/** What can be done with an object, in plain words. */
-export const OFFERS = spoken('inspector/offers', {
-  title: 'What you can do',
-  delete: 'Delete',
-  deletesPods: 'its pods go too',
-  nextPod: 'the next one comes at once',
-  noNextPod: 'nobody makes it again',
-  madeAgain: 'its owner makes it again',
-  askForLess: 'Ask for less',
-  wouldFit: (cpu: string) => (cpu.endsWith('m') || cpu === '1' ? `${cpu} CPU would fit` : `${cpu} CPUs would fit`),
-  restart: 'Restart',
-  restarts: 'new pods, a few at a time',
-  suspend: 'Suspend',
-  suspends: { Job: 'its running pods are deleted', CronJob: 'no new Jobs start' },
-  resume: 'Resume',
-  resumes: 'it goes on',
-  install: 'Install metrics-server',
-  installs: 'it measures the pods',
-  force: 'Delete by force',
-  forces: 'safe only if its node is really off',
-  undo: 'Undo',
-  goesBackTo: (image: string) => `back to ${image}`,
-  cordon: 'Cordon',
-  closes: 'no new pods come',
-  uncordon: 'Uncordon',
-  opens: 'new pods may come again',
-  drain: 'Drain',
-  podsLeave: (count: number) =>
-    count === 0 ? 'nothing has to leave' : count === 1 ? '1 pod has to leave' : `${count} pods have to leave`,
-  scale: 'Scale',
-  copies: 'Copies',
-  image: 'Set image',
-  imageOf: (container: string) => `Image of ${container}`,
-} as const);
+const MESSAGES = catalogue('inspector/offers', english);
+
+export const OFFERS = {
+  ...MESSAGES,
+  wouldFit: (cpu: string) => MESSAGES.wouldFit(cpu, !cpu.endsWith('m') && cpu !== '1'),
+};

@@ -87,7 +87,7 @@ export function Requests({ trial }: FigureProps) {
     <Row
       name={TEXT.users}
       note={TEXT.eachSecond}
-      result={<b data-tone={answered < all ? 'bad' : 'good'}>{TEXT.requests(answered, all)}</b>}
+      result={<b data-tone={answered < all ? 'bad' : 'good'}>{TEXT.requests(all - answered, all)}</b>}
     >
       <div className={styles.seconds}>
         {seconds.map((second) => (

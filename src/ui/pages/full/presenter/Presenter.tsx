@@ -139,7 +139,7 @@ function ShowOfHands() {
   return (
     <Poll
       question={{ counts: hands[id], ...question }}
-      hint={students > 0 ? POLL.answered(voted, students) : POLL.hands}
+      hint={students > 0 ? POLL.answered(voted, Math.max(voted, students)) : POLL.hands}
       onChoose={raise}
     />
   );
