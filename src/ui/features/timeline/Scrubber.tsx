@@ -84,30 +84,12 @@ function moveByKey(session: Session, key: string): boolean {
   const move = {
     ArrowLeft: () => stepBack(session),
     ArrowRight: () => stepOn(session),
-    ArrowDown: () => {
-      const session = useSession();
-      return seek(session, frameNow - SMALL_STEP_MS);
-    },
-    ArrowUp: () => {
-      const session = useSession();
-      return seek(session, frameNow + SMALL_STEP_MS);
-    },
-    PageDown: () => {
-      const session = useSession();
-      return seek(session, frameNow - LARGE_STEP_MS);
-    },
-    PageUp: () => {
-      const session = useSession();
-      return seek(session, frameNow + LARGE_STEP_MS);
-    },
-    Home: () => {
-      const session = useSession();
-      return seek(session, 0);
-    },
-    End: () => {
-      const session = useSession();
-      return seek(session, Number.MAX_VALUE);
-    },
+    ArrowDown: () => seek(session, frameNow - SMALL_STEP_MS),
+    ArrowUp: () => seek(session, frameNow + SMALL_STEP_MS),
+    PageDown: () => seek(session, frameNow - LARGE_STEP_MS),
+    PageUp: () => seek(session, frameNow + LARGE_STEP_MS),
+    Home: () => seek(session, 0),
+    End: () => seek(session, Number.MAX_VALUE),
   }[key];
   if (move === undefined) return false;
   if (key !== 'End') session.source.pause();

@@ -61,10 +61,7 @@ export function Waterfall({ rows }: { readonly rows: readonly Row[] }) {
       ArrowUp: () => go(Math.max(0, at - 1)),
       Home: () => go(0),
       End: () => go(rows.length - 1),
-      Enter: () => {
-        const session = useSession();
-        return current && selectMessage(session, current.messageId);
-      },
+      Enter: () => current && selectMessage(session, current.messageId),
       '+': () => zoom(1 / ZOOM),
       '=': () => zoom(1 / ZOOM),
       '-': () => zoom(ZOOM),
