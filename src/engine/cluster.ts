@@ -39,7 +39,6 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import type { Store } from './components/etcd/state.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
-import type { Connect } from './components/network/messages.ts';
 import type { Stage } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { Course, type Position } from './inputs/acts/course.ts';
@@ -54,7 +53,7 @@ import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
-import type { Body, Message } from './kernel/types.ts';
+import { type BaseBody, hasType, type Message as KernelMessage } from './kernel/types.ts';
 import { FrameBuilder } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
 import { Reading } from './observe/reading.ts';
@@ -93,8 +92,10 @@ export { OptionsError } from './inputs/setup/options.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
-export type { Message } from './kernel/types.ts';
 export { Look } from './observe/story/look.ts';
+
+/** A message as programs see it. The types of the bodies are not part of the package's interface. */
+export type Message<B extends BaseBody = BaseBody> = KernelMessage<B>;
 
 const KUBECTL = `kubectl@${LAPTOP}`;
 const USERS = 'users@outside';
@@ -178,7 +179,7 @@ export class SimulatedCluster implements Stage {
     const id = this.more.nextCommand++;
     const names = objects.map((object) => `${object.kind?.toLowerCase()}/${object.metadata?.name}`);
     const text = `kubectl apply ${names.slice(0, 3).join(' ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`;
-    const act = this.kernel.submit(KUBECTL, { type: 'apply', id, objects, namespace, text } as Body);
+    const act = this.kernel.submit(KUBECTL, { type: 'apply', id, objects, namespace, text });
     this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: act.id });
     return id;
   }
@@ -198,7 +199,7 @@ export class SimulatedCluster implements Stage {
   submitRequest(call: Call, act?: string): number {
     const id = this.more.nextCommand++;
     const text = act ?? `${call.method} ${call.path}`;
-    const { id: messageId } = this.kernel.submit(KUBECTL, { type: 'raw', id, call, text } as Body);
+    const { id: messageId } = this.kernel.submit(KUBECTL, { type: 'raw', id, call, text });
     if (act !== undefined) this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: act }, messageId });
     return id;
   }
@@ -207,7 +208,7 @@ export class SimulatedCluster implements Stage {
   submitTyped(terminal: string, text: string, size?: TerminalSize): void {
     if (!hasLaptop()) throw new Refusal('the terminal has not been loaded');
     const isCommand = this.terminal(terminal).waitsFor === 'command';
-    const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) } as Body);
+    const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) });
     const [command = ''] = text.trim().split('\n');
     if (isCommand && command !== '')
       this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId: id });
@@ -216,13 +217,13 @@ export class SimulatedCluster implements Stage {
   /** Leaves the editor that is open at a terminal; without text nothing is saved. */
   submitEdited(terminal: string, text?: string): void {
     if (this.terminal(terminal).editor === undefined) throw new Refusal(`no editor is open at terminal ${terminal}`);
-    this.kernel.submit(KUBECTL, { type: 'edited', terminal, ...(text !== undefined && { text }) } as Body);
+    this.kernel.submit(KUBECTL, { type: 'edited', terminal, ...(text !== undefined && { text }) });
   }
 
   /** Brings what a command has asked of an address outside the model. */
   submitDownload(terminal: string, status: number, text: string): void {
     if (this.terminal(terminal).download === undefined) throw new Refusal(`terminal ${terminal} waits for no download`);
-    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text } as Body);
+    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text });
   }
 
   /** What the last word of a line may become at a terminal. */
@@ -360,7 +361,7 @@ export class SimulatedCluster implements Stage {
   }
 
   /** Moves time to the target, or less far when `stop` says so after a message or a deed; true when it got there. */
-  advanceTo(target: number, stop?: (message: Message) => boolean): boolean {
+  advanceTo(target: number, stop?: (message: KernelMessage) => boolean): boolean {
     const arrived = (this.net ?? this.course).advanceTo(target, stop);
     this.publish();
     return arrived;
@@ -537,9 +538,9 @@ export class SimulatedCluster implements Stage {
     return () => this.observers.delete(observer);
   }
 
-  private delivered(message: Message): void {
+  private delivered(message: KernelMessage): void {
     followGroupChange(this.kernel, message);
-    if (message.body.type === 'connect') this.asking().take(message as Message<Connect>);
+    if (hasType(message, 'connect')) this.asking().take(message);
     if (message.body.type === 'errand' && hasLaptop()) laptopPart().runErrand(this.site, message);
     if (this.isReliving) return;
     for (const { builder } of this.observers) builder.delivered(message);

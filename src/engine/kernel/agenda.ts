@@ -1,5 +1,6 @@
 import { DueQueue } from './heap.ts';
-import type { Address, Message, TimerBody } from './types.ts';
+import type { Address, Message } from './types.ts';
+import { hasType, type MessageOf } from './types.ts';
 
 /** What is still to happen: messages on their way and timers that are set, by when they are due. */
 export class Agenda {
@@ -18,7 +19,7 @@ export class Agenda {
   next(): Message | undefined {
     for (;;) {
       const message = this.queue.peek();
-      if (message === undefined || message.body.type !== 'timer' || this.isSet(message)) return message;
+      if (message === undefined || !hasType(message, 'timer') || this.isSet(message)) return message;
       this.queue.pop();
     }
   }
@@ -26,7 +27,7 @@ export class Agenda {
   /** Takes off what `next` gave. */
   take(message: Message): void {
     this.queue.pop();
-    if (message.body.type === 'timer') this.timers.get(message.to)?.delete((message.body as TimerBody).key);
+    if (message.body.type === 'timer') this.timers.get(message.to)?.delete(message.body.key);
     if (!message.periodic) this.pending--;
   }
 
@@ -38,8 +39,8 @@ export class Agenda {
   }
 
   /** A timer that has been pushed is that of its key now. */
-  set(timer: Message): void {
-    this.timers.get(timer.to)?.set((timer.body as TimerBody).key, timer);
+  set(timer: MessageOf<'timer'>): void {
+    this.timers.get(timer.to)?.set(timer.body.key, timer);
   }
 
   cancel(address: Address, key: string): void {
@@ -66,15 +67,14 @@ export class Agenda {
     const { news } = this.queue;
     for (;;) {
       const next = news.peek();
-      if (next === undefined || next.body.type !== 'timer' || this.isSet(next)) return next?.dueAt;
+      if (next === undefined || !hasType(next, 'timer') || this.isSet(next)) return next?.dueAt;
       news.pop();
     }
   }
 
   /** Messages and timers that are not periodic and still to come, in no order. */
   *pendingNews(): Generator<Message> {
-    for (const message of this.queue.news.items)
-      if (message.body.type !== 'timer' || this.isSet(message)) yield message;
+    for (const message of this.queue.news.items) if (!hasType(message, 'timer') || this.isSet(message)) yield message;
   }
 
   /** How many messages between components that are not periodic are on their way. */
@@ -97,11 +97,11 @@ export class Agenda {
 
   /** Everything that will be delivered, in the order of it: without timers that were cancelled or replaced. */
   all(): Message[] {
-    const due = this.queue.all().filter((message) => message.body.type !== 'timer' || this.isSet(message));
+    const due = this.queue.all().filter((message) => !hasType(message, 'timer') || this.isSet(message));
     return due.sort((a, b) => a.dueAt - b.dueAt || a.id - b.id);
   }
 
-  private isSet(message: Message): boolean {
-    return this.timers.get(message.to)?.get((message.body as TimerBody).key) === message;
+  private isSet(message: MessageOf<'timer'>): boolean {
+    return this.timers.get(message.to)?.get(message.body.key) === message;
   }
 }

@@ -88,7 +88,7 @@ export class CutWires {
   /** Whether a message that is due does not arrive: it is lost, waits, or is news of something that is no longer so. */
   stops(message: Message): boolean {
     const { from, to, body } = message;
-    if (body.type === 'connectionLost' && 'since' in body) return !this.givenUp(message);
+    if (body.type === 'connectionLost' && 'since' in body) return !this.givenUp(message, body);
     // A parent hears of its child's end from its own machine, not over a wire; so does a dialler that nobody answers.
     if (body.type === 'processExited' || body.type === 'connectionRefused') return false;
     const { disturbances } = this;
@@ -149,8 +149,7 @@ export class CutWires {
   }
 
   /** True: the connection is dead still, and this end learns it now. */
-  private givenUp({ from, to, body }: Message): boolean {
-    const { since } = body as ConnectionLostBody;
+  private givenUp({ from, to }: Message, { since }: ConnectionLostBody): boolean {
     const broken = this.broken.get(pairOf(from, to));
     if (broken === undefined || broken.since !== since) return false;
     if (!broken.lost) this.dropTraffic(from, to, broken);

@@ -4,9 +4,9 @@ import { Kernel } from './kernel.ts';
 import { digestOf, restoreSnapshot, takeSnapshot } from './snapshot.ts';
 import { defineTable, type Table } from './table.ts';
 import { wholeTicks } from './time.ts';
-import { type Body, type ComponentDefinition, type Message, send, timer } from './types.ts';
+import { type BaseBody, type Body, type ComponentDefinition, type Message, send, timer } from './types.ts';
 
-interface Ball extends Body {
+interface Ball extends BaseBody {
   readonly type: 'ball';
   readonly n: number;
 }
@@ -419,3 +419,9 @@ describe('a dial to a host without power', () => {
     }
   });
 });
+
+declare module './types.ts' {
+  interface Bodies {
+    kernelKernelTest: Ball;
+  }
+}

@@ -1,5 +1,5 @@
 import { MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
-import type { Body, Message, TimerBody } from './types.ts';
+import type { Body, Message, MessageOf } from './types.ts';
 
 /** News in the order of their ids; `light` once the bodies are small. Chunks are shared by a log and its copies. */
 interface Chunk {
@@ -25,7 +25,7 @@ export interface KeptLog {
  */
 export class MessageLog {
   /** Makes a body small, keeping what labels and sentences need of it. */
-  lighten: (body: Body) => Body = ({ type, requestId, reply }) => ({ type, requestId, reply });
+  lighten: (body: Body) => Body = ({ type, requestId, reply }) => ({ type, requestId, reply }) as Body;
   /** What the user did and which faults there were, oldest first. */
   acts: Message[] = [];
   /** What else asked for a message. */
@@ -176,7 +176,7 @@ function lastAtOrBefore<T>(items: readonly T[], id: number, idOf: (item: T) => n
   return low - 1;
 }
 
-export const isTimer = ({ body }: Message): boolean => body.type === 'timer';
+export const isTimer = (message: Message): message is MessageOf<'timer'> => message.body.type === 'timer';
 
 export const isSameTimer = (a: Message, b: Message): boolean =>
-  isTimer(b) && a.to === b.to && (a.body as TimerBody).key === (b.body as TimerBody).key;
+  isTimer(a) && isTimer(b) && a.to === b.to && a.body.key === b.body.key;

@@ -77,7 +77,9 @@ function perform(kernel: Machines, effect: Effect, process: Process, message: Me
       const due = now + wholeTicks(Math.max(0, effect.afterMs));
       assert(Number.isFinite(due), `${address} waits for a time that is none (${key})`);
       const periodic = effect.periodic ?? message.periodic;
-      kernel.agenda.set(kernel.post(address, address, body, due, effect.cause ?? message.id, periodic));
+      kernel.agenda.set(
+        kernel.post(address, address, body, due, effect.cause ?? message.id, periodic) as Message<TimerBody>,
+      );
       return;
     }
     case 'cancel':

@@ -3,6 +3,7 @@ import type { Disturbance } from './disturbances.ts';
 import { Kernel } from './kernel.ts';
 import { classNamed, classOf } from './snapshot-class.ts';
 import { Table, tableOfKind } from './table.ts';
+import type { MessageOf } from './types.ts';
 import { assert, type Definitions, type Machine, type Message, type Process } from './types.ts';
 
 /** A whole cluster as plain JSON: survives `JSON.parse(JSON.stringify(...))` and `structuredClone`. */
@@ -119,7 +120,7 @@ export function fill(kernel: Kernel, dump: Omit<Snapshot, 'shared'>, read: Trans
     agenda.queue.push(message);
   }
   for (const id of dump.timers) {
-    const message = byId.get(id) as Message;
+    const message = byId.get(id) as MessageOf<'timer'>;
     agenda.set(message);
   }
   for (const [key, position] of dump.streams) kernel.streams.set(key, { position });

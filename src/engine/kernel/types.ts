@@ -6,8 +6,24 @@ import type { Address } from '../../model/address.ts';
 
 export { type Address, componentOf, hostOf } from '../../model/address.ts';
 
-/** What a message carries. Every component declares its own bodies as a union of interfaces with a `type`. */
-export interface Body {
+/**
+ * Every type of message body, by the module that defines it. The kernel imports none of those modules: each adds its
+ * own line with `declare module`, as components/etcd/messages.ts does.
+ */
+export interface Bodies {
+  kernel: KernelBody | TerminateBody;
+}
+
+/** What a message carries. Checking `type` narrows it to the body of that type. */
+export type Body = Bodies[keyof Bodies];
+
+/** The body of messages of one type. */
+export type BodyOf<Type extends Body['type']> = Body & { readonly type: Type };
+
+export type MessageOf<Type extends Body['type']> = Message<BodyOf<Type>>;
+
+/** The fields that all bodies share. */
+export interface BaseBody {
   readonly type: string;
   /** Set on requests: a request that reaches a closed port is answered with `connectionRefused`. */
   readonly requestId?: number;
@@ -15,7 +31,7 @@ export interface Body {
 }
 
 /** Something on its way from one component to another; the diagram draws it at `(now - sentAt) / (dueAt - sentAt)`. */
-export interface Message<B extends Body = Body> {
+export interface Message<B extends BaseBody = Body> {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
@@ -31,13 +47,18 @@ export interface Message<B extends Body = Body> {
 }
 
 /** A timer is a message to oneself. */
-export interface TimerBody extends Body {
+export interface TimerBody extends BaseBody {
   readonly type: 'timer';
   readonly key: string;
 }
 
+/** SIGTERM: the process is asked to finish its work and exit. */
+export interface TerminateBody extends BaseBody {
+  readonly type: 'terminate';
+}
+
 /** First message of every process. */
-export interface StartBody extends Body {
+export interface StartBody extends BaseBody {
   readonly type: 'start';
 }
 
@@ -45,7 +66,7 @@ export interface StartBody extends Body {
  * The host answered that nobody listens, or has no power and did not answer at all for 30 s: the request was not seen by
  * anyone.
  */
-export interface ConnectionRefusedBody extends Body {
+export interface ConnectionRefusedBody extends BaseBody {
   readonly type: 'connectionRefused';
   readonly requestId: number;
   readonly peer: Address;
@@ -55,7 +76,7 @@ export interface ConnectionRefusedBody extends Body {
  * A long-lived connection to `peer` is gone, because its process died (at once) or its host did not answer pings (after
  * 45 s, or when the process starts anew before that), without power or behind a cut wire.
  */
-export interface ConnectionLostBody extends Body {
+export interface ConnectionLostBody extends BaseBody {
   readonly type: 'connectionLost';
   readonly peer: Address;
   /** When the wire was cut: this is void when it heals before. */
@@ -65,7 +86,7 @@ export interface ConnectionLostBody extends Body {
 }
 
 /** A process that this component started has ended by itself or was killed by a fault. */
-export interface ProcessExitedBody extends Body {
+export interface ProcessExitedBody extends BaseBody {
   readonly type: 'processExited';
   readonly address: Address;
   readonly tag: string;
@@ -188,6 +209,10 @@ export const timer = (key: string, afterMs: number, options?: { periodic?: boole
   options === undefined ? { effect: 'timer', key, afterMs } : { effect: 'timer', key, afterMs, ...options };
 
 export const cancel = (key: string): Effect => ({ effect: 'cancel', key });
+
+/** Narrows a whole message by the type of its body. */
+export const hasType = <Type extends Body['type']>(message: Message, type: Type): message is MessageOf<Type> =>
+  message.body.type === type;
 
 /** A request for which a connection may have to be made first. */
 export const isRequest = (body: Body): body is Body & { readonly requestId: number } =>

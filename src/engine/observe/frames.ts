@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 import type { Caption, ComponentView, Frame, MachineView, Mark, MessageView } from '../../model/cluster.ts';
 import { distinctKindOf } from '../api/kinds/index.ts';
-import type { EtcdWatchResponse, KeyValue } from '../components/etcd/messages.ts';
+import type { KeyValue } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { MachineConfig } from '../components/machine/messages.ts';
 import { LAPTOP } from '../inputs/setup/machines.ts';
@@ -81,7 +81,7 @@ export class FrameBuilder {
   /** Each of several API servers hears of every write; the first to hear is told. */
   private isTold({ body }: Message): boolean {
     if (body.type !== 'watchResponse') return false;
-    const { events, canceled } = body as unknown as EtcdWatchResponse;
+    const { events, canceled } = body;
     if (canceled !== undefined) return false;
     const last = events.at(-1)?.kv;
     if (last === undefined) return true;

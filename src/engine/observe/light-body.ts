@@ -1,19 +1,15 @@
 import type { Body } from '../kernel/types.ts';
 import { typeOf } from './message-types/index.ts';
 
-/** A body of which only what labels and sentences need is left. */
-export interface LightBody extends Body {
-  readonly light: true;
-}
+/** Whether only what labels and sentences need is left of a body. */
+export const isLight = (body: Body): boolean => 'light' in body;
 
-export const isLight = (body: Body): body is LightBody => 'light' in body;
-
-/** Makes the body of an old message small: objects become their kind and name. */
+/** Shrinks the body of an old message: objects become their kind and name. Readers of the log must check `isLight`. */
 export function lightBody(body: Body): Body {
   const own = typeOf(body).light?.(body);
   if (own !== undefined) return own as Body;
   const { type, requestId, reply } = body;
-  return isSmall(body) ? body : ({ type, requestId, reply, light: true, ...primitives(body) } as Body);
+  return isSmall(body) ? body : ({ type, requestId, reply, ...primitives(body) } as Body);
 }
 
 function isSmall(body: Body): boolean {
@@ -22,7 +18,7 @@ function isSmall(body: Body): boolean {
 }
 
 function primitives(body: Body): object {
-  const kept: Record<string, unknown> = {};
+  const kept: Record<string, unknown> = { light: true };
   for (const [name, value] of Object.entries(body)) if (typeof value !== 'object') kept[name] = value;
   const { config } = body as { config?: { name?: string; namespace?: string; image?: string } };
   if (config?.name !== undefined) kept.config = { name: config.name, namespace: config.namespace, image: config.image };

@@ -2,7 +2,7 @@ import type { Span, Trace } from '../../model/cluster.ts';
 import type { Fact } from '../../words/facts.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { isTimer } from '../kernel/message-log.ts';
-import type { Message, TimerBody } from '../kernel/types.ts';
+import type { Message } from '../kernel/types.ts';
 import { viewMessage } from './labels.ts';
 import { explain } from './narrate/links.ts';
 import { chainOf, followersOf } from './why.ts';
@@ -81,16 +81,7 @@ class Spans {
     if (isTimer(message)) {
       this.handledIn.set(
         id,
-        this.span(
-          message,
-          2,
-          'wait',
-          parent,
-          to,
-          { say: 'timer-awaited', key: (message.body as TimerBody).key },
-          sentAt,
-          dueAt,
-        ).id,
+        this.span(message, 2, 'wait', parent, to, { say: 'timer-awaited', key: message.body.key }, sentAt, dueAt).id,
       );
     } else if (body.requestId !== undefined && !body.reply) {
       const request = this.span(message, 0, 'request', parent, from, label, sentAt, dueAt);

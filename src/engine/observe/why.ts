@@ -1,6 +1,6 @@
 import type { Cause, CauseEnd, Consequence, Consequences, Fault } from '../../model/cluster.ts';
 import type { Fact } from '../../words/facts.ts';
-import type { EtcdEvent, TxnRequest } from '../components/etcd/messages.ts';
+import type { EtcdEvent } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { isSameTimer, isTimer } from '../kernel/message-log.ts';
@@ -31,7 +31,7 @@ export function lastWriteOf(kernel: Kernel, store: Store | undefined, key: strin
 }
 
 function writes({ body }: Message, key: string): boolean {
-  return body.type === 'txn' && (body as TxnRequest).success.some((operation) => operation.key === key);
+  return body.type === 'txn' && body.success.some((operation) => operation.key === key);
 }
 
 /** The messages of a chain of causes, the given one first, and why it ends where it does. */

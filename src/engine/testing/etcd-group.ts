@@ -2,7 +2,14 @@ import { definition as etcd } from '../components/etcd/index.ts';
 import type { EtcdReply, EtcdRequest, MemberRequest } from '../components/etcd/messages.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
 import { Kernel } from '../kernel/kernel.ts';
-import type { Address, Body, ComponentDefinition, ConnectionRefusedBody, Definitions } from '../kernel/types.ts';
+import type {
+  Address,
+  BaseBody,
+  Body,
+  ComponentDefinition,
+  ConnectionRefusedBody,
+  Definitions,
+} from '../kernel/types.ts';
 
 const CLIENT_HOST = 'client';
 const CLIENT = `client@${CLIENT_HOST}`;
@@ -18,8 +25,8 @@ export interface Asked {
   readonly heard: EtcdReply[];
 }
 
-interface AskBody extends Body {
-  readonly type: 'ask';
+interface AskBody extends BaseBody {
+  readonly type: 'askEtcd';
   readonly to: Address;
   readonly request: Body;
 }
@@ -127,9 +134,9 @@ export class EtcdGroup {
 
   ask(to: string, request: Omit<EtcdRequest | MemberRequest, 'requestId'> & { readonly type: string }): Asked {
     const requestId = this.asked.length + 1;
-    const asked: Asked = { requestId, at: this.now, request: { ...request, requestId }, heard: [] };
+    const asked: Asked = { requestId, at: this.now, request: { ...request, requestId } as Asked['request'], heard: [] };
     this.asked.push(asked);
-    this.kernel.submit(CLIENT, { type: 'ask', to: `etcd@${to}`, request: asked.request } as AskBody);
+    this.kernel.submit(CLIENT, { type: 'askEtcd', to: `etcd@${to}`, request: asked.request } as AskBody);
     return asked;
   }
 
@@ -144,7 +151,7 @@ export class EtcdGroup {
   }
 
   private listen(body: Body): { effect: 'send'; to: Address; body: Body }[] {
-    if (body.type === 'ask') {
+    if (body.type === 'askEtcd') {
       const { to, request } = body as AskBody;
       return [{ effect: 'send', to, body: request }];
     }
@@ -167,3 +174,9 @@ export function settled(size: number, seed = 1): { group: EtcdGroup; leader: str
 
 /** What an answer complains of; undefined when there is none, or nothing wrong. */
 export const errorOf = ({ answer }: Asked): string | undefined => (answer as { error?: string } | undefined)?.error;
+
+declare module '../kernel/types.ts' {
+  interface Bodies {
+    testingEtcdGroup: AskBody;
+  }
+}

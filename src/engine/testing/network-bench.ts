@@ -71,16 +71,27 @@ class LoneProxy {
   start(): this {
     this.hear({ type: 'start' });
     for (const [name, items] of Object.entries(this.lists)) {
-      const requestId = this.state.client.informers[name]?.requestId;
-      this.hear({ type: 'apiResponse', requestId, status: 200, body: { metadata: { resourceVersion: '90' }, items } });
+      const requestId = this.state.client.informers[name]?.requestId ?? 0;
+      this.hear({
+        type: 'apiResponse',
+        reply: true,
+        requestId,
+        status: 200,
+        body: { metadata: { resourceVersion: '90' }, items },
+      });
     }
     this.hear({ type: 'timer', key: 'sync' });
     return this;
   }
 
   loseEndpoint(i: number): void {
-    const watchId = this.state.client.informers.endpointslices?.requestId;
-    this.hear({ type: 'watchEvents', watchId, events: [{ type: 'MODIFIED', object: sliceOf(i, ENDPOINTS - 1) }] });
+    const watchId = this.state.client.informers.endpointslices?.requestId ?? 0;
+    this.hear({
+      type: 'watchEvents',
+      reply: true,
+      watchId,
+      events: [{ type: 'MODIFIED', object: sliceOf(i, ENDPOINTS - 1) }],
+    });
     this.hear({ type: 'timer', key: 'sync' });
     if (this.state.last?.services !== 1) throw new Error('the change was not written');
   }
@@ -101,7 +112,7 @@ class LoneProxy {
     if (!passage.isTranslated) throw new Error('no rule has sent the packet on');
   }
 
-  private hear(body: Body & Record<string, unknown>): void {
+  private hear(body: Body): void {
     for (const effect of step(this.state, { id: 1, body } as unknown as Message, ENV))
       if (effect.effect === 'send' && effect.body.type === 'iptablesRestore')
         this.filter = restoreRules(this.filter, (effect.body as IptablesRestore).rules);

@@ -7,12 +7,12 @@ import {
   type Fault,
   FaultError,
   type Frame,
-  type Message,
   restore,
   type SimulatedCluster,
 } from '../index.ts';
 import { DueQueue } from '../kernel/heap.ts';
 import { Table } from '../kernel/table.ts';
+import type { Message } from '../kernel/types.ts';
 
 /** What a user may do to a cluster, as data: a failing run is printed and can be replayed. */
 type Act =

@@ -4,7 +4,7 @@ import { definition as machine } from '../components/machine/index.ts';
 import type { MachineConfig } from '../components/machine/messages.ts';
 import { definition as containerd } from '../components/runtime/index.ts';
 import { Kernel } from '../kernel/kernel.ts';
-import type { Body, ComponentDefinition, Definitions, Effect } from '../kernel/types.ts';
+import type { BaseBody, Body, ComponentDefinition, Definitions, Effect } from '../kernel/types.ts';
 
 /** A machine with containerd, and in place of the kubelet a component that only writes down what it is told. */
 export class TestNode {
@@ -79,7 +79,7 @@ interface CriCall {
   readonly [field: string]: unknown;
 }
 
-interface Heard extends Body {
+interface Heard extends BaseBody {
   readonly [field: string]: unknown;
 }
 

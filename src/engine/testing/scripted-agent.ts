@@ -6,7 +6,15 @@ import type { Call } from '../api/client/messages.ts';
 import type { Delta } from '../api/client/state.ts';
 import { toRFC3339, toRFC3339Micro } from '../api/time.ts';
 import { defineTable, type Table } from '../kernel/table.ts';
-import { type Body, type ComponentDefinition, type Effect, type Env, type TimerBody, timer } from '../kernel/types.ts';
+import {
+  type BaseBody,
+  type Body,
+  type ComponentDefinition,
+  type Effect,
+  type Env,
+  type TimerBody,
+  timer,
+} from '../kernel/types.ts';
 
 /** What happens to the pods of one image, in the order of their creation; times in ms after the pod was bound. */
 export interface Part {
@@ -36,7 +44,7 @@ interface AgentState {
 }
 
 /** Does one REST call as somebody else's program would. */
-export interface DoBody extends Body {
+export interface DoBody extends BaseBody {
   readonly type: 'do';
   readonly call: Call;
 }
@@ -200,4 +208,10 @@ export function scriptedNode(name: string): Node {
     spec: {},
     status: { capacity: { cpu: '4', memory: '8Gi', pods: '110' }, conditions } as Node['status'] & object,
   };
+}
+
+declare module '../kernel/types.ts' {
+  interface Bodies {
+    testingScriptedAgent: DoBody;
+  }
 }

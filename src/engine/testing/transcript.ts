@@ -5,14 +5,8 @@ import { kindNamed } from '../api/kinds/index.ts';
 import { collectionPath } from '../api/resources.ts';
 import type { EtcdWatchResponse } from '../components/etcd/messages.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
-import {
-  type ClusterOptions,
-  createCluster,
-  type Fault,
-  type Message,
-  type SimulatedCluster,
-  type UsersSpec,
-} from '../index.ts';
+import { type ClusterOptions, createCluster, type Fault, type SimulatedCluster, type UsersSpec } from '../index.ts';
+import type { Message } from '../kernel/types.ts';
 import { componentOf } from '../kernel/types.ts';
 import { health } from '../observe/health.ts';
 import { viewMessage } from '../observe/labels.ts';

@@ -1,10 +1,11 @@
 import { defineTable } from '../../kernel/table.ts';
-import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import type { Body } from '../../kernel/types.ts';
+import { type Address, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { CLOUD, type CloudOperation } from './cloud-api.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { handleInformerMessage, loseWatches, newInformer } from './informer.ts';
 import { type Limiter, reserve } from './limiter.ts';
-import type { Answer, ApiResponse, Call } from './messages.ts';
+import type { Answer, Call } from './messages.ts';
 import type { ClientState, InformerSpec, InformerState, Pending, Received } from './state.ts';
 
 const newPendingTable = defineTable<Pending>('client/pending');
@@ -64,7 +65,7 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
     ...(isCloud && { isCloud }),
   });
   const user = options.user ?? client.user;
-  const body = isCloud
+  const body: Body = isCloud
     ? { type: 'cloudRequest', requestId, user, ...(what.body as CloudOperation) }
     : requestOf(client, requestId, user, what, delayMs);
   const request = send(isCloud ? CLOUD : client.server, body, {
@@ -87,7 +88,7 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
   const { body } = message;
   switch (body.type) {
     case 'apiResponse': {
-      const { requestId, status, body: content, warnings } = body as ApiResponse;
+      const { requestId, status, body: content, warnings } = body;
       const key = String(requestId);
       const pending = client.pending.delete(key);
       if (pending === undefined) return handleInformerMessage(client, message, env);
@@ -106,7 +107,7 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
       return { answers: [answer], deltas: [], effects: [] };
     }
     case 'cloudResponse': {
-      const { requestId, status, body: content } = body as ApiResponse;
+      const { requestId, status, body: content } = body;
       const pending = client.pending.delete(String(requestId));
       const answer = { status, body: content, cause: message.id, periodic: message.periodic, isCloud: true } as const;
       return { answers: pending ? [{ tag: pending.tag, ...answer }] : [], deltas: [], effects: [] };
@@ -118,14 +119,14 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
       return { answers: [failed(pending, 'refused', message)], deltas: [], effects: [] };
     }
     case 'connectionLost': {
-      if ((body as unknown as { peer: Address }).peer !== client.server) return undefined;
+      if (body.peer !== client.server) return undefined;
       const lost = [...client.pending.entries()].filter(([, { isCloud }]) => !isCloud);
       const answers = lost.map(([, pending]) => failed(pending, 'lost', message));
       for (const [key] of lost) client.pending.delete(key);
       return { answers, deltas: [], effects: loseWatches(client) };
     }
     case 'timer': {
-      const { key } = body as unknown as { key: string };
+      const { key } = body;
       if (key === TIMEOUTS) return expire(client, message, env);
       if (key.startsWith('informer/')) return handleInformerMessage(client, message, env);
       return undefined;
@@ -140,7 +141,7 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
 
 /** Gives up a connection on which nothing comes any more: whatever is asked next opens a new one. */
 export function dropConnection(client: ClientState, env: Env): Effect[] {
-  return [send(client.server, { type: 'connectionLost', peer: env.self } as Body), ...loseWatches(client)];
+  return [send(client.server, { type: 'connectionLost', peer: env.self }), ...loseWatches(client)];
 }
 
 function expire(client: ClientState, message: Message, env: Env): Received {

@@ -1,5 +1,5 @@
 import type { BalancerSpec } from '../../../model/views/cloud.ts';
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 import type { Answer, Call } from './messages.ts';
 
 /** The cloud as a place: the kernel knows it as one machine with one process. */
@@ -24,13 +24,14 @@ export type CloudOperation =
 
 export type CloudAction = CloudOperation['action'];
 
-export type CloudRequest = CloudOperation & {
-  readonly type: 'cloudRequest';
-  readonly requestId: number;
-  readonly user: string;
-};
+export type CloudRequest = CloudOperation &
+  BaseBody & {
+    readonly type: 'cloudRequest';
+    readonly requestId: number;
+    readonly user: string;
+  };
 
-export interface CloudResponse extends Body {
+export interface CloudResponse extends BaseBody {
   readonly type: 'cloudResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -64,3 +65,9 @@ export const errorOf = ({ body, error }: Answer): string =>
 /** Taints of a node: the cloud has not been asked about it yet, and its machine is off. */
 export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 export const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    cloudApi: CloudResponse | CloudRequest;
+  }
+}

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { extended } from '../share.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
-import { type Answer, type ApiRequest, type ApiResponse, PROTOBUF, type WatchEvents } from './messages.ts';
+import { type Answer, type ApiRequest, PROTOBUF } from './messages.ts';
 import type { ClientState, Delta, InformerSpec, InformerState, Received } from './state.ts';
 
 /** Reflector back-off: 800 ms, doubling to 30 s (staging/src/k8s.io/client-go/tools/cache/reflector.go), no jitter. */
@@ -87,7 +87,7 @@ export function handleInformerMessage(client: ClientState, message: Message, env
   const { body } = message;
   switch (body.type) {
     case 'watchEvents': {
-      const { watchId, events } = body as unknown as WatchEvents;
+      const { watchId, events } = body;
       const found = byRequest(client, watchId);
       if (found === undefined) return undefined;
       const [name, informer] = found;
@@ -105,12 +105,12 @@ export function handleInformerMessage(client: ClientState, message: Message, env
       return { answers: NONE, deltas, effects: [] };
     }
     case 'watchClosed': {
-      const found = byRequest(client, (body as unknown as { watchId: number }).watchId);
+      const found = byRequest(client, body.watchId);
       if (found === undefined) return undefined;
       return { answers: NONE, deltas: [], effects: [watch(client, found[1])] };
     }
     case 'apiResponse': {
-      const { requestId, status, body: content, inUse } = body as ApiResponse;
+      const { requestId, status, body: content, inUse } = body;
       const found = byRequest(client, requestId);
       if (found === undefined) return { answers: NONE, deltas: [], effects: [] };
       const [name, informer] = found;
@@ -129,7 +129,7 @@ export function handleInformerMessage(client: ClientState, message: Message, env
       return { answers: NONE, deltas: [], effects: retry(found[0], found[1], false) };
     }
     case 'timer': {
-      const name = (body as unknown as { key: string }).key.slice('informer/'.length);
+      const name = body.key.slice('informer/'.length);
       const informer = client.informers[name];
       if (informer === undefined || informer.phase !== 'waiting') return { answers: NONE, deltas: [], effects: [] };
       return { answers: NONE, deltas: [], effects: [list(client, informer, env)] };

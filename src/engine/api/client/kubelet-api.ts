@@ -1,7 +1,7 @@
-import { type Address, type Body, type Effect, send } from '../../kernel/types.ts';
+import { type Address, type BaseBody, type Effect, send } from '../../kernel/types.ts';
 
 /** What the API server asks the kubelet on port 10250, for `pods/log` and `pods/exec`. */
-export interface KubeletRequest extends Body {
+export interface KubeletRequest extends BaseBody {
   readonly type: 'kubeletRequest';
   readonly requestId: number;
   readonly op: 'logs' | 'exec' | 'attach' | 'port';
@@ -37,7 +37,7 @@ export interface PortRequest {
 }
 
 /** A piece of an answer that comes while it is made: of a log that is followed, or of a session in a container. */
-export interface StreamData extends Body {
+export interface StreamData extends BaseBody {
   readonly type: 'streamData';
   readonly reply: true;
   readonly requestId: number;
@@ -47,7 +47,7 @@ export interface StreamData extends Body {
 }
 
 /** What somebody types in such a session: a line, or without `text` that nobody will type any more. */
-export interface StreamInput extends Body {
+export interface StreamInput extends BaseBody {
   readonly type: 'streamInput';
   /** Id of the request that opened it. */
   readonly streamId: number;
@@ -74,7 +74,7 @@ export function sendInput(
   return send(to, input);
 }
 
-export interface KubeletResponse extends Body {
+export interface KubeletResponse extends BaseBody {
   readonly type: 'kubeletResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -82,4 +82,10 @@ export interface KubeletResponse extends Body {
   readonly status: number;
   /** Text of the log; `{ stdout, stderr, exitCode }` of an exec; the sentence of an error. */
   readonly body: unknown;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    kubeletApi: KubeletRequest | StreamData | StreamInput | KubeletResponse;
+  }
 }

@@ -1,5 +1,5 @@
 import type { WatchEvent } from '../../../model/api/watch.ts';
-import type { Address, Body } from '../../kernel/types.ts';
+import type { Address, BaseBody } from '../../kernel/types.ts';
 
 /** One REST call, without its caller. */
 export interface Call {
@@ -20,7 +20,7 @@ export interface Call {
 }
 
 /** An HTTP request on its way to the API server. */
-export interface ApiRequest extends Body, Call {
+export interface ApiRequest extends BaseBody, Call {
   readonly type: 'apiRequest';
   readonly requestId: number;
   /** Whom the client certificate or token names; groups follow from it at authentication. */
@@ -38,7 +38,7 @@ export interface ApiRequest extends Body, Call {
 /** The user of a request whose token names nobody. */
 export const UNKNOWN_USER = '\n';
 
-export interface ApiResponse extends Body {
+export interface ApiResponse extends BaseBody {
   readonly type: 'apiResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -53,7 +53,7 @@ export interface ApiResponse extends Body {
 export type { WatchEvent };
 
 /** Events of one watch, in order of revision. */
-export interface WatchEvents extends Body {
+export interface WatchEvents extends BaseBody {
   readonly type: 'watchEvents';
   readonly reply: true;
   /** Request id of the watch. */
@@ -64,14 +64,14 @@ export interface WatchEvents extends Body {
 }
 
 /** The server ended the watch in an orderly way (time-out): the client watches again from where it was. */
-export interface WatchClosed extends Body {
+export interface WatchClosed extends BaseBody {
   readonly type: 'watchClosed';
   readonly reply: true;
   readonly watchId: number;
 }
 
 /** The client closed a watch. */
-export interface StopWatch extends Body {
+export interface StopWatch extends BaseBody {
   readonly type: 'stopWatch';
   readonly watchId: number;
 }
@@ -101,3 +101,9 @@ export type { Address };
  * their kind, instead of copies without it as a JSON list has them.
  */
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    api: ApiRequest | ApiResponse | WatchEvents | WatchClosed | StopWatch;
+  }
+}

@@ -1,7 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { KubeletResponse, StreamData, StreamInput } from '../../api/client/kubelet-api.ts';
-import type { ApiRequest, ApiResponse, StopWatch } from '../../api/client/messages.ts';
+import type { ApiRequest } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { REVIEWS } from '../../api/kinds/reviews.ts';
 import {
@@ -68,38 +67,38 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
   switch (body.type) {
     case 'apiRequest':
       state.served++;
-      return serve(state, env, message.from, body as ApiRequest, 0, NO_FRESH, env.now);
+      return serve(state, env, message.from, body, 0, NO_FRESH, env.now);
     case 'txnResponse':
     case 'rangeResponse':
     case 'watchResponse':
     case 'compactResponse':
     case 'leaseGrantResponse':
     case 'etcdError':
-      return takeReply(state, env, body as EtcdReply);
+      return takeReply(state, env, body);
     case 'kubeletResponse': {
-      const { requestId, status, body: content } = body as KubeletResponse;
+      const { requestId, status, body: content } = body;
       const waiting = state.take(requestId);
       if (waiting?.wait !== 'kubelet') return NOTHING;
       return [respond(waiting.from, waiting.request, kubeletAnswer(status, content, waiting.request), [])];
     }
     case 'apiResponse':
-      return passBack(state, body.requestId as number, body as ApiResponse);
+      return passBack(state, body.requestId as number, body);
     case 'streamData':
-      return passDown(state, body as StreamData);
+      return passDown(state, body);
     case 'streamInput':
-      return passUp(state, message.from, body as StreamInput);
+      return passUp(state, message.from, body);
     case 'stopWatch': {
-      const { watchId } = body as StopWatch;
+      const { watchId } = body;
       closeWatch(state, message.from, watchId);
       return passUp(state, message.from, { type: 'streamInput', streamId: watchId, isOver: true });
     }
     case 'start':
       return begin(state, env);
     case 'timer':
-      return takeTimer(state, env, (body as unknown as { key: string }).key);
+      return takeTimer(state, env, body.key);
     case 'connectionLost':
     case 'connectionRefused': {
-      const { peer, requestId } = body as unknown as { peer: Address; requestId?: number };
+      const { peer, requestId } = body;
       if (peer === etcdOf(state)) return requestId === undefined ? loseEtcd(state) : etcdRefuses(state, requestId);
       if (peer.startsWith('etcd@')) return NOTHING;
       if (state.waiting.get(requestId ?? 0)?.wait === 'aggregated') return passBack(state, requestId as number);

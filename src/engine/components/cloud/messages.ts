@@ -1,5 +1,5 @@
 import type { Instance } from '../../../model/views/cloud.ts';
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 
 /** What a quota limits. */
 export type Limited = 'load-balancers' | 'routes' | 'disks';
@@ -13,20 +13,20 @@ export type Trouble =
   | { readonly is: 'balancer-down'; readonly service?: string };
 
 /** A fault begins, or without `trouble` ends. */
-export interface FaultCloud extends Body {
+export interface FaultCloud extends BaseBody {
   readonly type: 'faultCloud';
   readonly id: string;
   readonly trouble?: Trouble;
 }
 
 /** Somebody deletes the routes to a machine behind the cluster's back. */
-export interface FaultRoute extends Body {
+export interface FaultRoute extends BaseBody {
   readonly type: 'faultRoute';
   readonly machine: string;
 }
 
 /** The cloud to itself: health checks have changed where a load balancer sends traffic. */
-export interface BackendChanged extends Body {
+export interface BackendChanged extends BaseBody {
   readonly type: 'backendChanged';
   readonly service: string;
   readonly machine: string;
@@ -37,4 +37,10 @@ export interface BackendChanged extends Body {
 
 export interface CloudConfig {
   readonly instances: readonly Instance[];
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    cloud: FaultCloud | FaultRoute | BackendChanged;
+  }
 }

@@ -53,7 +53,7 @@ export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
     }
     if (body.type !== 'timer') return [];
     const turn = new Turn(crew, state, env, []);
-    turn.fire((body as unknown as { key: string }).key, message);
+    turn.fire(body.key, message);
     return turn.effects;
   };
 }

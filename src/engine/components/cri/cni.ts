@@ -1,11 +1,11 @@
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 
 /**
  * The container network interface: containerd runs the plugin named in /etc/cni/net.d for each sandbox, and kindnet
  * writes that file. Source: containernetworking/cni SPEC.md, kubernetes-sigs/kind images/kindnetd.
  */
 /** CNI_COMMAND=ADD: a veth pair, an address from the node's range, routes. */
-export interface CniAdd extends Body {
+export interface CniAdd extends BaseBody {
   readonly type: 'cniAdd';
   readonly requestId: number;
   /** Id of the sandbox (CNI_CONTAINERID). */
@@ -18,13 +18,13 @@ export interface CniAdd extends Body {
 }
 
 /** CNI_COMMAND=DEL: must succeed when there is nothing left to undo. */
-export interface CniDel extends Body {
+export interface CniDel extends BaseBody {
   readonly type: 'cniDel';
   readonly requestId: number;
   readonly containerId: string;
 }
 
-export interface CniResult extends Body {
+export interface CniResult extends BaseBody {
   readonly type: 'cniResult';
   readonly reply: true;
   readonly requestId: number;
@@ -35,7 +35,13 @@ export interface CniResult extends Body {
 }
 
 /** kindnet has written /etc/cni/net.d/10-kindnet.conflist; containerd watches the directory. */
-export interface CniConfig extends Body {
+export interface CniConfig extends BaseBody {
   readonly type: 'cniConfig';
   readonly subnet: string;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    criCni: CniAdd | CniDel | CniResult | CniConfig;
+  }
 }

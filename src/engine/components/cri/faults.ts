@@ -1,10 +1,10 @@
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 
 /** Faults that the container runtime carries out; they come from `user@outside` and are not answered. */
 export type RuntimeFault = FaultContainer | FaultRegistry | FaultProbe;
 
 /** The container's main process dies: kill -9, or the kernel's out-of-memory killer. */
-export interface FaultContainer extends Body {
+export interface FaultContainer extends BaseBody {
   readonly type: 'faultContainer';
   readonly namespace: string;
   readonly pod: string;
@@ -15,14 +15,14 @@ export interface FaultContainer extends Body {
 }
 
 /** Pulls of one image, or of all, fail on this node while it is active. */
-export interface FaultRegistry extends Body {
+export interface FaultRegistry extends BaseBody {
   readonly type: 'faultRegistry';
   readonly image?: string;
   readonly active: boolean;
 }
 
 /** The application answers these probes with failure while it is active. */
-export interface FaultProbe extends Body {
+export interface FaultProbe extends BaseBody {
   readonly type: 'faultProbe';
   readonly namespace: string;
   readonly pod: string;
@@ -31,4 +31,10 @@ export interface FaultProbe extends Body {
   /** All kinds of probe when not given. */
   readonly probe?: 'liveness' | 'readiness' | 'startup';
   readonly active: boolean;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    criFaults: FaultContainer | FaultRegistry | FaultProbe;
+  }
 }

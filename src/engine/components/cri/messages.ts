@@ -1,5 +1,5 @@
 import type { PortRequest, StreamInput } from '../../api/client/kubelet-api.ts';
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 import type { ListUsage } from './usage.ts';
 
 /**
@@ -59,7 +59,7 @@ export interface PodSandboxStatus {
 }
 
 /** CNI ADD and the pause container. Fails as a whole when one of them fails. */
-export interface RunPodSandbox extends Body {
+export interface RunPodSandbox extends BaseBody {
   readonly type: 'runPodSandbox';
   readonly requestId: number;
   readonly config: PodSandboxConfig;
@@ -72,7 +72,7 @@ export interface RunPodSandboxResponse extends CriResponse {
 }
 
 /** Asked after `RunPodSandbox` to learn the pod's IP. */
-export interface PodSandboxStatusRequest extends Body {
+export interface PodSandboxStatusRequest extends BaseBody {
   readonly type: 'podSandboxStatus';
   readonly requestId: number;
   readonly podSandboxId: string;
@@ -83,7 +83,7 @@ export interface PodSandboxStatusResponse extends CriResponse {
 }
 
 /** Kills what still runs in it and calls CNI DEL; stopping twice is no error. */
-export interface StopPodSandbox extends Body {
+export interface StopPodSandbox extends BaseBody {
   readonly type: 'stopPodSandbox';
   readonly requestId: number;
   readonly podSandboxId: string;
@@ -93,7 +93,7 @@ export interface StopPodSandboxResponse extends CriResponse {
 }
 
 /** Also removes its containers and their logs. */
-export interface RemovePodSandbox extends Body {
+export interface RemovePodSandbox extends BaseBody {
   readonly type: 'removePodSandbox';
   readonly requestId: number;
   readonly podSandboxId: string;
@@ -104,7 +104,7 @@ export interface RemovePodSandboxResponse extends CriResponse {
 
 // --- images -------------------------------------------------------------------------------------------------------
 
-export interface ImageStatusRequest extends Body {
+export interface ImageStatusRequest extends BaseBody {
   readonly type: 'imageStatus';
   readonly requestId: number;
   readonly image: string;
@@ -126,13 +126,13 @@ export interface RuntimeImage {
   readonly user?: string;
 }
 
-export interface PullImage extends Body {
+export interface PullImage extends BaseBody {
   readonly type: 'pullImage';
   readonly requestId: number;
   readonly image: string;
 }
 /** How far a pull has come; sent a few times while it runs. Not in CRI: the real kubelet does not learn it. */
-export interface PullProgress extends Body {
+export interface PullProgress extends BaseBody {
   readonly type: 'pullProgress';
   readonly reply: true;
   readonly requestId: number;
@@ -216,7 +216,7 @@ export interface Mount {
   readonly memoryBytes?: number;
 }
 
-export interface CreateContainer extends Body {
+export interface CreateContainer extends BaseBody {
   readonly type: 'createContainer';
   readonly requestId: number;
   readonly podSandboxId: string;
@@ -227,7 +227,7 @@ export interface CreateContainerResponse extends CriResponse {
   readonly containerId: string;
 }
 
-export interface StartContainer extends Body {
+export interface StartContainer extends BaseBody {
   readonly type: 'startContainer';
   readonly requestId: number;
   readonly containerId: string;
@@ -239,7 +239,7 @@ export interface StartContainerResponse extends CriResponse {
 }
 
 /** Stop signal, then SIGKILL after the timeout; 0 is SIGKILL at once. The answer comes when it has stopped. */
-export interface StopContainer extends Body {
+export interface StopContainer extends BaseBody {
   readonly type: 'stopContainer';
   readonly requestId: number;
   readonly containerId: string;
@@ -250,7 +250,7 @@ export interface StopContainerResponse extends CriResponse {
 }
 
 /** A dead container that is not needed any more, with its log. */
-export interface RemoveContainer extends Body {
+export interface RemoveContainer extends BaseBody {
   readonly type: 'removeContainer';
   readonly requestId: number;
   readonly containerId: string;
@@ -285,7 +285,7 @@ export interface ContainerStatus {
 // --- what there is ------------------------------------------------------------------------------------------------
 
 /** ListPodSandbox and ListContainers with their statuses in one call: asked when the kubelet starts. */
-export interface ListPods extends Body {
+export interface ListPods extends BaseBody {
   readonly type: 'listPods';
   readonly requestId: number;
 }
@@ -297,7 +297,7 @@ export interface ListPodsResponse extends CriResponse {
 }
 
 /** Opens the stream of `ContainerEvent` and `RuntimeStatus` messages to the caller, until either side ends. */
-export interface GetContainerEvents extends Body {
+export interface GetContainerEvents extends BaseBody {
   readonly type: 'getContainerEvents';
   readonly requestId: number;
 }
@@ -309,7 +309,7 @@ export interface GetContainerEventsResponse extends CriResponse {
  * A container has exited or a sandbox has stopped, by itself or because it was asked to; sent before the answer to
  * `StopContainer` or `StopPodSandbox`. Starts are not reported: the answer to `StartContainer` says it.
  */
-export interface ContainerEvent extends Body {
+export interface ContainerEvent extends BaseBody {
   readonly type: 'containerEvent';
   readonly reply: true;
   readonly event: 'CONTAINER_STOPPED_EVENT' | 'CONTAINER_DELETED_EVENT' | 'SANDBOX_STOPPED_EVENT';
@@ -320,11 +320,11 @@ export interface ContainerEvent extends Body {
 }
 
 /** Runtime and network conditions; asked once, then sent by the runtime when they change. */
-export interface StatusRequest extends Body {
+export interface StatusRequest extends BaseBody {
   readonly type: 'runtimeStatus';
   readonly requestId: number;
 }
-export interface RuntimeStatus extends Body {
+export interface RuntimeStatus extends BaseBody {
   readonly type: 'runtimeStatusResponse';
   readonly reply: true;
   /** 0 when nobody asked. */
@@ -340,14 +340,14 @@ export interface RuntimeStatus extends Body {
 }
 
 /** Memory of the node is below or again above the kubelet's threshold: stands for the kernel's cgroup notification. */
-export interface MemoryNotification extends Body {
+export interface MemoryNotification extends BaseBody {
   readonly type: 'memoryNotification';
   readonly reply: true;
   readonly availableBytes: number;
 }
 
 /** Bytes that a pod has written, by container and by emptyDir: stands for the kubelet's own measuring. */
-export interface DiskUsage extends Body {
+export interface DiskUsage extends BaseBody {
   readonly type: 'diskUsage';
   readonly reply: true;
   readonly podUid: string;
@@ -355,7 +355,7 @@ export interface DiskUsage extends Body {
   readonly volumes: Readonly<Record<string, number>>;
 }
 
-export interface ListPodStats extends Body {
+export interface ListPodStats extends BaseBody {
   readonly type: 'listPodStats';
   readonly requestId: number;
 }
@@ -373,7 +373,7 @@ export interface ListPodStatsResponse extends CriResponse {
 // --- inside a container -------------------------------------------------------------------------------------------
 
 /** Runs a command in a running container: probes, lifecycle hooks, `kubectl exec`. */
-export interface ExecSync extends Body {
+export interface ExecSync extends BaseBody {
   readonly type: 'execSync';
   readonly requestId: number;
   readonly containerId: string;
@@ -401,7 +401,7 @@ export interface ExecSyncResponse extends CriResponse {
  * A connection from the node to a port: the kubelet's HTTP, TCP and gRPC probes and HTTP hooks. In a real node it is a
  * packet and not a CRI call; here the runtime has the processes that listen.
  */
-export interface NetworkProbe extends Body {
+export interface NetworkProbe extends BaseBody {
   readonly type: 'networkProbe';
   readonly requestId: number;
   /** The container that is probed; the address may be another one's. */
@@ -434,7 +434,7 @@ export interface NetworkProbeResponse extends CriResponse {
 }
 
 /** A request from inside the pod's own network to one of its ports. */
-export interface PortForward extends Body {
+export interface PortForward extends BaseBody {
   readonly type: 'portForward';
   readonly requestId: number;
   readonly podSandboxId: string;
@@ -447,15 +447,19 @@ export interface PortForwardResponse extends CriResponse {
 }
 
 /** New requests and limits for a container that goes on running. */
-export interface UpdateContainerResources extends Body {
+export interface UpdateContainerResources extends BaseBody {
   readonly type: 'updateContainerResources';
   readonly requestId: number;
   readonly containerId: string;
   readonly linux: Partial<ContainerConfig['linux']>;
 }
 
+export interface UpdateContainerResourcesResponse extends CriResponse {
+  readonly type: 'updateContainerResourcesResponse';
+}
+
 /** The log file of a container; the kubelet reads it from disk. */
-export interface ReadLogs extends Body {
+export interface ReadLogs extends BaseBody {
   readonly type: 'readLogs';
   readonly requestId: number;
   readonly containerId: string;
@@ -475,7 +479,7 @@ export interface ReadLogsResponse extends CriResponse {
 }
 
 /** The kubelet writes new content of a ConfigMap, Secret or downward API volume. Not CRI: it stands for the disk. */
-export interface WriteVolume extends Body {
+export interface WriteVolume extends BaseBody {
   readonly type: 'writeVolume';
   readonly hostPath: string;
   readonly files: Readonly<Record<string, string>>;
@@ -483,7 +487,7 @@ export interface WriteVolume extends Body {
 
 // --- unions -------------------------------------------------------------------------------------------------------
 
-export interface CriResponse extends Body {
+export interface CriResponse extends BaseBody {
   readonly reply: true;
   readonly requestId: number;
   /** Set when the call failed: the text after `rpc error: code = CODE desc = `, as containerd words it. */
@@ -531,4 +535,12 @@ export type CriReply =
   | ListPodStatsResponse
   | ExecSyncResponse
   | NetworkProbeResponse
-  | ReadLogsResponse;
+  | ReadLogsResponse
+  | PortForwardResponse
+  | UpdateContainerResourcesResponse;
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    cri: CriRequest | CriReply | PullProgress | ContainerEvent | MemoryNotification | DiskUsage | WriteVolume;
+  }
+}

@@ -1,12 +1,12 @@
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 
 /** Asks what a node and its containers use: metrics-server asks the kubelet (`/metrics/resource`), and that the runtime. */
-export interface ListUsage extends Body {
+export interface ListUsage extends BaseBody {
   readonly type: 'listUsage';
   readonly requestId: number;
 }
 
-export interface ListUsageResponse extends Body {
+export interface ListUsageResponse extends BaseBody {
   readonly type: 'listUsageResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -31,4 +31,10 @@ export interface ContainerUsage extends Amounts {
   readonly name: string;
   /** What its CPU is the mean of; 0 for one that is looked at for the first time. */
   readonly windowMs: number;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    criUsage: ListUsage | ListUsageResponse;
+  }
 }

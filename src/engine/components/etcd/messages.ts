@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiResponse } from '../../api/client/messages.ts';
-import type { Address, Body } from '../../kernel/types.ts';
+import type { Address, BaseBody } from '../../kernel/types.ts';
 import type { Members } from './raft/state.ts';
 
 /** A key with its value and revisions. Values are API objects without `metadata.resourceVersion`: that is `modRevision`. */
@@ -25,7 +25,7 @@ export type Operation =
   | { readonly op: 'delete'; readonly key: string };
 
 /** If all comparisons hold, `success` is carried out; else the current values of `failure` keys come back. */
-export interface TxnRequest extends Body {
+export interface TxnRequest extends BaseBody {
   readonly type: 'txn';
   readonly requestId: number;
   readonly compare: readonly Compare[];
@@ -33,7 +33,7 @@ export interface TxnRequest extends Body {
   readonly failure: readonly string[];
 }
 
-export interface TxnResponse extends Body {
+export interface TxnResponse extends BaseBody {
   readonly type: 'txnResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -45,7 +45,7 @@ export interface TxnResponse extends Body {
 }
 
 /** Linearizable read of one key, or of a prefix when `prefix`; `countOnly` answers with the revision and count alone. */
-export interface RangeRequest extends Body {
+export interface RangeRequest extends BaseBody {
   readonly type: 'range';
   readonly requestId: number;
   readonly key: string;
@@ -56,7 +56,7 @@ export interface RangeRequest extends Body {
   readonly limit?: number;
 }
 
-export interface RangeResponse extends Body {
+export interface RangeResponse extends BaseBody {
   readonly type: 'rangeResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -67,7 +67,7 @@ export interface RangeResponse extends Body {
   readonly error?: string;
 }
 
-export interface EtcdWatchRequest extends Body {
+export interface EtcdWatchRequest extends BaseBody {
   readonly type: 'watch';
   readonly requestId: number;
   readonly prefix: string;
@@ -88,7 +88,7 @@ export interface EtcdEvent {
 }
 
 /** Events of one watch in order of revision; all events of one revision travel together. */
-export interface EtcdWatchResponse extends Body {
+export interface EtcdWatchResponse extends BaseBody {
   readonly type: 'watchResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -102,19 +102,19 @@ export interface EtcdWatchResponse extends Body {
   readonly filled?: readonly string[];
 }
 
-export interface CompactRequest extends Body {
+export interface CompactRequest extends BaseBody {
   readonly type: 'compact';
   readonly requestId: number;
   readonly revision: number;
 }
 
-export interface LeaseGrantRequest extends Body {
+export interface LeaseGrantRequest extends BaseBody {
   readonly type: 'leaseGrant';
   readonly requestId: number;
   readonly ttlSeconds: number;
 }
 
-export interface LeaseGrantResponse extends Body {
+export interface LeaseGrantResponse extends BaseBody {
   readonly type: 'leaseGrantResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -122,12 +122,12 @@ export interface LeaseGrantResponse extends Body {
 }
 
 /** From the leader to its own group: the lease has ended. */
-export interface LeaseRevoke extends Body {
+export interface LeaseRevoke extends BaseBody {
   readonly type: 'leaseRevoke';
   readonly lease: string;
 }
 
-export interface CompactResponse extends Body {
+export interface CompactResponse extends BaseBody {
   readonly type: 'compactResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -135,7 +135,7 @@ export interface CompactResponse extends Body {
 }
 
 /** Instead of the answer to a request: what went wrong, in etcd's words. */
-export interface EtcdError extends Body {
+export interface EtcdError extends BaseBody {
   readonly type: 'etcdError';
   readonly reply: true;
   readonly requestId: number;
@@ -143,7 +143,7 @@ export interface EtcdError extends Body {
 }
 
 /** Adds a member; a learner gets the log and has no vote. */
-export interface MemberAdd extends Body {
+export interface MemberAdd extends BaseBody {
   readonly type: 'memberAdd';
   readonly requestId: number;
   readonly name: string;
@@ -152,19 +152,19 @@ export interface MemberAdd extends Body {
 }
 
 /** `member` is the name of a member. */
-export interface MemberChange extends Body {
+export interface MemberChange extends BaseBody {
   readonly type: 'memberPromote' | 'memberRemove';
   readonly requestId: number;
   readonly member: string;
 }
 
-export interface MoveLeader extends Body {
+export interface MoveLeader extends BaseBody {
   readonly type: 'moveLeader';
   readonly requestId: number;
   readonly to: string;
 }
 
-export interface MemberResponse extends Body {
+export interface MemberResponse extends BaseBody {
   readonly type: 'memberResponse';
   readonly reply: true;
   readonly requestId: number;
@@ -172,7 +172,7 @@ export interface MemberResponse extends Body {
 }
 
 /** A member with an empty disk asks who is in its group; one that hears no leader and has no vote, whether it still is. */
-export interface Hello extends Body {
+export interface Hello extends BaseBody {
   readonly type: 'hello';
   readonly name: string;
   /** When it was said, which comes back with the answer: one to an earlier life of the process is of no use. */
@@ -188,7 +188,7 @@ export interface GroupView {
 }
 
 /** Who is in the group; no group when this one has an empty disk too. */
-export interface Welcome extends Body {
+export interface Welcome extends BaseBody {
   readonly type: 'welcome';
   readonly name: string;
   readonly at: number;
@@ -196,19 +196,19 @@ export interface Welcome extends Body {
 }
 
 /** A member that was removed is told so by those who stay. */
-export interface Removed extends Body {
+export interface Removed extends BaseBody {
   readonly type: 'removed';
   readonly member: string;
 }
 
 /** From outside: each sync of this member's disk takes so long; null: it is well again. */
-export interface FaultDisk extends Body {
+export interface FaultDisk extends BaseBody {
   readonly type: 'faultDisk';
   readonly fsyncMs: number | null;
 }
 
 /** A follower hands a change of membership to the leader, who answers the client itself. */
-export interface Forward extends Body {
+export interface Forward extends BaseBody {
   readonly type: 'forward';
   readonly request: MemberAdd | MemberChange;
   readonly client: Address;
@@ -226,3 +226,30 @@ export type EtcdReply =
   | MemberResponse
   | ApiResponse
   | EtcdError;
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    etcd:
+      | TxnRequest
+      | TxnResponse
+      | RangeRequest
+      | RangeResponse
+      | EtcdWatchRequest
+      | EtcdWatchResponse
+      | CompactRequest
+      | LeaseGrantRequest
+      | LeaseGrantResponse
+      | LeaseRevoke
+      | CompactResponse
+      | EtcdError
+      | MemberAdd
+      | MemberChange
+      | MoveLeader
+      | MemberResponse
+      | Hello
+      | Welcome
+      | Removed
+      | FaultDisk
+      | Forward;
+  }
+}

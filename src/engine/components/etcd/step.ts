@@ -12,17 +12,7 @@ import {
   takeHello,
   takeWelcome,
 } from './members.ts';
-import type {
-  EtcdRequest,
-  FaultDisk,
-  Forward,
-  Hello,
-  LeaseRevoke,
-  MemberRequest,
-  RaftMessage,
-  Removed,
-  Welcome,
-} from './messages.ts';
+import type { EtcdRequest, LeaseRevoke, RaftMessage, Removed } from './messages.ts';
 import { cancelWatches, failed, reply, watch } from './mvcc.ts';
 import { WAL } from './peers.ts';
 import type { Raft } from './raft/state.ts';
@@ -40,27 +30,12 @@ import {
 import type { EtcdDisk, EtcdState, Reader } from './state.ts';
 import { expireWaiting, TIMEOUT } from './timeouts.ts';
 
-type Own =
-  | { readonly type: 'start' | 'terminate' }
-  | { readonly type: 'timer'; readonly key: string }
-  | { readonly type: 'connectionLost'; readonly peer: Address };
-
 /**
  * etcd: a member of a Raft group that applies the group's log to its MVCC store: transactions, watches, leases,
  * compaction. Source: etcd-io/etcd server/storage/mvcc and server/etcdserver at v3.6.
  */
 export const step: Step<EtcdState, Body> = (state, message, env) => {
-  const body = message.body as
-    | EtcdRequest
-    | MemberRequest
-    | RaftMessage
-    | Hello
-    | Welcome
-    | Removed
-    | FaultDisk
-    | Forward
-    | ApiRequest
-    | Own;
+  const { body } = message;
   switch (body.type) {
     case 'start':
       return begin(state, env);
@@ -149,7 +124,7 @@ function refuseClient(state: EtcdState, env: Env, { from, body }: Message, isDat
   const { raft } = state;
   const requestId = body.requestId as number;
   if (raft === null) {
-    return [{ effect: 'send', to: from, body: { type: 'connectionRefused', requestId, peer: env.self } as Body }];
+    return [{ effect: 'send', to: from, body: { type: 'connectionRefused', requestId, peer: env.self } }];
   }
   if (!isData || !raft.members[raft.id]?.learner) return undefined;
   return [reply(from, failed(requestId, 'etcdserver: rpc not supported for learner'))];

@@ -2,15 +2,15 @@ import type { EtcdCommand } from '../../../model/cluster.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import {
   type Address,
+  type BaseBody,
   type Body,
   type ComponentDefinition,
   type Effect,
   type Step,
   send,
-  type TimerBody,
   timer,
 } from '../../kernel/types.ts';
-import type { EtcdError, MemberRequest, MemberResponse } from '../etcd/messages.ts';
+import type { MemberRequest } from '../etcd/messages.ts';
 
 /** Source: etcd-io/etcd etcdctl/ctlv3/ctl.go, --command-timeout */
 const COMMAND_TIMEOUT_MS = 5_000;
@@ -22,7 +22,7 @@ const OFF_AFTER_MS = 5_000;
 export const offKey = (member: string): string => `off/${member}`;
 
 /** From the user: one request to a member of etcd. */
-export interface EtcdctlCommand extends Body {
+export interface EtcdctlCommand extends BaseBody {
   readonly type: 'etcdctl';
   readonly command: EtcdCommand;
   readonly to: Address;
@@ -48,7 +48,7 @@ const step: Step<EtcdctlState, Body> = (state, { body }) => {
   };
   switch (body.type) {
     case 'etcdctl': {
-      const { command, to, request } = body as EtcdctlCommand;
+      const { command, to, request } = body;
       const { do: what, member } = command;
       const id = String(request.requestId);
       state.commands.set(id, { command });
@@ -57,11 +57,11 @@ const step: Step<EtcdctlState, Body> = (state, { body }) => {
     }
     case 'memberResponse':
     case 'etcdError':
-      return done(String(body.requestId), (body as MemberResponse | EtcdError).error ?? '');
+      return done(String(body.requestId), body.error ?? '');
     case 'connectionRefused':
       return done(String(body.requestId), 'connection refused');
     case 'timer':
-      return done((body as TimerBody).key, 'context deadline exceeded');
+      return done(body.key, 'context deadline exceeded');
     default:
       return [];
   }
@@ -73,3 +73,9 @@ export const definition: ComponentDefinition<EtcdctlState, never> = {
   create: () => ({ commands: newCommandsTable() }),
   step,
 };
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    etcdctl: EtcdctlCommand;
+  }
+}

@@ -3,7 +3,7 @@ import type { IngressNginxView } from '../../../model/views/addons.ts';
 import { call, type Delta, hasSynced, receive, recordEvent, startInformers } from '../../api/client/index.ts';
 import { replacing } from '../../api/client/writes.ts';
 import { deepEqual } from '../../api/share.ts';
-import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../../kernel/types.ts';
+import { type Body, type Effect, type Env, type Step, timer } from '../../kernel/types.ts';
 import { publishedAddresses } from './addresses.ts';
 import { isOurs } from './routes.ts';
 import type { IngressNginxState } from './state.ts';
@@ -19,7 +19,7 @@ const PUBLISH = 'publish';
 export const step: Step<IngressNginxState, Body> = (state, message, env) => {
   const { body } = message;
   if (body.type === 'start') return startInformers(state.client, env);
-  if (body.type === 'timer' && (body as TimerBody).key === PUBLISH) {
+  if (body.type === 'timer' && body.key === PUBLISH) {
     state.isPublishing = false;
     return publish(state, env);
   }

@@ -2,7 +2,7 @@ import type { Node } from '../../../model/api/generated/types.ts';
 import type { KindnetView } from '../../../model/views/node.ts';
 import { receive, startInformers } from '../../api/client/index.ts';
 import { plain } from '../../kernel/plain.ts';
-import { type Body, type Effect, type Env, type Step, send, type TimerBody, timer } from '../../kernel/types.ts';
+import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
 import type { CniConfig } from '../cri/cni.ts';
 import type { ReplaceRoutes } from '../network/messages.ts';
 import { type NodeRoute, prefixOf, routeTo } from '../network/routes.ts';
@@ -19,7 +19,7 @@ const ROUTES = 'routes';
 export const step: Step<KindnetState, Body> = (state, message, env) => {
   const { body } = message;
   if (body.type === 'start') return startInformers(state.client, env);
-  if (body.type === 'timer' && (body as TimerBody).key === ROUTES) {
+  if (body.type === 'timer' && body.key === ROUTES) {
     const routes = plain(state.fresh);
     state.fresh = [];
     return replaceRoutes(routes, env);

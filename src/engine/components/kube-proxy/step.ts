@@ -29,9 +29,9 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
     case 'iptablesRestored':
       return restored(state, message, env);
     case 'healthCheck':
-      return tellHealth(state, message as Message<HealthCheck>, env);
+      return tellHealth(state, { ...message, body }, env);
     case 'timer': {
-      const { key } = body as Body & { key: string };
+      const { key } = body;
       if (key === 'sync') return sync(state, env);
       if (key === 'full') {
         state.needFullSync = true;
@@ -148,12 +148,12 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
     set,
     remove,
   };
-  const body = {
+  const body: Body = {
     type: 'iptablesRestore',
     requestId: state.restoring,
     rules,
     ...(state.rules.mode && { isNft: true }),
-  } as Body;
+  };
   return [send(`machine@${env.host}`, body, cause === undefined ? undefined : { cause })];
 }
 

@@ -1,29 +1,40 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import { newClient } from '../../api/client/client.ts';
-import type { Call } from '../../api/client/messages.ts';
+import type { StreamInput } from '../../api/client/kubelet-api.ts';
+import type { ApiRequest, Call, StopWatch } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { Address, Body } from '../../kernel/types.ts';
+import type { Address, BaseBody } from '../../kernel/types.ts';
 import type { Laptop } from '../../programs/laptop/state.ts';
 
 /** `kubectl apply` of these objects, in order. */
-export interface ApplyCommand extends Body {
+export interface ApplyCommand extends BaseBody {
   readonly type: 'apply';
   readonly id: number;
   readonly objects: readonly KubernetesObject[];
   readonly namespace: string;
+  /** The command line that it stands for. */
+  readonly text?: string;
 }
 
 /** One REST call, as `kubectl --raw` or curl. */
-export interface RawCommand extends Body {
+export interface RawCommand extends BaseBody {
   readonly type: 'raw';
   readonly id: number;
   readonly call: Call;
+  readonly text?: string;
+}
+
+/** A message of another program on this computer, which listens for the answer itself. */
+export interface RelayCommand extends BaseBody {
+  readonly type: 'raw';
+  readonly relay: ApiRequest | StopWatch | StreamInput;
+  readonly text: string;
 }
 
 /** What somebody types at a terminal. */
-export interface TypeCommand extends Body {
+export interface TypeCommand extends BaseBody {
   readonly type: 'typed';
   readonly size?: TerminalSize;
   readonly terminal: string;
@@ -31,14 +42,14 @@ export interface TypeCommand extends Body {
 }
 
 /** With what somebody leaves the editor of a terminal; without text nothing is saved. */
-export interface LeaveEditor extends Body {
+export interface LeaveEditor extends BaseBody {
   readonly type: 'edited';
   readonly terminal: string;
   readonly text?: string;
 }
 
 /** What an address outside the model has answered. */
-export interface Downloaded extends Body {
+export interface Downloaded extends BaseBody {
   readonly type: 'downloaded';
   readonly terminal: string;
   readonly status: number;
@@ -102,4 +113,10 @@ export function createKubectl({ server }: KubectlConfig): KubectlState {
     applied: newAppliedTable(),
     answered: newAnsweredTable(),
   };
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    kubectl: ApplyCommand | RawCommand | RelayCommand | TypeCommand | LeaveEditor | Downloaded;
+  }
 }

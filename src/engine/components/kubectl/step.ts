@@ -3,21 +3,11 @@ import { call, receive } from '../../api/client/client.ts';
 import { type Answer, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { internalError, serviceUnavailable } from '../../api/status.ts';
-import { type Body, type Effect, type Env, type Step, send, type TimerBody, timer } from '../../kernel/types.ts';
+import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
 import { laptopPart, type Place } from '../../programs/laptop/part.ts';
 import type { Laptop } from '../../programs/laptop/state.ts';
 import { mappingIn, pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
-import type {
-  ApplyCommand,
-  Downloaded,
-  KubectlState,
-  LeaveEditor,
-  Mapping,
-  Outcome,
-  RawCommand,
-  Running,
-  TypeCommand,
-} from './state.ts';
+import type { KubectlState, Mapping, Outcome, Running, TypeCommand } from './state.ts';
 
 /** A person waits for minutes, not for ten seconds. */
 const TIMEOUT_MS = 60_000;
@@ -39,27 +29,27 @@ type Tag =
 export const step: Step<KubectlState, Body> = (state, message, env) => {
   const { body } = message;
   if (body.type === 'apply') {
-    const command = body as ApplyCommand;
+    const command = body;
     const running: Running = { id: command.id, command, outcomes: [] };
     return next(state, running, env);
   }
   // Of another program on this computer, which listens for the answer itself.
-  if ('relay' in body) return [send(state.client.server, body.relay as Body)];
+  if ('relay' in body) return [send(state.client.server, body.relay)];
   if (body.type === 'raw') {
-    const { id, call: what } = body as RawCommand;
+    const { id, call: what } = body;
     return call(state.client, env, what, { raw: id }, { timeoutMs: TIMEOUT_MS });
   }
-  if (body.type === 'timer' && (body as TimerBody).key.startsWith(RETRY)) {
-    const running = state.running.get((body as TimerBody).key.slice(RETRY.length));
+  if (body.type === 'timer' && body.key.startsWith(RETRY)) {
+    const running = state.running.get(body.key.slice(RETRY.length));
     return running === undefined ? [] : read(state, running, env);
   }
-  if (body.type === 'typed') return takeTyped(state, body as TypeCommand, env);
+  if (body.type === 'typed') return takeTyped(state, body, env);
   if (body.type === 'edited' && state.laptop) {
-    const { terminal, text } = body as LeaveEditor;
+    const { terminal, text } = body;
     return laptopPart().bring(placeOf(state, env), terminal, 'edit', text);
   }
   if (body.type === 'downloaded' && state.laptop) {
-    const { terminal, status, text } = body as Downloaded;
+    const { terminal, status, text } = body;
     return laptopPart().bring(placeOf(state, env), terminal, 'download', { status, text });
   }
   const heard = state.laptop && laptopPart().hear(placeOf(state, env), message);
@@ -81,8 +71,8 @@ export const failed: Step<KubectlState, Body> = (state, { body }, env) => {
 };
 
 function commandOf(state: KubectlState, body: Body): Tag | undefined {
-  if (body.type === 'apply') return tag((body as ApplyCommand).id, 'get');
-  if (body.type === 'raw') return { raw: (body as RawCommand).id };
+  if (body.type === 'apply') return tag(body.id, 'get');
+  if (body.type === 'raw') return 'id' in body ? { raw: body.id } : undefined;
   return state.client.pending.delete(String(body.requestId))?.tag as Tag | undefined;
 }
 

@@ -7,7 +7,7 @@ import {
   sendInput,
 } from '../../api/client/kubelet-api.ts';
 import { timeOf } from '../../api/time.ts';
-import { type Address, type Body, send } from '../../kernel/types.ts';
+import { type Address, send } from '../../kernel/types.ts';
 import type {
   ExecSync,
   ExecSyncResponse,
@@ -128,5 +128,5 @@ export function callerAnswered(k: Kubelet, body: ReadLogsResponse | ExecSyncResp
 
 function reply(k: Kubelet, { from, requestId }: Caller, status: number, body: unknown): void {
   const answer: KubeletResponse = { type: 'kubeletResponse', reply: true, requestId, status, body };
-  k.out.push(send(from, answer as Body));
+  k.out.push(send(from, answer));
 }

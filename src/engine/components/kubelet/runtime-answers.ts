@@ -1,21 +1,11 @@
 import type { Container } from '../../../model/api/generated/types.ts';
+import type { Body } from '../../kernel/types.ts';
 import type {
   ContainerEvent,
-  CreateContainerResponse,
-  CriReply,
-  CriResponse,
   ExecSyncResponse,
-  ImageStatusResponse,
-  ListPodStatsResponse,
   ListPodsResponse,
   NetworkProbeResponse,
-  PodSandboxStatusResponse,
-  PullImageResponse,
-  ReadLogsResponse,
   RemovePodSandbox,
-  RunPodSandboxResponse,
-  RuntimeStatus,
-  StartContainerResponse,
   StopPodSandbox,
 } from '../cri/messages.ts';
 import { statsMeasured } from './eviction.ts';
@@ -38,64 +28,66 @@ import { syncSoon } from './work.ts';
 import { addPod } from './worker.ts';
 
 /** The runtime has answered a call. */
-export function runtimeAnswered(k: Kubelet, body: CriResponse): void {
+export function runtimeAnswered(k: Kubelet, body: Body): void {
   if (body.type === 'runtimeStatusResponse' && !body.error) {
     k.state.calls.delete(String(body.requestId));
-    runtimeStatus(k, body as unknown as RuntimeStatus);
+    runtimeStatus(k, body);
     return;
   }
   const call = k.state.calls.delete(String(body.requestId));
   if (call === undefined) return;
   if (call.op === 'runtimeStatus') runtimeLost(k);
-  else if (call.op === 'listPods') listed(k, body as ListPodsResponse);
   else if (call.op === 'listUsage') usageMeasured(k, body);
-  else if (call.op === 'listPodStats') statsMeasured(k, body as ListPodStatsResponse);
-  else if (call.op === 'readLogs' || call.op === 'portForward' || call.detail === 'exec') {
-    callerAnswered(k, body as ReadLogsResponse | ExecSyncResponse);
-  } else if (call.op === 'pullImage') imagePulled(k, `${call.uid}/${call.container}`, body as PullImageResponse);
-  else if (call.detail.startsWith('probe ')) {
-    probeAnswered(k, call.detail.slice('probe '.length), body as ExecSyncResponse | NetworkProbeResponse);
+  else if (body.type === 'listPodsResponse') listed(k, body);
+  else if (body.type === 'listPodStatsResponse') statsMeasured(k, body);
+  else if (body.type === 'pullImageResponse') imagePulled(k, `${call.uid}/${call.container}`, body);
+  else if (body.type === 'readLogsResponse' || body.type === 'portForwardResponse') callerAnswered(k, body);
+  else if (body.type === 'execSyncResponse' && call.detail === 'exec') callerAnswered(k, body);
+  else if (
+    (body.type === 'execSyncResponse' || body.type === 'networkProbeResponse') &&
+    call.detail.startsWith('probe ')
+  ) {
+    probeAnswered(k, call.detail.slice('probe '.length), body);
   } else {
     const worker = k.state.pods.get(call.uid);
-    if (worker) workerAnswered(k, worker, call, body as CriReply);
+    if (worker) workerAnswered(k, worker, call, body);
   }
 }
 
 /** The answer that a pod's worker waits for. An answer to what it has given up is for nobody. */
-function workerAnswered(k: Kubelet, worker: PodWorker, call: CriCall, body: CriReply): void {
+function workerAnswered(k: Kubelet, worker: PodWorker, call: CriCall, body: Body): void {
   const { task } = worker;
   const container = containerOf(worker.pod, call.container);
   const isAwaited =
     task !== null && 'container' in task && task.container === call.container && container !== undefined;
-  switch (call.op) {
-    case 'runPodSandbox':
-      if (task?.at === 'sandbox') sandboxCreated(k, worker, body as RunPodSandboxResponse);
+  switch (body.type) {
+    case 'runPodSandboxResponse':
+      if (task?.at === 'sandbox') sandboxCreated(k, worker, body);
       return;
-    case 'podSandboxStatus':
-      if (task?.at === 'sandbox-status')
-        sandboxInspected(k, worker, (body as PodSandboxStatusResponse).status?.ip ?? '');
+    case 'podSandboxStatusResponse':
+      if (task?.at === 'sandbox-status') sandboxInspected(k, worker, body.status?.ip ?? '');
       return;
-    case 'imageStatus':
-      if (isAwaited && task.at === 'image') imageInspected(k, worker, container, body as ImageStatusResponse);
+    case 'imageStatusResponse':
+      if (isAwaited && task.at === 'image') imageInspected(k, worker, container, body);
       return;
-    case 'createContainer':
-      if (isAwaited && task.at === 'create') containerCreated(k, worker, container, body as CreateContainerResponse);
+    case 'createContainerResponse':
+      if (isAwaited && task.at === 'create') containerCreated(k, worker, container, body);
       return;
-    case 'startContainer':
-      if (isAwaited && task.at === 'start') containerStarted(k, worker, container, body as StartContainerResponse);
+    case 'startContainerResponse':
+      if (isAwaited && task.at === 'start') containerStarted(k, worker, container, body);
       return;
-    case 'updateContainerResources':
+    case 'updateContainerResourcesResponse':
       resizeAnswered(k, worker, body.error);
       return;
-    case 'stopContainer':
+    case 'stopContainerResponse':
       containerStopped(k, worker, call.container, body.error);
       return;
-    case 'stopPodSandbox':
+    case 'stopPodSandboxResponse':
       if (task?.at === 'stopping-sandbox') sandboxStopped(k, worker);
       return;
-    case 'execSync':
-    case 'networkProbe':
-      if (container) hookAnswered(k, worker, container, call, body as ExecSyncResponse | NetworkProbeResponse);
+    case 'execSyncResponse':
+    case 'networkProbeResponse':
+      if (container) hookAnswered(k, worker, container, call, body);
       return;
   }
 }

@@ -1,16 +1,6 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../../api/client/index.ts';
-import type { KubeletRequest, StreamData, StreamInput } from '../../api/client/kubelet-api.ts';
-import type { Body, ConnectionRefusedBody, Message, Step, TimerBody } from '../../kernel/types.ts';
-import type { DiskMounted } from '../cri/disks.ts';
-import type {
-  ContainerEvent,
-  CriResponse,
-  DiskUsage,
-  MemoryNotification,
-  PullProgress,
-  RuntimeStatus,
-} from '../cri/messages.ts';
+import type { Body, Message, Step } from '../../kernel/types.ts';
 import { claimAnswered } from './claims.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
 import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
@@ -73,16 +63,16 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       registerNode(k);
       break;
     case 'timer':
-      fire(k, (body as TimerBody).key);
+      fire(k, body.key);
       break;
     case 'streamInput':
-      passUp(k, message.from, body as StreamInput);
+      passUp(k, message.from, body);
       break;
     case 'listUsage':
       usageRequested(k, message);
       break;
     case 'kubeletRequest':
-      kubeletRequested(k, message.from, body as KubeletRequest);
+      kubeletRequested(k, message.from, body);
       break;
   }
   return k.out;
@@ -90,7 +80,7 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
 
 function isFromRuntime({ from, body }: Message): boolean {
   if (body.type === 'timer' || body.type === 'start') return false;
-  return from.startsWith('containerd@') || (body as ConnectionRefusedBody).peer?.startsWith('containerd@') === true;
+  return from.startsWith('containerd@') || ('peer' in body && body.peer.startsWith('containerd@'));
 }
 
 function fromRuntime(k: Kubelet, { body }: Message): void {
@@ -100,29 +90,29 @@ function fromRuntime(k: Kubelet, { body }: Message): void {
       runtimeGone(k);
       break;
     case 'streamData':
-      passDown(k, body as StreamData);
+      passDown(k, body);
       break;
     case 'containerEvent':
-      containerEvent(k, body as ContainerEvent);
+      containerEvent(k, body);
       break;
     case 'diskMounted':
-      diskMounted(k, body as DiskMounted);
+      diskMounted(k, body);
       break;
     case 'pullProgress':
-      pullProgress(k, body as PullProgress);
+      pullProgress(k, body);
       break;
     case 'diskUsage':
-      diskMeasured(k, body as DiskUsage);
+      diskMeasured(k, body);
       break;
     case 'memoryNotification':
-      memoryNotified(k, (body as MemoryNotification).availableBytes);
+      memoryNotified(k, body.availableBytes);
       break;
     case 'runtimeStatusResponse':
-      if (body.requestId === 0) runtimeStatus(k, body as RuntimeStatus);
-      else runtimeAnswered(k, body as CriResponse);
+      if (body.requestId === 0) runtimeStatus(k, body);
+      else runtimeAnswered(k, body);
       break;
     default:
-      runtimeAnswered(k, body as CriResponse);
+      runtimeAnswered(k, body);
   }
 }
 

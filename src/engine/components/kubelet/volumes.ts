@@ -1,7 +1,7 @@
 import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { extended } from '../../api/share.ts';
-import { type Body, send } from '../../kernel/types.ts';
+import { send } from '../../kernel/types.ts';
 import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
@@ -30,7 +30,7 @@ export function refreshVolumes(k: Kubelet, worker: PodWorker): void {
     const content = filesOf(k, worker, volume);
     if (content === undefined || typeof content === 'string') continue;
     const body: WriteVolume = { type: 'writeVolume', hostPath: hostPathOf(worker, volume), files: content };
-    k.out.push(send(`containerd@${k.env.host}`, body as Body, { periodic: false, cause: k.cause }));
+    k.out.push(send(`containerd@${k.env.host}`, body, { periodic: false, cause: k.cause }));
   }
 }
 

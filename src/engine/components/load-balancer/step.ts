@@ -1,5 +1,5 @@
 import { type StreamInput, sendInput } from '../../api/client/kubelet-api.ts';
-import type { ApiBody, ApiRequest, StopWatch, WatchEvents } from '../../api/client/messages.ts';
+import type { ApiRequest } from '../../api/client/messages.ts';
 import {
   type Address,
   type Body,
@@ -27,28 +27,28 @@ export const step: Step<LoadBalancerState, Body> = (state, message, env) => {
     case 'timer':
       return check(state, env);
     case 'apiRequest':
-      return forward(state, message.from, body as ApiRequest, env);
+      return forward(state, message.from, body, env);
     case 'stopWatch':
-      return stopWatch(state, message.from, (body as StopWatch).watchId);
+      return stopWatch(state, message.from, body.watchId);
     case 'connectionRefused':
     case 'connectionLost': {
-      const { peer, requestId } = body as unknown as { peer: Address; requestId?: number };
+      const { peer, requestId } = body;
       if (requestId === undefined)
         return isBackend(state, peer) ? backendLost(state, peer, env) : clientLost(state, peer);
       return requestId < SPAN ? checked(state, requestId, false, env) : refused(state, requestId, env);
     }
     case 'apiResponse': {
-      const { requestId, status } = body as { requestId: number; status: number } & Body;
+      const { requestId, status } = body;
       if (requestId < SPAN) return checked(state, requestId, status === 200, env);
       return answer(state, message, requestId);
     }
     case 'streamData':
       return answer(state, message, body.requestId as number);
     case 'streamInput':
-      return passUp(state, message.from, body as StreamInput);
+      return passUp(state, message.from, body);
     case 'watchEvents':
     case 'watchClosed':
-      return answer(state, message, (body as unknown as { watchId: number }).watchId);
+      return answer(state, message, body.watchId);
     default:
       return [];
   }
@@ -96,12 +96,11 @@ function forward(state: LoadBalancerState, client: Address, request: ApiRequest,
   const number = request.close ? undefined : state.current.get(client);
   const open = number ?? (request.close || request.dial ? connect(state, client, request) : undefined);
   const { requestId } = request;
-  if (open === undefined)
-    return [send(client, { type: 'connectionRefused', reply: true, requestId, peer: env.self } as Body)];
+  if (open === undefined) return [send(client, { type: 'connectionRefused', reply: true, requestId, peer: env.self })];
   const { backend } = state.connections.get(String(open)) as Connection;
   const id = open * SPAN + requestId;
   if (request.query?.watch === 'true') state.watches.set(String(id), open);
-  return [send(backend, { ...request, requestId: id } as Body)];
+  return [send(backend, { ...request, requestId: id })];
 }
 
 /** Opens a connection to the next server that is up; undefined if there is none. */
@@ -142,7 +141,7 @@ function stopWatch(state: LoadBalancerState, client: Address, watchId: number): 
   const id = number * SPAN + watchId;
   if (connection.only !== undefined) state.connections.delete(String(number));
   state.watches.delete(String(id));
-  return [send(connection.backend, { type: 'stopWatch', watchId: id } as Body)];
+  return [send(connection.backend, { type: 'stopWatch', watchId: id })];
 }
 
 /** Carries an answer of a backend to its client, if the connection is still there. */
@@ -153,13 +152,13 @@ function answer(state: LoadBalancerState, { body }: Message, id: number): Effect
   const own = id - number * SPAN;
   const isResponse = body.type === 'apiResponse';
   if (isResponse || body.type === 'watchClosed') state.watches.delete(String(id));
-  if ((body as WatchEvents).isFirst) state.watches.set(String(id), number);
+  if (body.type === 'watchEvents' && body.isFirst) state.watches.set(String(id), number);
   if (isResponse && connection.only !== undefined) state.connections.delete(String(number));
   return [
     send(connection.client, {
-      ...(body as ApiBody),
+      ...body,
       ...(body.requestId ? { requestId: own } : { watchId: own }),
-    } as Body),
+    }),
   ];
 }
 
@@ -195,8 +194,8 @@ function endConnections(
 /** A lasting connection is lost, with all that was asked on it; one for a single request was in vain. */
 function end({ client, only }: Connection, env: Env): Effect {
   const peer = env.self;
-  if (only === undefined) return send(client, { type: 'connectionLost', peer } as Body);
-  return send(client, { type: 'connectionRefused', reply: true, requestId: only, peer } as Body);
+  if (only === undefined) return send(client, { type: 'connectionLost', peer });
+  return send(client, { type: 'connectionRefused', reply: true, requestId: only, peer });
 }
 
 /** The client is gone: its watches end at the backend. */
@@ -205,7 +204,7 @@ function clientLost(state: LoadBalancerState, client: Address): Effect[] {
   for (const key of [...state.connections.keysBy('client', client)]) {
     const connection = state.connections.get(key) as Connection;
     for (const id of state.watches.keysBy('connection', key)) {
-      effects.push(send(connection.backend, { type: 'stopWatch', watchId: Number(id) } as Body));
+      effects.push(send(connection.backend, { type: 'stopWatch', watchId: Number(id) }));
     }
     drop(state, Number(key), connection);
   }

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MachineRole } from '../../../model/cluster.ts';
-import type { Address, Body } from '../../kernel/types.ts';
+import type { Address, BaseBody } from '../../kernel/types.ts';
 import type { RuleChange } from '../network/packet-filter.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */
@@ -44,14 +44,14 @@ const SERVICES = ['containerd', 'kubelet'] as const;
 export type Service = (typeof SERVICES)[number];
 
 /** `systemctl stop|start SERVICE` on the machine. */
-export interface ServiceRequest extends Body {
+export interface ServiceRequest extends BaseBody {
   readonly type: 'systemctl';
   readonly action: 'stop' | 'start';
   readonly service: Service;
 }
 
 /** kube-proxy hands over the node's rules, or what changed in them. */
-export interface IptablesRestore extends Body {
+export interface IptablesRestore extends BaseBody {
   readonly type: 'iptablesRestore';
   readonly requestId: number;
   readonly rules: RuleChange;
@@ -59,8 +59,14 @@ export interface IptablesRestore extends Body {
   readonly isNft?: true;
 }
 
-export interface IptablesRestored extends Body {
+export interface IptablesRestored extends BaseBody {
   readonly type: 'iptablesRestored';
   readonly reply: true;
   readonly requestId: number;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    machine: ServiceRequest | IptablesRestore | IptablesRestored;
+  }
 }

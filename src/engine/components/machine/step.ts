@@ -5,13 +5,11 @@ import {
   type ProcessExitedBody,
   type Step,
   send,
-  type TimerBody,
   timer,
 } from '../../kernel/types.ts';
-import type { ReplaceRoutes } from '../network/messages.ts';
 import { restoreRules } from '../network/packet-filter.ts';
 import { prefixOf } from '../network/routes.ts';
-import type { IptablesRestore, IptablesRestored, Service, ServiceRequest } from './messages.ts';
+import type { IptablesRestored, Service, ServiceRequest } from './messages.ts';
 import type { MachineState } from './state.ts';
 
 /** Firmware and operating system, until systemd starts the services; a first boot of a kind node takes less. */
@@ -31,20 +29,20 @@ export const step: Step<MachineState, Body> = (state, message, env) => {
     case 'start':
       return [timer('boot', (state.config.boots ?? 1) > 1 ? REBOOT_MS : BOOT_MS, { periodic: false })];
     case 'timer':
-      return fire(state, (body as TimerBody).key, env);
+      return fire(state, body.key, env);
     case 'systemctl':
-      return systemctl(state, body as ServiceRequest);
+      return systemctl(state, body);
     case 'processExited':
-      return exited(state, body as ProcessExitedBody);
+      return exited(state, body);
     case 'iptablesRestore': {
-      const { requestId, rules } = body as IptablesRestore;
+      const { requestId, rules } = body;
       state.packetFilter = restoreRules(state.packetFilter, rules);
       state.packetFilterAt = env.now;
       const done: IptablesRestored = { type: 'iptablesRestored', reply: true, requestId };
       return [send(message.from, done)];
     }
     case 'replaceRoutes':
-      for (const route of (body as ReplaceRoutes).routes) state.routes.set(prefixOf(route.destination), route);
+      for (const route of body.routes) state.routes.set(prefixOf(route.destination), route);
       return [];
     default:
       return [];

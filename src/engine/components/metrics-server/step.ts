@@ -1,7 +1,6 @@
 import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
-import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
+import type { ApiResponse } from '../../api/client/messages.ts';
 import { type Body, componentOf, type Effect, hostOf, type Step, send, timer } from '../../kernel/types.ts';
-import type { ListUsageResponse } from '../cri/usage.ts';
 import { answer } from './answers.ts';
 import type { MetricsServerState } from './state.ts';
 
@@ -13,7 +12,7 @@ export const step: Step<MetricsServerState, Body> = (state, message, env) => {
   const { body, from } = message;
   if (body.type === 'start') return startInformers(state.client, env);
   if (body.type === 'apiRequest') {
-    const request = body as ApiRequest;
+    const request = body;
     const response: ApiResponse = {
       type: 'apiResponse',
       reply: true,
@@ -23,12 +22,12 @@ export const step: Step<MetricsServerState, Body> = (state, message, env) => {
     return [send(from, response)];
   }
   if (body.type === 'listUsageResponse') {
-    const { usage } = body as ListUsageResponse;
+    const { usage } = body;
     if (usage && state.config.trustsKubelets) state.nodes.set(hostOf(from), { ...usage, round: state.round });
     return [];
   }
   // A kubelet that cannot be reached is asked again in the next round.
-  if (componentOf((body as { peer?: string }).peer ?? '') === 'kubelet') return [];
+  if ('peer' in body && componentOf(body.peer) === 'kubelet') return [];
   const received = receive(state.client, message, env);
   if (received === undefined) return body.type === 'timer' ? scrape(state) : [];
   return state.round === 0 && hasSynced(state.client) ? [...received.effects, ...scrape(state)] : received.effects;
@@ -36,7 +35,7 @@ export const step: Step<MetricsServerState, Body> = (state, message, env) => {
 
 function scrape(state: MetricsServerState): Effect[] {
   for (const [name, { round }] of [...state.nodes.entries()]) if (round < state.round) state.nodes.delete(name);
-  const question = { type: 'listUsage', requestId: ++state.round };
+  const question = { type: 'listUsage', requestId: ++state.round } as const;
   const nodes = [...(state.client.informers.nodes?.objects.keys() ?? [])];
   return [
     timer('scrape', state.config.resolutionMs, { periodic: true }),

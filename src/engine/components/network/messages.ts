@@ -1,8 +1,8 @@
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 import type { NodeRoute } from './routes.ts';
 
 /** kindnet tells the node's kernel the ways to the pods of other nodes. */
-export interface ReplaceRoutes extends Body {
+export interface ReplaceRoutes extends BaseBody {
   readonly type: 'replaceRoutes';
   readonly routes: readonly NodeRoute[];
 }
@@ -10,7 +10,7 @@ export interface ReplaceRoutes extends Body {
 export type RecordType = 'A' | 'AAAA' | 'SRV' | 'PTR';
 
 /** A program in a container hands its machine a request, which goes on from there as those of users do. */
-export interface Connect extends Body {
+export interface Connect extends BaseBody {
   readonly type: 'connect';
   readonly requestId: number;
   /** Key of its pod, and that pod's address. */
@@ -29,7 +29,7 @@ export interface Connect extends Body {
   readonly patienceMs: number;
 }
 
-export interface ConnectAnswer extends Body {
+export interface ConnectAnswer extends BaseBody {
   readonly type: 'connectAnswer';
   readonly reply: true;
   readonly requestId: number;
@@ -43,13 +43,19 @@ export interface ConnectAnswer extends Body {
 }
 
 /** A load balancer asks a port of kube-proxy whether its machine wants traffic. It never asks twice: silence is a no. */
-export interface HealthCheck extends Body {
+export interface HealthCheck extends BaseBody {
   readonly type: 'healthCheck';
   readonly port: number;
 }
 
-export interface HealthChecked extends Body {
+export interface HealthChecked extends BaseBody {
   readonly type: 'healthChecked';
   readonly port: number;
   readonly status: number;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    network: ReplaceRoutes | Connect | ConnectAnswer | HealthCheck | HealthChecked;
+  }
 }

@@ -1,5 +1,5 @@
 import { type Address, type Effect, send } from '../../kernel/types.ts';
-import type { CriResponse, UpdateContainerResources } from '../cri/messages.ts';
+import type { UpdateContainerResources, UpdateContainerResourcesResponse } from '../cri/messages.ts';
 import { memoryOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';
 
@@ -11,10 +11,10 @@ export function updateResources(
 ): Effect[] {
   const row = state.containers.get(containerId);
   const limit = linux.memoryLimitBytes ?? 0;
-  const answer: CriResponse = { type: 'updateContainerResourcesResponse', reply: true, requestId };
+  const answer: UpdateContainerResourcesResponse = { type: 'updateContainerResourcesResponse', reply: true, requestId };
   if (row !== undefined && limit > 0 && limit < memoryOf(row)) {
     const error = `cannot decrease memory limits: attempting to set container "${row.config.name}" memory limit (${limit}) below current usage (${memoryOf(row)})`;
-    return [send(from, { ...answer, error } as CriResponse)];
+    return [send(from, { ...answer, error })];
   }
   if (row !== undefined)
     state.containers.set(containerId, { ...row, config: { ...row.config, linux: { ...row.config.linux, ...linux } } });

@@ -11,7 +11,7 @@ import {
   startElection,
 } from '../../api/client/leader-election.ts';
 import type { Answer } from '../../api/client/messages.ts';
-import { type Body, type Effect, type Env, type Step, type TimerBody, timer } from '../../kernel/types.ts';
+import { type Body, type Effect, type Env, type Step, timer } from '../../kernel/types.ts';
 import { type BindTag, bind, bindingAnswered, CLAIMS_TIMER, followClaims, giveUpClaims } from './bind.ts';
 import type { SchedulerCore, Stores } from './core.ts';
 import { type Attempt, schedule } from './cycle.ts';
@@ -56,7 +56,7 @@ export const step: Step<SchedulerState, Body> = (state, message, env) => {
     }
     for (const answer of received.answers) takeAnswer(turn, answer);
   } else if (body.type === 'timer') {
-    fire(turn, (body as TimerBody).key);
+    fire(turn, body.key);
   }
   const { head } = core;
   if (!head.isSynced) head.isSynced = hasSynced(state.client);

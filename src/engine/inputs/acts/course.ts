@@ -11,7 +11,7 @@ const SMALL_CLUSTER_KEYS = 2_000;
 const ASK_AGAIN_MS = 100;
 
 const USERS = 'users@outside';
-const REQUESTS = { type: 'requests' };
+const REQUESTS = { type: 'requests' } as const;
 
 /** A place in a run: at that time, after so many messages. */
 export interface Position {
@@ -142,5 +142,12 @@ export class Course {
       result = take();
     }
     return result;
+  }
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    /** Stands for a step of the users' requests, which are not messages themselves. */
+    requests: BaseBody & typeof REQUESTS;
   }
 }

@@ -5,7 +5,7 @@ import type { EtcdDisk, EtcdState } from '../../components/etcd/state.ts';
 import { type EtcdctlCommand, type EtcdctlState, offKey } from '../../components/etcdctl/index.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Address, Message, TimerBody } from '../../kernel/types.ts';
+import type { Address, Message } from '../../kernel/types.ts';
 import { etcdMachine, LAPTOP } from '../setup/machines.ts';
 import { etcdctlLine } from './acts.ts';
 
@@ -87,7 +87,7 @@ export function takeGroupAnswer(kernel: Kernel, id: number): string | undefined 
 export function followGroupChange(kernel: Kernel, { to, body }: Message): void {
   if (to !== ETCDCTL) return;
   if (body.type === 'timer') {
-    const { key } = body as TimerBody;
+    const { key } = body;
     const gone = [...kernel.machines.values()].find(({ name }) => key === offKey(name));
     if (gone !== undefined && isForEtcd(gone.config)) kernel.powerOff(gone.name);
     return;

@@ -99,7 +99,7 @@ test('what nobody starts comes back by itself: a computer boots, a command ends'
   const { boots } = cluster.kernel.machine('kind-worker');
   breakStep('machine', (message) => message.to === 'machine@kind-worker' && message.body.type === 'systemctl');
   breakStep('kubectl', ({ body }) => body.type === 'apply' || (body as Body & { status?: number }).status === 404);
-  cluster.kernel.submit('machine@kind-worker', { type: 'systemctl' });
+  cluster.kernel.submit('machine@kind-worker', { type: 'systemctl' } as Body);
   const applied = apply(cluster, pod('web'));
   const asked = cluster.submitRequest({ method: 'GET', path: '/api/v1/namespaces/default/pods/none' });
   cluster.advance(60_000);

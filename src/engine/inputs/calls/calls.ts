@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { RestRequest } from '../../../model/api/rest.ts';
 import type { Mark, MessageView } from '../../../model/cluster.ts';
-import type { StreamData } from '../../api/client/kubelet-api.ts';
-import type { Answer, ApiResponse, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
+import type { Answer, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
 import { isFlagSet } from '../../api/strconv.ts';
+import type { RelayCommand } from '../../components/kubectl/state.ts';
 import { connectionStatus } from '../../components/kubectl/step.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Body, Message } from '../../kernel/types.ts';
@@ -52,7 +52,7 @@ export class Calls {
     }
     if (hear !== undefined) this.expect(request, hear);
     const command = `${call.agent ?? 'kubectl'}: ${call.method} ${call.path}`;
-    const asker = { user: 'kubernetes-admin', agent: 'kubectl', close: true };
+    const asker = { user: 'kubernetes-admin', agent: 'kubectl', close: true } as const;
     const messageId = this.relay({ type: 'apiRequest', requestId: id, ...asker, ...call }, command);
     if (call.method !== 'GET')
       this.mark({ at: this.kernel.now, kind: 'act', fact: { say: 'command', command }, messageId });
@@ -134,8 +134,8 @@ export class Calls {
     if (isLastPiece(piece)) this.listeners.delete(id);
   }
 
-  private relay(relay: object, text: string): number {
-    return this.kernel.submit(KUBECTL, { type: 'raw', relay, text } as Body).id;
+  private relay(relay: RelayCommand['relay'], text: string): number {
+    return this.kernel.submit(KUBECTL, { type: 'raw', relay, text }).id;
   }
 }
 
@@ -143,13 +143,13 @@ export class Calls {
 export function piecesOf(body: Body): Piece[] {
   switch (body.type) {
     case 'apiResponse':
-      return [{ is: 'answer', response: responseOf(body as ApiResponse) }];
+      return [{ is: 'answer', response: responseOf(body) }];
     case 'watchEvents': {
-      const piece = { is: 'events', events: (body as WatchEvents).events } as const;
+      const piece = { is: 'events', events: body.events } as const;
       return piece.events.at(-1)?.type === 'ERROR' ? [piece, { is: 'end' }] : [piece];
     }
     case 'streamData':
-      return [{ is: 'data', text: (body as StreamData).text, ...('isError' in body && { isError: true }) }];
+      return [{ is: 'data', text: body.text, ...('isError' in body && { isError: true }) }];
     case 'watchClosed':
     case 'readLogsResponse':
       return [{ is: 'end' }];

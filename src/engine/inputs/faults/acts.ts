@@ -1,22 +1,22 @@
 import type { Fault } from '../../../model/cluster.ts';
 import type { ComesBack, Fact } from '../../../words/facts.ts';
-import type { Body } from '../../kernel/types.ts';
+import type { BaseBody } from '../../kernel/types.ts';
 
 /** What the log keeps of a fault that was planned, begins or heals. */
 export type FaultAct = FaultPlanned | FaultBegun | FaultHealed;
 
-export interface FaultPlanned extends Body {
+export interface FaultPlanned extends BaseBody {
   readonly type: 'plan';
   readonly planned: Fault;
   readonly inMs: number;
 }
 
-export interface FaultBegun extends Body {
+export interface FaultBegun extends BaseBody {
   readonly type: 'fault';
   readonly fault: Fault;
 }
 
-export interface FaultHealed extends Body, Healing {
+export interface FaultHealed extends BaseBody, Healing {
   readonly type: 'heal';
   readonly fault: Fault;
 }
@@ -38,5 +38,11 @@ export function factOfAct(act: FaultAct): Fact {
       return { say: 'fault-begun', fault: act.fault };
     case 'heal':
       return { say: 'fault-healed', fault: act.fault, comesBack: act.comesBack, but: act.but };
+  }
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    faultsActs: FaultPlanned | FaultBegun | FaultHealed;
   }
 }

@@ -6,11 +6,11 @@ import {
   FAULT_KINDS,
   type Fault,
   type Mark,
-  type Message,
   randomFault,
   restore,
   type SimulatedCluster,
 } from '../../index.ts';
+import type { Message } from '../../kernel/types.ts';
 
 const small = (): SimulatedCluster => createCluster({ seed: 5, workers: 1 });
 const ready = (cluster: SimulatedCluster, node: string): string | undefined =>

@@ -1,6 +1,7 @@
 import type { Fault } from '../../../model/cluster.ts';
 import type { ComesBack } from '../../../words/facts.ts';
 import type { Limited, Trouble } from '../../components/cloud/messages.ts';
+import type { Service } from '../../components/machine/messages.ts';
 import type { Disturbance } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { assert, type Body, hostOf } from '../../kernel/types.ts';
@@ -202,14 +203,14 @@ function service(name: 'kubelet' | 'containerd'): Kind {
   return { ...kind, start, comesBack };
 }
 
-function container(exitCode: number, reason?: string): Kind {
+function container(exitCode: number, reason?: 'OOMKilled'): Kind {
   return {
     // Only the runtime that has the pod acts on it.
     start: (fault, kernel) =>
-      kernel.order('containerd', { type: 'faultContainer', ...podNamed(fault), exitCode, reason } as Body),
+      kernel.order('containerd', { type: 'faultContainer', ...podNamed(fault), exitCode, reason }),
   };
 }
 
-function systemctl(action: 'stop' | 'start', name: string): Body {
-  return { type: 'systemctl', action, service: name } as Body;
+function systemctl(action: 'stop' | 'start', name: Service): Body {
+  return { type: 'systemctl', action, service: name };
 }

@@ -1,23 +1,21 @@
-import type { Call } from '../../../words/facts.ts';
-import type { Body } from '../../kernel/types.ts';
-import type { ErrandRequest } from '../../programs/laptop/errands.ts';
-import { always, type MessageType, type MessageTypes, messageType, whole } from './type.ts';
+import type { BodyOf } from '../../kernel/types.ts';
+import { always, type MessageType, type MessageTypes, whole } from './type.ts';
 
 /** What the user does. */
 export const ACTS: MessageTypes = {
   apply: command('kubectl apply'),
   raw: command('kubectl'),
-  etcdctl: messageType<Body & { request: { type: Call } }>({
+  etcdctl: {
     means: ({ body }) => ({ say: 'etcdctl-given', call: body.request.type }),
     light: whole,
     carries: always,
-  }),
-  errand: messageType<ErrandRequest>({
+  },
+  errand: {
     traffic: 'user',
     label: ({ body: { errand } }) =>
       errand.kind === 'tool' ? errand.argv.join(' ') : errand.kind === 'http' ? 'curl' : 'ssh',
     light: whole,
-  }),
+  },
   errandDone: { traffic: 'user', label: () => 'output' },
   plan: deed('plan'),
   fault: deed('fault'),
@@ -26,13 +24,13 @@ export const ACTS: MessageTypes = {
   usersStop: deed('users stop'),
 };
 
-function command(label: string): MessageType {
-  return messageType<Body & { text?: string }>({
+function command(label: string): MessageType<BodyOf<'apply' | 'raw'>> {
+  return {
     traffic: 'user',
     label: () => label,
     means: ({ body }) => ({ say: 'command-given', command: String(body.text) }),
     carries: always,
-  });
+  };
 }
 
 function deed(label: string): MessageType {

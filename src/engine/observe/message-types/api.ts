@@ -2,14 +2,14 @@ import type { OwnerReference } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Change, MessageFact, Speaker } from '../../../words/facts.ts';
 import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
-import { type Body, componentOf, type Message } from '../../kernel/types.ts';
+import { componentOf, type Message } from '../../kernel/types.ts';
 import { speakerOf } from '../narrate/speakers.ts';
 import { splitPath } from '../path.ts';
-import { always, type Find, keyOf, type MessageTypes, MOST_NAMED, messageType, nameOf } from './type.ts';
+import { always, type Find, keyOf, type MessageTypes, MOST_NAMED, nameOf } from './type.ts';
 
 /** Between the API server and its clients. */
 export const API: MessageTypes = {
-  apiRequest: messageType<ApiRequest & Body>({
+  apiRequest: {
     traffic: 'request',
     label({ body, from }) {
       const key = objectOfRequest(body);
@@ -23,8 +23,8 @@ export const API: MessageTypes = {
       return { type, requestId, reply, light: true, method, path, user, query: watch, body: told };
     },
     carries: ({ method }) => method !== 'GET',
-  }),
-  apiResponse: messageType<ApiResponse & Body>({
+  },
+  apiResponse: {
     traffic: 'response',
     label(message, find) {
       const { status, body: answer } = message.body;
@@ -40,8 +40,8 @@ export const API: MessageTypes = {
       const told = status < 400 ? nameOf(body) : { kind, reason, message };
       return { type, requestId, reply, light: true, status, body: told };
     },
-  }),
-  watchEvents: messageType<WatchEvents & Body>({
+  },
+  watchEvents: {
     traffic: 'watch',
     label({ body: { events } }) {
       const seen = events.filter(({ type }) => type in CHANGES);
@@ -57,7 +57,7 @@ export const API: MessageTypes = {
       return { type, requestId, reply, light: true, watchId, events: few };
     },
     carries: always,
-  }),
+  },
   watchClosed: { means: (_, who, whom) => ({ say: 'watch-closed', who, whom }) },
   stopWatch: { means: (_, who, whom) => ({ say: 'watch-stopped', who, whom }) },
 };
@@ -96,7 +96,7 @@ function isRead(answer: Message, find: Find): boolean {
   let message = find(answer.cause);
   for (let hops = 0; message !== undefined && hops < MAX_HOPS; hops++) {
     if (message.body.type === 'apiRequest' && message.body.requestId === requestId)
-      return (message.body as ApiRequest).method === 'GET';
+      return message.body.method === 'GET';
     message = find(message.cause);
   }
   return false;
@@ -104,8 +104,8 @@ function isRead(answer: Message, find: Find): boolean {
 
 const VERBS = { GET: 'read', POST: 'create', PUT: 'replace', PATCH: 'change', DELETE: 'delete' } as const;
 
-function requested(message: Message): MessageFact {
-  const request = wished(message);
+function requested(message: Message<ApiRequest>): MessageFact {
+  const request = asRequested(message);
   return componentOf(message.from) === BALANCER ? { say: 'request-passed-on', request } : request;
 }
 
@@ -120,8 +120,8 @@ function controllerIn(references: unknown): string | undefined {
   return all.find((reference) => reference?.controller)?.name;
 }
 
-function wished({ body, from }: Message): MessageFact {
-  const { method, path, query, user, agent, body: sent } = body as ApiRequest;
+function asRequested({ body, from }: Message<ApiRequest>): MessageFact {
+  const { method, path, query, user, agent, body: sent } = body;
   const { metadata, target } = (sent ?? {}) as Sent;
   // A load balancer passes on what a person asks for.
   const who = agent === 'kubectl' ? agent : speakerOf(user, from);
@@ -138,16 +138,16 @@ function wished({ body, from }: Message): MessageFact {
 
 const BALANCER = 'load-balancer';
 
-function answered(body: Body, who: Speaker, whom: Speaker): MessageFact {
-  const { status, body: answer } = body as ApiResponse;
+function answered(body: ApiResponse, who: Speaker, whom: Speaker): MessageFact {
+  const { status, body: answer } = body;
   if (who === BALANCER) return { say: 'answer-passed-on', whom, status };
   return { say: 'answered', who, whom, status, message: (answer as { message?: string } | undefined)?.message };
 }
 
 const CHANGES: Readonly<Record<string, Change>> = { ADDED: 'new', MODIFIED: 'changed', DELETED: 'gone' };
 
-function heard(body: Body, who: Speaker, whom: Speaker): MessageFact {
-  const events = (body as WatchEvents).events.filter(({ type }) => type in CHANGES);
+function heard(body: WatchEvents, who: Speaker, whom: Speaker): MessageFact {
+  const events = body.events.filter(({ type }) => type in CHANGES);
   const [first] = events;
   if (first === undefined) return { say: 'watch-continues', who, whom };
   const { kind, metadata } = first.object;

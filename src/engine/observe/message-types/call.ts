@@ -5,9 +5,9 @@ import type { MessageType, MessageTypes } from './type.ts';
 /** Rows for plain calls and their `…Response`s, whose names say all; `more` is what else holds for the calls. */
 export function calls(names: readonly Call[], more: MessageType = {}): MessageTypes {
   return Object.fromEntries(
-    names.flatMap((call) => [
+    names.flatMap((call): [string, MessageType][] => [
       [call, { ...asked(call), ...more }],
-      [`${call}Response`, answerTo(call)],
+      [`${call}Response`, answerTo<Body>(call)],
     ]),
   );
 }
@@ -17,16 +17,16 @@ const asked = (call: Call): MessageType => ({
 });
 
 /** The answer to a call; `isYes` for a question that yes or no answers. */
-export const answerTo = <B extends Body>(call: Call, isYes?: (body: B) => boolean): MessageType => ({
+export const answerTo = <B extends Body>(call: Call, isYes?: (body: B) => boolean): MessageType<B> => ({
   means({ body }, who) {
-    const { error } = body as { error?: unknown };
-    const outcome = error ? { error: String(error) } : isYes && { isYes: isYes(body as B) };
+    const error = 'error' in body && body.error;
+    const outcome = error ? { error: String(error) } : isYes && { isYes: isYes(body) };
     return { say: 'call-answered', who, call, ...outcome };
   },
 });
 
 /** The image or the name that a call is about. */
 function subjectOf(body: Body): string | undefined {
-  const { image, config } = body as { image?: unknown; config?: { name?: string } };
-  return typeof image === 'string' ? image : config?.name;
+  if ('image' in body && typeof body.image === 'string') return body.image;
+  return body.type === 'runPodSandbox' || body.type === 'createContainer' ? body.config.name : undefined;
 }

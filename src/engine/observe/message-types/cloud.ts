@@ -1,10 +1,8 @@
 import type { CloudCall } from '../../../words/cloud-facts.ts';
-import type { CloudRequest, CloudResponse } from '../../api/client/cloud-api.ts';
-import type { BackendChanged } from '../../components/cloud/messages.ts';
-import type { HealthCheck, HealthChecked } from '../../components/network/messages.ts';
-import { type Address, type Body, hostOf } from '../../kernel/types.ts';
+import type { CloudResponse } from '../../api/client/cloud-api.ts';
+import { type Address, hostOf } from '../../kernel/types.ts';
 import { speakerOf } from '../narrate/speakers.ts';
-import { always, type MessageTypes, messageType } from './type.ts';
+import { always, type MessageTypes } from './type.ts';
 
 /** What a request to the cloud and its answer have in common. */
 type About = Pick<CloudResponse, 'action' | 'name' | 'user' | 'service' | 'machine'>;
@@ -18,13 +16,13 @@ function cloudCallOf({ action, name, user, service, machine }: About, asker: Add
 
 /** To and from the cloud's API, and the health checks of its load balancers. */
 export const CLOUD: MessageTypes = {
-  cloudRequest: messageType<CloudRequest>({
+  cloudRequest: {
     traffic: 'request',
     label: ({ body, from }) => ({ label: body.action, objects: cloudObjects(body), actor: speakerOf(body.user, from) }),
     means: ({ body, from }) => ({ say: 'cloud-asked', ...cloudCallOf(body, from) }),
     carries: always,
-  }),
-  cloudResponse: messageType<CloudResponse>({
+  },
+  cloudResponse: {
     traffic: 'response',
     label: ({ body }) => ({
       label: `${body.status} ${body.error?.split(':')[0] ?? 'OK'}`,
@@ -38,18 +36,18 @@ export const CLOUD: MessageTypes = {
       return { say: 'cloud-answered', ...cloudCallOf(body, to), ...(address && { address }), ...(state && { state }) };
     },
     carries: always,
-  }),
-  healthCheck: messageType<HealthCheck>({
+  },
+  healthCheck: {
     label: ({ body }) => `GET :${body.port}/healthz`,
     means: ({ body, to }) => ({ say: 'health-asked', node: hostOf(to), port: body.port }),
     carries: always,
-  }),
-  healthChecked: messageType<HealthChecked>({
+  },
+  healthChecked: {
     label: ({ body }) => String(body.status),
     means: ({ body, from }) => ({ say: 'health-told', node: hostOf(from), isHealthy: body.status === 200 }),
     carries: always,
-  }),
-  backendChanged: messageType<BackendChanged>({
+  },
+  backendChanged: {
     label: ({ body }) => ({ label: body.isHealthy ? 'healthy' : 'unhealthy', objects: cloudObjects(body) }),
     means: ({ body: { service, machine, isHealthy } }) => ({
       say: 'backend-changed',
@@ -57,11 +55,11 @@ export const CLOUD: MessageTypes = {
       node: machine,
       isHealthy,
     }),
-  }),
+  },
 };
 
 /** Keys of the objects that a message of the cloud is about. */
-export function cloudObjects(body: Body): string[] {
-  const { action, name, service, machine = action === 'GetInstance' ? name : undefined } = body as Partial<About>;
+export function cloudObjects(about: Partial<About>): string[] {
+  const { action, name, service, machine = action === 'GetInstance' ? name : undefined } = about;
   return [...(service ? [`Service/${service}`] : []), ...(machine ? [`Node//${machine}`] : [])];
 }

@@ -1,23 +1,20 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Change, Kept, MessageFact } from '../../../words/facts.ts';
 import type {
-  EtcdError,
   EtcdEvent,
   EtcdWatchResponse,
   Operation,
   RaftMessage,
   TxnRequest,
-  TxnResponse,
 } from '../../components/etcd/messages.ts';
-import type { Body } from '../../kernel/types.ts';
 import { placed } from '../narrate/speakers.ts';
 import { calls } from './call.ts';
-import { always, keyOf, type MessageTypes, MOST_NAMED, messageType, nameOf } from './type.ts';
+import { always, keyOf, type MessageTypes, MOST_NAMED, nameOf } from './type.ts';
 
 /** Between etcd and its clients, and among its members. */
 export const ETCD: MessageTypes = {
   ...calls(['leaseGrant', 'compact', 'watch', 'memberAdd', 'memberPromote', 'memberRemove', 'moveLeader']),
-  txn: messageType<TxnRequest & Body>({
+  txn: {
     traffic: 'etcd',
     label({ body }) {
       const [operation] = body.success;
@@ -32,8 +29,8 @@ export const ETCD: MessageTypes = {
       return { type, requestId, reply, light: true, success: named };
     },
     carries: always,
-  }),
-  txnResponse: messageType<TxnResponse & Body>({
+  },
+  txnResponse: {
     traffic: 'etcd',
     label: ({ body }) => (body.succeeded ? 'committed' : 'compare failed'),
     means: ({ body }) => ({ say: body.succeeded ? 'stored' : 'not-stored' }),
@@ -45,14 +42,14 @@ export const ETCD: MessageTypes = {
       succeeded,
       revision,
     }),
-  }),
-  range: messageType<Body & { key: string }>({
+  },
+  range: {
     traffic: 'etcd',
     label: ({ body }) => `Range ${body.key}`,
     means: ({ body }) => ({ say: 'key-read', key: body.key }),
-  }),
+  },
   rangeResponse: { means: () => ({ say: 'key-answered' }) },
-  watchResponse: messageType<EtcdWatchResponse & Body>({
+  watchResponse: {
     traffic: 'etcd',
     label: ({ body: { events, revision } }) => ({
       label: `watch rev ${revision}`,
@@ -67,13 +64,13 @@ export const ETCD: MessageTypes = {
       }));
       return { type, requestId, reply, light: true, revision, events: few };
     },
-  }),
-  etcdError: messageType<EtcdError>({
+  },
+  etcdError: {
     traffic: 'etcd',
     label: ({ body }) => ({ label: body.error, failed: true }),
     means: ({ body }, who) => ({ say: 'etcd-refuses', who, error: body.error }),
-  }),
-  raft: messageType<RaftMessage>({
+  },
+  raft: {
     traffic: 'etcd',
     label: ({ body }) => raftLabel(body),
     means({ body: { kind, entries, reject }, from, to }) {
@@ -81,7 +78,7 @@ export const ETCD: MessageTypes = {
       return { say: 'raft-said', who: placed(from), whom: placed(to), ...more };
     },
     carries: always,
-  }),
+  },
   hello: { means: ({ from, to }) => ({ say: 'greeted', who: placed(from), whom: placed(to) }) },
 };
 
@@ -116,8 +113,7 @@ function raftLabel({ kind, term, entries, reject, index, proposals }: RaftMessag
   }
 }
 
-function stored(body: Body): MessageFact {
-  const { success } = body as TxnRequest;
+function stored({ success }: TxnRequest): MessageFact {
   const [first] = success;
   if (first === undefined) return { say: 'revision-compared' };
   const isDeletion = success.every(({ op }) => op === 'delete');
@@ -130,8 +126,7 @@ const keptBy = (operation: Operation): Kept =>
 const keptAs = (key: string, value: KubernetesObject | undefined): Kept =>
   value?.kind === undefined ? { key } : { kind: value.kind, name: value.metadata.name };
 
-function changed(body: Body): MessageFact {
-  const { events } = body as EtcdWatchResponse;
+function changed({ events }: EtcdWatchResponse): MessageFact {
   const [first] = events;
   if (first === undefined) return { say: 'revision-told' };
   return { say: 'committed', ...changeIn(first), more: events.length - 1 };

@@ -10,7 +10,9 @@ import { PROCESSES } from './processes.ts';
 import { RUNTIME } from './runtime.ts';
 import type { MessageType } from './type.ts';
 
-const TYPES = new Map(Object.entries({ ...ACTS, ...API, ...CLOUD, ...ETCD, ...NETWORK, ...PROCESSES, ...RUNTIME }));
+const TYPES = new Map<string, MessageType>(
+  Object.entries({ ...ACTS, ...API, ...CLOUD, ...ETCD, ...NETWORK, ...PROCESSES, ...RUNTIME }),
+);
 const UNDESCRIBED: MessageType = {};
 
 /** The row of a body's type; an empty one when nobody has described it. */

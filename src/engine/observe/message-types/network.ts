@@ -1,6 +1,5 @@
-import type { ConnectAnswer } from '../../components/network/messages.ts';
 import { calls } from './call.ts';
-import { always, type MessageTypes, messageType } from './type.ts';
+import { always, type MessageTypes } from './type.ts';
 
 const OUTCOMES = { answered: 'done', refused: 'refused', timeout: 'no-answer' } as const;
 
@@ -14,7 +13,7 @@ export const NETWORK: MessageTypes = {
   iptablesRestored: { traffic: 'packet-filter', label: () => 'ok' },
   ...calls(['replaceRoutes'], { traffic: 'packet-filter', label: () => 'ip route replace' }),
   ...calls(['connect'], { traffic: 'packet-filter' }),
-  connectAnswer: messageType<ConnectAnswer>({
+  connectAnswer: {
     traffic: 'packet-filter',
     means: ({ body }, who, whom) => ({
       say: 'replied',
@@ -22,5 +21,5 @@ export const NETWORK: MessageTypes = {
       whom,
       outcome: body.lookUp?.records.length === 0 ? 'no-name' : OUTCOMES[body.outcome],
     }),
-  }),
+  },
 };

@@ -1,6 +1,6 @@
-import { type Body, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+import { componentOf, hostOf, type Message } from '../../kernel/types.ts';
 import { placed, speakerAt } from '../narrate/speakers.ts';
-import { type MessageTypes, messageType, whole } from './type.ts';
+import { type MessageTypes, whole } from './type.ts';
 
 /** What happens to processes and their connections. */
 export const PROCESSES: MessageTypes = {
@@ -11,22 +11,22 @@ export const PROCESSES: MessageTypes = {
     light: whole,
   },
   terminate: { means: (_, who, whom) => ({ say: 'process-told-to-end', who, whom }) },
-  systemctl: messageType<Body & { action: string; service: string }>({
+  systemctl: {
     means: ({ body: { action, service }, to }) => ({
       say: 'service-switched',
       service,
       host: hostOf(to),
       runs: action !== 'stop',
     }),
-  }),
-  processExited: messageType<Body & { address: string; exitCode: number }>({
+  },
+  processExited: {
     means: ({ body: { address, exitCode } }, _, whom) => ({
       say: 'process-end-seen',
       who: whom,
       whom: speakerAt(address),
       exitCode,
     }),
-  }),
+  },
   connectionRefused: {
     traffic: 'signal',
     label: () => ({ label: 'connection refused', failed: true }),

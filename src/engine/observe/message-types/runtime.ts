@@ -1,7 +1,6 @@
-import type { CniResult } from '../../components/cri/cni.ts';
 import type { ImageStatusResponse, NetworkProbeResponse } from '../../components/cri/messages.ts';
 import { answerTo, calls } from './call.ts';
-import { always, type MessageTypes, messageType } from './type.ts';
+import { always, type MessageTypes } from './type.ts';
 
 /** Between kubelet, containerd and the CNI plugin. */
 export const RUNTIME: MessageTypes = {
@@ -32,9 +31,9 @@ export const RUNTIME: MessageTypes = {
   ]),
   imageStatusResponse: answerTo<ImageStatusResponse>('imageStatus', ({ image }) => image !== undefined),
   networkProbeResponse: answerTo<NetworkProbeResponse>('networkProbe', ({ outcome }) => outcome === 'connected'),
-  cniResult: messageType<CniResult>({
+  cniResult: {
     means: ({ body }, who, whom) => ({ say: 'replied', who, whom, outcome: 'done', address: body.ip }),
-  }),
+  },
   containerEvent: { means: (_, who) => ({ say: 'container-told', who }) },
   pullProgress: { means: (_, who) => ({ say: 'image-progress', who }) },
   diskUsage: { means: (_, who) => ({ say: 'disk-measured', who }) },

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import type { MessageFact, Speaker } from '../../../words/facts.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
-import type { Body, Message } from '../../kernel/types.ts';
+import type { Body, BodyOf, Message } from '../../kernel/types.ts';
 
 /** Looks up a message that is still remembered. */
 export type Find = (id: number) => Message | undefined;
@@ -23,10 +23,8 @@ export interface MessageType<B extends Body = Body> {
   carries?(body: B): boolean;
 }
 
-export type MessageTypes = Readonly<Record<string, MessageType>>;
-
-/** A row of the table, written for its own body. */
-export const messageType = <B extends Body>(type: MessageType<B>): MessageType => type;
+/** Rows by message type. Each row's functions get the body of its own type. */
+export type MessageTypes = { readonly [Type in Body['type']]?: MessageType<BodyOf<Type>> };
 
 export const always = (): boolean => true;
 

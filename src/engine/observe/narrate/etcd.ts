@@ -1,11 +1,5 @@
 import type { Fact, MemberChange } from '../../../words/facts.ts';
-import type {
-  EtcdError,
-  EtcdWatchResponse,
-  MemberRequest,
-  MemberResponse,
-  RaftMessage,
-} from '../../components/etcd/messages.ts';
+import type { RaftMessage } from '../../components/etcd/messages.ts';
 import { type Body, componentOf, hostOf, type Message } from '../../kernel/types.ts';
 
 /** Finds a message of the kept past by its id. */
@@ -35,9 +29,9 @@ const HOPS = 16;
 
 /** A person's change of who is in the group: when it is asked for, and when a majority has it. */
 export function tellMembership({ cause, to, body }: Message, past: Past): Told[] {
-  const wish = changeIn(body);
-  if (wish !== undefined) return told({ say: 'member-wanted', host: hostOf(to), ...wish });
-  const { error } = body as MemberResponse;
+  const wanted = changeIn(body);
+  if (wanted !== undefined) return told({ say: 'member-wanted', host: hostOf(to), ...wanted });
+  const error = body.type === 'memberResponse' ? body.error : undefined;
   if (error !== undefined) return told({ say: 'member-change-refused', error });
   let request = past.message(cause);
   for (let hops = 0; hops < HOPS && request !== undefined && changeIn(request.body) === undefined; hops++)
@@ -46,8 +40,7 @@ export function tellMembership({ cause, to, body }: Message, past: Past): Told[]
   return told(change && { say: 'member-changed', ...change });
 }
 
-function changeIn(body: Body): { member: string; change: MemberChange } | undefined {
-  const request = body as MemberRequest;
+function changeIn(request: Body): { member: string; change: MemberChange } | undefined {
   switch (request.type) {
     case 'memberAdd':
       return { member: request.name, change: request.learner === true ? 'add-learner' : 'add' };
@@ -74,12 +67,12 @@ function isToldAlready({ id, cause, from, dueAt }: Message, fact: Fact, past: Pa
 function factOf({ from, to, body }: Message): Fact | undefined {
   switch (body.type) {
     case 'watchResponse':
-      return (body as EtcdWatchResponse).canceled === undefined ? undefined : { say: 'watches-ended', who: from };
+      return body.canceled === undefined ? undefined : { say: 'watches-ended', who: from };
     case 'etcdError':
       if (componentOf(from) !== 'etcd') return undefined;
-      return { say: 'etcd-refuses', who: from, error: (body as EtcdError).error };
+      return { say: 'etcd-refuses', who: from, error: body.error };
     case 'raft':
-      return factOfRaft(body as RaftMessage, from, to);
+      return factOfRaft(body, from, to);
     default:
       return undefined;
   }

@@ -3,11 +3,10 @@ import type { Caption } from '../../../model/cluster.ts';
 import type { Fact, WrittenRules } from '../../../words/facts.ts';
 import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
-import type { CreateContainer, PullImage, RunPodSandbox, StopContainer } from '../../components/cri/messages.ts';
-import type { EtcdEvent, EtcdWatchResponse } from '../../components/etcd/messages.ts';
-import type { IptablesRestore } from '../../components/machine/messages.ts';
+import type { EtcdEvent } from '../../components/etcd/messages.ts';
 import type { RuleChange } from '../../components/network/packet-filter.ts';
-import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../../kernel/types.ts';
+import type { BodyOf } from '../../kernel/types.ts';
+import { type Address, componentOf, hasType, hostOf, type Message } from '../../kernel/types.ts';
 import { isLight } from '../light-body.ts';
 import { cloudObjects } from '../message-types/cloud.ts';
 import { meaningOf } from '../message-types/index.ts';
@@ -27,8 +26,8 @@ function tell(message: Message, past: Past): Told[] {
   if (isLight(body)) return [];
   switch (body.type) {
     case 'watchResponse':
-      if ((body as unknown as EtcdWatchResponse).canceled) return tellEtcd(message, past);
-      return (body as unknown as EtcdWatchResponse).events.flatMap((event) => written(event, past));
+      if (body.canceled) return tellEtcd(message, past);
+      return body.events.flatMap((event) => written(event, past));
     case 'raft':
     case 'etcdError':
       return tellEtcd(message, past);
@@ -40,18 +39,18 @@ function tell(message: Message, past: Past): Told[] {
     case 'apiResponse':
       // What only passes the load balancer is told at its ends.
       if (componentOf(message.to) === 'load-balancer') return [];
-      return refused(message, body as ApiResponse, past);
+      return refused(message, body, past);
     case 'apiRequest':
-      return asked(message, body as ApiRequest, past);
+      return asked(message, body, past);
     case 'cloudRequest':
     case 'cloudResponse':
     case 'backendChanged':
       return [{ component: 'cloud-controller-manager', fact: meaningOf(message), objects: cloudObjects(body) }];
     case 'watchEvents':
-      return learned(message, body as unknown as WatchEvents);
+      return learned(message, body);
     case 'connectionRefused':
     case 'connectionLost':
-      return cutOff(message);
+      return cutOff(message, body);
     default:
       return onNode(message, past);
   }
@@ -67,7 +66,7 @@ export const narrateEvent = (event: EtcdEvent, past: Past): Fact | undefined => 
 function written(event: EtcdEvent, past: Past): Told[] {
   if (event.periodic || event.kv.value?.kind === undefined) return [];
   const request = requestBehind(event.cause, past);
-  const who = request ? speakerOf((request.body as ApiRequest).user, request.from) : 'apiserver';
+  const who = request ? speakerOf(request.body.user, request.from) : 'apiserver';
   const after = event.type === 'put' ? event.kv.value : undefined;
   const fact = narrateWrite({ who, before: event.prev?.value, after });
   if (fact === undefined) return [];
@@ -75,11 +74,11 @@ function written(event: EtcdEvent, past: Past): Told[] {
 }
 
 /** From etcd's transaction (or an answer) back to the API request that it serves, as its client sent it. */
-function requestBehind(id: number, past: Past): Message | undefined {
+function requestBehind(id: number, past: Past): Message<ApiRequest> | undefined {
   let message = past.message(id);
   for (let hops = 0; message !== undefined && hops < 8; hops++) {
     // What a load balancer passes on is somebody else's.
-    if (message.body.type === 'apiRequest' && componentOf(message.from) !== BALANCER) return message;
+    if (hasType(message, 'apiRequest') && componentOf(message.from) !== BALANCER) return message;
     message = past.message(message.cause);
   }
   return undefined;
@@ -99,8 +98,8 @@ function asked(message: Message, { method }: ApiRequest, past: Past): Told[] {
 }
 
 /** The one object that a person's `apply` reads before it writes. */
-function lookedFor({ from, body }: Message): { kind: string; name: string } | undefined {
-  const { method, path } = body as ApiRequest;
+function lookedFor({ from, body }: Message<ApiRequest>): { kind: string; name: string } | undefined {
+  const { method, path } = body;
   if (method !== 'GET' || componentOf(from) !== 'kubectl') return undefined;
   const { kind, name, subresource } = splitPath(path) ?? {};
   return kind && name && !subresource ? { kind, name } : undefined;
@@ -118,7 +117,7 @@ function refused(message: Message, { status, body }: ApiResponse, past: Past): T
   }
   const { reason } = (body ?? {}) as { reason?: string };
   if (request !== undefined) {
-    const { user, path } = request.body as ApiRequest;
+    const { user, path } = request.body;
     const who = speakerOf(user, request.from);
     if (reason === 'AlreadyExists' && path === NODES)
       return [{ component: 'kubelet', fact: { say: 'node-known', who }, objects: [] }];
@@ -154,12 +153,12 @@ function factOfNews(what: string, who: Address, name: string): Fact | undefined 
   }
 }
 
-function cutOff(message: Message): Told[] {
-  const { to, body } = message;
+function cutOff(message: Message, body: BodyOf<'connectionRefused' | 'connectionLost'>): Told[] {
+  const { to } = message;
   const component = componentOf(to);
   if (isClosed(message))
     return [{ component: BALANCER, fact: { say: 'client-turned-away', whom: placed(to) }, objects: [] }];
-  const { peer } = body as unknown as { peer: Address };
+  const { peer } = body;
   const say = body.type === 'connectionRefused' ? 'peer-unreachable' : 'peer-lost';
   const whom = component === BALANCER ? placed(peer) : speakerAt(peer);
   return [{ component, fact: { say, who: speakerAt(to), whom }, objects: [] }];
@@ -171,21 +170,21 @@ function onNode(message: Message, past: Past): Told[] {
   const told = (fact: Fact, ...objects: string[]): Told[] => [{ component: componentOf(from), fact, objects }];
   switch (body.type) {
     case 'runPodSandbox': {
-      const { name, namespace } = (body as unknown as RunPodSandbox).config;
+      const { name, namespace } = body.config;
       return told({ say: 'sandbox-wanted', who: from, pod: name }, `Pod/${namespace}/${name}`);
     }
     case 'pullImage':
-      return told({ say: 'image-pulled', who: to, image: (body as unknown as PullImage).image });
+      return told({ say: 'image-pulled', who: to, image: body.image });
     case 'createContainer': {
-      const { name, image } = (body as unknown as CreateContainer).config;
+      const { name, image } = body.config;
       return told({ say: 'container-wanted', who: from, container: name, image });
     }
     case 'processExited':
-      return told(ended(message, past));
+      return told(ended(message, body, past));
     case 'stopContainer':
-      return told({ say: 'container-stopped', who: from, seconds: (body as unknown as StopContainer).timeoutSeconds });
+      return told({ say: 'container-stopped', who: from, seconds: body.timeoutSeconds });
     case 'iptablesRestore':
-      return told({ say: 'rules-written', node: hostOf(to), rules: ruled((body as unknown as IptablesRestore).rules) });
+      return told({ say: 'rules-written', node: hostOf(to), rules: ruled(body.rules) });
     default:
       return [];
   }
@@ -200,12 +199,11 @@ const ENDS_ITSELF: Readonly<Record<string, 'lease-lost' | 'no-member'>> = {
 };
 
 /** A process of the cluster itself has ended. */
-function ended(message: Message, past: Past): Fact {
-  const { address, exitCode } = message.body as ProcessExitedBody;
+function ended(message: Message, { address, exitCode }: BodyOf<'processExited'>, past: Past): Fact {
   // What a fault keeps down ends with the same code, but in the hands of whoever starts it.
   const cause = past.message(message.cause);
-  const isOwnWish = exitCode === 1 && cause?.to === address && cause.body.type !== 'start';
-  const why = isOwnWish ? ENDS_ITSELF[componentOf(address)] : undefined;
+  const isVoluntary = exitCode === 1 && cause?.to === address && cause.body.type !== 'start';
+  const why = isVoluntary ? ENDS_ITSELF[componentOf(address)] : undefined;
   return { say: 'process-ended', who: placed(address), exitCode, ...(why && { why }) };
 }
 

@@ -1,7 +1,7 @@
 import type { Fact, Speaker, Timer } from '../../../words/facts.ts';
-import { type FaultAct, factOfAct } from '../../inputs/faults/acts.ts';
-import type { Body, Message, TimerBody } from '../../kernel/types.ts';
-import { factOfUsers, type UsersAct } from '../../traffic/users/acts.ts';
+import { factOfAct } from '../../inputs/faults/acts.ts';
+import type { Message } from '../../kernel/types.ts';
+import { factOfUsers } from '../../traffic/users/acts.ts';
 import { meaningOf, typeOf } from '../message-types/index.ts';
 import { speakerAt } from './speakers.ts';
 
@@ -12,12 +12,12 @@ export function explain(message: Message): Fact {
     case 'plan':
     case 'fault':
     case 'heal':
-      return factOfAct(body as FaultAct);
+      return factOfAct(body);
     case 'usersAsk':
     case 'usersStop':
-      return factOfUsers(body as UsersAct);
+      return factOfUsers(body);
     case 'timer':
-      return timed(body, speakerAt(from));
+      return timed(body.key, speakerAt(from));
     default:
       return from === to && typeOf(body).means === undefined
         ? { say: 'work-continues', who: speakerAt(from) }
@@ -79,8 +79,7 @@ const TIMERS: readonly Timer[] = [
   'stop',
 ];
 
-function timed(body: Body, who: Speaker): Fact {
-  const { key } = body as TimerBody;
+function timed(key: string, who: Speaker): Fact {
   const [kind, name = '', ...rest] = key.split('/');
   if (kind === 'workqueue') return { say: 'key-due', who: name, key: rest.join('/') };
   if (kind === 'controller') return { say: 'controller-due', who: name };

@@ -10,9 +10,9 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
-import { type FaultAct, factOfAct } from '../../inputs/faults/acts.ts';
-import { componentOf, hostOf, type ProcessExitedBody } from '../../kernel/types.ts';
-import { factOfUsers, type UsersAct } from '../../traffic/users/acts.ts';
+import { factOfAct } from '../../inputs/faults/acts.ts';
+import { componentOf, hasType, hostOf } from '../../kernel/types.ts';
+import { factOfUsers } from '../../traffic/users/acts.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { type App, type Scene, SERVICE_NAME } from './scene.ts';
@@ -188,7 +188,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   'etcd-led': ({ list }) => ({ say: 'etcd-led', node: list.at(-1)?.host ?? '' }),
   ended: ({ list }) => {
     const isLeader = ({ by, message }: Happening): boolean =>
-      LEASED.has(componentOf(by)) && (message.body as unknown as ProcessExitedBody).exitCode === 1;
+      LEASED.has(componentOf(by)) && hasType(message, 'processExited') && message.body.exitCode === 1;
     return { say: 'parts-ended', who: distinct(list, ({ by }) => by), hasLostLease: list.every(isLeader) };
   },
   started: ({ list }) => ({ say: 'parts-started', who: distinct(list, ({ by }) => by) }),
@@ -198,10 +198,11 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     return clients < 2 ? undefined : { say: 'cut-off', whom: distinct(list, ({ detail }) => detail), clients };
   },
   outside: ({ list }, scene) => {
-    const { message, by, what } = list[0] as Happening;
-    if (what === 'users') return { say: 'outside-told', fact: factOfUsers(message.body as UsersAct) };
-    const act = message.body as FaultAct;
-    if (act.type !== 'fault') return { say: 'outside-told', fact: factOfAct(act) };
+    const { message, by } = list[0] as Happening;
+    const act = message.body;
+    if (act.type === 'usersAsk' || act.type === 'usersStop') return { say: 'outside-told', fact: factOfUsers(act) };
+    if (act.type === 'plan' || act.type === 'heal') return { say: 'outside-told', fact: factOfAct(act) };
+    if (act.type !== 'fault') return undefined;
     const etcd = scene.quorum();
     const isOfEtcd = etcd !== undefined && etcd.left < etcd.members;
     const pods = scene.podsOn(hostOf(by)).length;

@@ -1,13 +1,10 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
-import type { CniResult } from '../../components/cri/cni.ts';
-import type { PullImage, StartContainer } from '../../components/cri/messages.ts';
-import type { EtcdEvent, EtcdWatchResponse, RaftMessage } from '../../components/etcd/messages.ts';
-import type { IptablesRestore } from '../../components/machine/messages.ts';
+import type { EtcdEvent, RaftMessage } from '../../components/etcd/messages.ts';
 import type { RuleChange } from '../../components/network/packet-filter.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import { type Address, componentOf, hostOf, type Message, type ProcessExitedBody } from '../../kernel/types.ts';
+import { type Address, componentOf, hasType, hostOf, type Message, type MessageOf } from '../../kernel/types.ts';
 import { cloudObjects } from '../message-types/cloud.ts';
 import { splitPath } from '../path.ts';
 import type { Happening, What } from './happening.ts';
@@ -48,34 +45,34 @@ export class Witness {
     const onNode = { at, message, by: from, host: hostOf(to) };
     switch (body.type) {
       case 'watchResponse':
-        for (const event of (body as unknown as EtcdWatchResponse).events) yield* this.write(message, event);
+        for (const event of body.events) yield* this.write(message, event);
         return;
       case 'apiResponse':
-        yield* this.refusal(message, body as ApiResponse);
+        yield* this.refusal(message, body);
         return;
       case 'cniResult': {
-        const { ip } = body as CniResult;
+        const { ip } = body;
         if (ip !== undefined) yield { ...onNode, what: 'address-given', detail: ip };
         return;
       }
       case 'pullImage':
-        yield { ...onNode, what: 'image-asked', detail: (body as unknown as PullImage).image };
+        yield { ...onNode, what: 'image-asked', detail: body.image };
         return;
       case 'startContainer':
-        yield { ...onNode, ...this.started(to, (body as unknown as StartContainer).containerId) };
+        yield { ...onNode, ...this.started(to, body.containerId) };
         return;
       case 'iptablesRestore':
-        yield* this.rules(onNode, (body as unknown as IptablesRestore).rules);
+        yield* this.rules(onNode, body.rules);
         return;
       case 'processExited':
-        yield { ...onNode, what: 'process-ended', by: (body as unknown as ProcessExitedBody).address };
+        yield { ...onNode, what: 'process-ended', by: body.address };
         return;
       case 'start':
         if (componentOf(to) !== 'cni') yield { ...onNode, what: 'process-started' };
         return;
       case 'connectionLost':
       case 'connectionRefused':
-        yield { ...onNode, what: 'cut-off', by: to, detail: (body as unknown as { peer: string }).peer };
+        yield { ...onNode, what: 'cut-off', by: to, detail: body.peer };
         return;
       case 'cloudRequest':
       case 'cloudResponse':
@@ -83,7 +80,7 @@ export class Witness {
         yield { ...onNode, what: 'cloud', key: cloudObjects(body).at(-1) };
         return;
       case 'raft':
-        if (isFirstOfTerm(body as RaftMessage)) yield { ...onNode, what: 'etcd-led', host: hostOf(from) };
+        if (isFirstOfTerm(body)) yield { ...onNode, what: 'etcd-led', host: hostOf(from) };
         return;
     }
   }
@@ -143,7 +140,7 @@ export class Witness {
     const request = requestBehind(this.kernel, message.cause);
     const { message: detail } = (body ?? {}) as { message?: string };
     if (request === undefined || !REFUSALS.has(status)) return;
-    const { path, user } = request.body as ApiRequest;
+    const { path, user } = request.body;
     const parts = splitPath(path);
     if (parts?.kind === 'Event') return;
     const key = parts && `${parts.kind}/${parts.namespace}/${parts.name}`;
@@ -182,11 +179,11 @@ const actorOf = (user: string): string | undefined =>
   user.startsWith(SERVICE_ACCOUNT) ? user.slice(SERVICE_ACCOUNT.length) : undefined;
 
 /** From a write or an answer back to the request that it serves, as its client sent it. */
-export function requestBehind(kernel: Kernel, id: number): Message | undefined {
+export function requestBehind(kernel: Kernel, id: number): MessageOf<'apiRequest'> | undefined {
   let message = kernel.message(id);
   for (let hops = 0; message !== undefined && hops < 8; hops++) {
     // What a load balancer passes on is somebody else's.
-    if (message.body.type === 'apiRequest' && componentOf(message.from) !== 'load-balancer') return message;
+    if (hasType(message, 'apiRequest') && componentOf(message.from) !== 'load-balancer') return message;
     message = kernel.message(message.cause);
   }
   return undefined;

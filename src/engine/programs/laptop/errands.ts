@@ -1,4 +1,4 @@
-import type { Address, Body } from '../../kernel/types.ts';
+import type { Address, BaseBody } from '../../kernel/types.ts';
 
 export interface HttpRequest {
   readonly method: string;
@@ -37,7 +37,7 @@ export interface Errands {
 
 export type Errand = { [Kind in keyof Errands]: { readonly kind: Kind } & Errands[Kind]['asked'] }[keyof Errands];
 
-export interface ErrandRequest extends Body {
+export interface ErrandRequest extends BaseBody {
   readonly type: 'errand';
   readonly requestId: number;
   readonly errand: Errand;
@@ -45,10 +45,16 @@ export interface ErrandRequest extends Body {
   readonly caller?: Address;
 }
 
-export interface ErrandDone extends Body {
+export interface ErrandDone extends BaseBody {
   readonly type: 'errandDone';
   readonly reply: true;
   readonly requestId: number;
   readonly result: unknown;
   readonly caller?: Address;
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    laptopErrands: ErrandRequest | ErrandDone;
+  }
 }

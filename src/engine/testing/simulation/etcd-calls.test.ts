@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Message } from '../../kernel/types.ts';
+import type { Body, Message } from '../../kernel/types.ts';
 import { EtcdCalls } from './etcd-calls.ts';
 import { History } from './history.ts';
 
@@ -12,13 +12,13 @@ class Calls {
   private readonly calls = new EtcdCalls(new History({ processes: new Map() } as unknown as Kernel, () => {}));
 
   asked(id: number, from: string, requestId: number, sentAt: number): this {
-    const body = { type: 'range', key: '/registry/', countOnly: true, requestId };
+    const body: Body = { type: 'range', key: '/registry/', countOnly: true, requestId };
     this.calls.asked(message({ id, from, to: ETCD, sentAt, body }));
     return this;
   }
 
   answered(cause: number, to: string, requestId: number, dueAt: number, revision: number): this {
-    const body = { type: 'rangeResponse', reply: true, requestId, revision, kvs: [], count: 0 };
+    const body: Body = { type: 'rangeResponse', reply: true, requestId, revision, kvs: [], count: 0 };
     this.calls.answered(message({ id: 1000 + dueAt, cause, from: ETCD, to, sentAt: dueAt, dueAt, body }));
     return this;
   }

@@ -1,5 +1,5 @@
 import { defineTable, type Table } from '../../../kernel/table.ts';
-import type { Body } from '../../../kernel/types.ts';
+import type { BaseBody, Body } from '../../../kernel/types.ts';
 
 /** A heartbeat each tick; elections are counted in ticks. Source: etcd-io/etcd server/embed/config.go */
 export const TICK_MS = 100;
@@ -20,7 +20,7 @@ export interface Member {
 export type Members = Readonly<Record<string, Member>>;
 
 /** One change of the membership at a time, without joint consensus, as etcd does it. */
-export interface ConfChange extends Body {
+export interface ConfChange extends BaseBody {
   /** `publish`: the member says that it runs. */
   readonly type: 'conf' | 'publish';
   readonly change?: 'add' | 'addLearner' | 'promote' | 'remove';
@@ -28,7 +28,7 @@ export interface ConfChange extends Body {
 }
 
 /** What the log is for: to Raft only `conf` and `empty` mean something. */
-export type Command = Body;
+export type Command = Body | { readonly type: 'empty' };
 
 /** What a member wants in the log. */
 export interface Proposal {
@@ -80,7 +80,7 @@ export interface RaftSnapshot {
 }
 
 /** What members say to each other. Source: etcd-io/raft raftpb/raft.proto */
-export interface RaftMessage extends Body {
+export interface RaftMessage extends BaseBody {
   readonly type: 'raft';
   readonly kind: Kind;
   /** Ids of the sender and of whom it is meant for. */
@@ -321,4 +321,10 @@ export function nextTickAt(raft: Raft, now: number): number | undefined {
   // Who has no vote looks again after as long.
   const late = isVoter(raft, raft.id) ? 0 : Math.max(0, tickOf(raft, now) - raft.heardTick);
   return raft.phase + (raft.heardTick + raft.timeout * (Math.floor(late / raft.timeout) + 1)) * TICK_MS;
+}
+
+declare module '../../../kernel/types.ts' {
+  interface Bodies {
+    etcdRaft: ConfChange | RaftMessage;
+  }
 }

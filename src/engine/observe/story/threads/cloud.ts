@@ -1,8 +1,8 @@
 import type { Node, Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { type CloudResponse, SHUTDOWN, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
-import type { BackendChanged } from '../../../components/cloud/messages.ts';
 import { wantsBalancer } from '../../../components/controllers/cloud/balancer-spec.ts';
+import { hasType } from '../../../kernel/types.ts';
 import type { Happening } from '../happening.ts';
 import { isSystem, type Scene } from '../scene.ts';
 import type { Thread } from './thread.ts';
@@ -10,7 +10,8 @@ import type { Thread } from './thread.ts';
 const NO_NETWORK = 'node.kubernetes.io/network-unavailable';
 
 const nameIn = ({ key = '' }: Happening): string => key.slice(key.lastIndexOf('/') + 1);
-const bodyOf = ({ message }: Happening): CloudResponse => message.body as CloudResponse;
+const responseOf = ({ message }: Happening): Partial<CloudResponse> =>
+  hasType(message, 'cloudResponse') ? message.body : {};
 const addressOf = (service: unknown): string | undefined =>
   (service as Service | undefined)?.status?.loadBalancer?.ingress?.[0]?.ip;
 const nodeOf = ({ object, before }: Happening): string | undefined =>
@@ -30,11 +31,12 @@ const taints =
 /** The cloud is asked for that, or has done it. */
 const calls =
   (type: 'cloudRequest' | 'cloudResponse', action: CloudResponse['action']) =>
-  (happening: Happening): boolean =>
-    happening.what === 'cloud' &&
-    happening.message.body.type === type &&
-    bodyOf(happening).action === action &&
-    bodyOf(happening).error === undefined;
+  ({ what, message: { body } }: Happening): boolean =>
+    what === 'cloud' &&
+    body.type === type &&
+    'action' in body &&
+    body.action === action &&
+    !('error' in body && body.error !== undefined);
 
 const isOfHealth = ({ what, message }: Happening): boolean =>
   what === 'cloud' && message.body.type === 'backendChanged';
@@ -43,16 +45,16 @@ const isOfHealth = ({ what, message }: Happening): boolean =>
 const refusals = new WeakMap<Scene, Set<string>>();
 
 function refused([first]: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined {
-  const { action, error = '' } = bodyOf(first);
+  const { action, error = '' } = responseOf(first);
   const known = refusals.get(scene) ?? new Set();
-  if (known.has(`${action} ${error}`)) return undefined;
+  if (action === undefined || known.has(`${action} ${error}`)) return undefined;
   refusals.set(scene, known.add(`${action} ${error}`));
   return { say: 'cloud-says-no', action, error };
 }
 
 /** The address is written while the first health checks come back. */
 function checked(list: readonly [Happening, ...Happening[]]): BeatFact {
-  const news = list.filter(isOfHealth).map(({ message }) => message.body as BackendChanged);
+  const news = list.flatMap(({ message }) => (hasType(message, 'backendChanged') ? [message.body] : []));
   const nodes = (is: boolean): string[] => [
     ...new Set(news.filter(({ isHealthy }) => isHealthy === is).map(({ machine }) => machine)),
   ];
@@ -79,7 +81,7 @@ export const CLOUD: readonly Thread[] = [
   },
   {
     takes: calls('cloudResponse', 'EnsureLoadBalancer'),
-    fact: ([first]) => ({ say: 'balancer-built', address: bodyOf(first).address ?? '' }),
+    fact: ([first]) => ({ say: 'balancer-built', address: responseOf(first).address ?? '' }),
   },
   {
     takes: calls('cloudResponse', 'UpdateLoadBalancer'),
@@ -100,7 +102,7 @@ export const CLOUD: readonly Thread[] = [
     fact: checked,
   },
   {
-    takes: (one) => one.what === 'cloud' && bodyOf(one).error !== undefined && bodyOf(one).status !== 404,
+    takes: (one) => one.what === 'cloud' && responseOf(one).error !== undefined && responseOf(one).status !== 404,
     fact: refused,
   },
   {

@@ -1,10 +1,10 @@
-import type { UsersAct } from '../../../traffic/users/acts.ts';
+import type { Body } from '../../../kernel/types.ts';
 import type { Thread } from './thread.ts';
 
-const waits = (act: UsersAct): boolean => act.type === 'usersAsk' && act.users.waits === true;
+const waits = (act: Body): boolean => act.type === 'usersAsk' && act.users.waits === true;
 
 /** How users fare. Those who wait for an app are not told of before they ask. */
 export const USERS: readonly Thread[] = [
   { takes: ({ what }) => what === 'requests', fact: ([{ fact }]) => fact, gapMs: 0 },
-  { takes: ({ what, message }) => what === 'users' && waits(message.body as UsersAct), fact: () => undefined },
+  { takes: ({ what, message }) => what === 'users' && waits(message.body), fact: () => undefined },
 ];
