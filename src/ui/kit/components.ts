@@ -1,9 +1,9 @@
 import english from '../../languages/en/components.json';
 import { catalogue } from '../../words/catalogue.ts';
 
-const TEXT = catalogue('components', english);
+const NAMES = catalogue('components', english);
 
-/** All that the page knows of a component; the inspector adds its internals when it is opened. */
+/** All that the page knows of a component; the inspector adds its description and its internals when it is opened. */
 export interface Component {
   /** As sentences spell it. */
   readonly name: string;
@@ -15,13 +15,11 @@ export interface Component {
   readonly isOfNode?: true;
   /** By `component-crash`; containerd and the kubelet are services, which are stopped instead. */
   readonly canCrash?: true;
-  readonly does?: string;
-  readonly doesNot?: string;
 }
 
 export const COMPONENTS: Readonly<Record<string, Component>> = {
   apiserver: {
-    ...TEXT.apiserver,
+    name: NAMES.apiserver,
     hue: 'apiserver',
     pod: 'kube-apiserver',
     canCrash: true,
@@ -31,44 +29,41 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     hue: 'etcd',
     pod: 'etcd',
     canCrash: true,
-    ...TEXT.etcd,
   },
   scheduler: {
-    ...TEXT.scheduler,
+    name: NAMES.scheduler,
     hue: 'scheduler',
     pod: 'kube-scheduler',
     canCrash: true,
   },
   'controller-manager': {
-    ...TEXT['controller-manager'],
+    name: NAMES['controller-manager'],
     hue: 'controller-manager',
     pod: 'kube-controller-manager',
     canCrash: true,
   },
   'cloud-controller-manager': {
-    ...TEXT['cloud-controller-manager'],
+    name: NAMES['cloud-controller-manager'],
     hue: 'cloud-controller-manager',
     pod: 'cloud-controller-manager',
     canCrash: true,
   },
   cloud: {
-    ...TEXT.cloud,
+    name: NAMES.cloud,
     hue: 'cloud-controller-manager',
   },
   kubelet: {
     name: 'kubelet',
     hue: 'kubelet',
     isOfNode: true,
-    ...TEXT.kubelet,
   },
   containerd: {
     name: 'containerd',
     hue: 'containerd',
     isOfNode: true,
-    ...TEXT.containerd,
   },
   cni: {
-    ...TEXT.cni,
+    name: NAMES.cni,
     hue: 'cni',
     isOfNode: true,
   },
@@ -78,7 +73,6 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     pod: 'kube-proxy',
     isOfNode: true,
     canCrash: true,
-    ...TEXT['kube-proxy'],
   },
   kindnet: {
     name: 'kindnet',
@@ -86,31 +80,28 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     pod: 'kindnet',
     isOfNode: true,
     canCrash: true,
-    ...TEXT.kindnet,
   },
   coredns: {
-    ...TEXT.coredns,
+    name: NAMES.coredns,
     isOfNode: true,
     canCrash: true,
   },
   'metrics-server': {
     name: 'metrics-server',
     isOfNode: true,
-    ...TEXT['metrics-server'],
   },
   'local-path-provisioner': {
-    ...TEXT['local-path-provisioner'],
+    name: NAMES['local-path-provisioner'],
   },
   machine: {
-    ...TEXT.machine,
+    name: NAMES.machine,
     hue: 'machine',
     isOfNode: true,
   },
-  'load-balancer': { ...TEXT['load-balancer'], hue: 'machine', canCrash: true },
+  'load-balancer': { name: NAMES['load-balancer'], hue: 'machine', canCrash: true },
   kubectl: {
     name: 'kubectl',
-    ...TEXT.kubectl,
   },
-  user: { ...TEXT.user },
-  users: { ...TEXT.users },
+  user: { name: NAMES.user },
+  users: { name: NAMES.users },
 };

@@ -1,29 +1,29 @@
 import type { Session } from '../../session/session.ts';
 import { namesLesson } from '../lesson/recognise.ts';
 import { lessonStore, stopOf } from '../lesson/store.ts';
-import { TEXT } from '../lesson/text.ts';
 import type { Act } from './act.ts';
+import { LABELS } from './labels.ts';
 
 const lessons = () => import('./lessons.ts');
 
 export const LESSON_ACTS: readonly Act[] = [
   {
     id: 'learn',
-    label: TEXT.acts.learn,
+    label: LABELS.lessons.learn,
     group: 'cluster',
     enabled: () => true,
     run: () => location.assign('learn/index.html'),
   },
   {
     id: 'make-lesson',
-    label: TEXT.acts.make,
+    label: LABELS.lessons.make,
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void lessons().then(({ makeLesson }) => makeLesson(session)),
   },
   {
     id: 'open-lesson',
-    label: TEXT.acts.open,
+    label: LABELS.lessons.open,
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void lessons().then(({ chooseLesson }) => chooseLesson(session)),

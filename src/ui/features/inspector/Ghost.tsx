@@ -1,8 +1,8 @@
-import { COMPONENTS } from '../../kit/components.ts';
 import { componentName } from '../../kit/hues.ts';
 import { CloudOffer } from '../cloud/CloudOffer.tsx';
 import { TEXT as CLOUD_TEXT } from '../cloud/text.ts';
 import { useCloud } from '../cloud/use-cloud.ts';
+import { DESCRIPTIONS } from './component-text.ts';
 import styles from './panels.module.css';
 import { Head, Lead, Section } from './parts.tsx';
 import { TEXT } from './text.ts';
@@ -12,7 +12,7 @@ import { GHOSTS } from './what-is.ts';
 export function Ghost({ component }: { readonly component: string }) {
   const ghost = GHOSTS[component];
   const hasCloud = useCloud() !== undefined;
-  const about = COMPONENTS[component];
+  const about = DESCRIPTIONS[component];
   return (
     <>
       <Head kicker={TEXT.ghost} title={componentName(component)} component={component}>

@@ -1,9 +1,9 @@
 import { Badge } from '../../kit/Badge.tsx';
-import { COMPONENTS } from '../../kit/components.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useMachine } from '../../session/selectors.ts';
 import { BreakIt } from './BreakIt.tsx';
+import { DESCRIPTIONS } from './component-text.ts';
 import { cpuText } from './numbers.ts';
 import styles from './panels.module.css';
 import { ComponentLink, Facts, Head, Lead, Section } from './parts.tsx';
@@ -26,7 +26,7 @@ export function MachinePanel({ name }: { readonly name: string }) {
           )
         }
       >
-        <Lead>{COMPONENTS.machine?.does}</Lead>
+        <Lead>{DESCRIPTIONS.machine?.does}</Lead>
       </Head>
       {machine !== undefined && (
         <Section title={TEXT.status}>

@@ -11,7 +11,7 @@ import type { Beat } from '../../../model/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { TEXT } from './text.ts';
+import { TEXT } from './store-text.ts';
 
 /** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
 export type Phase = 'before' | 'playing' | 'reached';

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
+import { TEXT } from './button-text.ts';
 import { roomStore } from './room.ts';
-import { ROOM } from './text.ts';
 
 /** How many follow this page, or that they cannot; nothing without a class. */
 export function ClassButton() {
@@ -15,7 +15,7 @@ export function ClassButton() {
       icon={state === 'live' ? 'present' : 'warning'}
       onClick={() => session.view.setState({ dialog: 'class' })}
     >
-      {state === 'live' ? ROOM.students(students) : ROOM.trouble}
+      {state === 'live' ? TEXT.students(students) : TEXT.trouble}
     </Button>
   );
 }

@@ -10,6 +10,7 @@ import type { Selection } from '../../../session/view.ts';
 import { CloudPanel } from '../../cloud/CloudPanel.tsx';
 import { CLOUD } from '../../cloud/use-cloud.ts';
 import { BreakIt } from '../BreakIt.tsx';
+import { DESCRIPTIONS } from '../component-text.ts';
 import { whenText } from '../numbers.ts';
 import { Facts, Head, Lead, Note, ObjectLink, Section } from '../parts.tsx';
 import { TEXT } from '../text.ts';
@@ -49,7 +50,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
   const process = useSlowComponent(address);
   const component = componentOf(address);
   const host = hostOf(address);
-  const about = COMPONENTS[component];
+  const about = DESCRIPTIONS[component];
   const target: Selection = { type: 'component', address };
   return (
     <>
@@ -59,7 +60,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
         component={component}
         badge={<State process={process} />}
       >
-        {about?.does !== undefined && (
+        {about !== undefined && (
           <Lead>
             {about.does} {about.doesNot}
           </Lead>

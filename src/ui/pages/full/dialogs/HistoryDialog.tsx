@@ -9,8 +9,8 @@ import { useSession } from '../../../session/context.ts';
 import { componentOf } from '../../../session/keys.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
-import { TEXT } from '../text.ts';
 import styles from './dialogs.module.css';
+import { TEXT } from './history-text.ts';
 
 const close = (session: Session): void => session.view.setState({ dialog: null });
 

@@ -6,8 +6,8 @@ import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
-import { TEXT } from '../text.ts';
 import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
+import { TEXT } from './new-cluster-text.ts';
 
 const close = (session: Session): void => session.view.setState({ dialog: null });
 

@@ -1,6 +1,6 @@
 import type { ClusterOptions } from '../../../../model/cluster.ts';
 import type { NewClusterForm } from '../../../session/cluster-form.ts';
-import { TEXT } from '../text.ts';
+import { TEXT } from './new-cluster-text.ts';
 
 export type FormErrors = Partial<Record<keyof NewClusterForm, string>>;
 
