@@ -471,6 +471,11 @@ export class SimulatedCluster implements Stage {
     return this.reading.logs(namespace, pod, container);
   }
 
+  /** What the model has taken for granted about a container, because it cannot run it: a sentence each. */
+  assumptions(namespace: string, pod: string, container?: string): readonly string[] {
+    return this.reading.assumptions(namespace, pod, container);
+  }
+
   /** REST path of an object; undefined for a kind that is not served. */
   pathOf(ref: ObjectRef): string | undefined {
     return this.reading.pathOf(ref);

@@ -13,8 +13,8 @@ import type { KeyValue } from '../components/etcd/messages.ts';
 import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
 import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
 import type { MachineState } from '../components/machine/state.ts';
-import { podLog } from '../components/runtime/logs.ts';
-import type { ContainerdState } from '../components/runtime/state.ts';
+import { assumptionsOf, newestContainer, readLog } from '../components/runtime/logs.ts';
+import type { Container, ContainerdState } from '../components/runtime/state.ts';
 import { schedulingDecision } from '../components/scheduler/index.ts';
 import type { SchedulerState } from '../components/scheduler/state.ts';
 import { FaultError } from '../inputs/faults/catalogue.ts';
@@ -142,10 +142,22 @@ export class Reading {
 
   /** What a container has written so far, as its node's log file has it; empty when there is none. */
   logs(namespace: string, pod: string, container?: string): string {
+    const found = this.containerOf(namespace, pod, container);
+    return found ? readLog(...found, undefined, false) : '';
+  }
+
+  /** What the model has taken for granted about a container, because it cannot run it. */
+  assumptions(namespace: string, pod: string, container?: string): readonly string[] {
+    const found = this.containerOf(namespace, pod, container);
+    return found ? assumptionsOf(found[1]) : [];
+  }
+
+  private containerOf(namespace: string, pod: string, container?: string): [ContainerdState, Container] | undefined {
     const { spec } = (this.get('Pod', namespace, pod) ?? {}) as Pod;
     const runtime = spec && this.kernel.state<ContainerdState>(`containerd@${spec.nodeName}`);
     const name = container ?? spec?.containers[0]?.name;
-    return runtime && name ? podLog(runtime, namespace, pod, name) : '';
+    const found = runtime && name && newestContainer(runtime, namespace, pod, name);
+    return found ? [runtime, found] : undefined;
   }
 
   /** `Pod`, `Backup`, or `Backup.example.com`. */

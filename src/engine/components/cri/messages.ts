@@ -174,6 +174,8 @@ export interface ContainerConfig {
   readonly envFiles?: readonly { name: string; path: string; key: string; optional?: boolean }[];
   /** Somebody waits for its end: it is an init container, or a Job's. Not in CRI. */
   readonly isTask?: true;
+  /** It is an init container that the others wait for. Not in CRI. */
+  readonly isInit?: true;
   /** From so many bytes on, the kubelet wants to hear what the pod has on the disk. Not in CRI. */
   readonly storageBytes?: number;
   readonly security?: {
@@ -384,6 +386,8 @@ export interface ExecSync extends BaseBody {
   readonly probe?: ProbeKind;
   /** What it says is told while it runs (`StreamData`), and it takes lines (`StreamInput`). In the CRI this is `Exec`. */
   readonly session?: { readonly tty: boolean; readonly size?: StreamInput['size'] };
+  /** A person has asked for it, not a probe or a hook. Not in CRI. */
+  readonly isTyped?: true;
   /** What it reads, when nobody types. */
   readonly input?: string;
 }

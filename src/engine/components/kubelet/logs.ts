@@ -94,7 +94,14 @@ function execute(k: Kubelet, worker: PodWorker, name: string, request: KubeletRe
   const about = { uid: worker.uid, container: name, detail: 'exec' };
   const { stream, tty = false, input, size } = request;
   const session = { ...(stream && { session: { tty, ...(size && { size }) } }), ...(input !== undefined && { input }) };
-  const question = { type: 'execSync' as const, containerId: run.id, command, timeoutSeconds: 0, ...session };
+  const question = {
+    type: 'execSync' as const,
+    containerId: run.id,
+    command,
+    timeoutSeconds: 0,
+    isTyped: true as const,
+    ...session,
+  };
   const id = callRuntime<ExecSync>(k, question, about);
   k.state.callers.set(String(id), caller);
 }

@@ -105,7 +105,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
     hash: hashOf(container),
     ...(stdin && { stdin: stdinOnce ? 'once' : 'open' }),
-    ...(isTask(pod, container) && { isTask: true }),
+    ...(isTask(pod, container) && { isTask: true, ...(initContainersOf(pod).includes(container) && { isInit: true }) }),
     ...(storageBytes !== undefined && { storageBytes }),
     ...(seesProcessesOf && { seesProcessesOf }),
     ...(envFiles?.length && { envFiles }),

@@ -38,6 +38,7 @@ export interface ConnectAnswer extends BaseBody {
   readonly address?: string;
   readonly status?: number;
   readonly body?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   /** What a name server has said; without `name` there is no such name. */
   readonly lookUp?: { readonly name?: string; readonly records: readonly string[]; readonly ttl: number };
 }

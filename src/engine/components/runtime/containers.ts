@@ -1,5 +1,5 @@
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { isInteractive, startInteractive } from '../../programs/shell/interactive.ts';
+import { isInteractive, isInteractiveShell, startInteractive } from '../../programs/shell/interactive.ts';
 import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
 import { startShell } from '../../programs/shell/state.ts';
 import type { Answer } from '../../programs/shell/world.ts';
@@ -194,7 +194,14 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   const { id, shell, config } = row;
   if (!shell) return [];
   const signals: Signal[] = [];
-  const stay = { state, container: row, pid: 1, hasOpenInput: config.stdin !== undefined, signals };
+  const stay = {
+    state,
+    container: row,
+    pid: 1,
+    hasOpenInput: config.stdin !== undefined,
+    isTyped: isInteractiveShell(shell),
+    signals,
+  };
   const { state: next, wait, lines, effects } = runScript(stay, '', shell, env, answer);
   if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
   const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
@@ -208,7 +215,8 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
 export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
-  const { shell: _shell, wait: _wait, processes: _processes, stopping = [], ...rest } = row;
+  const { shell, wait: _wait, processes: _processes, stopping = [], ...rest } = row;
+  if (shell?.partial) appendLog(state, row.id, env.wallNow, [shell.partial]);
   const done: Container = {
     ...rest,
     state: 'EXITED',

@@ -1,6 +1,12 @@
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { INTERACT, interruptShell, isInteractive, startInteractive } from '../../programs/shell/interactive.ts';
+import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
+import {
+  interruptShell,
+  isInteractive,
+  isInteractiveShell,
+  startInteractive,
+} from '../../programs/shell/interactive.ts';
 import type { ShellResult } from '../../programs/shell/run.ts';
 import { type ShellState, startShell } from '../../programs/shell/state.ts';
 import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
@@ -29,7 +35,7 @@ const ERRORS = new RegExp(`((?:${ERROR_MARK}[^\\n]*\\n?)+)`);
 
 /** Source: containerd internal/cri/server/container_execsync.go. */
 export function execSync(state: ContainerdState, request: ExecSync, message: Message, env: Env): Effect[] {
-  const { requestId, containerId, command, timeoutSeconds, probe, session } = request;
+  const { requestId, containerId, command, timeoutSeconds, probe, session, isTyped } = request;
   const answer = (more: object): Effect[] => [
     send(
       message.from,
@@ -56,6 +62,7 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
     shell: { ...shell, outs, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
     wait: { for: 'time', until: env.now },
     lines: [],
+    ...(isTyped && { isTyped }),
     ...(session && { session: { ...session, typed: [], unfinished: '' } }),
   };
   const effects = runExec(state, key, exec, row, env, undefined);
@@ -111,12 +118,19 @@ function runExec(
   answer: Answer | undefined,
 ): Effect[] {
   const signals: Signal[] = [];
-  const stay = { state, container: row, pid: exec.shell.pid, hasOpenInput: exec.session?.tty === true, signals };
+  const stay = {
+    state,
+    container: row,
+    pid: exec.shell.pid,
+    hasOpenInput: exec.session?.tty === true,
+    isTyped: exec.isTyped === true,
+    signals,
+  };
   const result = runScript(stay, key, exec.shell, env, answer);
   const { wait, effects } = result;
   const next = exec.session
     ? tell(exec, result, effects)
-    : { ...exec, shell: result.state, wait, lines: exec.lines.concat(result.lines).slice(-LINES_MAX) };
+    : { ...exec, shell: result.state, wait, lines: lastOf(exec.lines.concat(result.lines)) };
   if (wait.for === 'exit') {
     state.execs.delete(key);
     effects.push(reply(next, { exitCode: wait.code, stdout: text(next.lines) }), cancel(`exec-timeout/${key}`));
@@ -136,6 +150,11 @@ function runExec(
     effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
   return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
 }
+
+const lastOf = (lines: readonly string[]): readonly string[] =>
+  lines.length > LINES_MAX
+    ? [`${OWN_PREFIX}only the last ${LINES_MAX} lines are kept`, ...lines.slice(-LINES_MAX)]
+    : lines;
 
 /** What a session says is told at once, and not kept. */
 function tell(exec: Exec, { state: shell, wait, lines }: ShellResult, effects: Effect[]): Exec {
@@ -169,7 +188,7 @@ export function typeInto(state: ContainerdState, key: string, { text, isOver }: 
 /** Ctrl-C ends the command that a shell runs; a command without a shell is over. */
 function interrupt(state: ContainerdState, key: string, exec: Exec, session: Session, env: Env): Effect[] {
   const stopped = cancel(`exec/${key}`);
-  if (exec.shell.frames[0]?.source !== INTERACT) {
+  if (!isInteractiveShell(exec.shell)) {
     return [...abort(state, key), reply(exec, { exitCode: 130 })];
   }
   const shell = interruptShell(exec.shell);

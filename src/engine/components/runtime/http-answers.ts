@@ -1,10 +1,10 @@
 import { formatDate } from '../../programs/shell/date.ts';
-import { UNTOLD } from '../../programs/shell/untold.ts';
+import { STAND_IN } from '../../programs/shell/tools/web-clients.ts';
 import { Files } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import type { Image } from './images.ts';
 import { imageNamed, versionOf } from './images.ts';
-import { appendLog } from './logs.ts';
+import { appendLog, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
 import { option, type Program } from './software/program.ts';
 import { type HttpAnswer, serveFiles } from './software/web-servers.ts';
@@ -60,6 +60,11 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
     },
     request,
   );
+  if (answer.headers === STAND_IN && !found.program.isUnknown)
+    noteAssumption(state, row.id, row.startedAt + now - row.upSince, {
+      unknown: `what ${row.config.image} answers over HTTP`,
+      outcome: 'every request gets status 200',
+    });
   if (request.agent && found.program.docRoot !== '') {
     const at = row.startedAt + now - row.upSince;
     const { client = '', method = 'GET', path, agent } = request;
@@ -73,8 +78,6 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
 function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
   const { image, program, hostname } = serving;
   const path = request.path.split('?')[0] as string;
-  // Only a script looks for something in an answer.
-  const untold = request.agent === 'Wget' ? UNTOLD : '';
   switch (program.http) {
     case 'files':
     case 'listing':
@@ -84,9 +87,9 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'node-hello':
       return ok('Hello Kubernetes!');
     case 'ok':
-      return ok(program.isUnknown ? `OK!${untold}` : 'OK!');
+      return program.isUnknown ? standIn('OK!') : ok('OK!');
     case 'page':
-      return ok(`${option(program.argv, 'text') ?? `<html><head><title>${image.name}</title></head></html>`}\n`);
+      return textOr(option(program.argv, 'text'), `<html><head><title>${image.name}</title></head></html>\n`);
     case 'health':
       if (image.component === 'kube-apiserver' && path.startsWith('/api'))
         return {
@@ -99,13 +102,17 @@ function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
     case 'echo':
       return echo(serving, request);
     default:
-      return ok(untold);
+      return standIn('');
   }
 }
 
 function ok(body: string): HttpAnswer {
   return { status: 200, body };
 }
+
+const standIn = (body: string): HttpAnswer => ({ status: 200, body, headers: STAND_IN });
+const textOr = (text: string | undefined, page: string): HttpAnswer =>
+  text === undefined ? standIn(page) : ok(`${text}\n`);
 
 const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
 

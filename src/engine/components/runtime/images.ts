@@ -1,4 +1,5 @@
 import { sha256Hex } from '../../kernel/sha256.ts';
+import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
 import { type Image, UNKNOWN_IMAGE } from './image.ts';
@@ -33,6 +34,9 @@ function remembered(key: string, find: () => Image): Image {
   return image;
 }
 
+/** Names that are set aside for examples, and that no name server knows; example.com itself exists. Source: RFC 2606 */
+const RESERVED_HOST = /\.(example\.(com|net|org)|example|invalid|test)$/i;
+
 /** Why a registry does not have an image, as containerd words it; undefined if it has. */
 export function pullError(reference: ImageReference): PullError | undefined {
   const { domain, tag, digest } = reference;
@@ -45,19 +49,22 @@ export function pullError(reference: ImageReference): PullError | undefined {
       'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
     );
   }
+  const host = domain.replace(/:\d+$/, '');
+  if (RESERVED_HOST.test(host))
+    return unreachable(reference, 'Unknown', `lookup ${host} on ${NODE_NAME_SERVER}:53: no such host`);
   if (digest !== '' || canBeTag(imageOf(reference), tag)) return undefined;
   return unresolved('NotFound', full, `${full}: not found`);
 }
 
 /** The error of a registry that cannot be reached. */
-export function registryDown(reference: ImageReference): PullError {
-  const host = reference.domain === 'docker.io' ? 'registry-1.docker.io' : reference.domain;
-  const url = `https://${host}/v2/${reference.path}/manifests/${reference.digest || reference.tag}`;
-  return unresolved(
-    'Unavailable',
-    canonicalName(reference),
-    `failed to do request: Head "${url}": dial tcp: lookup ${host}: i/o timeout`,
-  );
+export const registryDown = (reference: ImageReference): PullError =>
+  unreachable(reference, 'Unavailable', `lookup ${hostOf(reference)}: i/o timeout`);
+
+const hostOf = ({ domain }: ImageReference): string => (domain === 'docker.io' ? 'registry-1.docker.io' : domain);
+
+function unreachable(reference: ImageReference, code: string, why: string): PullError {
+  const url = `https://${hostOf(reference)}/v2/${reference.path}/manifests/${reference.digest || reference.tag}`;
+  return unresolved(code, canonicalName(reference), `failed to do request: Head "${url}": dial tcp: ${why}`);
 }
 
 /** A failed call: the status code of gRPC and the text behind it. */

@@ -1,4 +1,5 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
+import { type Assumption, OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageNamed, versionOf } from './images.ts';
 import type { Container, ContainerdState, LogChunk } from './state.ts';
@@ -22,6 +23,22 @@ export function appendLog(state: ContainerdState, id: string, now: number, lines
   state.logLengths.set(id, length);
 }
 
+const ASSUMED_MAX = 10;
+
+/** Says in a container's log, once, what the model has taken for granted. */
+export function noteAssumption(state: ContainerdState, id: string, now: number, assumption: Assumption): void {
+  const row = state.containers.get(id);
+  const { assumed = [] } = row ?? {};
+  const sentence = assumed.length < ASSUMED_MAX ? sentenceOf(assumption) : 'further assumptions are not listed';
+  if (row === undefined || assumed.includes(sentence)) return;
+  state.containers.set(id, { ...row, assumed: [...assumed, sentence] });
+  appendLog(state, id, now, [OWN_PREFIX + sentence]);
+}
+
+/** All that the model has taken for granted about a container. */
+export const assumptionsOf = ({ program: { assumption }, assumed = [] }: Container): readonly string[] =>
+  assumption ? [sentenceOf(assumption), ...assumed] : assumed;
+
 /** The log as the kubelet reads it from the file. */
 export function readLog(
   state: ContainerdState,
@@ -32,10 +49,13 @@ export function readLog(
 ): string {
   let lines: (readonly [number, string])[] = [];
   // What a program of the catalogue says at its start is not stored: it follows from what it is.
-  if (container.startedAt !== 0)
-    for (const text of filledIn(state, container, container.program.logs, container.startedAt))
-      lines.push([container.startedAt, text]);
+  const { startedAt, program } = container;
+  if (program.assumption) lines.push([startedAt, OWN_PREFIX + sentenceOf(program.assumption)]);
+  if (startedAt !== 0)
+    for (const text of filledIn(state, container, program.logs, startedAt)) lines.push([startedAt, text]);
   const chunks = Math.ceil((state.logLengths.get(container.id) ?? 0) / CHUNK_LINES);
+  const dropped = (chunks - CHUNKS_KEPT) * CHUNK_LINES;
+  if (dropped > 0) lines.push([startedAt, `${OWN_PREFIX}${dropped} earlier lines of this log are no longer kept`]);
   for (let n = Math.max(0, chunks - CHUNKS_KEPT); n < chunks; n++)
     lines.push(...(state.logs.get(`${container.id} ${n}`) ?? []));
   if (since > 0) lines = lines.filter(([at]) => at >= since);
@@ -94,10 +114,14 @@ function stamp(at: number): string {
   return `${toRFC3339Micro(at).slice(0, -1)}000Z`;
 }
 
-/** The log of a pod's newest container of that name, as its file on the node has it; empty when there is none. */
-export function podLog(state: ContainerdState, namespace: string, pod: string, container: string): string {
+/** A pod's newest container of that name. */
+export function newestContainer(
+  state: ContainerdState,
+  namespace: string,
+  pod: string,
+  name: string,
+): Container | undefined {
   const sandboxes = [...state.sandboxes.keysBy('pod', `${namespace}/${pod}`)];
   const containers = sandboxes.flatMap((sandbox) => state.containers.by('sandbox', sandbox));
-  const named = containers.filter(({ config }) => config.name === container).sort((a, b) => b.createdAt - a.createdAt);
-  return named[0] ? readLog(state, named[0], undefined, false) : '';
+  return containers.filter(({ config }) => config.name === name).sort((a, b) => b.createdAt - a.createdAt)[0];
 }

@@ -108,14 +108,14 @@ export function networkAnswered(state: ContainerdState, requestId: number, heard
 }
 
 /** Failures as the wget of busybox says them. */
-function answerOf({ question }: Ask, { outcome, address, status, body = '', lookUp }: Heard): Answer {
+function answerOf({ question }: Ask, { outcome, address, status, body = '', headers, lookUp }: Heard): Answer {
   if (question.for === 'lookup') {
     if (address !== undefined) return { for: 'lookup', addresses: [address] };
     if (lookUp === undefined) return { for: 'lookup', addresses: [], isLost: true };
     const { records, name, ttl } = lookUp;
     return { for: 'lookup', addresses: records, ...(name && { name, ttl }) };
   }
-  if (status !== undefined) return { for: 'http', status, body };
+  if (status !== undefined) return { for: 'http', status, body, ...(headers && { headers }) };
   const { host } = hostAndPort(question.url);
   if (address === undefined) return { for: 'http', body: `bad address '${host}'` };
   const asked = host === 'localhost' || host === LOOPBACK ? LOOPBACK : address;

@@ -1,6 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { createCluster } from '../../index.ts';
+import { parseImageReference } from './image-reference.ts';
+import { pullError } from './images.ts';
 
 const cluster = createCluster();
 const PODS = '/api/v1/namespaces/default/pods';
@@ -23,6 +25,7 @@ const mount = (name: string, path: string, subPath = ''): string =>
 const limit = (what: string): string => `resources: {limits: {${what}}}`;
 const fill = (path: string): string => sh(`dd if=/dev/zero of=${path} bs=1M count=70; sleep 999`);
 const probed = (script: string): string => `readinessProbe: {exec: {command: [sh, -c, ${JSON.stringify(script)}]}}`;
+const python = (script: string): string => `image: python, command: [python, -c, ${JSON.stringify(script)}]`;
 const OWN = 'image: example/app';
 const CONF = '/etc/nginx/conf.d/default.conf';
 
@@ -35,11 +38,43 @@ const CASES: Record<string, readonly [container: string, state: string, says?: s
   'entry-point-with-a-command': ['image: nginx, args: [echo, hi]', 'Completed 0', 'hi'],
   'entry-point-with-a-typo': ['image: nginx, args: [nosuch]', 'Error 127', 'nosuch: not found'],
   'named-as-a-tool': [`${OWN}, command: [/opt/cni/bin/install]`, 'Ready'],
-  'says-what-is-hoped-for': [
+  'probe-reads-unknown-output': [
     `${OWN}, ${probed('set -u; status $OF_IMAGE | grep UP && [ "$(check)" = ok ] && curl -s localhost | grep green')}`,
     'Ready',
+    'the check is assumed to pass',
   ],
-  'says-nothing-bad': [`${OWN}, ${probed('status | grep ERROR')}`, 'Running'],
+  'unknown-output-matches-nothing': [
+    sh('status | grep -q UP', 'example/app'),
+    'Error 1',
+    'orrery: the program status is not modelled',
+  ],
+  'unknown-image': [OWN, 'Ready', 'orrery: the program of the image example/app is not modelled'],
+  'unknown-option': [sh('ls -S /'), 'Completed 0', 'orrery: the option -S of ls is not modelled'],
+  'unknown-file': [sh('test -f /app/ready', 'example/app'), 'Completed 0', 'orrery: the file /app/ready'],
+  'long-sequence': [
+    sh('seq 200000 | tail -1'),
+    'Completed 0',
+    'more than 100000 numbers is not modelled; seq stops there',
+  ],
+  'many-braces': [sh('echo {1..200}{1..200} | wc -w'), 'Completed 0', 'orrery: a brace expansion of more than 10000'],
+  'long-log': [sh('seq 1200'), 'Completed 0', 'orrery: 200 earlier lines'],
+  'python-exits-after-unknown-work': [
+    python('import requests\nr = requests.get("http://a")\nif r.ok:\n  sys.exit(0)\nprint("failed", 2)\nsys.exit(1)'),
+    'Error 1',
+    'such statements are assumed to succeed\nfailed 2',
+  ],
+  'python-with-main': [
+    python('def main():\n  for i in range(2): print(i)\n  return 4\nif __name__ == "__main__":\n  sys.exit(main())'),
+    'Error 4',
+    '0\n1\n',
+  ],
+  'python-exits-with-a-text': [python('try:\n  1/0\nexcept Exception:\n  sys.exit("no")'), 'Error 1', 'no'],
+  'python-from-a-pipe': [sh('echo "exit(5)" | python', 'python'), 'Error 5'],
+  'node-misses-a-file': [
+    `image: node, args: [node, -e, "require('fs').readFileSync('/no/such')"]`,
+    'Error 1',
+    'ENOENT',
+  ],
   'starts-a-daemon': [
     `${sh('service app start; tail -f /dev/null', 'example/app')}, readinessProbe: {tcpSocket: {port: 80}}`,
     'Ready',
@@ -214,7 +249,7 @@ beforeAll(() => {
   start(
     'migrates',
     'image: nginx',
-    `initContainers: [{name: a, ${OWN}, command: [python, manage.py, migrate]}, {name: b, ${OWN}}]`,
+    `initContainers: [{name: a, ${OWN}, command: [python, manage.py, migrate]}, {name: b, ${OWN}}, {name: c, ${sh('until status | grep UP; do sleep 1; done', 'example/app')}}]`,
   );
   start('user', sh('sleep 999'), 'securityContext: {runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000}');
   cluster.advance(120_000);
@@ -224,11 +259,32 @@ test.each(Object.entries(CASES))('%s', (name, [, state, says = '']) => {
   expect(look(name)).toEqual({ state, said: expect.stringContaining(says) });
 });
 
+test.each(['images.example.net/retail/till:2.3', 'registry.shop.test:5000/till'])('no registry has %s', (image) => {
+  const parsed = parseImageReference(image);
+  expect(parsed.ok && pullError(parsed.reference)?.message).toMatch(/dial tcp: lookup [a-z.]+ on .*: no such host$/);
+});
+
 test('init containers that nobody has described end well', () => {
   expect(look('migrates').state).toBe('Ready');
 });
 
+test('an assumption stands in the log once, however often a probe makes it', () => {
+  expect(look('own-probes').said.match(/^orrery: .*health\.py/gm)).toHaveLength(1);
+  expect(cluster.assumptions('default', 'migrates', 'c').at(-1)).toContain('the check is assumed to pass');
+  expect(cluster.assumptions('default', 'web')).toEqual([]);
+});
+
 describe('in a container', () => {
+  test.each([
+    ['user', 'echo a | md5sum', 'the program md5sum'],
+    ['user', 'seq 200000', 'a sequence of more than 100000 numbers'],
+    ['user', 'sort -R /etc/hosts', 'the option -R of sort'],
+    ['unknown-image', 'vault status', 'the program vault'],
+    ['unknown-image', 'cat /app/config', 'the file /app/config'],
+  ])('what is typed in %s and is not modelled fails: %s', (pod, line, what) => {
+    expect(exec(pod, `${line}; echo $?`)).toBe(`orrery: ${what} is not modelled\n1\n`);
+  });
+
   test('nginx chooses a location, and logs who has asked', () => {
     const script = 'for p in who a.php files/ none; do curl -so /dev/null -w "%{http_code} " web:8080/$p; done';
     expect(exec('migrates', script)).toBe('200 403 200 404 \n');

@@ -101,7 +101,7 @@ function findProgram(state: ContainerdState, container: Container): Program | st
   // Arguments are for an entry point that nobody knows, unless they are plainly a command.
   const isForEntrypoint = !given.image.known && container.config.command.length === 0;
   if (isForEntrypoint && !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo)$/.test(given.argv[0] ?? '')))
-    return shared(unmetDemand(given) ?? unknown(given));
+    return shared(unmetDemand(given) ?? unknown(given, `the program of the image ${container.config.image}`));
   const problem = startProblem(files, given);
   if (problem) return problem;
   const launch = scriptOf(given) ? given : afterEntrypoint(given);
@@ -135,6 +135,8 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   // An image without a shell has no tool of that name: `whoami` is a web server there.
   const isMain =
     isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
+  if (isMain && launch.argv.some((word) => /^--(version|help)$/.test(word)))
+    return unknown({ ...launch, taskMs: 0 }, launch.argv.join(' '));
   const refusal = isMain && launch.isPrepared ? unmetDemand(launch) : undefined;
   const program = refusal ?? from(workers) ?? (isMain ? (from(servers) ?? server(launch)) : from(smallServers));
   if (program === undefined) return isTool(name) || isUtility(name) || isClient(name) ? undefined : unknown(launch);

@@ -1,8 +1,10 @@
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
+import type { Assumption } from '../../programs/shell/assumptions.ts';
 import { runShell, type ShellResult } from '../../programs/shell/run.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
 import type { Answer } from '../../programs/shell/world.ts';
+import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { measureLater } from './node-files.ts';
 import { memoryOf, processesOf } from './processes.ts';
@@ -29,11 +31,31 @@ export function runScript(
 ): ShellResult & { effects: Effect[] } {
   const { state, container } = stay;
   const usedBefore = state.diskUsedBytes;
-  const result = runShell(shell, worldOf(stay, env), answer);
+  const assumptions: Assumption[] = [];
+  const ran = runShell(shell, worldOf(stay, env, assumptions), answer);
+  const isGate = !stay.isTyped && (owner !== '' || container.config.isInit === true);
+  const result = isGate && dependsOnUnknown(ran) ? passed(ran, assumptions) : ran;
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
   const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);
+  for (const assumption of assumptions) noteAssumption(state, container.id, env.wallNow, assumption);
   if (state.diskUsedBytes > usedBefore) effects.push(...measureLater(state, container));
   return { ...result, effects };
+}
+
+/** A script that asks for the same unknown output so often is waiting for it to change. */
+const ROUNDS_OF_WAITING = 3;
+
+/** Whether a script has failed, or keeps waiting, after it wanted to read output that the model cannot know. */
+function dependsOnUnknown({ state: { missed = [] }, wait }: ShellResult): boolean {
+  if (wait.for === 'exit') return missed.length > 0 && wait.code !== 0 && !wait.isOutOfMemory;
+  return missed.filter((one) => one === missed.at(-1)).length >= ROUNDS_OF_WAITING;
+}
+
+/** Probes, hooks and init containers are there to pass when the real program runs, and must not hold a pod back. */
+function passed(result: ShellResult, assumptions: Assumption[]): ShellResult {
+  const unknown = `the output that a probe, hook or init container checks (${result.state.missed?.at(-1)})`;
+  assumptions.push({ unknown, outcome: 'the check is assumed to pass' });
+  return { ...result, state: { ...result.state, exitCode: 0, jobs: [] }, wait: { for: 'exit', code: 0 } };
 }
 
 /** Stores what the scripts of a container are running. */

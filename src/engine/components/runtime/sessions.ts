@@ -1,10 +1,15 @@
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Address, type Body, type Effect, type Env, send } from '../../kernel/types.ts';
-import { interruptShell } from '../../programs/shell/interactive.ts';
+import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
+import { interruptShell, isInteractiveShell } from '../../programs/shell/interactive.ts';
+import { killedBy } from '../../programs/shell/jobs.ts';
+import { endForeground, signalShell } from '../../programs/shell/state.ts';
+import { baseName } from '../../programs/shell/tools/io.ts';
 import type { ReadLogs } from '../cri/messages.ts';
-import { advance } from './containers.ts';
+import { advance, finish } from './containers.ts';
 import { typeInto } from './exec.ts';
 import { linesAfter, readLog } from './logs.ts';
+import { deliver } from './signals.ts';
 import type { Container, ContainerdState, Follower } from './state.ts';
 import { INTERRUPT, promptOf, withSize } from './streams.ts';
 
@@ -27,18 +32,20 @@ const logAnswer = (to: Address, requestId: number, text: string): Effect =>
 export function tellFollowers(state: ContainerdState): Effect[] {
   const effects: Effect[] = [];
   for (const [key, follower] of [...state.followers.entries()]) {
-    const { from, requestId, containerId, seen, timestamps, attach, isPrompted = false } = follower;
+    const { from, requestId, containerId, seen, timestamps, attach, isPrompted = false, seenOfLine = 0 } = follower;
     const row = state.containers.get(containerId);
     const length = state.logLengths.get(containerId) ?? 0;
     const isAsked = attach === true && row?.wait?.for === 'line';
     const prompt = isAsked && !isPrompted && row.shell ? promptOf(row.config.image, row.shell) : '';
-    const text = (length > seen ? linesAfter(state, containerId, seen, timestamps) : '') + prompt;
+    // A log has whole lines, but a terminal shows what is written at once.
+    const begun = (attach && row?.shell?.partial) || '';
+    const text = (linesAfter(state, containerId, seen, timestamps) + begun).slice(seenOfLine) + prompt;
     if (text !== '') effects.push(sendData(from, requestId, text));
     if (row?.state !== 'RUNNING' && row?.state !== 'CREATED') {
       state.followers.delete(key);
       effects.push(logAnswer(from, requestId, ''));
-    } else if (length > seen || isAsked !== isPrompted) {
-      state.followers.set(key, { ...follower, seen: length, isPrompted: isAsked });
+    } else if (length > seen || isAsked !== isPrompted || begun.length !== seenOfLine) {
+      state.followers.set(key, { ...follower, seen: length, seenOfLine: begun.length, isPrompted: isAsked });
     }
   }
   return effects;
@@ -57,14 +64,38 @@ export function takeInput(state: ContainerdState, input: StreamInput, env: Env):
   if (input.isOver) state.followers.delete(id);
   else state.followers.set(id, { ...follower, isPrompted: false });
   const row = state.containers.get(follower.containerId);
-  return follower.attach && row?.state === 'RUNNING' ? typeAtMain(state, row, input, env) : [];
+  if (!follower.attach || row?.state !== 'RUNNING') return [];
+  if (input.text !== INTERRUPT) return typeAtMain(state, row, input, env);
+  if (row.shell && isInteractiveShell(row.shell))
+    return advance(state, { ...row, shell: interruptShell(row.shell) }, env);
+  const effects = interruptMain(state, row, env);
+  if (effects) return effects;
+  // A real terminal would stay attached until Ctrl-P Ctrl-Q, which a page cannot offer.
+  state.followers.delete(id);
+  const why = `${OWN_PREFIX}process 1 of a container ignores Ctrl-C unless it handles SIGINT; detaching from it\n`;
+  return [sendData(follower.from, follower.requestId, why), logAnswer(follower.from, follower.requestId, '')];
+}
+
+/** Ctrl-C is SIGINT for all processes in the foreground; undefined if none of them minds. */
+function interruptMain(state: ContainerdState, row: Container, env: Env): Effect[] | undefined {
+  const { shell, id, program, processes } = row;
+  const code = killedBy('INT');
+  if (shell === undefined) {
+    if (program.kind === 'exit') return finish(state, row, code, env);
+    return program.onTerm === undefined ? undefined : deliver(state, { containerId: id, pid: 1, signal: 'INT' });
+  }
+  const trapped = signalShell(shell, 'INT');
+  if (trapped !== shell) return advance(state, { ...row, shell: endForeground(trapped, code) }, env);
+  const isPlainSleep = /^(sleep|tail)$/.test(baseName(program.argv[0] ?? ''));
+  const hasNoHandler = isPlainSleep && row.config.seesProcessesOf === undefined;
+  if (hasNoHandler) return undefined;
+  return finish(state, row, processes?.find(({ pid }) => pid === 1)?.running?.program.onTerm ?? code, env);
 }
 
 /** The container's own process reads a line, if that is what it waits for. */
 function typeAtMain(state: ContainerdState, row: Container, { text, isOver }: StreamInput, env: Env): Effect[] {
   if (row.shell === undefined || row.wait?.for !== 'line') return [];
   if (isOver) return row.config.stdin === 'once' ? advance(state, row, env, { for: 'line' }) : [];
-  if (text === INTERRUPT) return advance(state, { ...row, shell: interruptShell(row.shell) }, env);
   return advance(state, row, env, { for: 'line', ...(text !== undefined && { text }) });
 }
 

@@ -54,6 +54,8 @@ export interface Container {
   /** The script, for programs of kind `shell`. */
   readonly shell?: ShellState;
   readonly wait?: ShellWait;
+  /** What the model has taken for granted while it ran, beside what its program says of itself. */
+  readonly assumed?: readonly string[];
   /** How often the script has waited. */
   readonly waits: number;
   /** What its own script and those of execs are running. */
@@ -88,6 +90,8 @@ export interface Exec {
   readonly shell: ShellState;
   readonly wait: ShellWait;
   readonly lines: readonly string[];
+  /** A person has asked for it; otherwise it is a probe or a hook. */
+  readonly isTyped?: true;
   /** Somebody watches what it says, and may type. */
   readonly session?: Session;
 }
@@ -113,6 +117,8 @@ export interface Follower {
   /** Lines that were there already. */
   readonly seen: number;
   readonly timestamps: boolean;
+  /** Characters of the next line that it has been shown before that line is complete. */
+  readonly seenOfLine?: number;
   /** What is typed goes to the container's own process. */
   readonly attach?: true;
   /** Has been shown the prompt for the next line. */

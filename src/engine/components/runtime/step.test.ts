@@ -157,7 +157,8 @@ describe('containers', () => {
     const text = node.call<{ text: string }>({ type: 'readLogs', containerId: id }).text;
     const lines = text.trim().split('\n');
     expect(lines.at(-1)).toBe('3000');
-    expect(lines.length).toBeLessThanOrEqual(1000);
+    expect(lines[0]).toBe('orrery: 2000 earlier lines of this log are no longer kept');
+    expect(lines.slice(1)).toHaveLength(1000);
     expect(node.call({ type: 'readLogs', containerId: id, tailLines: 2 }).text).toBe('2999\n3000\n');
   });
 

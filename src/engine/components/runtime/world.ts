@@ -1,9 +1,9 @@
 import type { Env } from '../../kernel/types.ts';
+import { type Assumption, assumeOutput, OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
 import { isTool } from '../../programs/shell/builtins.ts';
 import { Failure } from '../../programs/shell/failure.ts';
 import { quoted } from '../../programs/shell/state.ts';
 import { baseName, linesOf, print } from '../../programs/shell/tools/io.ts';
-import { printUntold } from '../../programs/shell/untold.ts';
 import type { Io, Outcome, ShellWorld } from '../../programs/shell/world.ts';
 import { Files } from './files.ts';
 import { isNamesake } from './image-content.ts';
@@ -30,12 +30,14 @@ export interface Stay {
   /** 1 for the container's own. */
   readonly pid: number;
   readonly hasOpenInput: boolean;
+  /** A person has typed it: what the model cannot run fails, and is not assumed to work. */
+  readonly isTyped: boolean;
   /** Is filled with what it sends. */
   readonly signals: Signal[];
 }
 
-/** The container as a script sees it. */
-export function worldOf(stay: Stay, env: Env): ShellWorld {
+/** The container as a script sees it. `assumptions` is filled with what is taken for granted. */
+export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ShellWorld {
   const { state, container, pid, hasOpenInput, signals } = stay;
   const { security, linux, image } = container.config;
   const files = new Files(state, container, env.wallNow);
@@ -47,7 +49,8 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
     ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
     ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
     user: { uid: Number(launch.image.user) || 0, ...security },
-    mayHaveVariables: !launch.image.known,
+    isUnknownImage: !launch.image.known,
+    ...(!stay.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|k8s.*busybox/.test(image),
@@ -67,13 +70,13 @@ export function worldOf(stay: Stay, env: Env): ShellWorld {
       const [path = ''] = argv;
       if (isTool(path) && !/n(c|cat|etcat)$/.test(path) && !isNamesake(launch.image, path)) return undefined;
       const taskMs = pid !== 1 ? 0 : container.config.isTask || !(isLast() || io.get(DETACHED)) ? TASK_MS : undefined;
-      const given = { ...launch, argv, cwd: io.cwd, env: io.get, taskMs };
+      const given = { ...launch, argv, cwd: io.cwd, env: io.get, taskMs, ...(io.isPiped && { input: io.input() }) };
       return hasProgram(files, given, path) ? run(stay, afterEntrypoint(given), io) : undefined;
     },
   };
 }
 
-const INSTALLS = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install)\b/;
+const PACKAGE_MANAGER = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install|update|upgrade|clean)\b/;
 const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen: 'USR1' };
 /** Set for a server that has gone into the background already. */
 const DETACHED = '_DETACHED';
@@ -95,8 +98,7 @@ function run({ state, container, pid: own, signals }: Stay, launch: Launch, io: 
     signals.push({ containerId: container.id, pid, signal: NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM' });
     return 0;
   }
-  if (INSTALLS.test(argv.join(' ')) && !world.writeFile(INSTALLED_MARK, '', false))
-    throw new Failure('Read-only file system');
+  if (PACKAGE_MANAGER.test(argv.join(' '))) return install(argv, io);
   const program = softwareOf(state, container, launch);
   if (program === undefined) {
     if (launch.isPrepared) return { script: quoted(argv) };
@@ -113,9 +115,19 @@ function run({ state, container, pid: own, signals }: Stay, launch: Launch, io: 
     return { script: `${DETACHED}=1 ${quoted(argv)} & sleep ${program.startMs / 1000}` };
   const say = (lines: readonly string[] = []): number => print(io, filledIn(state, container, lines, world.wallNow));
   const running: Running = { program, since: world.now };
+  if (!io.resumed && program.assumption) assumeOutput(io, program.assumption.unknown, program.assumption.outcome);
   if (!io.resumed) say(program.logs);
   if (program.kind === 'serve') return { for: 'signal', running };
   if (!io.resumed && program.afterMs > 0) return { for: 'time', until: world.now + program.afterMs, running };
-  if (program.isUnknown) printUntold(io);
   return say(program.lastWords) || program.exitCode;
+}
+
+/** People need their tools, so this works also when it is typed. */
+function install(argv: readonly string[], io: Io): number {
+  const installs = argv.includes('add') || argv.includes('install');
+  if (installs && !io.world.writeFile(INSTALLED_MARK, '', false)) throw new Failure('Read-only file system');
+  const assumption = { unknown: 'downloading packages', outcome: 'their programs are assumed to be installed' };
+  if (io.world.assume) io.world.assume(assumption);
+  else io.err(OWN_PREFIX + sentenceOf(assumption));
+  return 0;
 }

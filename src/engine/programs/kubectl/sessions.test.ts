@@ -65,6 +65,23 @@ describe('kubectl exec', () => {
 });
 
 describe('kubectl run -it', () => {
+  it.each([
+    [
+      "sh -c 'while sleep 1; do echo tick; done'",
+      /tick\n\^C\npod "t" deleted.*\npod default\/t terminated \(Error\)\n\$ $/,
+    ],
+    ["sh -c 'while sleep 1; do printf .; done'", /\.{5}\^C\n+pod "t" deleted/],
+    [`sh -c 'trap "echo bye; exit" INT; while :; do sleep 99; done'`, /\^C\nbye\npod "t" deleted/],
+    ['sleep 999', /\^C\norrery: process 1 of a container ignores Ctrl-C/],
+  ])('shows output at once, and passes Ctrl-C on: %s', (command, shown) => {
+    const cluster = createCluster({ seed: 1, workers: 1 });
+    cluster.submitTyped('1', `kubectl run t -it --rm --restart=Never --image=busybox:1.36 -- ${command}\n`);
+    cluster.advance(12_000);
+    cluster.submitTyped('1', '\x03');
+    cluster.advance(10_000);
+    expect(cluster.terminal('1').text).toMatch(shown);
+  });
+
   it('is a shell in a new pod, which --rm takes away again', () => {
     const [opened, said, left] = session([
       'kubectl run c -it --rm --restart=Never --image=busybox',

@@ -1,5 +1,4 @@
 import { Failure } from './failure.ts';
-import { withoutUntold } from './untold.ts';
 
 interface Variables {
   get(name: string): string | undefined;
@@ -8,7 +7,7 @@ interface Variables {
 
 /** Value of an arithmetic expression; names are variables, unset ones 0. */
 export function evaluate(expression: string, scope: Variables): number {
-  const tokens = withoutUntold(expression).match(ARITHMETIC) ?? [];
+  const tokens = expression.match(ARITHMETIC) ?? [];
   const reader = { tokens, at: 0, scope };
   if (tokens.length === 0) return 0;
   const value = assignment(reader);

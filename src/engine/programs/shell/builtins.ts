@@ -1,3 +1,4 @@
+import { assume } from './assumptions.ts';
 import { isShell } from './shells.ts';
 import { archiveTools } from './tools/archives.ts';
 import { basicTools } from './tools/basics.ts';
@@ -19,7 +20,7 @@ export const builtins: Tools = {
   ...runnerTools,
   ...systemTools,
   which: ([, ...names], io) => {
-    const found = names.filter((name) => hasProgram(io.world, name));
+    const found = names.filter((name) => findsProgram(io.world, name));
     print(
       io,
       found.map((name) => `${io.world.isBusybox ? '' : '/usr'}/bin/${name}`),
@@ -33,6 +34,13 @@ export const isTool = (path: string): boolean => isShell(path) || Object.hasOwn(
 
 /** Whether the world has a program of this name, be it a tool or its own. */
 export const hasProgram = (world: ShellWorld, path: string): boolean => world.has?.(path) ?? isTool(path);
+
+/** The same for a script that asks. */
+export function findsProgram(world: ShellWorld, path: string): boolean {
+  if (!hasProgram(world, path)) return false;
+  if (world.isUnknownImage && !isTool(path)) assume(world, `the program ${path}`, 'it is assumed to be installed');
+  return true;
+}
 
 /** Whether the world has this tool. */
 export const hasTool = (world: ShellWorld, path: string): boolean => isTool(path) && hasProgram(world, path);

@@ -1,5 +1,4 @@
 import { utf8Length } from '../../api/base64.ts';
-import { withoutUntold } from './untold.ts';
 
 /**
  * Files that are made to fill a disk or the memory hold nothing that anybody reads. One private character stands for a
@@ -34,6 +33,9 @@ export function sizeOf(text: string): number {
   return bytes;
 }
 
+/** Whether a part of a text has only a size, and no content. */
+export const hasBulk = (text: string): boolean => text.search(MARKS) >= 0;
+
 /** The first so many bytes. */
 export function firstBytes(text: string, bytes: number): string {
   const plain = text.search(MARKS);
@@ -42,4 +44,4 @@ export function firstBytes(text: string, bytes: number): string {
 }
 
 /** What can be seen of a text. */
-export const withoutBulk = (text: string): string => withoutUntold(text).replace(MARKS, '').replaceAll('\0', '');
+export const withoutBulk = (text: string): string => text.replace(MARKS, '').replaceAll('\0', '');

@@ -1,11 +1,14 @@
 import { evaluate } from './arithmetic.ts';
+import { assume } from './assumptions.ts';
 import { braces } from './braces.ts';
 import { bounded, Failure } from './failure.ts';
 import type { Part, Variable, Word } from './program.ts';
 import { matchesPattern, patternSource, regex, replaced } from './regex.ts';
+import type { ShellWorld } from './world.ts';
 
 /** What expansions read and write. */
 export interface Scope {
+  readonly world: ShellWorld;
   get(name: string): string | undefined;
   set(name: string, value: string): void;
   /** The arguments for `@`, else the items of an array. */
@@ -44,7 +47,7 @@ export function expandFields(word: Word, scope: Scope): string[] {
     }
   }
   return fields.flatMap(({ text, bare }) =>
-    (bare.includes('{') ? braces(text) : [text]).flatMap((pattern) => {
+    (bare.includes('{') ? braces(text, scope.world) : [text]).flatMap((pattern) => {
       const files = /[*?]|\[\w-?\w\]/.test(bare) ? scope.glob(pattern) : [];
       return files.length > 0 ? files : [pattern];
     }),
@@ -159,5 +162,7 @@ function changed({ op = '', arg = [], by = [] }: Variable, text: string, scope: 
     if (op === '%' && matchesPattern(text.slice(text.length - length), pattern))
       return text.slice(0, text.length - length);
   }
+  if (text.length > CUT_MAX && regex(op === '#' ? `^${source}` : `${source}$`).test(text))
+    assume(scope.world, `removing more than ${CUT_MAX} characters with ${op}`, 'the text stays as it is');
   return text;
 }

@@ -13,6 +13,8 @@ export function startInteractive(env: Readonly<Record<string, string>>, name = '
   return { ...state, frames: [{ ...(frame as ShellState['frames'][0]), source: INTERACT, name }] };
 }
 
+export const isInteractiveShell = ({ frames }: ShellState): boolean => frames[0]?.source === INTERACT;
+
 /** Whether a command is a shell that takes its commands from whoever types, or from a pipe. */
 export const isInteractive = (command: readonly string[]): boolean =>
   isShell(command[0] ?? '') && command.slice(1).every((word) => /^-[il]+$|^--login$/.test(word));

@@ -1,8 +1,11 @@
+import { assumeOutput, complaintOf, NotModelled, SUCCEEDS } from './assumptions.ts';
 import { Failure } from './failure.ts';
 import { signalJob } from './jobs.ts';
 import type { Machine } from './machine.ts';
 import { NOWHERE } from './streams.ts';
 import type { Answer, Io } from './world.ts';
+
+const MISSED_KEPT = 20;
 
 /** What a command sees of the shell that runs it. */
 export function ioOf(m: Machine, resumed = false, answer?: Answer): Io {
@@ -29,6 +32,9 @@ export function ioOf(m: Machine, resumed = false, answer?: Answer): Io {
     spend: (steps) => {
       m.steps += steps;
     },
+    missOutput: (unknown) => {
+      s.missed = [...(s.missed ?? []), unknown].slice(-MISSED_KEPT);
+    },
     signalJob: (target, signal) => signalJob(s, target, signal),
   };
 }
@@ -39,7 +45,11 @@ export function attempt<T>(name: string, io: Io, run: () => T): T | number {
     return run();
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    io.err(`${name}: ${error.message}`);
+    if (error instanceof NotModelled && io.world.assume) {
+      assumeOutput(io, error.unknown, SUCCEEDS);
+      return 0;
+    }
+    io.err(complaintOf(name, error));
     return error.code;
   }
 }

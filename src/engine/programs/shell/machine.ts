@@ -179,7 +179,7 @@ export class Machine implements Scope {
   }
 
   get isStrict(): boolean {
-    return this.s.options.includes('u') && !this.world.mayHaveVariables;
+    return this.s.options.includes('u') && !this.world.isUnknownImage;
   }
 
   /** Index of the frame whose arguments count. */

@@ -1,3 +1,4 @@
+import { complaintOf } from './assumptions.ts';
 import { resumeCommand, runCommand } from './command.ts';
 import { CASE_SUBJECT, compile } from './compile.ts';
 import { expandFields, expandPattern, expandText } from './expand.ts';
@@ -68,7 +69,7 @@ function guarded(m: Machine, run: () => ShellWait | undefined): ShellWait | unde
       return { for: 'exit', code: killedBy('KILL'), isOutOfMemory: true };
     const failure = isTooBig ? new Failure('out of memory', 2) : error;
     if (!(failure instanceof Failure)) throw error;
-    m.complain(failure.message);
+    m.streams.writeError(complaintOf(m.get('0') ?? 'sh', failure));
     m.s.pending = undefined;
     if (isTyped && m.s.subs.length === 0) Object.assign(m.s, interruptShell(m.s, failure.code));
     else m.exit(failure.code);

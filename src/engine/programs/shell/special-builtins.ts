@@ -1,5 +1,6 @@
 import { arrayCommands, unset } from './arrays.ts';
-import { hasProgram } from './builtins.ts';
+import { isAssumed } from './assumptions.ts';
+import { findsProgram } from './builtins.ts';
 import { keyedMark } from './expand.ts';
 import { Failure } from './failure.ts';
 import { INTERACT } from './interactive.ts';
@@ -63,16 +64,16 @@ export const specials: Readonly<Record<string, Special>> = {
   typeset: declare,
   ...arrayCommands,
   unset,
-  cd,
+  cd: (m, args, _plan, io) => cd(m, args, io),
   pushd: (m, args, _plan, io) => {
-    cd(m, args);
+    cd(m, args, io);
     m.set(`DIRSTACK[${m.list('DIRSTACK').length}]`, io.cwd);
     return print(io, [[m.s.cwd, ...m.list('DIRSTACK').toReversed()].join(' ')]);
   },
   popd: (m, _args, _plan, io) => {
     const stack = m.list('DIRSTACK').toReversed();
     if (stack.length === 0) throw new Failure('directory stack empty');
-    return cd(m, stack) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
+    return cd(m, stack, io) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
   },
   getopts,
   wait: (m, args, _plan, io) =>
@@ -83,7 +84,7 @@ export const specials: Readonly<Record<string, Special>> = {
 
 function describe(m: Machine, name: string, io: Io, before = ''): number {
   if (Object.hasOwn(m.s.functions, name) || Object.hasOwn(specials, name)) return print(io, [before + name]);
-  return hasProgram(m.world, name) ? print(io, [`${before}/bin/${name}`]) : 127;
+  return findsProgram(m.world, name) ? print(io, [`${before}/bin/${name}`]) : 127;
 }
 
 function define(m: Machine, args: readonly string[], prepare: (name: string) => unknown): number {
@@ -96,9 +97,9 @@ function define(m: Machine, args: readonly string[], prepare: (name: string) => 
   return 0;
 }
 
-function cd(m: Machine, [path = m.get('HOME') ?? '/']: readonly string[]): number {
+function cd(m: Machine, [path = m.get('HOME') ?? '/']: readonly string[], io: Io): number {
   const target = m.streams.absolute(path === '-' ? (m.get('OLDPWD') ?? '.') : path);
-  if (!m.world.list(target) && !m.world.mayHave?.(target)) throw new Failure(`can't cd to ${path}: ${NO_SUCH_FILE}`, 2);
+  if (!m.world.list(target) && !isAssumed(io, target)) throw new Failure(`can't cd to ${path}: ${NO_SUCH_FILE}`, 2);
   m.set('OLDPWD', m.s.cwd);
   m.s.cwd = target;
   return 0;

@@ -84,6 +84,8 @@ export interface ShellState extends Settings {
   readonly exitCode: number | undefined;
   /** Slices in a row that ended because they were long enough, and not with a wait. */
   readonly busy: number;
+  /** The last things that it has wanted to read and that the model cannot know. */
+  readonly missed?: readonly string[];
 }
 
 export interface Job {

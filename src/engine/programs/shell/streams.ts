@@ -1,3 +1,4 @@
+import { assume } from './assumptions.ts';
 import { withoutBulk } from './bulk.ts';
 import { Failure } from './failure.ts';
 import type { Captured, Mutable, Outs, ShellState, Target } from './state.ts';
@@ -71,8 +72,11 @@ export class Streams {
 
   private collect(index: number, text: string): void {
     const capture = this.s.captures[index];
-    if (capture && capture.text.length < (this.world.captureMax ?? CAPTURE_MAX))
+    if (!capture) return;
+    const most = this.world.captureMax ?? CAPTURE_MAX;
+    if (capture.text.length < most)
       this.s.captures = this.s.captures.with(index, { ...capture, text: capture.text + text });
+    else assume(this.world, `a pipe that holds more than ${most} characters`, 'the rest is left out');
   }
 
   /** From here on output is kept as text, for `$(...)` or the next command of a pipeline. */

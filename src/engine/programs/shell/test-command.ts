@@ -1,6 +1,7 @@
 import { evaluate } from './arithmetic.ts';
+import { isAssumed } from './assumptions.ts';
 import { matchesPattern, regex } from './regex.ts';
-import { isHopedFor, isUntold } from './untold.ts';
+import { writtenAt } from './tools/listing.ts';
 import type { Io } from './world.ts';
 
 /** `test EXPRESSION`: 0 true, 1 false, 2 not an expression. Knows the operators of `[` and of bash's `[[`. */
@@ -78,11 +79,12 @@ function primary(reader: Reader): boolean {
   return first !== '';
 }
 
-function unary(operator: string, value: string, { world, path, get }: Io): boolean {
+function unary(operator: string, value: string, io: Io): boolean {
+  const { world, path, get } = io;
   if (operator === '-v') return get(value) !== undefined;
   if (operator === '-n' || operator === '-z') return (value === '') === (operator === '-z');
-  if (value === '' || /[Lht]/.test(operator)) return false;
-  if (world.mayHave?.(path(value))) return true;
+  if (value === '' || /[LhtpSbkgu]/.test(operator)) return false;
+  if (isAssumed(io, value)) return true;
   const text = world.readFile(path(value));
   const isDirectory = world.list(path(value)) !== undefined;
   if (operator === '-d') return isDirectory;
@@ -94,8 +96,10 @@ function unary(operator: string, value: string, { world, path, get }: Io): boole
 }
 
 function compare(left: string, operator: string, right: string, reader: Reader): boolean {
-  if (isUntold(left + right)) return isHopedFor(isUntold(left) ? right : left) === /^(=|-eq|-g[et])/.test(operator);
   switch (operator) {
+    case '-nt':
+    case '-ot':
+      return Math.sign(writtenAt(reader.io, left) - writtenAt(reader.io, right)) === (operator === '-nt' ? 1 : -1);
     case '=':
     case '==':
     case '!=':

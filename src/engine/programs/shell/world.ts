@@ -1,3 +1,4 @@
+import type { Assumption } from './assumptions.ts';
 import type { ShellState, ShellWait } from './state.ts';
 
 /** The container around the script. Paths are absolute; nothing here takes time. */
@@ -36,8 +37,10 @@ export interface ShellWorld {
   readonly searchesShortNamesOnly?: boolean;
   /** Whether a path that is not known may be in the image all the same. */
   readonly mayHave?: (path: string) => boolean;
-  /** Its image may set any variable, so `set -u` cannot tell that one is missing. */
-  readonly mayHaveVariables?: boolean;
+  /** Its image is not described: it may have any program and set any variable. */
+  readonly isUnknownImage?: boolean;
+  /** Records what the model takes for granted; absent where a person types, who gets an error instead. */
+  readonly assume?: (assumption: Assumption) => void;
   /** Why a path cannot be written, unless its directory is missing. */
   readonly refusal?: (path: string) => string | undefined;
   readonly modeOf?: (path: string) => number | undefined;
@@ -63,6 +66,9 @@ export interface Process {
   readonly argv: readonly string[];
 }
 
+/** The headers of an HTTP answer, spelled as they are sent. */
+export type Headers = Readonly<Record<string, string>>;
+
 /** What a name or a web address was answered with. */
 export type Answer =
   /** `isLost`: no server has answered. */
@@ -74,7 +80,7 @@ export type Answer =
       readonly isLost?: true;
     }
   /** Without `status` the connection failed, and `body` says why. */
-  | { readonly for: 'http'; readonly status?: number; readonly body: string }
+  | { readonly for: 'http'; readonly status?: number; readonly body: string; readonly headers?: Headers }
   /** With `code` the program has ended. */
   | { readonly for: 'program'; readonly said: readonly Said[]; readonly code?: number }
   /** Without `text` nobody will type any more. */
@@ -105,6 +111,8 @@ export interface Io {
   readonly isDiscarded: boolean;
   /** Counts work beside its output, in instructions of the shell. */
   spend(steps: number): void;
+  /** The script has wanted to read something that the model cannot know. */
+  missOutput(unknown: string): void;
   /** False if the shell has no such job. */
   signalJob(target: string, signal: string): boolean;
   input(): string;

@@ -241,7 +241,8 @@ export class Asking {
       return;
     }
     const answer = answerOf(kernel, machine, request.server, asked);
-    if (answer !== undefined) this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body));
+    if (answer !== undefined)
+      this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body, answer.headers));
     else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }
 
@@ -279,6 +280,7 @@ export class Asking {
       { ...outer, endpoint, inner: kept },
       status,
       inner.body ?? errorPage(status),
+      inner.headers,
     );
     const users = this.usersOf(outer);
     if (users !== undefined && endpoint !== null) {

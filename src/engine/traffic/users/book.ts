@@ -86,6 +86,7 @@ export interface Request {
   readonly end: RequestEnd | null;
   readonly status: number | null;
   readonly body?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   /** The message with which a program in a container has asked. */
   readonly script?: { readonly requestId: number; readonly cause: number; readonly periodic: boolean };
   readonly failure?: Failure;

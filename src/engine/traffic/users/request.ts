@@ -59,9 +59,14 @@ export function askedBy(request: Request): Asked {
 export const placesOf = ({ target, way }: Request): string[] => [target.from, ...way.hops.map(({ place }) => place)];
 
 /** The request with its answer; only a script reads the body. */
-export const answeredWith = (request: Request, status: number, body: string): Request => ({
+export const answeredWith = (
+  request: Request,
+  status: number,
+  body: string,
+  headers?: Request['headers'],
+): Request => ({
   ...request,
   status,
   end: status >= 500 ? 'failed' : 'answered',
-  ...((request.outer ?? request).script && { body }),
+  ...((request.outer ?? request).script && { body, ...(headers && { headers }) }),
 });

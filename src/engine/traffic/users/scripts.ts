@@ -51,7 +51,7 @@ function makeRoom({ users }: UsersBook, now: number): boolean {
 
 /** A request is over: the program that has sent it, if one has, hears what came of it. */
 export function answerScript(kernel: Kernel, request: Request, users: Users | undefined): void {
-  const { script, target, packet, end, status, body, lookUp } = request;
+  const { script, target, packet, end, status, body, headers, lookUp } = request;
   if (script === undefined) return;
   const hasAddress = packet.protocol === 'tcp';
   if (users?.script !== undefined && hasAddress) {
@@ -66,6 +66,7 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     outcome: end === 'lost' ? 'timeout' : end === 'refused' ? 'refused' : 'answered',
     ...(hasAddress && { address: packet.destination }),
     ...(status !== null && { status, body: body ?? '' }),
+    ...(headers && { headers }),
     ...(lookUp && { lookUp }),
   };
   kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);

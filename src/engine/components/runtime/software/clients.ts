@@ -1,6 +1,6 @@
+import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
 import { connection } from '../../../programs/shell/tools/connections.ts';
 import { print } from '../../../programs/shell/tools/io.ts';
-import { printUntold, withoutUntold } from '../../../programs/shell/untold.ts';
 import type { Io, Outcome } from '../../../programs/shell/world.ts';
 import { option, portOf } from './program.ts';
 
@@ -44,7 +44,7 @@ const CLIENTS: Readonly<Record<string, Client>> = {
   pg_isready: { ...POSTGRES, up: '@ - accepting connections', down: '@ - no response' },
   'healthcheck.sh': { port: 3306 },
   cqlsh: { port: 9042 },
-  nodetool: { port: 9042, up: 'UN  127.0.0.1' },
+  nodetool: { port: 9042 },
   'rabbitmq-diagnostics': { port: 5672, up: 'Ping succeeded', code: 69 },
   rabbitmqctl: { port: 5672, code: 69 },
   'zookeeper-ready': { port: 2181 },
@@ -68,7 +68,7 @@ export function runClient(
     down = 'Could not connect to @: Connection refused',
     code = 1,
   } = CLIENTS[name] as Client;
-  const argv = words.map((word) => withoutUntold(word).replace(/^-([hP])(?=\w)/, '-$1='));
+  const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
   const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
   const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
   const host = given?.split(':')[0] || '127.0.0.1';
@@ -78,10 +78,9 @@ export function runClient(
   if (!isHere && io.answer?.for !== 'http') return connection(host, port);
   const isUp = io.answer?.for === 'http' ? io.answer.status !== undefined : listensHere(port);
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
-  const isPing = name === 'pg_isready' || argv.some((word) => /^ping$/i.test(word));
+  const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
   if (!isUp) io.err(filled(down));
-  else if (io.isCaptured && !isPing) printUntold(io);
-  else if (up === REDIS.up && !isPing) io.err(`${name}: the simulated server answers only PING`);
+  else if (!isPing) assumeOutput(io, `what ${name} does once it has reached its server`, SUCCEEDS);
   else if (up) print(io, [filled(up)]);
   return isUp ? 0 : code;
 }

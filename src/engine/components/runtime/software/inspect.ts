@@ -1,4 +1,5 @@
 import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
+import { NotModelled } from '../../../programs/shell/assumptions.ts';
 import { format } from '../../../programs/shell/tools/format.ts';
 import { baseName, print } from '../../../programs/shell/tools/io.ts';
 import { forHumans } from '../../../programs/shell/tools/listing.ts';
@@ -9,7 +10,11 @@ import { neighboursOf, programsOf } from '../processes.ts';
 import type { Container, ContainerdState } from '../state.ts';
 import { addressOf } from '../system-files.ts';
 
-type Report = (state: ContainerdState, container: Container, options: Options) => readonly (string | number)[];
+type Report = (
+  state: ContainerdState,
+  container: Container,
+  options: Options,
+) => readonly (string | number)[] | undefined;
 
 const size = (count: number, { has }: Options): string | number =>
   has('h') ? forHumans(count) : Math.ceil(count / 1024 ** (has('m') ? 2 : 1));
@@ -60,7 +65,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
     return [title, ...(wanted && mounts.length > 0 ? [] : [row('overlay', '/')]), ...mounts];
   },
   mount: (_state, { config }, { operands }) =>
-    (operands.length > 0 ? [] : config.mounts).map(
+    (operands.length > 0 ? undefined : config.mounts)?.map(
       ({ containerPath, memoryBytes, readonly, files }) =>
         `${memoryBytes ? 'tmpfs' : '/dev/vda1'} on ${containerPath} type ${memoryBytes ? 'tmpfs' : 'ext4'} (${readonly || files ? 'ro' : 'rw'},relatime)`,
     ),
@@ -80,20 +85,18 @@ const REPORTS: Readonly<Record<string, Report>> = {
     const eth0 = ['2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500', `    inet ${address}/24 scope global eth0`];
     return what.startsWith('a')
       ? ['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    inet 127.0.0.1/8 scope host lo', ...eth0]
-      : [];
+      : undefined;
   },
   ifconfig: (state, container) => [
     'eth0      Link encap:Ethernet',
     `          inet addr:${addressIn(state, container)}  Mask:255.255.255.0`,
   ],
-  sysctl: (_state, _container, { operands }) =>
-    operands.filter((word) => word.includes('=')).map((word) => word.replace('=', ' = ')),
 };
 
-/** Runs a small program of the image that is no tool of the shell. One that is not modelled says so, and ends well. */
+/** Runs a small program of the image that is no tool of the shell. */
 export function inspect(state: ContainerdState, container: Container, argv: readonly string[], io: Io): number {
   const name = baseName(argv[0] ?? '');
   const lines = REPORTS[name]?.(state, container, readOptions(argv));
-  if (lines === undefined) io.err(`${name}: not simulated; taken to have worked`);
-  return print(io, lines ?? []);
+  if (lines === undefined) throw new NotModelled(Object.hasOwn(REPORTS, name) ? argv.join(' ') : `the program ${name}`);
+  return print(io, lines);
 }

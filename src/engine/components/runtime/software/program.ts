@@ -1,3 +1,4 @@
+import { type Assumption, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
 import type { ContainerConfig } from '../../cri/messages.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
@@ -11,6 +12,8 @@ export interface Program {
   readonly ports: readonly number[];
   /** Nobody has described it: it listens on whatever port is asked, and may have made any file. */
   readonly isUnknown: boolean;
+  /** What the model takes for granted about it. */
+  readonly assumption?: Assumption;
   /** Those of the ports that are bound to 127.0.0.1. */
   readonly local?: readonly number[];
   readonly tls: readonly number[];
@@ -38,6 +41,8 @@ export interface Launch {
   readonly image: Image;
   readonly argv: readonly string[];
   readonly cwd: string;
+  /** What a pipe or a file brings to it. */
+  readonly input?: string;
   /** Somebody waits for its end: so long takes a program that nobody has described. Undefined: it goes on. */
   readonly taskMs: number | undefined;
   /** The image's entry point script has run before it. */
@@ -98,11 +103,13 @@ export const exits = (
 const UNKNOWN_BYTES = 24 * LEAST_BYTES;
 
 /** A program that nobody has described does its work: it ends well or goes on, within the limit that it was given. */
-export function unknown(launch: Launch): Program {
+export function unknown(launch: Launch, what = `the program ${launch.argv[0]}`): Program {
   const { taskMs, memoryLimit } = launch;
+  const outcome = taskMs === undefined ? 'it is assumed to keep running and to answer "OK!"' : SUCCEEDS;
+  const assumption = { unknown: what, outcome };
   const memoryBytes = Math.max(LEAST_BYTES, Math.min(UNKNOWN_BYTES, Math.floor(memoryLimit / 2) || Infinity));
-  if (taskMs !== undefined) return { ...exits(launch, 0, [], taskMs), isUnknown: true };
-  return { ...serves(launch, [], 'ok'), isUnknown: true, onTerm: 0, memoryBytes };
+  if (taskMs !== undefined) return { ...exits(launch, 0, [], taskMs), isUnknown: true, assumption };
+  return { ...serves(launch, [], 'ok'), isUnknown: true, assumption, onTerm: 0, memoryBytes };
 }
 
 /** The value of `-name value` or `--name=value`, for one of these names. */

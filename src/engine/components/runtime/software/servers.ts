@@ -11,6 +11,7 @@ import {
   portOf,
   type Software,
   serves,
+  unknown,
 } from './program.ts';
 
 /** The usual names of the option that moves a server. */
@@ -114,7 +115,9 @@ function agnhost(launch: Launch): Program {
     case 'grpc-health-checking':
       return { ...serves(launch, [port(5000, 'port'), port(8080)], 'agnhost'), grpc: [port(5000, 'port')] };
     default:
-      return launch.taskMs === undefined || launch.argv[1] === 'pause' ? serves(launch) : exits(launch, 0);
+      return launch.taskMs === undefined || launch.argv[1] === 'pause'
+        ? serves(launch)
+        : unknown(launch, launch.argv.join(' '));
   }
 }
 

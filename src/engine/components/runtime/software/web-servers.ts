@@ -8,6 +8,7 @@ import { type Program, portOf } from './program.ts';
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** A request as a web server sees it, with the files that it may serve. */

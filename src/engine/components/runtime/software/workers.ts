@@ -1,13 +1,20 @@
 import { exits, type Launch, option, type Program, type Software, serves, unknown } from './program.ts';
-import { oneLiner, python } from './python.ts';
+import { python, translated } from './python.ts';
 
 /** Programs that compute or use memory, in whichever image has them. */
 export const workers: Software = {
   ...{ stress, 'stress-ng': stress, perl, python, python3: python },
-  top: (launch) => (launch.taskMs === undefined ? { ...serves(launch), onTerm: 143 } : undefined),
+  top: (launch) =>
+    launch.taskMs === undefined
+      ? {
+          ...serves(launch),
+          onTerm: 143,
+          assumption: { unknown: 'the output of top', outcome: 'it only keeps running' },
+        }
+      : undefined,
   node: (launch) => {
-    if (launch.image.name !== 'node') return undefined;
-    return launch.argv.length === 1 ? exits(launch, 0) : oneLiner(option(launch.argv, 'e', 'eval'), launch);
+    if (launch.image.known && launch.image.name !== 'node') return undefined;
+    return translated(launch, option(launch.argv, 'e', 'eval'));
   },
   hello: (launch) => (launch.image.name === 'hello-world' ? exits(launch, 0, launch.image.logs) : undefined),
 };
@@ -35,13 +42,16 @@ function stress(launch: Launch): Program {
 }
 
 const PI_MS = 6_000;
+const PI_DIGITS_MAX = 5_000;
 
 function perl(launch: Launch): Program {
   const digits = Number(/bpi\((\d+)\)/.exec(launch.argv.join(' '))?.[1] ?? 0);
-  if (digits > 0) return { ...exits(launch, 0, [pi(Math.min(digits, 5000))], PI_MS), cpuMillis: 1000 };
+  if (digits > PI_DIGITS_MAX)
+    return unknown({ ...launch, taskMs: PI_MS }, `computing more than ${PI_DIGITS_MAX} digits of pi`);
+  if (digits > 0) return { ...exits(launch, 0, [pi(digits)], PI_MS), cpuMillis: 1000 };
   const flag = launch.argv.findIndex((word) => /^-\w*e$/i.test(word));
-  if (flag > 0) return oneLiner(launch.argv[flag + 1], { ...launch, taskMs: launch.taskMs ?? 0 });
-  return launch.argv.length === 1 ? exits(launch, 0) : unknown(launch);
+  if (flag > 0) return translated({ ...launch, taskMs: launch.taskMs ?? 0 }, launch.argv[flag + 1]);
+  return translated(launch, undefined);
 }
 
 const computed = new Map<number, string>();

@@ -1,3 +1,4 @@
+import { assume } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Tools } from '../world.ts';
 import { each, isDirectory, orInput, print, read, tree, write } from './io.ts';
@@ -47,7 +48,8 @@ function tar([name = '', first = '', ...rest]: readonly string[], io: Io): numbe
       file === '-' ? '/dev/stdout' : file,
       entries.map(([path, text]) => `entry ${text.length} ${path}\n${text}`).join(''),
     );
-  else if (entries.length === 0) io.err('tar: what was not packed in this cluster is taken to be empty');
+  else if (entries.length === 0)
+    assume(io.world, 'an archive that was not packed in this cluster', 'it is assumed to be empty');
   for (const [path, text] of has('x', 'extract') ? entries : []) {
     io.world.makeDirectory(inside.path(path.replace(/[^/]*$/, '')));
     if (!path.endsWith('/')) write(inside, path, text);

@@ -1,5 +1,6 @@
 import { EPOCH_SECONDS, timeOf } from '../../../api/time.ts';
 import { evaluate } from '../arithmetic.ts';
+import { NotModelled } from '../assumptions.ts';
 import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
 import { regex } from '../regex.ts';
@@ -8,12 +9,15 @@ import type { Io, Outcome, Tools } from '../world.ts';
 import { baseName, print } from './io.ts';
 import { amountOf, millisecondsOf, readOptions } from './options.ts';
 
-/** Commands that set or change what is not modelled. */
-const WITHOUT_EFFECT = ': true break continue chown chgrp sync stty ulimit umask shopt hash disown logger renice';
+/** Commands whose effect nothing here could observe. */
+const WITHOUT_EFFECT = ': true break continue chown chgrp sync stty hash disown logger renice';
+/** Commands that change a setting that is not modelled, or print it. */
+const SETTINGS = ['ulimit', 'umask', 'shopt'];
 
 /** What scripts are held together with. */
 export const basicTools: Tools = {
   ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, () => 0])),
+  ...Object.fromEntries(SETTINGS.map((name) => [name, notModelled])),
   ...{ date, expr, read, sleep },
   false: () => 1,
   usleep: ([, micros = ''], io) => pause(io, amountOf(micros) / 1000),
@@ -37,6 +41,10 @@ export const basicTools: Tools = {
   dirname: ([, path = ''], io) => print(io, [(/^(.*)\/[^/]+\/?$/.exec(path)?.[1] ?? '.') || '/']),
   pwd: (_argv, io) => print(io, [io.cwd]),
 };
+
+function notModelled([name]: readonly string[]): never {
+  throw new NotModelled(`the command ${name}`);
+}
 
 /** A program takes some time to start and end, so that not even a loop of the shortest sleeps floods the engine. */
 const SHORTEST_SLEEP_MS = 10;

@@ -1,4 +1,5 @@
-import { firstBytes } from '../bulk.ts';
+import { assume } from '../assumptions.ts';
+import { firstBytes, hasBulk } from '../bulk.ts';
 import type { ShellWait } from '../state.ts';
 import type { Io } from '../world.ts';
 import { each, held, orInput, read } from './io.ts';
@@ -26,7 +27,10 @@ export function head(argv: readonly string[], io: Io): number {
   const end = sign === '-' ? -count : count;
   return each(io, 'head', paths, (path) => {
     const text = read(io, path);
-    io.out(title(path) + (isBytes ? firstBytes(text, end) : linesWithEnds(text).slice(0, end).join('')));
+    const part = isBytes ? firstBytes(text, end) : linesWithEnds(text).slice(0, end).join('');
+    if (!isBytes && hasBulk(part))
+      assume(io.world, 'the content of a file or pipe this large', 'a part of it is left out');
+    io.out(title(path) + part);
   });
 }
 

@@ -1,3 +1,4 @@
+import { isAssumed } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Outcome, Tools } from '../world.ts';
@@ -37,7 +38,7 @@ function rm(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv);
   return each(io, 'rm', operands, (path) => {
     if (isDirectory(io, path) && !has('r', 'R', 'recursive')) throw new Failure(`'${path}' is a directory`);
-    if (exists(io, path) || !(has('f', 'force') || io.world.mayHave?.(io.path(path)))) remove(io, path);
+    if (exists(io, path) || !(has('f', 'force') || isAssumed(io, path))) remove(io, path);
   });
 }
 
@@ -73,8 +74,7 @@ function copy(argv: readonly string[], io: Io): number {
   return each(io, name, operands, (from) => {
     const to = isDirectory(io, target) && !has('T') ? `${target}/${baseName(from.replace(/\/$/, ''))}` : target;
     if (!exists(io, from)) {
-      if (name !== 'ln' && !io.world.mayHave?.(io.path(from)))
-        throw new Failure(`${cannot(io, 'stat', from)}: ${NO_SUCH_FILE}`);
+      if (name !== 'ln' && !isAssumed(io, from)) throw new Failure(`${cannot(io, 'stat', from)}: ${NO_SUCH_FILE}`);
       // What nobody knows of an image is copied as an empty file, if it is one file.
       if (!has('r', 'R', 'a') && !from.includes('*')) write(io, to, '', false, cannot(io, 'create', to));
       return;
@@ -117,7 +117,7 @@ function chmod(argv: readonly string[], io: Io): number {
     'chmod',
     paths.flatMap((path) => (argv.includes('-R') ? tree(io, path) : path)),
     (path) => {
-      if (io.world.mayHave?.(io.path(path))) return;
+      if (isAssumed(io, path)) return;
       const why = exists(io, path)
         ? io.world.setMode?.(io.path(path), mode.split(',').reduce(changed, modeOf(io, path)))
         : NO_SUCH_FILE;

@@ -1,3 +1,4 @@
+import { isAssumed } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import { matchesPattern } from '../regex.ts';
 import { quoted } from '../state.ts';
@@ -27,7 +28,7 @@ const TESTS: Readonly<Record<string, Test>> = {
 export function find([, ...words]: readonly string[], io: Io): Outcome {
   const tops: string[] = [];
   while (/^[^-!(]/.test(words[0] ?? '')) tops.push(words.shift() as string);
-  const missing = tops.find((top) => !exists(io, top) && !io.world.mayHave?.(io.path(top)));
+  const missing = tops.find((top) => !exists(io, top) && !isAssumed(io, top));
   if (missing !== undefined) throw new Failure(`${missing}: ${NO_SUCH_FILE}`);
   const choices: ((path: string) => boolean)[][] = [[]];
   const depths = { '-mindepth': 0, '-maxdepth': Infinity };

@@ -1,7 +1,6 @@
 import { Failure } from '../failure.ts';
 import { type Match, regex } from '../regex.ts';
 import { literal } from '../regex-syntax.ts';
-import { isHopedFor, isUntold } from '../untold.ts';
 import type { Io } from '../world.ts';
 import { each, exists, isDirectory, NO_SUCH_FILE, orInput, print, readLines, tree } from './io.ts';
 import { amountOf, type Options, readOptions } from './options.ts';
@@ -22,14 +21,12 @@ export function grep(argv: readonly string[], io: Io): number {
   const isNamed = !has('h') && (has('H', 'r', 'R') || paths.length > 1);
   let isFound = false;
   const status = each(has('s') ? { ...io, err: () => {} } : io, 'grep', paths, (path) => {
-    // What nobody knows of a file is what the manifest's author expects.
-    if (path !== '-' && io.world.mayHave?.(io.path(path))) isFound = true;
-    else if (path !== '-' && !exists(io, path)) throw new Failure(`${path}: ${NO_SUCH_FILE}`, 2);
+    if (path !== '-' && !exists(io, path) && !io.world.mayHave?.(io.path(path)))
+      throw new Failure(`${path}: ${NO_SUCH_FILE}`, 2);
     const lines = readLines(io, [path]);
     const isInverted = has('v', 'invert-match');
-    const isHoped = !isInverted && patterns.some(isHopedFor);
     const hits = lines
-      .flatMap((line, n) => ((matchesOf(line).length > 0 || (isUntold(line) && isHoped)) !== isInverted ? [n] : []))
+      .flatMap((line, n) => (matchesOf(line).length > 0 !== isInverted ? [n] : []))
       .slice(0, Number(options.value('m', 'max-count') ?? Infinity));
     isFound ||= hits.length > 0;
     const label = (n: number, mark = ':'): string => (isNamed ? path + mark : '') + (has('n') ? n + 1 + mark : '');

@@ -1,4 +1,5 @@
-import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
+import { assume, isAssumed, NotModelled } from '../assumptions.ts';
+import { bulk, ENDLESS_BYTES, hasBulk, sizeOf } from '../bulk.ts';
 import { Failure, OutOfMemory } from '../failure.ts';
 import type { Io, ShellWorld } from '../world.ts';
 
@@ -34,7 +35,10 @@ export function read(io: Io, path = '-'): string {
   }
   const text = contentOf(io.world, io.path(path));
   if (text !== undefined) return text;
-  if (io.world.mayHave?.(io.path(path))) return '';
+  if (isAssumed(io, path)) {
+    io.missOutput(path);
+    return '';
+  }
   if (io.world.list(io.path(path))) throw new Failure(`${io.world.isBusybox ? 'read error' : path}: Is a directory`);
   throw new Failure(`${io.world.isBusybox ? `can't open '${path}'` : path}: ${NO_SUCH_FILE}`);
 }
@@ -43,7 +47,14 @@ export const orInput = (paths: readonly string[]): readonly string[] => (paths.l
 
 /** The lines of these files, or of standard input. */
 export const readLines = (io: Io, paths: readonly string[]): string[] =>
-  orInput(paths).flatMap((path) => linesOf(held(io.world, read(io, path))));
+  orInput(paths).flatMap((path) => linesOf(readWhole(io, path)));
+
+/** A file for a tool that looks at every line of it. */
+export function readWhole(io: Io, path?: string): string {
+  const text = held(io.world, read(io, path));
+  if (hasBulk(text)) assume(io.world, 'the content of a file or pipe this large', 'a part of it is left out');
+  return text;
+}
 
 /** A text that a process keeps in its memory. */
 export function held(world: ShellWorld, text: string): string {
@@ -66,7 +77,7 @@ export function each(io: Io, name: string, operands: readonly string[], run: (op
     try {
       run(operand);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof Failure) || error instanceof NotModelled) throw error;
       io.err(`${name}: ${error.message}`);
       status = error.code;
     }

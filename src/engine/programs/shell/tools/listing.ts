@@ -1,3 +1,4 @@
+import { isAssumed } from '../assumptions.ts';
 import { sizeOf } from '../bulk.ts';
 import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
@@ -44,7 +45,7 @@ export function ls(argv: readonly string[], io: Io): number {
     return format(columns, [permissionsOf(io, path), size, formatDate(writtenAt(io, path), '%b %e %R'), name]);
   };
   return each(io, 'ls', paths, (path) => {
-    if (!exists(io, path) && !io.world.mayHave?.(io.path(path)))
+    if (!exists(io, path) && !isAssumed(io, path))
       throw io.world.isBusybox
         ? new Failure(`${path}: ${NO_SUCH_FILE}`)
         : new Failure(`cannot access '${path}': ${NO_SUCH_FILE}`, 2);
@@ -99,8 +100,7 @@ function inColumns(names: readonly string[], width: number): readonly string[] {
 export function stat(argv: readonly string[], io: Io): number {
   const { operands, value } = readOptions(argv, 'c format');
   return each(io, 'stat', operands, (path) => {
-    if (!exists(io, path) && !io.world.mayHave?.(io.path(path)))
-      throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
+    if (!exists(io, path) && !isAssumed(io, path)) throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
     const fields: Readonly<Record<string, string | number>> = {
       ...{ n: path, s: bytesOf(io, path), a: modeOf(io, path).toString(8), A: permissionsOf(io, path) },
       ...{ u: 0, g: 0, U: 'root', G: 'root', F: isDirectory(io, path) ? 'directory' : 'regular file' },

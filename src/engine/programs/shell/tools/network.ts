@@ -1,6 +1,6 @@
+import { assumeOutput } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Question } from '../state.ts';
-import { printUntold } from '../untold.ts';
 import type { Io, Outcome, Tools } from '../world.ts';
 import { pause } from './basics.ts';
 import { connection, troubleOf } from './connections.ts';
@@ -44,7 +44,8 @@ function nc(argv: readonly string[], io: Io): Outcome {
   const trouble = io.answer.status === undefined && troubleOf(io.answer.body);
   if (trouble === 'name') throw new Failure(`bad address '${name}'`);
   if (has('v')) io.err(trouble ? `${argv[0]}: ${name}:${port}: ${TROUBLES[trouble]}` : `${name}:${port} open`);
-  if (!trouble && io.isPiped && !has('z')) printUntold(io);
+  if (!trouble && io.isPiped && !has('z'))
+    assumeOutput(io, 'a conversation over a plain TCP connection', 'the server is assumed to say nothing');
   return trouble ? 1 : 0;
 }
 

@@ -1,4 +1,6 @@
+import { NotModelled } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
+import { isKnownFlag } from './known-options.ts';
 
 /** A command line, read as getopt does. */
 export interface Options {
@@ -36,6 +38,9 @@ export function readOptions(argv: readonly string[], valued = '', endsAtOperand 
       }
     } else if (operands.push(word) && endsAtOperand) break;
   }
+  const [tool = ''] = argv;
+  const [unknown] = given.find(([name]) => !takesValue.includes(name) && !isKnownFlag(tool, name)) ?? [];
+  if (unknown) throw new NotModelled(`the option ${unknown.length > 1 ? '--' : '-'}${unknown} of ${tool}`);
   const values = (...names: string[]): string[] => given.filter(([name]) => names.includes(name)).map(([, v]) => v);
   return {
     operands: operands.concat(argv.slice(at)),

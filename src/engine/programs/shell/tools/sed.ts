@@ -1,7 +1,7 @@
 import { bounded, Failure } from '../failure.ts';
 import { type Match, replaced } from '../regex.ts';
 import type { Io } from '../world.ts';
-import { each, linesOf, orInput, read, write } from './io.ts';
+import { each, linesOf, orInput, read, readWhole, write } from './io.ts';
 import { readOptions } from './options.ts';
 import { type Address, readSedScript, type SedCommand } from './sed-script.ts';
 
@@ -18,7 +18,7 @@ export function sed(argv: readonly string[], io: Io): number {
   if (script === undefined) throw new Failure('a script is needed');
   const commands = readSedScript(script, has('E', 'r', 'regexp-extended'));
   return each(io, 'sed', orInput(operands), (path) => {
-    const text = read(io, path);
+    const text = readWhole(io, path);
     const lines = new Editor(commands, linesOf(text), has('n', 'quiet')).run();
     const edited = lines.join('\n') + (lines.length > 0 && text.endsWith('\n') ? '\n' : '');
     if (backup) write(io, path + backup.slice(2), text);

@@ -1,3 +1,4 @@
+import { NotModelled } from '../assumptions.ts';
 import type { Io } from '../world.ts';
 import { print, readLines, wordsOf, write } from './io.ts';
 import { readOptions } from './options.ts';
@@ -56,9 +57,16 @@ const RANGE_MAX = 100_000;
 export function shuf(argv: readonly string[], io: Io): number {
   const { operands, has, value } = readOptions(argv, 'i n');
   const [from = 0, to = 0] = value('i')?.split('-').map(Number) ?? [];
-  const range = Array.from({ length: Math.min(to - from + 1, RANGE_MAX) }, (_, n) => String(from + n));
+  const count = Number(value('n') ?? Infinity);
+  if (to - from >= RANGE_MAX) {
+    if (count > RANGE_MAX) throw new NotModelled(`shuffling more than ${RANGE_MAX} numbers`);
+    const drawn = new Set<number>();
+    while (drawn.size < count) drawn.add(from + Math.floor(io.world.random() * (to - from + 1)));
+    return print(io, [...drawn]);
+  }
+  const range = Array.from({ length: to - from + 1 }, (_, n) => String(from + n));
   const left = has('i') ? range : has('e') ? operands : readLines(io, operands);
-  const length = Math.min(left.length, Number(value('n') ?? Infinity));
+  const length = Math.min(left.length, count);
   return print(
     io,
     Array.from({ length }).flatMap(() => left.splice(Math.floor(io.world.random() * left.length), 1)),

@@ -36,6 +36,7 @@ function id(argv: readonly string[], io: Io): number {
   const { uid = 0, gid = 0, groups = [] } = io.world.user ?? {};
   const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
   const named = (number: number): string => (number === 0 ? '0(root)' : String(number));
+  if (has('n')) return print(io, [(has('u') ? uid : gid) || 'root']);
   if (has('u', 'g', 'G')) return print(io, [has('u') ? uid : has('g') ? gid : all.join(' ')]);
   return print(io, [`uid=${named(uid)} gid=${named(gid)} groups=${all.map(named).join(',')}`]);
 }

@@ -1,7 +1,8 @@
 import { decodeBase64, encodeBase64, utf8 } from '../../../api/base64.ts';
 import { normalDiff, unifiedDiff } from '../../../api/unified-diff.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
-import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
+import { assume } from '../assumptions.ts';
+import { bulk, ENDLESS_BYTES, hasBulk, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Outcome, Tools } from '../world.ts';
 import { awk } from './awk/index.ts';
@@ -9,7 +10,7 @@ import { column, cut, paste, tr } from './columns.ts';
 import { head, tail } from './ends.ts';
 import { format, unescaped } from './format.ts';
 import { grep } from './grep.ts';
-import { each, linesOf, orInput, print, read, readLines, wordsOf, write } from './io.ts';
+import { each, linesOf, orInput, print, read, readLines, readWhole, wordsOf, write } from './io.ts';
 import { amountOf, readOptions } from './options.ts';
 import { sed } from './sed.ts';
 import { shuf, sort, uniq } from './sort.ts';
@@ -22,11 +23,11 @@ export const textTools: Tools = {
   fgrep: ([, ...rest], io) => grep(['grep', '-F', ...rest], io),
   cmp: (argv, io) => diff([...argv, '-q'], argv.includes('-s') ? { ...io, out: () => {} } : io),
   nl: (argv, io) => cat([...argv, '-n'], io),
-  tac: (argv, io) => print(io, readLines(io, argv.slice(1)).reverse()),
+  tac: (argv, io) => print(io, readLines(io, readOptions(argv).operands).reverse()),
   rev: (argv, io) =>
     print(
       io,
-      readLines(io, argv.slice(1)).map((line) => [...line].reverse().join('')),
+      readLines(io, readOptions(argv).operands).map((line) => [...line].reverse().join('')),
     ),
   fold: (argv, io) => {
     const { operands, value } = readOptions(argv, 'w');
@@ -38,7 +39,7 @@ export const textTools: Tools = {
   sha256sum: (argv, io) =>
     print(
       io,
-      orInput(argv.slice(1)).map((path) => `${sha256Hex(read(io, path))}  ${path}`),
+      orInput(readOptions(argv).operands).map((path) => `${sha256Hex(readWhole(io, path))}  ${path}`),
     ),
   envsubst: ([, only], io) => {
     const names = only?.match(/\w+/g);
@@ -105,6 +106,8 @@ function wc(argv: readonly string[], io: Io): number {
   const files = orInput(operands).map((path) => ({ path, text: read(io, path) }));
   if (files.length > 1) files.push({ path: 'total', text: files.map(({ text }) => text).join('') });
   for (const { path, text } of files) {
+    if (hasBulk(text) && (asked[0] || asked[1] || !asked[2]))
+      assume(io.world, 'counting the lines of a file this large', 'the count is too low');
     const all = [text.split('\n').length - 1, wordsOf(text).length, sizeOf(text)];
     const counts = all.filter((_, n) => asked[n] || !asked.includes(true));
     const width = counts.length * files.length === 1 ? 0 : io.world.isBusybox ? 9 : 7;
@@ -137,7 +140,10 @@ function seq(argv: readonly string[], io: Io): number {
   if (bad !== undefined) throw new Failure(`invalid number '${bad}'`);
   const last = Number(operands.at(-1));
   const [first = 1, step = 1] = operands.slice(0, -1).map(Number);
-  const length = Math.min(Math.floor((last - first) / step) + 1, SEQUENCE_MAX);
+  if (step === 0) throw new Failure("invalid Zero increment value: '0'");
+  const wanted = Math.floor((last - first) / step) + 1;
+  if (wanted > SEQUENCE_MAX) assume(io.world, `a sequence of more than ${SEQUENCE_MAX} numbers`, 'seq stops there');
+  const length = Math.min(wanted, SEQUENCE_MAX);
   const template = value('f') ?? `%0${has('w') ? Math.max(...operands.map((word) => word.length)) : ''}g`;
   const numbers = Array.from({ length }, (_, n) => format(template, [first + n * step]));
   return print(io, length > 0 ? [numbers.join(value('s') ?? '\n')] : []);

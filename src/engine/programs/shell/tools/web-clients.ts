@@ -1,7 +1,8 @@
+import { assumeOutput } from '../assumptions.ts';
 import { sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Question } from '../state.ts';
-import type { Io, Outcome } from '../world.ts';
+import type { Headers, Io, Outcome } from '../world.ts';
 import { statusText, troubleOf, within } from './connections.ts';
 import { unescaped } from './format.ts';
 import { write } from './io.ts';
@@ -27,6 +28,14 @@ const headOf = (status: number, body: string): string[] => [
   `Content-Length: ${sizeOf(body)}`,
 ];
 
+/** The header with which a server says that the model has made its answer up. */
+export const STAND_IN = { 'X-Orrery': 'stand-in' };
+
+function noteStandIn(io: Io, { url }: Request, headers: Headers = {}): void {
+  if ('X-Orrery' in headers && io.world.assume && io.isCaptured && !io.isDiscarded)
+    assumeOutput(io, `the answer of ${url}`, 'a stand-in is used');
+}
+
 /** The `wget` of BusyBox. */
 export function wget(argv: readonly string[], io: Io): Outcome {
   const { operands, has, value, values } = readOptions(
@@ -39,6 +48,7 @@ export function wget(argv: readonly string[], io: Io): Outcome {
   const tell = (line: string): unknown => has('q', 'quiet') || io.err(line);
   if (status !== undefined || troubleOf(body) !== 'name') tell(`Connecting to ${request.url.split('/')[2]}`);
   if (status === undefined) throw new Failure(body);
+  noteStandIn(io, request, io.answer.headers);
   if (has('S', 'server-response')) for (const line of headOf(status, body)) io.err(`  ${line}`);
   if (status >= 400) throw new Failure(`server returned error: HTTP/1.1 ${statusText(status)}`);
   const file = value('O', 'output-document') ?? [...values('P'), fileNameOf(request)].join('/');
@@ -64,6 +74,7 @@ export function curl(argv: readonly string[], io: Io): Outcome {
   );
   if (io.answer?.for !== 'http') return request;
   const { status = 0, body } = io.answer;
+  noteStandIn(io, request, io.answer.headers);
   const isRefused = status >= 400 && has('f', 'fail');
   const [code, why] =
     status === 0 ? curlError(request, body) : isRefused ? [22, `The requested URL returned error: ${status}`] : [0];

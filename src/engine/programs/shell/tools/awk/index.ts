@@ -1,7 +1,7 @@
 import { Failure } from '../../failure.ts';
 import type { Io } from '../../world.ts';
 import { unescaped } from '../format.ts';
-import { orInput, read } from '../io.ts';
+import { orInput, read, readWhole } from '../io.ts';
 import { readOptions } from '../options.ts';
 import { type Node, parseAwk, type Rule } from './parse.ts';
 import { split, Values } from './values.ts';
@@ -48,7 +48,7 @@ class Run {
   /** False after `exit`. */
   private file(rules: readonly Rule[], path: string): boolean {
     const { values } = this;
-    const lines = split(read(this.io, path), values.setting('RS') || '\n\n+');
+    const lines = split(readWhole(this.io, path), values.setting('RS') || '\n\n+');
     if (lines.at(-1) === '') lines.pop();
     return lines.every((line, n) => {
       values.names
