@@ -88,8 +88,8 @@ function whyWrongInWorker(file: string, { specifier, target, isType }: Import): 
 function whyWrongInEngine(file: string, { specifier, target, isType }: Import): string | undefined {
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
-    if (specifier === '@marcbachmann/cel-js' && file === 'engine/api/kinds/custom/rules.ts') return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/rules.ts, and no other package: not ${specifier}`;
+    if (specifier === '@marcbachmann/cel-js' && file === 'engine/api/kinds/custom/cel.ts') return undefined;
+    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/custom/cel.ts, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.

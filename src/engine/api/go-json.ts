@@ -1,6 +1,11 @@
 /** JSON as Go writes it: keys in order, and nothing that HTML would read. */
 export function goJson(value: unknown, indent?: number): string {
-  const text = JSON.stringify(sorted(value), undefined, indent);
+  return goStructJson(sorted(value), indent);
+}
+
+/** The same for a struct, whose fields keep their order. */
+export function goStructJson(value: unknown, indent?: number): string {
+  const text = JSON.stringify(value, undefined, indent);
   return text.replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 

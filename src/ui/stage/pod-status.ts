@@ -19,7 +19,7 @@ export function workloadOf(pod: Pod): string {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
   if (owner === undefined) return `Pod/${metadata.namespace}/${metadata.name}`;
   const hash = metadata.labels?.['pod-template-hash'];
-  const name = hash === undefined ? owner.name : owner.name.replace(new RegExp(`-${hash}$`), '');
+  const name = hash && owner.name.endsWith(`-${hash}`) ? owner.name.slice(0, -hash.length - 1) : owner.name;
   return `${owner.kind}/${metadata.namespace}/${name}`;
 }
 

@@ -20,7 +20,7 @@ interface Case {
 }
 
 function recordOf(version: string): { objects: Record<string, KubernetesObject>; cases: Case[] } {
-  const file = new URL(`../testdata/golden/changed-fields-${version}.json.gz`, import.meta.url);
+  const file = new URL(`../../testdata/golden/changed-fields-${version}.json.gz`, import.meta.url);
   return JSON.parse(gunzipSync(readFileSync(file)).toString());
 }
 

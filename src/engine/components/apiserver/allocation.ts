@@ -6,6 +6,7 @@ import { type FieldError, internalError, invalidStatus } from '../../api/status.
 import type { Env } from '../../kernel/types.ts';
 import { withNodePorts } from './node-ports.ts';
 import { type NumberRange, pick, RangeFull } from './number-range.ts';
+import { type Handling, isDryRun } from './server.ts';
 import { type ApiServerState, allocationsOf } from './state.ts';
 
 const SERVICES = '/registry/services/specs/';
@@ -17,29 +18,25 @@ type Allocated = { readonly object: KubernetesObject } | { readonly status: Stat
  * A new Service with its cluster IP and node ports; other kinds need nothing.
  * Source: pkg/registry/core/service/storage/alloc.go
  */
-export function allocateForCreate(state: ApiServerState, env: Env, object: KubernetesObject): Allocated {
+export function allocateForCreate(handling: Handling, object: KubernetesObject): Allocated {
   if (object.kind !== 'Service' || object.apiVersion !== 'v1') return { object };
-  return allocate(state, env, object as Service, undefined);
+  return allocate(handling, object as Service, undefined);
 }
 
 /** A changed Service: what it has stays, what its new type needs is added. */
-export function allocateForUpdate(
-  state: ApiServerState,
-  env: Env,
-  object: KubernetesObject,
-  old: KubernetesObject,
-): Allocated {
-  return allocate(state, env, object as Service, old as Service);
+export function allocateForUpdate(handling: Handling, object: KubernetesObject, old: KubernetesObject): Allocated {
+  return allocate(handling, object as Service, old as Service);
 }
 
-function allocate(state: ApiServerState, env: Env, service: Service, old: Service | undefined): Allocated {
+function allocate(handling: Handling, service: Service, old: Service | undefined): Allocated {
+  const { state, env } = handling;
   const errors: FieldError[] = [];
   let spec = service.spec;
   try {
     spec = withFamilies(errors, spec, old?.spec);
     if (errors.length === 0) spec = withClusterIP(state, env, spec, old?.spec, errors);
     const isTaken = (port: number): boolean => isAllocated(state, String(port));
-    if (errors.length === 0) spec = withNodePorts(env, spec, old?.spec, errors, isTaken);
+    if (errors.length === 0) spec = withNodePorts(env, spec, old?.spec, errors, isTaken, isDryRun(handling));
   } catch (error) {
     if (error instanceof RangeFull) return { status: internalError(error.message) };
     throw error;

@@ -91,7 +91,7 @@ export function namespaceMismatch({ info }: Handling, object: KubernetesObject):
  * Source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (create)
  */
 export function createObject(handling: Handling, sent: KubernetesObject, track: boolean): Result {
-  const { info, env, state } = handling;
+  const { info, env } = handling;
   const { resource } = info;
   if (resource.custom?.definition.metadata.deletionTimestamp)
     return refuse(
@@ -107,7 +107,7 @@ export function createObject(handling: Handling, sent: KubernetesObject, track: 
   if (escalation !== undefined) return refuse(escalation);
   const sentVersion = sent.metadata.resourceVersion;
   object = withTimes(prepareForCreate(withName(admission.object, env), resource), env);
-  const allocated = allocateForCreate(state, env, object);
+  const allocated = allocateForCreate(handling, object);
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
   const errors = validateCreate(object, resource);

@@ -10,7 +10,7 @@ import { selects } from '../../../model/api/selectors.ts';
 import { decode } from '../../api/kinds/decode.ts';
 import { kindNamed } from '../../api/kinds/index.ts';
 import { fieldTypeOf } from '../../api/patch/field-type.ts';
-import { badRequest, forbidden, internalError, notFound, success, tooManyRequests } from '../../api/status.ts';
+import { badRequest, forbidden, notFound, success, tooManyRequests, untypedError } from '../../api/status.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { withCondition } from './binding.ts';
 import { removeObject } from './delete.ts';
@@ -63,7 +63,7 @@ export function evict(handling: Handling): Result {
 
   const budgets = state.objects.by('collection', `${BUDGETS}${info.namespace}/`) as PodDisruptionBudget[];
   const matching = budgets.filter((budget) => selects(budget.spec.selector, pod.metadata.labels));
-  if (matching.length > 1) return refuse(internalErrorOfMany());
+  if (matching.length > 1) return refuse(untypedError(MANY_BUDGETS));
   const [found] = matching;
   const budget = found && (current(handling, budgetKey(found)) as PodDisruptionBudget);
   const isCharged = handling.fresh.has(CHARGED);
@@ -77,11 +77,7 @@ export function evict(handling: Handling): Result {
   return spent === undefined ? charged : { type: 'write', code: 201, ...spent, next: charged };
 }
 
-function internalErrorOfMany(): Status {
-  return internalError(
-    'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
-  );
-}
+const MANY_BUDGETS = 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
 
 function budgetKey({ metadata }: PodDisruptionBudget): string {
   return `${BUDGETS}${metadata.namespace}/${metadata.name}`;

@@ -20,6 +20,7 @@ export function withNodePorts(
   old: ServiceSpec | undefined,
   errors: FieldError[],
   isAllocated: (port: number) => boolean,
+  isDryRun: boolean,
 ): ServiceSpec {
   const own = new Set([...(old?.ports ?? []).map(({ nodePort }) => nodePort), old?.healthCheckNodePort]);
   const given = new Set<number>();
@@ -31,7 +32,8 @@ export function withNodePorts(
   };
   /** What is wrong with a port that somebody asked for; it is taken if nothing is. */
   const claim = (port: number): string | undefined => {
-    if (port < FIRST || port >= FIRST + SIZE)
+    // Upstream checks the range only when it really allocates.
+    if (!isDryRun && (port < FIRST || port >= FIRST + SIZE))
       return `provided port is not in the valid range. The range of valid ports is ${FIRST}-${FIRST + SIZE - 1}`;
     if (isTaken(port)) return 'provided port is already allocated';
     given.add(port);

@@ -1,4 +1,4 @@
-import { methodNotAllowed, unknownResource } from '../../api/status.ts';
+import { methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
 import { callAllWebhooks } from './admission/webhooks.ts';
 import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
@@ -18,7 +18,7 @@ const CONNECTS = /^(exec|attach|portforward|proxy)$/;
 export function handleSubresource(handling: Handling): Result {
   const { info } = handling;
   const known = info.resource.subresources.find(({ name }) => name === info.subresource);
-  if (known === undefined) return refuse(unknownResource());
+  if (known === undefined) return refuse(info.resource.custom ? notFound(info.resource, info.name) : unknownResource());
   if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
   const operation = CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE';
   const refused = operation && callAllWebhooks(handling, { operation });

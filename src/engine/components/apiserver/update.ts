@@ -93,7 +93,7 @@ export function replaceObject(
   sent: KubernetesObject,
   track: boolean,
 ): Result {
-  const { info, state, env, fresh } = handling;
+  const { info, fresh } = handling;
   const { resource, subresource } = info;
   const other = checkUid(handling, key, live, sent);
   if (other !== undefined) return other;
@@ -121,7 +121,7 @@ export function replaceObject(
   if (escalation !== undefined) return refuse(escalation);
   object = prepareForUpdate(admission.object, live, subresource, resource);
   if (resource.kind === 'Service' && !resource.custom && subresource === '') {
-    const allocated = allocateForUpdate(state, env, object, live);
+    const allocated = allocateForUpdate(handling, object, live);
     if ('status' in allocated) return refuse(allocated.status);
     object = allocated.object;
   }

@@ -1,4 +1,5 @@
 import type {
+  ContainerPort,
   Node,
   NodeSelectorRequirement,
   NodeSelectorTerm,
@@ -117,12 +118,14 @@ function fulfils({ operator, values = [] }: NodeSelectorRequirement, value: stri
   }
 }
 
-function hostPorts(pod: Pod): string[] {
-  const found: string[] = [];
-  for (const { ports } of containersOf(pod)) {
-    for (const { hostPort, protocol = 'TCP' } of ports ?? []) if (hostPort) found.push(`${protocol}/${hostPort}`);
-  }
-  return found;
+const hostPorts = (pod: Pod): ContainerPort[] =>
+  containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort));
+
+/** One port can be taken once for each address, or once for all. Source: kube-scheduler/framework (HostPortInfo) */
+function conflicts(a: ContainerPort, b: ContainerPort): boolean {
+  const [one, other] = [a.hostIP || '0.0.0.0', b.hostIP || '0.0.0.0'];
+  const isSamePort = a.hostPort === b.hostPort && (a.protocol ?? 'TCP') === (b.protocol ?? 'TCP');
+  return isSamePort && (one === other || one === '0.0.0.0' || other === '0.0.0.0');
 }
 
 function hasPortConflict({ state }: Kubelet, pod: Pod): boolean {
@@ -130,7 +133,7 @@ function hasPortConflict({ state }: Kubelet, pod: Pod): boolean {
   if (wanted.length === 0) return false;
   for (const other of state.pods.values()) {
     if (other.uid === pod.metadata.uid || other.stage === 'terminated') continue;
-    if (hostPorts(other.pod).some((port) => wanted.includes(port))) return true;
+    if (hostPorts(other.pod).some((port) => wanted.some((one) => conflicts(one, port)))) return true;
   }
   return false;
 }

@@ -63,13 +63,17 @@ export function computePodActions(observed: Observed): PodActions {
     }
     const changed = reason.probe === undefined;
     const again = changed || restartsAfter(pod, container, 1);
-    kill.push({ ...reason, message: again ? `${reason.message}, will be restarted` : reason.message });
+    kill.push({
+      ...reason,
+      message: again && !reason.message.endsWith(FOR_RESIZE) ? `${reason.message}, will be restarted` : reason.message,
+    });
     if (again) start.push(container.name);
   }
   if (kept === 0 && start.length === 0) return { killPod: true, createSandbox: false, attempt, kill: [], start: [] };
   return { killPod: false, createSandbox: false, attempt, kill, start: [...init, ...start] };
 }
 
+const FOR_RESIZE = 'resize requires restart';
 const NOTHING: readonly Kill[] = [];
 
 function inNewSandbox({ pod, sandbox, runs }: Observed): PodActions {
@@ -106,8 +110,7 @@ function whyKill(observed: Observed, container: Container, run: Run): Kill | und
   const { name } = container;
   if (run.hash !== observed.hash(container))
     return { container: name, message: `Container ${name} definition changed` };
-  if (observed.restartsForResize?.(container))
-    return { container: name, message: `Container ${name} resize requires restart` };
+  if (observed.restartsForResize?.(container)) return { container: name, message: `Container ${name} ${FOR_RESIZE}` };
   if (container.livenessProbe && observed.probe(name, 'liveness') === 'failure') {
     return { container: name, message: `Container ${name} failed liveness probe`, probe: 'liveness' };
   }

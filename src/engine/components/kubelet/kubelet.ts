@@ -3,7 +3,6 @@ import { type Call, call, type Involved, involvedOf, recordEvent, reserve } from
 import { extended } from '../../api/share.ts';
 import { type Body, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import type { CriRequest, CriResponse } from '../cri/messages.ts';
-import { initContainersOf } from './resources.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
 /** One step of a kubelet: its state, the time, and where its effects go. */
@@ -107,10 +106,12 @@ export function after(k: Kubelet, key: string, afterMs: number, periodic = false
 type EventType = 'Normal' | 'Warning';
 
 export function podEvent(k: Kubelet, pod: Pod, type: EventType, reason: string, message: string, container = ''): void {
-  const isInit = container !== '' && initContainersOf(pod).some(({ name }) => name === container);
-  const path = container === '' ? undefined : `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;
+  const list = LISTS.find((one) => pod.spec[one]?.some(({ name }) => name === container)) ?? 'containers';
+  const path = container === '' ? undefined : `spec.${list}{${container}}`;
   event(k, involvedOf(pod, path), type, reason, message);
 }
+
+const LISTS = ['initContainers', 'ephemeralContainers'] as const;
 
 /** Upstream names the Node by its name in place of its uid. */
 export function nodeEvent(k: Kubelet, type: EventType, reason: string, message: string): void {

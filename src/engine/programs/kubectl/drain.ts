@@ -21,9 +21,8 @@ export function* drain(kubectl: Kubectl): Run {
       report(node.object, 'drained');
       continue;
     }
-    const why = messages.length === 1 ? messages[0] : `[${messages.join(', ')}]`;
     kubectl.err(
-      `error: unable to drain node ${JSON.stringify(node.name)} due to error: ${why}, continuing command...\n`,
+      `error: unable to drain node ${JSON.stringify(node.name)} due to error: ${aggregate(messages)}, continuing command...\n`,
     );
     failures.push({ node: node.name, messages });
   }
@@ -32,12 +31,18 @@ export function* drain(kubectl: Kubectl): Run {
   throw new Failure(failures.flatMap(({ messages }) => messages).join('\n'));
 }
 
+const aggregate = (messages: readonly string[]): string =>
+  messages.length === 1 ? `${messages[0]}` : `[${messages.join(', ')}]`;
+
+function* verdictsOn(kubectl: Kubectl, node: string): Run<readonly (Verdict & { readonly pod: Pod })[]> {
+  const query = { fieldSelector: `spec.nodeName=${node}`, labelSelector: kubectl.flags.text('pod-selector') };
+  const { items } = yield* kubectl.get<{ items: readonly Pod[] }>('/api/v1/pods', query);
+  return items.map((pod) => ({ pod, ...verdictOn(kubectl, pod) }));
+}
+
 /** Takes the pods off a node; gives what stands in the way. */
 function* empty(kubectl: Kubectl, { name }: Found): Run<readonly string[]> {
-  const { flags } = kubectl;
-  const query = { fieldSelector: `spec.nodeName=${name}`, labelSelector: flags.text('pod-selector') };
-  const { items } = yield* kubectl.get<{ items: readonly Pod[] }>('/api/v1/pods', query);
-  const verdicts = items.map((pod) => ({ pod, ...verdictOn(kubectl, pod) }));
+  const verdicts = yield* verdictsOn(kubectl, name);
   const refused = grouped(verdicts.filter((one) => one.refusal !== undefined));
   if (refused.length > 0) return refused.map((text) => `cannot delete ${text}`);
   const warnings = grouped(verdicts.filter((one) => one.warning !== undefined));
@@ -46,7 +51,14 @@ function* empty(kubectl: Kubectl, { name }: Found): Run<readonly string[]> {
   const dryRun = dryRunOf(kubectl);
   const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
   for (const { metadata } of pods) kubectl.out(`evicting pod ${metadata.namespace}/${metadata.name}${suffix}\n`);
-  return dryRun === 'none' ? yield* evictAll(kubectl, pods) : [];
+  const problems = dryRun === 'none' ? yield* evictAll(kubectl, pods) : [];
+  const pending = problems.length > 0 ? (yield* verdictsOn(kubectl, name)).filter(({ goes }) => goes) : [];
+  if (pending.length > 0)
+    kubectl.err(
+      `There are pending pods in node ${JSON.stringify(name)} when an error occurred: ${aggregate(problems)}\n`,
+    );
+  for (const { pod } of pending) kubectl.err(`pod/${pod.metadata.name}\n`);
+  return problems;
 }
 
 interface Verdict {

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { goJson } from '../../api/go-json.ts';
+import { goStructJson } from '../../api/go-json.ts';
 import { without } from '../../api/share.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Run } from '../laptop/program.ts';
@@ -22,14 +22,15 @@ export function* dump(kubectl: Kubectl): Run {
     else files[absolute(invocation, `${folder}/${path}`)] = text;
   };
   function* list(plural: string, namespace: string, isKept = true): Run<readonly KubernetesObject[]> {
-    const all = yield* kubectl.get<{ items: KubernetesObject[] }>(
+    const all = yield* kubectl.get<KubernetesObject & { items: KubernetesObject[] }>(
       collectionOf(yield* resourceNamed(kubectl, plural), namespace),
     );
     const items = all.items.map((one) => ({ ...one, metadata: without(one.metadata, 'managedFields') }));
+    const { kind, apiVersion, metadata } = all;
     if (isKept)
       keep(
         `${namespace}/${plural}.${format}`,
-        format === 'yaml' ? goYaml({ ...all, items }) : `${goJson({ ...all, items }, 4)}\n`,
+        format === 'yaml' ? goYaml({ ...all, items }) : `${goStructJson({ kind, apiVersion, metadata, items }, 4)}\n`,
       );
     return items;
   }

@@ -12,6 +12,9 @@ import { logExchange, logStart } from './verbose.ts';
 export class Kubectl {
   private access: Access | undefined;
 
+  /** The server's warnings that were printed: each is printed once. */
+  private readonly warned = new Set<string>();
+
   constructor(
     readonly invocation: Invocation,
     /** Without `kubectl`: `rollout status`. */
@@ -64,7 +67,10 @@ export class Kubectl {
     const since = this.invocation.now();
     const answer = yield* request(call, identity, timeoutMs ?? (this.flags.duration('request-timeout') || undefined));
     logExchange(this.invocation, this.flags, call, answer, since);
-    for (const warning of answer.warnings ?? []) this.warn(warning);
+    for (const warning of answer.warnings ?? []) {
+      if (!this.warned.has(warning)) this.warn(warning);
+      this.warned.add(warning);
+    }
     if (answer.status === 0) throw unreachable(answer);
     return answer;
   }

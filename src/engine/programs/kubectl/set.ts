@@ -4,6 +4,7 @@ import { kindOf } from '../../api/kinds/index.ts';
 import type { JsonMap } from '../../components/kubectl/patch-type.ts';
 import { threeWayPatch } from '../../components/kubectl/three-way-patch.ts';
 import type { Run } from '../laptop/program.ts';
+import { matchesPattern } from '../shell/regex.ts';
 import { Failure, joined, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { limitsOf } from './generate/policies.ts';
@@ -82,8 +83,8 @@ export function* setResources(kubectl: Kubectl): Run {
 
 /** `*`, a name, or a pattern with `*`. */
 export function containerFilter(text: string): (container: { readonly name: string }) => boolean {
-  const pattern = new RegExp(`^${text.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`);
-  return ({ name }) => pattern.test(name);
+  const pattern = text.replace(/[?[\\]/g, '\\$&');
+  return ({ name }) => matchesPattern(name, pattern);
 }
 
 export const withContainers = (spec: PodSpec, change: (container: Container) => Container): PodSpec => ({

@@ -1,27 +1,6 @@
+import { either, type Instruction, POSIX_CLASSES, repeated } from '../../api/regex/matcher.ts';
 import { Failure } from './failure.ts';
 
-/** One instruction of a matcher; jumps count from where they stand. */
-export type Instruction =
-  /** Matches one character or, as `^` does, a place. */
-  | { readonly test: RegExp }
-  | { readonly save: number; readonly name?: string }
-  | { readonly sameAs: number }
-  | { readonly jump: number; readonly orElse?: number };
-
-const CLASSES: Readonly<Record<string, string>> = {
-  alpha: 'A-Za-z',
-  digit: '0-9',
-  alnum: '0-9A-Za-z',
-  upper: 'A-Z',
-  lower: 'a-z',
-  space: '\t-\r ',
-  blank: '\t ',
-  punct: '!-/:-@[-`{-~',
-  print: ' -~',
-  graph: '!-~',
-  cntrl: '\0-\x1f',
-  xdigit: '0-9A-Fa-f',
-};
 const SIZE_MAX = 5_000;
 const TOKEN = /\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\?\{\d*,?\d*\\?\}|\\.|./gs;
 /** Perl's has groups of more kinds. What is looked for ahead or behind has no repeats here, so that it takes no time. */
@@ -31,7 +10,9 @@ export type Dialect = 'basic' | 'extended' | 'perl';
 
 /** A set of characters with ranges in the place of `[:digit:]` and the like. */
 export const withRanges = (set: string): string =>
-  set.replace(/\[:(\w+):\]/g, (all, name: string) => (Object.hasOwn(CLASSES, name) ? (CLASSES[name] as string) : all));
+  set.replace(/\[:(\w+):\]/g, (all, name: string) =>
+    Object.hasOwn(POSIX_CLASSES, name) ? (POSIX_CLASSES[name] as string) : all,
+  );
 
 /** A text as an extended expression that matches just that. */
 export const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
@@ -49,8 +30,7 @@ export function readRegex(source: string, dialect: Dialect, flags: string): Inst
     while (tokens.length > 0 && tokens[0] !== '|' && tokens[0] !== ')') first.push(...piece());
     if (tokens[0] !== '|') return first;
     tokens.shift();
-    const rest = choice();
-    return [{ jump: 1, orElse: first.length + 2 }, ...first, { jump: rest.length + 1 }, ...rest];
+    return either([first, choice()]);
   }
 
   function piece(): Instruction[] {
@@ -114,12 +94,4 @@ function timesOf(token = ''): readonly [least: number, most?: number] | undefine
   const [, least, comma, most] = /^\{(?!\})(\d*)(,?)(\d*)\}$/.exec(token) ?? [];
   if (least === undefined) return undefined;
   return comma && !most ? [Number(least)] : [Number(least), Number(most || least)];
-}
-
-function repeated(code: Instruction[], least: number, most: number | undefined, isLazy: boolean): Instruction[] {
-  const orSkip = (by: number): Instruction => (isLazy ? { jump: by, orElse: 1 } : { jump: 1, orElse: by });
-  const all = Array.from({ length: least }, () => code).flat();
-  if (most === undefined) return [...all, orSkip(code.length + 2), ...code, { jump: -code.length - 1 }];
-  for (let n = least; n < most; n++) all.push(orSkip(code.length + 1), ...code);
-  return all;
 }

@@ -65,15 +65,18 @@ export function hostPortChains(sandboxes: readonly Sandbox[], podRange: string):
   for (const { id, ip, config } of sandboxes) {
     const name = `CNI-DN-${sha256Hex(`kindnet${id}`).slice(0, HASH_CHARS)}`;
     const rules: Rule[] = [];
-    for (const { hostPort: dport, containerPort, protocol: spoken } of config.portMappings) {
+    for (const { hostPort: dport, containerPort, protocol: spoken, hostIP } of config.portMappings) {
+      // The cluster has no IPv6, so such a mapping takes no packet.
+      if (hostIP.includes(':')) continue;
+      const only = hostIP === '' || hostIP === '0.0.0.0' ? {} : { destination: hostIP };
       const protocol = spoken.toLowerCase();
       const matches: Match[] = [{ match: 'port', protocol, dport }];
       const title = about(`dnat name: \\"kindnet\\" id: \\"${id}\\"`);
       shared.push({ protocol, matches: [title, { match: 'multiport', dport }], jump: name });
       // The pod itself and the machine's own processes would not see the answer come from where they asked.
       for (const source of [podRange, '127.0.0.1'])
-        rules.push({ source, protocol, matches, jump: 'CNI-HOSTPORT-SETMARK' });
-      rules.push({ protocol, matches, jump: 'DNAT', to: `${ip}:${containerPort}` });
+        rules.push({ source, ...only, protocol, matches, jump: 'CNI-HOSTPORT-SETMARK' });
+      rules.push({ ...only, protocol, matches, jump: 'DNAT', to: `${ip}:${containerPort}` });
     }
     own.push({ name, rules });
   }

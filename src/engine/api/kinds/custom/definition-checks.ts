@@ -7,8 +7,8 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { checkLabel1035, checkSubdomain } from '../../../../model/api/names.ts';
 import { deepEqual } from '../../share.ts';
-import { NO_VALUE } from '../../status.ts';
 import { type Errors, IMMUTABLE, invalid, oneOf, required, requireFields } from '../../validation/field.ts';
+import { shownVersions } from './internal-form.ts';
 import { isEstablished } from './resources.ts';
 import { propertyOf, type Schema } from './schema.ts';
 import { validateSchema } from './structural.ts';
@@ -66,9 +66,14 @@ function validateVersions(errors: Errors, versions: readonly CustomResourceDefin
       );
   }
   if (new Set(versions.map(({ name }) => name)).size < versions.length)
-    invalid(errors, 'spec.versions', NO_VALUE, 'must contain unique version names');
+    invalid(errors, 'spec.versions', shownVersions(versions), 'must contain unique version names');
   if (versions.filter(({ storage }) => storage).length !== 1)
-    invalid(errors, 'spec.versions', NO_VALUE, 'must have exactly one version marked as storage version');
+    invalid(
+      errors,
+      'spec.versions',
+      shownVersions(versions),
+      'must have exactly one version marked as storage version',
+    );
   if (versions[0]?.name) validateLabel(errors, 'spec.version', versions[0].name);
 }
 
@@ -174,6 +179,9 @@ function validateChange(errors: Errors, { spec }: CustomResourceDefinition, old:
 function validateStoredVersions(errors: Errors, { spec, status }: CustomResourceDefinition): void {
   const stored = status?.storedVersions ?? [];
   if (stored.length === 0) invalid(errors, 'status.storedVersions', null, 'must have at least one stored version');
+  for (const { name, storage } of stored.length > 0 ? spec.versions : [])
+    if (storage && !stored.includes(name))
+      invalid(errors, 'status.storedVersions', stored, `must have the storage version ${name}`);
   for (const [i, version] of stored.entries()) {
     if (spec.versions.some(({ name }) => name === version)) continue;
     const why = `missing from spec.versions; ${version} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${version} and removes ${version} from status.storedVersions`;

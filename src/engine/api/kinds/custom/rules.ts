@@ -1,17 +1,16 @@
-import { Environment } from '@marcbachmann/cel-js';
 import type { ValidationRule } from '../../../../model/api/generated/types.ts';
 import { isRecord } from '../../scalars.ts';
 import { deepEqual } from '../../share.ts';
 import { type FieldErrorType, NO_VALUE } from '../../status.ts';
 import { type Errors, invalid } from '../../validation/field.ts';
+import { evaluate } from './cel.ts';
+import { celNames } from './cel-types.ts';
 import { fieldOf, itemsOf, propertyOf, RULES, type Schema, valuesOf } from './schema.ts';
 import { type Place, placesIn, ROOT } from './values.ts';
 
 const BLOCKING: readonly FieldErrorType[] = ['NotSupported', 'Required', 'TooLong', 'TooMany', 'TypeInvalid'];
 const NOT_CHECKED =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation';
-
-let environment: Environment | undefined;
 
 /**
  * Adds what the schema's CEL rules have against an object, unless `errors` shows that it has not the shape that they expect.
@@ -44,9 +43,8 @@ function check(
   // A rule about a change needs an earlier value; any other spares what has not changed.
   if (/\boldSelf\b/.test(rule) ? old === undefined : deepEqual(value, old)) return;
   const variables = { self: celValue(value, schema), oldSelf: celValue(old ?? null, schema) };
-  const { result, missing } = evaluate(rule, variables);
-  if (missing)
-    invalid(errors, at || ROOT, schema.type, `no such key: ${missing} evaluating rule: ${(message ?? rule).trim()}`);
+  const { result, error } = evaluate(rule, variables);
+  if (error) invalid(errors, at || ROOT, schema.type, `${error} evaluating rule: ${(message ?? rule).trim()}`);
   if (result !== false) return;
   const made = messageExpression && evaluate(messageExpression, variables).result;
   errors.push({
@@ -57,19 +55,6 @@ function check(
   });
 }
 
-/** An expression with a function that only Kubernetes' own CEL libraries have comes to nothing, and so refuses nothing. */
-export function evaluate(
-  expression: string,
-  variables: Record<string, unknown>,
-): { result?: unknown; missing?: string } {
-  environment ??= new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true });
-  try {
-    return { result: environment.evaluate(expression, variables) };
-  } catch (error) {
-    return { missing: /^No such key: (\S+)/.exec((error as Error).message)?.[1] };
-  }
-}
-
 /** CEL tells integers from other numbers, and knows fields by names that are identifiers. */
 export function celValue(value: unknown, schema: Schema = {}): unknown {
   if (Number.isInteger(value) && schema.type !== 'number') return BigInt(value as number);
@@ -78,8 +63,7 @@ export function celValue(value: unknown, schema: Schema = {}): unknown {
   const fields = Object.entries(value).flatMap(([name, field]) => {
     const inner = celValue(field, propertyOf(schema, name));
     if (!fieldOf(schema.properties, name)) return [[name, inner]];
-    const escaped = name.replaceAll('.', '__dot__').replaceAll('-', '__dash__').replaceAll('/', '__slash__');
-    return [escaped, `__${name}__`].map((alias) => [alias, inner]);
+    return celNames(name).map((alias) => [alias, inner]);
   });
   return Object.fromEntries(fields);
 }

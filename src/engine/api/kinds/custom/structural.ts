@@ -1,6 +1,8 @@
+import { goRegex, PatternError } from '../../regex/go.ts';
 import { deepEqual } from '../../share.ts';
 import { type Errors, forbidden, ifGivenOneOf, invalid, oneOf, required } from '../../validation/field.ts';
 import { conformed } from './prune.ts';
+import { compileRules } from './rule-checks.ts';
 import {
   EMBEDDED,
   INT_OR_STRING,
@@ -9,7 +11,6 @@ import {
   KEEPS_UNKNOWN,
   LIST_KEYS,
   LIST_TYPE,
-  patternOf,
   propertyOf,
   RULES,
   type Schema,
@@ -53,6 +54,7 @@ export function validateSchema(errors: Errors, at: string, root: Schema): void {
       'must not specify anything other than name and generateName, but metadata is implicitly specified',
     );
   validateNode(found, at, root, 'at the root');
+  if (found.length === 0) compileRules(errors, at, root, true);
   errors.push(...found.sort((a, b) => Number(a.field > b.field) - Number(a.field < b.field)));
 }
 
@@ -87,13 +89,9 @@ function validateKeywords(errors: Errors, at: string, schema: Schema): void {
   if (properties && additionalProperties !== true)
     forbidden(errors, `${at}.additionalProperties`, 'additionalProperties and properties are mutual exclusive');
   if (schema[KEEPS_UNKNOWN] === false) invalid(errors, `${at}.${KEEPS_UNKNOWN}`, false, 'must be true or undefined');
-  if (pattern && !patternOf(pattern))
-    invalid(
-      errors,
-      `${at}.pattern`,
-      pattern,
-      `must be a valid regular expression, but isn't: error parsing regexp: \`${pattern}\``,
-    );
+  const regex = pattern && goRegex(pattern);
+  if (regex instanceof PatternError)
+    invalid(errors, `${at}.pattern`, pattern, `must be a valid regular expression, but isn't: ${regex.message}`);
   for (const [i, { rule, reason }] of (schema[RULES] ?? []).entries()) {
     if (!rule?.trim()) required(errors, `${at}.${RULES}[${i}].rule`, 'rule is not specified');
     if (reason !== undefined) oneOf(errors, `${at}.${RULES}[${i}].reason`, reason, REASONS);

@@ -1,4 +1,5 @@
 import { goJson } from '../../go-json.ts';
+import { goRegex, PatternError } from '../../regex/go.ts';
 import { isRecord } from '../../scalars.ts';
 import { deepEqual } from '../../share.ts';
 import { duplicate, type Errors, invalid, required, tooLong, tooMany, unsupported } from '../../validation/field.ts';
@@ -11,7 +12,6 @@ import {
   itemsOf,
   keysOfItem,
   LIST_TYPE,
-  patternOf,
   propertyOf,
   type Schema,
 } from './schema.ts';
@@ -109,6 +109,11 @@ const FORMATS: Fields = {
   uuid: '[\\da-f]{8}(-?[\\da-f]{4}){3}-?[\\da-f]{12}',
 };
 
+function matchesPattern(text: string, pattern: string): boolean {
+  const regex = goRegex(pattern);
+  return regex instanceof PatternError || regex.test(text);
+}
+
 function validateText(
   errors: Errors,
   at: string,
@@ -118,9 +123,9 @@ function validateText(
   const { length } = [...text];
   if (maxLength !== undefined && length > maxLength) tooLong(errors, at, maxLength);
   else if (length < minLength) should(errors, at, text, `be at least ${minLength} chars long`);
-  else if (pattern && patternOf(pattern)?.test(text) === false) should(errors, at, text, `match '${pattern}'`);
+  else if (pattern && !matchesPattern(text, pattern)) should(errors, at, text, `match '${pattern}'`);
   const shape = fieldOf(FORMATS, format);
-  if (shape && !new RegExp(`^${shape}$`, 'i').test(text)) wrongType(errors, at, format, text);
+  if (shape && !matchesPattern(text, `(?i)^${shape}$`)) wrongType(errors, at, format, text);
 }
 
 function validateNumber(errors: Errors, at: string, schema: Schema, value: number): void {

@@ -54,10 +54,7 @@ function withBothClusterIPs(spec: ServiceSpec, before?: ServiceSpec): ServiceSpe
 function withAllocated(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   let out = spec;
   if (needsClusterIP(spec) && needsClusterIP(before))
-    out = fill(out, {
-      clusterIP: before.clusterIP,
-      ...(out.clusterIP === undefined && { clusterIPs: before.clusterIPs }),
-    });
+    out = fill(out, { clusterIP: before.clusterIP, clusterIPs: before.clusterIPs });
   if (needsNodePort(out) && needsNodePort(before) && out.ports !== undefined && out.ports !== before.ports)
     out = put(out, 'ports', withNodePorts(out.ports, before.ports ?? []));
   if (needsHealthCheckNodePort(out) && needsHealthCheckNodePort(before))

@@ -2,6 +2,8 @@ import type { MutatingWebhook, RuleWithOperations } from '../../../../model/api/
 import { checkLabel1035, checkPortNumber, checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
 import { complain, duplicate, type Errors, invalid, required, tooMany, unsupported } from '../../validation/field.ts';
 import { validateLabelSelector } from '../../validation/labels.ts';
+import { compileCel } from '../custom/cel-compile.ts';
+import { DYN } from '../custom/cel-types.ts';
 
 const REVIEW_VERSIONS = ['v1', 'v1beta1'];
 const CONDITIONS_MAX = 64;
@@ -125,11 +127,24 @@ function validateUrl(errors: Errors, field: string, url: string): void {
 function validateConditions(errors: Errors, field: string, { matchConditions = [] }: MutatingWebhook): void {
   if (matchConditions.length > CONDITIONS_MAX) tooMany(errors, field, matchConditions.length, CONDITIONS_MAX);
   for (const [n, { name, expression = '' }] of matchConditions.entries()) {
-    if (expression.trim() === '') required(errors, `${field}[${n}].expression`);
+    validateExpression(errors, `${field}[${n}].expression`, expression.trim());
     if (name) complain(errors, `${field}[${n}].name`, name, checkQualifiedName(name));
     else required(errors, `${field}[${n}].name`);
     if (isRepeated(matchConditions, n)) duplicate(errors, `${field}[${n}].name`, name);
   }
+}
+
+const VARIABLES = new Map(
+  ['object', 'oldObject', 'request', 'authorizer', 'namespaceObject'].map((name) => [name, DYN]),
+);
+
+/** Source: staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go */
+function validateExpression(errors: Errors, field: string, expression: string): void {
+  const found = expression === '' ? undefined : compileCel(expression, VARIABLES);
+  if (found === undefined) required(errors, field);
+  else if ('issues' in found) invalid(errors, field, expression, `compilation failed: ${found.issues}`);
+  else if (found.type.name !== 'bool' && found.type.name !== 'dyn')
+    invalid(errors, field, expression, `must evaluate to bool but got ${found.type.name}`);
 }
 
 function validateVersions(errors: Errors, field: string, versions: readonly string[]): void {

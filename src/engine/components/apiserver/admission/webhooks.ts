@@ -1,7 +1,8 @@
 import type { RuleWithOperations, Service, Status, ValidatingWebhook } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { selects } from '../../../../model/api/selectors.ts';
-import { celValue, evaluate } from '../../../api/kinds/custom/rules.ts';
+import { evaluate } from '../../../api/kinds/custom/cel.ts';
+import { celValue } from '../../../api/kinds/custom/rules.ts';
 import { kinds } from '../../../api/kinds/index.ts';
 import type { WebhookConfiguration } from '../../../api/kinds/webhook/index.ts';
 import { forbidden, internalError } from '../../../api/status.ts';
@@ -108,8 +109,8 @@ function conditionsMet(
   const variables = { request, object: celValue(object ?? null), oldObject: celValue(old ?? null) };
   const outcomes = matchConditions.map(({ expression }) => ({ expression, ...evaluate(expression, variables) }));
   if (outcomes.some(({ result }) => result === false)) return false;
-  const failed = outcomes.find(({ missing }) => missing);
-  return failed === undefined || `expression '${failed.expression}' resulted in error: no such key: ${failed.missing}`;
+  const failed = outcomes.find(({ error }) => error);
+  return failed === undefined || `expression '${failed.expression}' resulted in error: ${failed.error}`;
 }
 
 function urlOf({ clientConfig: { url, service }, timeoutSeconds }: ValidatingWebhook): string {

@@ -20,15 +20,13 @@ export function timesOf({ metadata, spec, status }: CronJob, now: number): Times
   if (first === undefined || first > now) return { due: undefined, missed: 0, next: first };
   const second = after(first);
   if (second === undefined || second > now) return { due: first, missed: 1, next: second };
-  // Looks back twice as far each time, so that years of missed minutes are not walked through.
+  // Upstream looks back by two of the first gap only, so a schedule with uneven gaps can lose a run.
   const gap = second - first;
   const missed = Math.floor((now - first) / gap) + 1;
-  for (let back = 2; ; back *= 2) {
-    let due: number | undefined;
-    let next = after(first + Math.max(0, missed - back) * gap);
-    for (; next !== undefined && next <= now; next = after(next)) due = next;
-    if (due !== undefined) return { due, missed, next };
-  }
+  let due: number | undefined;
+  let next = after(first + (missed - 2) * gap);
+  for (; next !== undefined && next <= now; next = after(next)) due = next;
+  return { due, missed, next };
 }
 
 /** RFC 3339 by the clocks of a zone. */

@@ -135,12 +135,10 @@ function environment(sheet: Sheet, { env = [], envFrom = [], resources: own }: C
 }
 
 /** `metadata.labels['app']`, `status.podIP`. */
-function fieldValue(pod: Pod, path: string): string {
-  const [, field = path, key] = /^(.*)\['(.*)'\]$/.exec(path) ?? [];
-  let value: unknown = pod;
-  for (const part of field.split('.')) value = (value as Record<string, unknown> | undefined)?.[part];
-  if (key !== undefined) value = (value as Texts | undefined)?.[key];
-  return typeof value === 'string' ? value : '';
+/** kubectl resolves only the two fields that every kind has. Source: describe.go (EnvValueRetriever) */
+function fieldValue({ metadata }: Pod, path: string): string {
+  if (path === 'metadata.name') return metadata.name;
+  return path === 'metadata.namespace' ? (metadata.namespace ?? '') : '';
 }
 
 function mounts(sheet: Sheet, { volumeMounts = [], volumeDevices = [] }: Container): void {

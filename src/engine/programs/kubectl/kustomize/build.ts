@@ -3,10 +3,10 @@ import { type Labels, matches, parseSelector } from '../../../../model/api/selec
 import { fieldTypeOf } from '../../../api/patch/field-type.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyStrategicMergePatch } from '../../../api/patch/strategic-merge-patch.ts';
+import { goRegex, PatternError } from '../../../api/regex/go.ts';
 import { parseYaml } from '../../../api/yaml.ts';
 import { absolute } from '../../laptop/paths.ts';
 import { type Invocation, listDirectory, type Run, readFile } from '../../laptop/program.ts';
-import { regex } from '../../shell/regex.ts';
 import { at } from '../describe/at.ts';
 import { wrong } from '../failure.ts';
 import { configMap, genericSecret, hashOf } from '../generate/data.ts';
@@ -124,7 +124,11 @@ function isMeant(
 ): boolean {
   const read = parseSelector(String(labelSelector));
   if ('error' in read) throw wrong(read.error);
-  const fits = (pattern: string, text: string): boolean => regex(`^(${pattern})$`).test(text);
+  const fits = (pattern: string, text: string): boolean => {
+    const regex = goRegex(`^(?:${pattern})$`);
+    if (regex instanceof PatternError) throw wrong(regex.message);
+    return regex.test(text);
+  };
   return (
     fits(kind, String(object.kind)) &&
     names.some((one) => fits(name, one)) &&
