@@ -16,11 +16,11 @@ if (root === null) throw new Error('The page has no element #root.');
 async function pageOf(session: Session, link: URLSearchParams) {
   const stage = link.get('notes');
   if (stage !== null) {
-    const { listenToStage, NotesPage } = await import('./ui/features/teach/NotesPage.tsx');
+    const { listenToStage, NotesPage } = await import('./ui/pages/class/NotesPage.tsx');
     listenToStage(session, stage);
     return <NotesPage />;
   }
-  const { attend, StudentPage } = await import('./ui/features/teach/StudentPage.tsx');
+  const { attend, StudentPage } = await import('./ui/pages/class/StudentPage.tsx');
   attend(session, link);
   return <StudentPage />;
 }

@@ -19,7 +19,7 @@ const { id, catalogue, lesson }: PageData = JSON.parse(written);
 const data = { id, catalogue: translated(catalogue), lesson: translated(lesson) };
 document.title = titleOf(data);
 
-// Lessons are written for the gist, whatever was chosen for free play.
+// Lessons are written for the main steps, whatever was chosen for free play.
 preferences.setState({ ...readPreferences(() => localStorage), telling: 'gist' });
 showTheme(document.documentElement, preferences.getState().theme);
 keepForOffline();

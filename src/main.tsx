@@ -1,8 +1,8 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followLessonOfAddress } from './ui/features/acts/lesson-acts.ts';
-import { loadRunOfAddress } from './ui/features/acts/runs.ts';
-import { keepForReload, momentBeforeReload } from './ui/features/moment/reload.ts';
+import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
+import { keepForReload, momentBeforeReload } from './ui/features/runs/reload.ts';
+import { loadRunOfAddress } from './ui/features/runs/runs.ts';
 import { resumeClass } from './ui/features/teach/room.ts';
 import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';

@@ -1,7 +1,18 @@
 /** Which way the page's imports may point: see ARCHITECTURE.md. */
 
+import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Import, isIn, isOfPage, sourceFiles, wrongImports } from './test-imports.ts';
+import {
+  circleIn,
+  type Import,
+  isForTests,
+  isIn,
+  isOfPage,
+  readSource,
+  sourceFiles,
+  targetsOf,
+  wrongImports,
+} from './test-imports.ts';
 
 describe('imports of the page', () => {
   it('point one way', () => {
@@ -12,7 +23,21 @@ describe('imports of the page', () => {
   it.each([
     ['ui/features/terminal.tsx', "import { createCluster } from '../../engine';", 'engine'],
     ['ui/features/terminal.tsx', "export { createCluster } from '../../engine/index.ts';", 'engine'],
-    ['ui/features/acts/runs.ts', "import { TEXT } from '../../pages/full/text.ts';", 'arranges'],
+    ['ui/features/runs/runs.ts', "import { TEXT } from '../../pages/full/text.ts';", 'features may not import pages'],
+    ['ui/features/teach/Poll.tsx', "const page = import('../../pages/full/App.tsx');", 'features may not import pages'],
+    [
+      'ui/stage/Diagram.tsx',
+      "import { runAction } from '../features/actions/actions.ts';",
+      'stage may not import features',
+    ],
+    ['ui/session/story.ts', "import type { Told } from '../stage/telling.ts';", 'session may not import stage'],
+    ['ui/kit/Button.tsx', "import { useSession } from '../session/context.ts';", 'kit may not import session'],
+    ['ui/kit/Button.tsx', "import styles from '../stage/Part.module.css';", 'kit may not import stage'],
+    ['ui/session/mirror.ts', "import { EMPTY_FRAME } from '../testing/fixture.ts';", 'session may not import testing'],
+    ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
+    ['ui/features/health/Apps.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
+    ['scene/pods.ts', "import { keyOf } from '../ui/session/keys.ts';", 'a scene imports only'],
+    ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';", 'engine'],
     ['ui/features/terminal.tsx', "import { commandLineOf } from '../../engine/inputs/acts/acts.ts';", 'engine'],
@@ -25,22 +50,77 @@ describe('imports of the page', () => {
 
   it.each([
     ['ui/features/terminal.tsx', "import { connect } from '../../worker/client';"],
-    ['main.tsx', "import './ui/styles/base.css';"],
+    ['main.tsx', "import './ui/kit/styles/base.css';"],
     ['ui/features/terminal.tsx', "import { podState } from '../../model/pod-status.ts';"],
+    ['ui/pages/class/StudentPage.tsx', "const page = import('../full/App.tsx');"],
+    ['ui/stage/Diagram.tsx', "import { useSession } from '../session/context.ts';"],
+    ['scene/pods.ts', "import { podState } from '../model/pod-status.ts';"],
   ])('a right import in %s is let through: %s', (file, source) => {
     expect(wrongImports(whyWrong, file, source)).toEqual([]);
   });
 });
 
+describe('the folders of the page', () => {
+  it('never import each other in a circle', () => {
+    const files = sourceFiles().filter((file) => file.startsWith('ui/') && !isForTests(file));
+    expect(folderCircle(files.map((file) => [file, readSource(file)]))).toEqual([]);
+  });
+
+  it('a circle is seen even if no two files are part of one, and through types and late imports', () => {
+    const circle = folderCircle([
+      ['ui/features/editor/Editor.tsx', "import type { Run } from '../runs/read.ts';"],
+      ['ui/features/runs/runs.ts', "import { play } from '../lesson/runner.ts';"],
+      ['ui/features/lesson/store.ts', "const files = import('../editor/files.ts');"],
+    ]);
+    expect(circle).toEqual(['editor', 'runs', 'lesson', 'editor'].map((name) => `ui/features/${name}`));
+  });
+
+  it('so is one between a folder and a folder inside it', () => {
+    const circle = folderCircle([
+      ['ui/pages/full/App.tsx', "import { Dialogs } from './dialogs/Dialogs.tsx';"],
+      ['ui/pages/full/dialogs/Dialogs.tsx', "import { TEXT } from '../text.ts';"],
+    ]);
+    expect(circle).toEqual(['ui/pages/full', 'ui/pages/full/dialogs', 'ui/pages/full']);
+  });
+});
+
+/** The folders of an import cycle, in order; empty when there is none. The stage counts as one folder. */
+function folderCircle(files: readonly (readonly [file: string, source: string])[]): string[] {
+  const folderOf = (path: string): string => (isIn(path, 'ui/stage') ? 'ui/stage' : posix.dirname(path));
+  const uses = new Map<string, string[]>();
+  for (const [file, source] of files) {
+    const folder = folderOf(file);
+    const others = targetsOf(file, source)
+      .map(folderOf)
+      .filter((other) => other !== folder);
+    uses.set(folder, [...(uses.get(folder) ?? []), ...others]);
+  }
+  return circleIn(uses);
+}
+
+/** The folders of src/ui from the bottom up. Each may import itself and those before it. */
+const LAYERS = ['kit', 'session', 'stage', 'features', 'pages', 'testing'];
 const SHARED = ['ui', 'scene', 'model', 'words', 'lessons', 'classroom', 'languages/en'];
 const OF_WORKER = ['worker/client', 'worker/protocol', 'worker/run-file', 'worker/payload'];
 
+function whyWrongInUi(file: string, target: string): string | undefined {
+  const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1]);
+  if (!LAYERS.includes(from) || !LAYERS.includes(to)) return `a folder that is no layer: use ${LAYERS.join(', ')}`;
+  if (LAYERS.indexOf(from) < LAYERS.indexOf(to)) return `${from} may not import ${to}, which lies above it`;
+  if (to === 'stage' && from !== to && target !== 'ui/stage/Diagram')
+    return 'the stage is imported only for its Diagram';
+  return undefined;
+}
+
 function whyWrong(file: string, { target }: Import): string | undefined {
+  if (
+    isIn(file, 'scene') &&
+    !['scene', 'model', 'words', 'languages/en', 'engine'].some((area) => isIn(target ?? '', area))
+  )
+    return 'a scene imports only the model and words';
   if (target === undefined) return undefined;
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
-  // A student's page has the whole page inside it.
-  if (isIn(target, 'ui/pages/full') && /^ui\/(?!pages\/|features\/teach\/StudentPage)/.test(file))
-    return 'parts do not know the page that arranges them';
+  if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
   if (SHARED.some((area) => isIn(target, area)) || OF_WORKER.includes(target)) return undefined;
   return `the page may import ${[...SHARED, ...OF_WORKER].join(', ')}, but not ${target}`;
 }

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { Button } from './Button.tsx';
 import styles from './Copyable.module.css';
-import { copyText } from './hand-over.ts';
+import { copyText } from './files.ts';
 
 interface CopyableProps {
   readonly text: string;

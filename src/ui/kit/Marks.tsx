@@ -1,5 +1,5 @@
-import { TEXT } from '../stage/text.ts';
 import styles from './Marks.module.css';
+import { STORY_TEXT } from './story-text.ts';
 
 /** More than these are a number, not a row of marks. */
 const MOST = 16;
@@ -13,9 +13,9 @@ interface MarksProps {
 
 /** How far a story is told: a mark for each beat. */
 export function Marks({ place, count }: MarksProps) {
-  if (count === undefined || count > MOST) return <p className={styles.place}>{TEXT.placeOf(place, count)}</p>;
+  if (count === undefined || count > MOST) return <p className={styles.place}>{STORY_TEXT.placeOf(place, count)}</p>;
   return (
-    <div className={styles.marks} role="img" aria-label={TEXT.placeOf(place, count)}>
+    <div className={styles.marks} role="img" aria-label={STORY_TEXT.placeOf(place, count)}>
       {Array.from({ length: count }, (_, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a mark is its place.
         <i key={i} className={i < place ? styles.told : undefined} />

@@ -3,7 +3,7 @@ import { isPast } from './playback.ts';
 import type { Session } from './session.ts';
 
 interface Seeking {
-  /** Where the playhead was last asked to go; only one such wish is under way at a time. */
+  /** Where the playhead was last asked to go; only one seek is under way at a time. */
   wanted?: number;
   underWay: boolean;
   epochThen: number;
@@ -12,7 +12,7 @@ interface Seeking {
 const seekingOf = perSession((): Seeking => ({ underWay: false, epochThen: -1 }), subscribe);
 
 function subscribe(session: Session): void {
-  // After the frame that a seek asked for has been drawn the next wish goes out.
+  // After the frame that a seek asked for has been drawn the next one is sent.
   session.playback.subscribe(() => {
     if (!seekingOf(session).underWay || session.mirror.epoch === seekingOf(session).epochThen) return;
     seekingOf(session).underWay = false;

@@ -102,8 +102,8 @@ export function readingMs(text: string, pace: Pace = preferences.getState().pace
 function standsMs({ fact, laterMs, meanwhile }: Beat): number {
   const { lead, rest } = beatText(fact);
   // "47 seconds later" is read too, and what became of the requests meanwhile.
-  const aside = (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6);
-  return readingMs(`${lead} ${rest}`) + aside * READING[preferences.getState().pace].wordMs;
+  const extraWords = (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6);
+  return readingMs(`${lead} ${rest}`) + extraWords * READING[preferences.getState().pace].wordMs;
 }
 
 // --- what the engine says --------------------------------------------------------------------------------------------

@@ -18,7 +18,7 @@ export type Selection =
   /** A computer that has no Node object (the laptop, a hosted control plane). */
   | { readonly type: 'machine'; readonly name: string }
   | { readonly type: 'message'; readonly id: number }
-  /** A part that this cluster does not have, and why: `cloud-controller-manager`. */
+  /** A part that this cluster does not have, such as `cloud-controller-manager`. Saved runs contain the name `ghost`. */
   | { readonly type: 'ghost'; readonly component: string };
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
@@ -129,4 +129,10 @@ export function selectedNode(selection: Selection | null): string | undefined {
   if (selection?.type !== 'object') return undefined;
   const { kind, name } = splitKey(selection.key);
   return kind === 'Node' ? name : undefined;
+}
+
+/** Opens the panel below the diagram at that tab. */
+export function showTab(session: Session, dockTab: DockTab): void {
+  preferences.setState({ dockOpen: true });
+  session.view.setState({ dockTab, sheet: 'dock' });
 }

@@ -1,19 +1,20 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
-import { useFollowed } from '../features/requests/following.ts';
+import type { FollowedRequest } from '../../model/views/users.ts';
 import { Button } from '../kit/Button.tsx';
 import { useSession } from '../session/context.ts';
+import { useFollowed } from '../session/followed-request.ts';
 import type { Session } from '../session/session.ts';
 import { Scissors } from './hands/Scissors.tsx';
 import { StrandLayer } from './requests/StrandLayer.tsx';
 import { showWhole, useShowsWhole } from './whole.ts';
 import { Wishes } from './wishes/Wishes.tsx';
 import '@xyflow/react/dist/base.css';
-import { lazy, Suspense, useEffect, useMemo, useRef } from 'react';
-import { useIsDrawing } from '../features/faults/drawing.ts';
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
+import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useIsReady, usePreferences } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { Controls } from './Controls.tsx';
-import { DrawnContext } from './context.ts';
+import { DrawnContext, type StageActions } from './context.ts';
 import styles from './Diagram.module.css';
 import { EdgeLayer } from './edges/EdgeLayer.tsx';
 import { FaultLayer } from './FaultLayer.tsx';
@@ -35,11 +36,10 @@ import { Waiting } from './Waiting.tsx';
 
 const Drawing = lazy(() => import('./Drawing.tsx').then(({ Drawing }) => ({ default: Drawing })));
 
-const Followed = lazy(() =>
-  import('../features/requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })),
-);
-
-interface DiagramProps {
+export interface DiagramProps {
+  readonly actions: StageActions;
+  /** Draws the request that is being followed over the diagram, from `top` pixels down. */
+  renderFollowed(request: FollowedRequest, top: number): ReactNode;
   /**
    * Inside another page: the wheel scrolls that page, and zooms only with Ctrl. What leads through the story stands below
    * the diagram.
@@ -50,10 +50,10 @@ interface DiagramProps {
 }
 
 /** The cluster, drawn; takes the size of what it is in. */
-export function Diagram({ isEmbedded = false, hasWords = true }: DiagramProps) {
+export function Diagram({ isEmbedded = false, hasWords = true, ...rest }: DiagramProps) {
   return (
     <ReactFlowProvider>
-      <Stage isEmbedded={isEmbedded} hasWords={hasWords} />
+      <Stage {...rest} isEmbedded={isEmbedded} hasWords={hasWords} />
     </ReactFlowProvider>
   );
 }
@@ -61,7 +61,7 @@ export function Diagram({ isEmbedded = false, hasWords = true }: DiagramProps) {
 /** Narrower than this, the sentence stands below the parts that it is about. */
 const PHONE_WIDTH = 600;
 
-function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
+function Stage({ isEmbedded, hasWords, ...rest }: Required<DiagramProps>) {
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
@@ -79,7 +79,7 @@ function Stage({ isEmbedded, hasWords }: Required<DiagramProps>) {
     <div className={styles.stage}>
       <div ref={element} className={styles.room}>
         {isReady && size !== undefined ? (
-          <Flow size={size} isEmbedded={isEmbedded} hasWords={hasWords} isPhone={isPhone} />
+          <Flow {...rest} size={size} isEmbedded={isEmbedded} hasWords={hasWords} isPhone={isPhone} />
         ) : (
           <p className={styles.starting}>{TEXT.starting}</p>
         )}
@@ -101,14 +101,14 @@ interface FlowProps extends Required<DiagramProps> {
   readonly isPhone: boolean;
 }
 
-function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
+function Flow({ actions, renderFollowed, size, isEmbedded, hasWords, isPhone }: FlowProps) {
   const session = useSession();
   const scale = useScale();
   const picture = usePicture(useRoom(size, scale), isPhone, hasWords ? (isEmbedded ? 'story' : 'all') : 'nothing');
   const { layout, told, composition, words } = picture;
   const hasHands = !isEmbedded && session.source.isConnected();
   const { structure } = picture;
-  const drawn = useMemo(() => ({ layout, structure, hasHands }), [layout, structure, hasHands]);
+  const drawn = useMemo(() => ({ actions, layout, structure, hasHands }), [actions, layout, structure, hasHands]);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
   const nodes = useMemo(() => [...flowNodes(layout)], [layout]);
   const { onMove, fit } = useViewport(layout, scale);
@@ -188,11 +188,7 @@ function Flow({ size, isEmbedded, hasWords, isPhone }: FlowProps) {
           {showsMap && <Overview />}
         </ReactFlow>
       </div>
-      {request !== null && (
-        <Suspense>
-          <Followed key={request.id} request={request} top={followsFrom} />
-        </Suspense>
-      )}
+      {request !== null && renderFollowed(request, followsFrom)}
     </DrawnContext>
   );
 }

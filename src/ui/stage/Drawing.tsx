@@ -1,10 +1,10 @@
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { drawingStore, type Side, sideOf } from '../features/faults/drawing.ts';
-import type { BreakForm } from '../features/faults/form.ts';
-import { sideOfPart } from '../features/faults/sides.ts';
 import { useSession } from '../session/context.ts';
+import type { BreakForm } from '../session/fault-form.ts';
+import { sideOfPart } from '../session/fault-sides.ts';
+import { drawingStore, type Side, sideOf } from '../session/partition-drawing.ts';
 import { useAddresses } from '../session/selectors.ts';
 import type { Session } from '../session/session.ts';
 import styles from './Drawing.module.css';

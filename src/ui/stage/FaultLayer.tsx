@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { brokenText } from '../../words/index.ts';
-import { TEXT } from '../features/faults/text.ts';
+import { TEXT } from '../kit/fault-text.ts';
 import { Icon, type IconName } from '../kit/icons.tsx';
 import { attempt } from '../session/cluster.ts';
 import { useSession } from '../session/context.ts';

@@ -2,12 +2,12 @@ import { useEffect, useRef, useState } from 'react';
 import type { PodLook } from '../../model/pod-status.ts';
 import { Button } from '../kit/Button.tsx';
 import type { IconName } from '../kit/icons.tsx';
+import { PodGlyph } from '../kit/PodGlyph.tsx';
 import { useOutside } from '../kit/use-outside.ts';
 import { preferences } from '../session/preferences.ts';
 import { usePreferences } from '../session/selectors.ts';
 import faultStyles from './FaultLayer.module.css';
 import styles from './Legend.module.css';
-import { PodGlyph } from './nodes/PodGlyph.tsx';
 import { TEXT } from './text.ts';
 
 const TRAFFIC = [

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { Icon } from '../kit/icons.tsx';
+import { STORY_TEXT } from '../kit/story-text.ts';
 import { Explained } from '../kit/terms/Term.tsx';
 import { durationText } from '../kit/time.ts';
 import { useSession } from '../session/context.ts';
@@ -40,7 +41,7 @@ function Keys({ told: { place, count, hasNext, hasPrevious, beat } }: { readonly
       <button
         type="button"
         className={styles.key}
-        aria-label={TEXT.previous}
+        aria-label={STORY_TEXT.previous}
         disabled={!hasPrevious}
         onClick={() => previousBeat(session)}
       >
@@ -49,13 +50,13 @@ function Keys({ told: { place, count, hasNext, hasPrevious, beat } }: { readonly
       <button
         type="button"
         className={styles.key}
-        aria-label={TEXT.next}
+        aria-label={STORY_TEXT.next}
         disabled={!hasNext}
         onClick={() => nextBeat(session)}
       >
         <Icon name="arrowRight" size={14} />
       </button>
-      {TEXT.placeOf(place, count)}
+      {STORY_TEXT.placeOf(place, count)}
       <Later beat={beat} />
     </div>
   );

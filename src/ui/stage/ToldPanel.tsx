@@ -1,5 +1,6 @@
 import { Button } from '../kit/Button.tsx';
 import { Marks } from '../kit/Marks.tsx';
+import { STORY_TEXT } from '../kit/story-text.ts';
 import { useSession } from '../session/context.ts';
 import { nextBeat, previousBeat } from '../session/story.ts';
 import { Halves, Later } from './Sentence.tsx';
@@ -19,7 +20,7 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
   const session = useSession();
   const { lead, rest, place, count, hasNext, hasPrevious } = told;
   return (
-    <section className={styles.panel} aria-label={TEXT.placeOf(place, count)}>
+    <section className={styles.panel} aria-label={STORY_TEXT.placeOf(place, count)}>
       <p className={styles.later}>
         <Later beat={told.beat} />
       </p>
@@ -32,7 +33,7 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
           <div className={styles.buttons}>
             <Button
               icon="chevronLeft"
-              label={TEXT.previous}
+              label={STORY_TEXT.previous}
               disabled={!hasPrevious}
               onClick={() => previousBeat(session)}
             />
@@ -40,7 +41,7 @@ export function ToldPanel({ told, hasKeys }: ToldPanelProps) {
               look="primary"
               onClick={hasNext || !told.isShown ? () => nextBeat(session) : () => showWhole(session)}
             >
-              {hasNext || !told.isShown ? TEXT.next : TEXT.showWhole}
+              {hasNext || !told.isShown ? STORY_TEXT.next : TEXT.showWhole}
             </Button>
           </div>
         </>

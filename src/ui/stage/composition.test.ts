@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MessageView } from '../../model/cluster.ts';
 import { createTestSession } from '../testing/session.ts';
-import { structureWith } from '../testing/structure.ts';
 import { compose } from './composition.ts';
 import { bottom, right } from './geometry.ts';
 import { arrange } from './layout/arrange.ts';
 import { crosses } from './messages/ways.ts';
 import type { MeasureText } from './sentence.ts';
 import type { Told } from './telling.ts';
+import { structureWith } from './test-structure.ts';
 
 const session = createTestSession();
 const API = 'apiserver@kind-control-plane';

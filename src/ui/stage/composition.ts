@@ -1,7 +1,7 @@
 import type { MessageView } from '../../model/cluster.ts';
-import { entryOf, mainUsers } from '../features/requests/users.ts';
 import { componentOf } from '../session/keys.ts';
 import type { Mirror } from '../session/mirror.ts';
+import { entryOf, mainUsers } from '../session/users.ts';
 import type { Rect } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 import { bundle, leadsThrough } from './messages/bundle.ts';

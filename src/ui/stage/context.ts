@@ -2,7 +2,15 @@ import { createContext, useContext } from 'react';
 import type { Layout, MachineBox } from './layout/types.ts';
 import type { Structure } from './structure.ts';
 
+/** What the controls on the diagram do. */
+export interface StageActions {
+  setPower(machine: string, isOn: boolean): void;
+  /** Asks the cloud for a load balancer for one of these Services. */
+  requestLoadBalancer(services: readonly string[]): void;
+}
+
 interface Drawn {
+  readonly actions: StageActions;
   readonly layout: Layout;
   readonly structure: Structure;
   /** Whether things can be grabbed: not where somebody else leads, or the cluster is only shown. */

@@ -1,5 +1,5 @@
 import type { ActiveFault } from '../../model/cluster.ts';
-import { isBetween, LINK_FAULTS, linkOf } from '../features/faults/sides.ts';
+import { isBetween, LINK_FAULTS, linkOf } from '../session/fault-sides.ts';
 import { componentOf, hostOf } from '../session/keys.ts';
 import { bottom, type Point, pathOf, pointAt, right } from './geometry.ts';
 import type { Edge, Layout } from './layout/types.ts';

@@ -1,5 +1,5 @@
 import type { Node as ReactFlowNode } from '@xyflow/react';
-import { CLOUD } from '../features/cloud/use-cloud.ts';
+import { CLOUD } from '../session/cloud.ts';
 import type { Rect } from './geometry.ts';
 import type { Layout } from './layout/types.ts';
 

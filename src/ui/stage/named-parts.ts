@@ -1,8 +1,8 @@
 import type { Pod } from '../../model/api/generated/types.ts';
+import { isSystemService } from '../../model/pod-names.ts';
 import { componentOf, hostOf } from '../session/keys.ts';
 import type { Mirror } from '../session/mirror.ts';
 import { AGENTS } from './layout/types.ts';
-import { isSystemService } from './structure.ts';
 
 const machines = (mirror: Mirror, role: string): readonly string[] =>
   mirror.machineNames().filter((name) => mirror.machine(name)?.role === role);

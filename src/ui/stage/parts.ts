@@ -1,4 +1,4 @@
-import { CLOUD } from '../features/cloud/use-cloud.ts';
+import { CLOUD } from '../session/cloud.ts';
 import { componentOf, hostOf } from '../session/keys.ts';
 import type { Selection } from '../session/view.ts';
 import type { Rect } from './geometry.ts';

@@ -1,8 +1,9 @@
 import type { Service } from '../../model/api/generated/types.ts';
-import { CLOUD } from '../features/cloud/use-cloud.ts';
-import { mainUsers } from '../features/requests/users.ts';
+import { isSystemService } from '../../model/pod-names.ts';
+import { CLOUD } from '../session/cloud.ts';
 import { componentOf, hostOf } from '../session/keys.ts';
 import type { Mirror } from '../session/mirror.ts';
+import { mainUsers } from '../session/users.ts';
 
 /** What the layout depends on: which parts there are, never how they are. */
 export interface Structure {
@@ -69,10 +70,6 @@ export function structureOf(mirror: Mirror): Structure {
 export function structureId(structure: Structure): string {
   return Object.values(structure).map(String).join('|');
 }
-
-/** The API server's own Service, and what runs in kube-system. */
-export const isSystemService = (key: string): boolean =>
-  key === 'Service/default/kubernetes' || key.startsWith('Service/kube-system/');
 
 function partition(keys: readonly string[], isFirst: (key: string) => boolean): readonly [string[], string[]] {
   return [keys.filter(isFirst), keys.filter((key) => !isFirst(key))];

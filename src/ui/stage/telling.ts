@@ -5,6 +5,7 @@ import type { MessageView } from '../../model/cluster.ts';
 import type { Beat } from '../../model/story.ts';
 import { beatText } from '../../words/index.ts';
 import { COMPONENTS } from '../kit/components.ts';
+import { controllerPart } from '../kit/controllers.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { useSession } from '../session/context.ts';
 import type { Direction } from '../session/direction.ts';
@@ -14,7 +15,6 @@ import { perSession } from '../session/per-session.ts';
 import type { Session } from '../session/session.ts';
 import { hasNextBeat, hasPreviousBeat, type StoryState } from '../session/story.ts';
 import { Topics } from '../session/topics.ts';
-import { controllerPart } from './controllers.ts';
 import { cardUnder, partsNamed } from './named-parts.ts';
 import { partsFor } from './parts.ts';
 

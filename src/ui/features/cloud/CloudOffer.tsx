@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { Button } from '../../kit/Button.tsx';
+import { TEXT } from '../../kit/cloud-text.ts';
+import { useCloud } from '../../session/cloud.ts';
 import { attempt } from '../../session/cluster.ts';
 import { lastForm } from '../../session/cluster-form.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import manager from './cloud-controller-manager.yaml?raw';
-import { TEXT } from './text.ts';
-import { useCloud } from './use-cloud.ts';
 
 function newCluster(session: Session): void {
   Object.assign(lastForm, { cloud: true, cloudController: true });

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import type { BalancerView, CloudView, RunningComponent } from '../../../model/cluster.ts';
 import { Badge } from '../../kit/Badge.tsx';
+import { TEXT } from '../../kit/cloud-text.ts';
 import { Table } from '../../kit/Table.tsx';
-import { Facts, Note, ObjectLink, Section } from '../inspector/parts.tsx';
-import styles from './cloud.module.css';
-import { TEXT } from './text.ts';
+import { Facts, Note, ObjectLink, Section } from '../panel/parts.tsx';
+import styles from './CloudPanel.module.css';
 
 const nodeLink = (name: string): ReactNode => <ObjectLink of={`Node//${name}`} />;
 

@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { Button } from '../../kit/Button.tsx';
+import { TEXT } from '../../kit/cloud-text.ts';
+import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
+import { useProcess } from '../../session/processes.ts';
 import { useRevision } from '../../session/selectors.ts';
-import { useProcess } from '../../stage/nodes/use-process.ts';
-import { Facts, Note, Section, Warn } from '../inspector/parts.tsx';
-import { useAnswer } from '../inspector/use-answer.ts';
-import { Why } from '../inspector/Why.tsx';
+import { useAnswer } from '../../session/use-answer.ts';
+import { Facts, Note, Section, Warn } from '../panel/parts.tsx';
+import { Why } from '../panel/Why.tsx';
 import { CloudOffer } from './CloudOffer.tsx';
 import { Balancer } from './CloudPanel.tsx';
 import { askForAddress } from './public-address.ts';
-import { TEXT } from './text.ts';
-import { useCloud } from './use-cloud.ts';
 
 interface Props {
   readonly of: string;

@@ -3,12 +3,8 @@ import { attempt } from '../../session/cluster.ts';
 import { splitKey } from '../../session/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
+import { letUsersIn } from '../../session/users.ts';
 import app from '../examples/load-balancer.yaml?raw';
-import { letUsersIn } from '../requests/users.ts';
-
-/** Whether the Service with this key asks for a load balancer. */
-export const isBalanced = (mirror: Mirror, key: string): boolean =>
-  mirror.object<Service>(key)?.spec?.type === 'LoadBalancer';
 
 const hasAddress = (mirror: Mirror, key: string): boolean =>
   /^\d/.test(mirror.object<Service>(key)?.spec?.clusterIP ?? '');

@@ -8,10 +8,10 @@ import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useStyleSheet } from '../../kit/use-style-sheet.ts';
 import { endComparison } from '../../session/comparison.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
+import { spokenSide } from '../../session/fault-sides.ts';
 import { useComparison, usePast } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
-import { Diagram } from '../../stage/Diagram.tsx';
-import { spokenSide } from '../faults/sides.ts';
+import { ClusterDiagram } from '../diagram/ClusterDiagram.tsx';
 import styles from './Compare.module.css';
 import { Score } from './Score.tsx';
 import { TEXT } from './text.ts';
@@ -44,7 +44,7 @@ export function Compare() {
       <div className={styles.pane}>
         <h2 className={styles.title}>{TEXT.shown(name)}</h2>
         <div className={styles.stage}>
-          <Diagram />
+          <ClusterDiagram />
         </div>
       </div>
       <div className={styles.pane}>
@@ -54,7 +54,7 @@ export function Compare() {
         </h2>
         <section className={styles.stage} aria-label={TEXT.diagramOf(title)}>
           <SessionContext value={other}>
-            <Diagram />
+            <ClusterDiagram />
           </SessionContext>
         </section>
       </div>

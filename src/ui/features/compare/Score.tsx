@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 import type { UsersView } from '../../../model/cluster.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import type { Session } from '../../session/session.ts';
-import { useUsers } from '../requests/users.ts';
+import { useUsers } from '../../session/users.ts';
 import styles from './Compare.module.css';
 import { TEXT } from './text.ts';
 

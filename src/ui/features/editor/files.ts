@@ -1,9 +1,8 @@
+import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
-import { openEditorWith } from '../../session/view.ts';
-import { showTab } from '../acts/acts.ts';
-import { isRunText, loadRunText } from '../acts/runs.ts';
+import { openEditorWith, showTab } from '../../session/view.ts';
 import { isLessonText } from '../lesson/recognise.ts';
-import { decodeText } from './decode-text.ts';
+import { isRunText, loadRunText } from '../runs/runs.ts';
 import { editorStore } from './editor-store.ts';
 import { TEXT } from './text.ts';
 
@@ -32,12 +31,12 @@ export async function openFiles(session: Session, files: readonly File[]): Promi
   if (size > MOST_RUN_BYTES) return refuse(TEXT.tooBig(names));
   const texts: string[] = [];
   for (const file of files) {
-    const read = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if ('unreadable' in read) return refuse(TEXT.unreadableFile(file.name, read.unreadable));
+    const read = await readTextFile(file);
+    if ('problem' in read) return refuse(read.problem);
     if (files.length === 1 && isRunText(read.text)) return loadRunText(session, read.text, names);
     if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
     if (files.length === 1 && isLessonText(read.text))
-      return (await import('../acts/lessons.ts')).playLesson(session, read.text, names);
+      return (await import('./lessons.ts')).playLesson(session, read.text, names);
     texts.push(read.text);
   }
   openText(

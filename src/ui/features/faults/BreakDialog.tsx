@@ -4,18 +4,26 @@ import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
+import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
+import {
+  type BreakForm,
+  type FaultKinds,
+  faultOf,
+  formFor,
+  isLink,
+  kindsFor,
+  targetName,
+} from '../../session/fault-form.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { type Link, type Selection, selectionId } from '../../session/view.ts';
 import { Broken } from './Broken.tsx';
 import styles from './faults.module.css';
 import { Field, Option, TimeField } from './fields.tsx';
-import { type BreakForm, type FaultKinds, faultOf, formFor, isLink, kindsFor, targetName } from './form.ts';
 import { useFaultKinds } from './kinds.ts';
 import { Sides } from './Sides.tsx';
 import { Target, useChoices } from './Target.tsx';
-import { TEXT } from './text.ts';
 
 const close = (session: Session): void => session.view.setState({ dialog: null, toBreak: null });
 

@@ -1,14 +1,14 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
 import { brokenText } from '../../../words/index.ts';
-import { ActButton } from '../../kit/ActButton.tsx';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { TEXT } from '../../kit/fault-text.ts';
+import { timeLeft, wholeSeconds } from '../../kit/time-left.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { useFaults, useNow, usePlannedFaults } from '../../session/selectors.ts';
+import { ActionButton } from '../actions/ActionButton.tsx';
 import styles from './faults.module.css';
-import { TEXT } from './text.ts';
-import { timeLeft, wholeSeconds } from './time-left.ts';
 
 /** What is broken now and what will be, with the time that is left; each can be healed or called off. */
 export function Broken() {
@@ -27,7 +27,7 @@ export function Broken() {
           <Row key={fault.id} fault={fault} note={TEXT.inTime(wholeSeconds(fault.since - now))} button={TEXT.callOff} />
         ))}
       </ul>
-      {faults.length > 1 && <ActButton id="heal-all" />}
+      {faults.length > 1 && <ActionButton id="heal-all" />}
     </section>
   );
 }

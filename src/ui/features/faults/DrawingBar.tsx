@@ -2,13 +2,13 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
+import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
+import { faultOf } from '../../session/fault-form.ts';
+import { spokenSide } from '../../session/fault-sides.ts';
+import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
 import styles from './DrawingBar.module.css';
-import { drawingStore, endDrawing } from './drawing.ts';
-import { faultOf } from './form.ts';
 import { useFaultKinds } from './kinds.ts';
-import { spokenSide } from './sides.ts';
-import { TEXT } from './text.ts';
 
 /** The two sides that are chosen on the diagram, by name, and what cuts between them. */
 export function DrawingBar() {

@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
+import type { BreakForm } from '../../session/fault-form.ts';
+import { putOn, startDrawing } from '../../session/partition-drawing.ts';
 import { useAddresses, useMachineNames } from '../../session/selectors.ts';
-import { putOn, startDrawing } from './drawing.ts';
 import styles from './faults.module.css';
 import { FEW, few } from './few.ts';
 import { Narrow } from './fields.tsx';
-import type { BreakForm } from './form.ts';
-import { TEXT } from './text.ts';
 
 interface SidesProps {
   readonly form: BreakForm;

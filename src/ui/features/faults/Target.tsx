@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import type { FaultKind } from '../../../model/cluster.ts';
 import parts from '../../kit/Form.module.css';
+import { TEXT } from '../../kit/fault-text.ts';
+import { CLOUD_HOST, useCloud } from '../../session/cloud.ts';
+import { canCrash } from '../../session/crashable.ts';
 import { componentOf, splitKey } from '../../session/keys.ts';
 import { useAddresses, useKeysOfKind, useMachineNames } from '../../session/selectors.ts';
-import { CLOUD_HOST, useCloud } from '../cloud/use-cloud.ts';
-import { canCrash } from './crashable.ts';
 import styles from './faults.module.css';
 import { few } from './few.ts';
 import { Field, Narrow } from './fields.tsx';
-import { TEXT } from './text.ts';
 
 interface TargetProps {
   readonly on: FaultKind['on'];

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster, FAULT_KINDS, FaultError, restore } from '../../../engine/index.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
+import { timeLeft } from '../../kit/time-left.ts';
+import { canCrash } from '../../session/crashable.ts';
+import { faultOf, formFor, kindsFor, kindsIn } from '../../session/fault-form.ts';
+import { isBetween, isCut, linkOf } from '../../session/fault-sides.ts';
 import { faultSpans } from '../timeline/painter.ts';
-import { canCrash } from './crashable.ts';
-import { faultOf, formFor, kindsFor, kindsIn } from './form.ts';
-import { isBetween, isCut, linkOf } from './sides.ts';
-import { timeLeft } from './time-left.ts';
 
 const ADDRESSES = ['apiserver@plane', 'etcd@plane', 'kubelet@one', 'kubelet@two', 'kube-proxy@one', 'kindnet@one'];
 const active = (fault: Fault): ActiveFault => ({ id: 'fault-1', fault, since: 1_000 });

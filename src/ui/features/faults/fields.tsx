@@ -2,10 +2,10 @@ import { type ReactNode, useId } from 'react';
 import type { FaultOption } from '../../../model/cluster.ts';
 import { faultWords } from '../../../words/index.ts';
 import parts from '../../kit/Form.module.css';
+import { TEXT } from '../../kit/fault-text.ts';
 import { durationText } from '../../kit/time.ts';
+import { type BreakForm, type FaultKinds, kindsFor } from '../../session/fault-form.ts';
 import styles from './faults.module.css';
-import { type BreakForm, type FaultKinds, kindsFor } from './form.ts';
-import { TEXT } from './text.ts';
 
 export function Field({ label, children }: { readonly label: string; children(id: string): ReactNode }) {
   const id = useId();

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
+import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { useCloud } from '../cloud/use-cloud.ts';
-import { type FaultKinds, kindsIn } from './form.ts';
+import { type FaultKinds, kindsIn } from '../../session/fault-form.ts';
 
 /** Asked of the engine once: they are the same for every cluster. */
 let known: FaultKinds | undefined;

@@ -3,7 +3,7 @@ import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { selectObject } from '../../session/view.ts';
-import { runAct } from '../acts/acts.ts';
+import { runAction } from '../actions/actions.ts';
 import { openText } from '../editor/files.ts';
 import { EXAMPLES } from '../examples/index.ts';
 import styles from './Guide.module.css';
@@ -27,7 +27,7 @@ export function Next() {
     ...(node !== undefined
       ? [{ title: TEXT.powerBack(node), why: TEXT.powerBackWhy, go: () => switchOn(session, node) }]
       : []),
-    { title: TEXT.breakMore, why: TEXT.breakMoreWhy, go: () => runAct(session, 'break') },
+    { title: TEXT.breakMore, why: TEXT.breakMoreWhy, go: () => runAction(session, 'break') },
     ...EXAMPLES.filter(({ id }) => SHOWN.includes(id)).map(({ title, description, steps }) => ({
       title,
       why: description,
@@ -57,7 +57,7 @@ export function Next() {
 }
 
 function switchOn(session: Session, node: string): void {
-  runAct(session, 'power-on', { type: 'object', key: `Node//${node}` });
+  runAction(session, 'power-on', { type: 'object', key: `Node//${node}` });
   if (!session.playback.getState().playing) session.source.play();
   selectObject(session, `Node//${node}`);
 }

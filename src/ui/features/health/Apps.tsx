@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
+import { useSlowMirror } from '../../session/use-slow.ts';
 import { selectObject } from '../../session/view.ts';
-import { useSlowMirror } from '../inspector/use-slow.ts';
 import styles from './Apps.module.css';
 import { type Apps, appsOf } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';

@@ -1,13 +1,13 @@
 import { lazy, Suspense } from 'react';
 import { useView } from '../../session/selectors.ts';
 import { type Selection, selectionId } from '../../session/view.ts';
-import { ComponentPanel } from './component/ComponentPanel.tsx';
-import { ControllerPanel } from './component/ControllerPanel.tsx';
-import { Ghost } from './Ghost.tsx';
+import { ComponentPanel } from '../components/ComponentPanel.tsx';
+import { ControllerPanel } from '../components/ControllerPanel.tsx';
+import { AbsentPanel } from './AbsentPanel.tsx';
 import { MachinePanel } from './MachinePanel.tsx';
 import { MessagePanel } from './MessagePanel.tsx';
+import { ObjectPanel } from './ObjectPanel.tsx';
 import { Overview } from './Overview.tsx';
-import { ObjectPanel } from './object/ObjectPanel.tsx';
 
 const UsersPanel = lazy(() => import('../requests/UsersPanel.tsx').then((module) => ({ default: module.UsersPanel })));
 
@@ -39,7 +39,7 @@ function Panel({ selection }: { readonly selection: Selection | null }) {
     case 'message':
       return <MessagePanel id={selection.id} />;
     case 'ghost':
-      if (selection.component !== 'users') return <Ghost component={selection.component} />;
+      if (selection.component !== 'users') return <AbsentPanel component={selection.component} />;
       return (
         <Suspense>
           <UsersPanel />

@@ -2,12 +2,12 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useMachine } from '../../session/selectors.ts';
-import { BreakIt } from './BreakIt.tsx';
-import { DESCRIPTIONS } from './component-text.ts';
-import { cpuText } from './numbers.ts';
+import { BreakIt } from '../actions/BreakIt.tsx';
+import { DESCRIPTIONS } from '../components/component-text.ts';
+import { cpuText } from '../panel/numbers.ts';
+import { ComponentLink, Facts, Head, Lead, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
 import styles from './panels.module.css';
-import { ComponentLink, Facts, Head, Lead, Section } from './parts.tsx';
-import { TEXT } from './text.ts';
 
 /** A computer that has no Node object. */
 export function MachinePanel({ name }: { readonly name: string }) {

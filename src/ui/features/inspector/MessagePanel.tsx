@@ -5,12 +5,12 @@ import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { componentOf, splitKey } from '../../session/keys.ts';
-import { Effects } from './Effects.tsx';
-import { whenText } from './numbers.ts';
-import { Code, ComponentLink, Facts, Folded, Head, Lead, ObjectLink, Section } from './parts.tsx';
-import { TEXT } from './text.ts';
-import { useAnswer } from './use-answer.ts';
-import { Why } from './Why.tsx';
+import { useAnswer } from '../../session/use-answer.ts';
+import { Effects } from '../panel/Effects.tsx';
+import { whenText } from '../panel/numbers.ts';
+import { Code, ComponentLink, Facts, Folded, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import { Why } from '../panel/Why.tsx';
 import { toYaml } from './yaml.ts';
 
 /** One message: who to whom, what it says, what it carries, why it was sent and what came of it. */

@@ -1,11 +1,11 @@
 import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
+import { useSlowMirror } from '../../session/use-slow.ts';
 import { compareKinds } from '../kinds/index.ts';
+import { Folded, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
 import styles from './panels.module.css';
-import { Folded, Head, Lead, ObjectLink, Section } from './parts.tsx';
-import { TEXT } from './text.ts';
-import { useSlowMirror } from './use-slow.ts';
 
 /** Nothing is selected: what there is to select, objects that the diagram does not draw included. */
 export function Overview() {

@@ -1,7 +1,7 @@
 import type { APIService } from '../../../model/api/generated/types.ts';
 import { useObject } from '../../session/selectors.ts';
-import { Conditions } from '../inspector/object/Conditions.tsx';
-import { Facts, ObjectLink, Section, Warn } from '../inspector/parts.tsx';
+import { Conditions } from '../panel/Conditions.tsx';
+import { Facts, ObjectLink, Section, Warn } from '../panel/parts.tsx';
 import { TEXT } from './extensions/text.ts';
 import type { KindPage } from './kind.ts';
 

@@ -2,10 +2,10 @@ import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
-import { Conditions } from '../inspector/object/Conditions.tsx';
-import { Facts, Note, ObjectLink, ObjectList, Section } from '../inspector/parts.tsx';
-import { TEXT as COMMON } from '../inspector/text.ts';
-import { keysOfDefinition } from '../summaries/storage.ts';
+import { keysOfDefinition } from '../../session/summaries/storage.ts';
+import { Conditions } from '../panel/Conditions.tsx';
+import { Facts, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
+import { TEXT as COMMON } from '../panel/text.ts';
 import { TEXT } from './extensions/text.ts';
 import type { KindPage } from './kind.ts';
 import { allOf, keyFor } from './storage/parts.tsx';

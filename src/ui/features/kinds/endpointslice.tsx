@@ -3,9 +3,9 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { useObject } from '../../session/selectors.ts';
-import styles from '../inspector/object/object.module.css';
-import { Note, ObjectLink, Section } from '../inspector/parts.tsx';
-import { TEXT } from '../inspector/text.ts';
+import styles from '../panel/object.module.css';
+import { Note, ObjectLink, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
 import { ABOUT } from './text.ts';
 

@@ -5,6 +5,7 @@ import { clusterRole } from './clusterrole.ts';
 import { clusterRoleBinding } from './clusterrolebinding.ts';
 import { configMap } from './configmap.ts';
 import { controllerRevision } from './controllerrevision.ts';
+import { cronJob } from './cronjob.tsx';
 import { csiDriver } from './csidriver.ts';
 import { customResource, customResourceDefinition } from './customresourcedefinition.tsx';
 import { daemonSet } from './daemonset.tsx';
@@ -12,8 +13,10 @@ import { deployment } from './deployment.tsx';
 import { endpoints } from './endpoints.ts';
 import { endpointSlice } from './endpointslice.tsx';
 import { event } from './event.ts';
+import { horizontalPodAutoscaler } from './horizontalpodautoscaler.tsx';
 import { ingress } from './ingress.ts';
 import { ingressClass } from './ingressclass.ts';
+import { job } from './job.tsx';
 import type { KindPage } from './kind.ts';
 import { lease } from './lease.ts';
 import { limitRange } from './limitrange.ts';
@@ -34,13 +37,10 @@ import { runtimeClass } from './runtimeclass.ts';
 import { secret } from './secret.ts';
 import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
+import { statefulSet } from './statefulset.tsx';
 import { storageClass } from './storageclass.tsx';
 import { volumeAttachment } from './volumeattachment.tsx';
 import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
-import { cronJob } from './workloads/cronjob.tsx';
-import { horizontalPodAutoscaler } from './workloads/horizontalpodautoscaler.tsx';
-import { job } from './workloads/job.tsx';
-import { statefulSet } from './workloads/statefulset.tsx';
 
 /** Every kind that the API server serves, in the order of lists: first what people look for. */
 const KINDS: Readonly<Record<KindName, KindPage>> = {

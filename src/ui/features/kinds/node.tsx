@@ -6,15 +6,15 @@ import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';
+import { requestedOn } from '../../session/resource-requests.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
-import { LeaseAge } from '../inspector/component/kubelet.tsx';
-import { cpuText, spaced } from '../inspector/numbers.ts';
-import { Conditions } from '../inspector/object/Conditions.tsx';
-import styles from '../inspector/object/object.module.css';
-import { Chips, ComponentLink, Facts, Meter, Note, ObjectList, Section, Sure, Warn } from '../inspector/parts.tsx';
-import { TEXT } from '../inspector/text.ts';
+import { LeaseAge } from '../components/kubelet.tsx';
+import { Conditions } from '../panel/Conditions.tsx';
+import { cpuText, spaced } from '../panel/numbers.ts';
+import styles from '../panel/object.module.css';
+import { Chips, ComponentLink, Facts, Meter, Note, ObjectList, Section, Sure, Warn } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
-import { requestedOn } from './requests.ts';
 import { ABOUT } from './text.ts';
 
 export const node: KindPage = {

@@ -1,8 +1,8 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../model/api/generated/types.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
-import { Facts, Lead, Section } from '../inspector/parts.tsx';
-import { TEXT as COMMON } from '../inspector/text.ts';
+import { Facts, Lead, Section } from '../panel/parts.tsx';
+import { TEXT as COMMON } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
 import { Chain, Phase, termsOf } from './storage/parts.tsx';
 import { TEXT } from './storage/text.ts';

@@ -5,18 +5,18 @@ import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useObject } from '../../session/selectors.ts';
-import { Decision } from '../inspector/Decision.tsx';
-import { Conditions } from '../inspector/object/Conditions.tsx';
-import styles from '../inspector/object/object.module.css';
-import { Code, Facts, Folded, Note, ObjectLink, Section } from '../inspector/parts.tsx';
-import { Preemptor, Victims } from '../inspector/preemption/Preemption.tsx';
-import { TEXT } from '../inspector/text.ts';
-import { useAnswer } from '../inspector/use-answer.ts';
-import { useSecond } from '../inspector/use-slow.ts';
-import { WhyWaits } from '../inspector/WhyWaits.tsx';
+import { useAnswer } from '../../session/use-answer.ts';
+import { useSecond } from '../../session/use-slow.ts';
+import { Conditions } from '../panel/Conditions.tsx';
+import { Decision } from '../panel/Decision.tsx';
+import styles from '../panel/object.module.css';
+import { Code, Facts, Folded, Note, ObjectLink, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import { Preemptor, Victims } from '../preemption/Preemption.tsx';
 import type { KindPage } from './kind.ts';
 import { PodVolumes } from './storage/parts.tsx';
 import { ABOUT } from './text.ts';
+import { WhyWaits } from './WhyWaits.tsx';
 
 export const pod: KindPage = {
   about: ABOUT.pod,

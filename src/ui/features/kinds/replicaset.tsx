@@ -1,7 +1,7 @@
 import type { ReplicaSet, ReplicationController } from '../../../model/api/generated/types.ts';
 import { useObject } from '../../session/selectors.ts';
-import { Conditions } from '../inspector/object/Conditions.tsx';
-import { TEXT } from '../inspector/text.ts';
+import { Conditions } from '../panel/Conditions.tsx';
+import { TEXT } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
 import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';

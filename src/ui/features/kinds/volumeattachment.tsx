@@ -1,7 +1,7 @@
 import type { VolumeAttachment } from '../../../model/api/generated/types.ts';
 import { useObject } from '../../session/selectors.ts';
-import { Facts, ObjectLink, Section, Sure, Warn } from '../inspector/parts.tsx';
-import { TEXT as COMMON } from '../inspector/text.ts';
+import { Facts, ObjectLink, Section, Sure, Warn } from '../panel/parts.tsx';
+import { TEXT as COMMON } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';
 import { TEXT } from './storage/text.ts';
 

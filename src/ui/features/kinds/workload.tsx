@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { useOwnedBy } from '../../session/selectors.ts';
-import { Chips, type Fact, Facts, Meter, Note, ObjectList, Section } from '../inspector/parts.tsx';
-import { TEXT } from '../inspector/text.ts';
+import { Chips, type Fact, Facts, Meter, Note, ObjectList, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
 
 interface WantedProps {
   readonly object: KubernetesObject;

@@ -24,7 +24,7 @@ export class Telling {
   private readonly session: Session;
   private readonly end: number;
   private readonly shown: readonly string[] | undefined;
-  private wish: 'next' | 'all' | 'leave' | undefined;
+  private request: 'next' | 'all' | 'leave' | undefined;
   private wake = (): void => {};
 
   /** Beats of parts that are not `shown` are passed over. */
@@ -35,8 +35,8 @@ export class Telling {
   }
 
   /** The reader wants the next beat now, or all that is left, or no more of it. */
-  hurry(wish: 'next' | 'all' | 'leave'): void {
-    if (this.wish !== 'all' || wish === 'leave') this.wish = wish;
+  hurry(request: 'next' | 'all' | 'leave'): void {
+    if (this.request !== 'all' || request === 'leave') this.request = request;
     this.wake();
   }
 
@@ -51,7 +51,7 @@ export class Telling {
   }
 
   private get isOver(): boolean {
-    return this.wish === 'all' || this.wish === 'leave';
+    return this.request === 'all' || this.request === 'leave';
   }
 
   private async tellBeats(): Promise<void> {
@@ -61,7 +61,7 @@ export class Telling {
       if (this.isOver || place < 0) return;
       const id = this.session.story.getState().told?.story;
       const beganAt = performance.now();
-      this.wish = undefined;
+      this.request = undefined;
       goToBeat(this.session, place);
       lessonStore(this.session).setState({ beat: this.session.story.getState().story?.beats[place] });
       await this.when(() => {
@@ -70,13 +70,13 @@ export class Telling {
           this.isOver ||
           told === undefined ||
           told.story !== id ||
-          (told.beat >= place && (told.isShown || this.wish !== undefined))
+          (told.beat >= place && (told.isShown || this.request !== undefined))
         );
       });
       const leftMs = Math.max(AFTER_MOTION_MS, beganAt + this.session.story.getState().standsMs - performance.now());
       await this.within(
         leftMs,
-        (isRead) => this.wish !== undefined || (isRead && lessonStore(this.session).getState().auto !== 'nothing'),
+        (isRead) => this.request !== undefined || (isRead && lessonStore(this.session).getState().auto !== 'nothing'),
       );
     }
   }
@@ -111,19 +111,19 @@ export class Telling {
 
   private async runAtSpeed(): Promise<void> {
     if (lessonStore(this.session).getState().auto !== 'nothing') this.session.source.play();
-    await this.when(() => this.wish !== undefined || this.session.playback.getState().frameNow >= this.end);
-    if (this.wish !== 'leave') this.session.source.pause();
+    await this.when(() => this.request !== undefined || this.session.playback.getState().frameNow >= this.end);
+    if (this.request !== 'leave') this.session.source.pause();
   }
 
   private async glide(): Promise<void> {
-    if (this.wish === 'next') this.wish = undefined;
+    if (this.request === 'next') this.request = undefined;
     const from = this.session.playback.getState().frameNow;
     const isSeen = !isStill() && this.end - from > 1_000;
-    for (let step = 1; isSeen && step < GLIDE.steps && this.wish === undefined; step++) {
+    for (let step = 1; isSeen && step < GLIDE.steps && this.request === undefined; step++) {
       await call(this.session, 'pass', from + ((this.end - from) * step) / GLIDE.steps);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
-    if (this.wish === 'leave') return;
+    if (this.request === 'leave') return;
     await call(this.session, 'pass', this.end);
     // A beat that still moves is over with that.
     if (this.session.story.getState().told?.isShown === false) this.session.source.seek(this.end);

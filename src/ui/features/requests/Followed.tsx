@@ -3,18 +3,18 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
+import { PodGlyph } from '../../kit/PodGlyph.tsx';
+import { podColour } from '../../kit/pod-colours.ts';
+import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
+import { stopFollowing } from '../../session/followed-request.ts';
 import { splitKey } from '../../session/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
+import { listedBy } from '../../session/request-ends.ts';
 import type { Session } from '../../session/session.ts';
-import { PodGlyph } from '../../stage/nodes/PodGlyph.tsx';
-import { podColour } from '../../stage/pod-status.ts';
-import { listedBy } from '../../stage/requests/ends.ts';
-import { TEXT as STAGE } from '../../stage/text.ts';
-import { Why } from '../inspector/Why.tsx';
+import { Why } from '../panel/Why.tsx';
 import styles from './Followed.module.css';
-import { stopFollowing } from './following.ts';
 import { MetRules } from './MetRules.tsx';
 import { reasonOf } from './reasons.ts';
 import { stepText } from './step-text.ts';
@@ -82,9 +82,9 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
         <div className={styles.machine} />
         <header className={styles.head}>
           <h3>{step.machine}</h3>
-          <Button small icon="arrowLeft" label={STAGE.previous} disabled={place === 0} onClick={() => move(-1)} />
-          <Button small look="primary" icon="arrowRight" label={STAGE.next} onClick={() => move(1)} />
-          {STAGE.placeOf(place + 1, steps.length)}
+          <Button small icon="arrowLeft" label={STORY_TEXT.previous} disabled={place === 0} onClick={() => move(-1)} />
+          <Button small look="primary" icon="arrowRight" label={STORY_TEXT.next} onClick={() => move(1)} />
+          {STORY_TEXT.placeOf(place + 1, steps.length)}
           <Button small look="plain" icon="close" label={TEXT.leave} onClick={() => leave(session)} />
           <p aria-live="polite">
             <Explained text={lead} />
@@ -208,9 +208,7 @@ function Senders({ request }: { readonly request: FollowedRequest }) {
       {service !== undefined && (
         <p className={`${styles.bar} ${styles.service}`}>
           <span>
-            <b>
-              {STAGE.service} {splitKey(service).name}
-            </b>
+            <b>Service {splitKey(service).name}</b>
             <code>{mirror.object<Service>(service)?.spec?.clusterIP}</code>
           </span>
           <span>{TEXT.serviceIs}</span>

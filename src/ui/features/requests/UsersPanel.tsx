@@ -1,23 +1,22 @@
 import { type ReactNode, useState } from 'react';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
+import { isSystemPodKey, isSystemService } from '../../../model/pod-names.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
+import { followOne } from '../../session/followed-request.ts';
 import { splitKey } from '../../session/keys.ts';
 import { say } from '../../session/said.ts';
 import { useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
+import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from '../../session/users.ts';
 import { select } from '../../session/view.ts';
-import { isSystemPodKey } from '../../stage/pod-status.ts';
-import { isSystemService } from '../../stage/structure.ts';
-import { Facts, Head, Lead, ObjectLink, Section } from '../inspector/parts.tsx';
-import { followOne } from './following.ts';
+import { Facts, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
 import styles from './requests.module.css';
 import { someAddress } from './some-address.ts';
 import { TEXT } from './text.ts';
-import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from './users.ts';
 
 /** Requests a second; 0 is a single one. */
 const RATES = [0, 1, 10, 100, 1_000] as const;

@@ -1,7 +1,7 @@
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { listedBy } from '../../stage/requests/ends.ts';
+import { listedBy } from '../../session/request-ends.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';
 

@@ -1,5 +1,5 @@
 import type { FollowedRequest, Match, Packet, Stop } from '../../../model/cluster.ts';
-import { CLOUD_HOST } from '../cloud/use-cloud.ts';
+import { CLOUD_HOST } from '../../session/cloud.ts';
 
 /** One thing that happens to a request. */
 export interface Step {

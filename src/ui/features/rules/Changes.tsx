@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { NodeRules } from '../../../model/cluster.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import panel from '../../kit/Panel.module.css';
-import { useSecond, useSlowComponent } from '../inspector/use-slow.ts';
+import { useSecond, useSlowComponent } from '../../session/use-slow.ts';
 import { found, Lines } from './Lines.tsx';
 import styles from './Rules.module.css';
 import { TEXT } from './text.ts';

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import panel from '../../kit/Panel.module.css';
+import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
 import { componentOf, hostOf } from '../../session/keys.ts';
 import { useKeysOfKind, useMachine, useMirror, useView } from '../../session/selectors.ts';
+import { entryOf, mainUsers } from '../../session/users.ts';
 import { type Selection, selectedNode } from '../../session/view.ts';
-import { useCloud } from '../cloud/use-cloud.ts';
-import { entryOf, mainUsers } from '../requests/users.ts';
 import { ByService } from './ByService.tsx';
 import { Difference, LastSync } from './Changes.tsx';
 import { found, Lines } from './Lines.tsx';

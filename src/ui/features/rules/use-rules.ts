@@ -1,8 +1,8 @@
 import type { NodeRules, RuleCounts } from '../../../model/cluster.ts';
+import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { useCloud } from '../cloud/use-cloud.ts';
-import { useAnswer } from '../inspector/use-answer.ts';
-import { useSlowComponent, useSlowMirror } from '../inspector/use-slow.ts';
+import { useAnswer } from '../../session/use-answer.ts';
+import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 
 /** The rules of a node, asked for again when its kernel has got others; null for a Node without a machine. */
 export function useRules(node: string): NodeRules | null | undefined {

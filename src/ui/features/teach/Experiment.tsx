@@ -1,4 +1,4 @@
-import { Control } from '../lesson/Control.tsx';
+import { Control } from '../experiment/Control.tsx';
 import styles from './Experiment.module.css';
 
 /** A stop that has a control shows that, with its sentence, in the place of the diagram. */

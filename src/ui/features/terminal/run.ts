@@ -1,5 +1,5 @@
 import type { Session } from '../../session/session.ts';
-import { showTab } from '../acts/acts.ts';
+import { showTab } from '../../session/view.ts';
 import { showTerminal, terminalsStore, type } from './terminals.ts';
 
 /** Opens the terminal and types a line at the laptop's prompt: in another terminal, where this one is busy. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
-import { runAct } from '../acts/acts.ts';
+import { runAction } from '../actions/actions.ts';
 import { Lanes } from './Lanes.tsx';
 import { PastNotice } from './PastNotice.tsx';
 import { Scrubber } from './Scrubber.tsx';
@@ -28,7 +28,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
             aria-expanded={lanesOpen}
             aria-label={lanesOpen ? TEXT.less : TEXT.more}
             title={lanesOpen ? TEXT.less : TEXT.more}
-            onClick={() => runAct(session, 'toggle-lanes')}
+            onClick={() => runAction(session, 'toggle-lanes')}
           >
             <Icon name={lanesOpen ? 'chevronDown' : 'chevronUp'} size={12} />
           </button>

@@ -1,5 +1,5 @@
 /** What an embed and the page around it say to each other; docs/embed-protocol.md. Version 1 may grow, but never changes. */
-import type { Picture } from './frame/picture.ts';
+import type { Picture } from './picture.ts';
 
 export const VERSION = 1;
 

@@ -1,8 +1,8 @@
 import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
-import { listenToKeys } from '../../features/acts/shortcuts.ts';
+import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
+import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
-import { useIsDrawing } from '../../features/faults/drawing.ts';
 import { Guide } from '../../features/guide/Guide.tsx';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -11,17 +11,17 @@ import { Sheet } from '../../kit/Sheet.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { MEDIUM, PHONE, ROOMY, ROOMY_WITHOUT_GUIDE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
+import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, usePreferences, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { Diagram } from '../../stage/Diagram.tsx';
 import styles from './App.module.css';
 import { ContextMenu } from './ContextMenu.tsx';
-import { Dialogs } from './Dialogs.tsx';
-import { Dock, DockOnPhone, PanelButtons } from './Dock.tsx';
-import { Notices } from './Notices.tsx';
+import { Dialogs } from './dialogs/Dialogs.tsx';
+import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
+import { Notices } from './parts/Notices.tsx';
+import { TEXT } from './parts/text.ts';
 import { TopBar } from './TopBar.tsx';
-import { TEXT } from './text.ts';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
@@ -172,7 +172,7 @@ const closeDetails = (session: Session): void => session.view.setState({ sheet: 
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
-  if (!isComparing) return <Diagram />;
+  if (!isComparing) return <ClusterDiagram />;
   return (
     <Late>
       <Compare />

@@ -1,13 +1,13 @@
 import { useLayoutEffect, useRef } from 'react';
 import { brokenText } from '../../../words/index.ts';
-import { actsFor } from '../../features/acts/acts.ts';
-import { sideNamed } from '../../features/acts/thing-acts.ts';
-import { isBetween } from '../../features/faults/sides.ts';
-import { TEXT as FAULTS } from '../../features/faults/text.ts';
+import { actionsFor } from '../../features/actions/actions.ts';
+import { sideNamed } from '../../features/actions/target-actions.ts';
+import { TEXT as FAULTS } from '../../kit/fault-text.ts';
 import { type MenuItem, MenuList } from '../../kit/Menu.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
+import { isBetween } from '../../session/fault-sides.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import {
@@ -19,7 +19,7 @@ import {
   selectionId,
 } from '../../session/view.ts';
 import styles from './ContextMenu.module.css';
-import { TEXT } from './text.ts';
+import { TEXT } from './parts/text.ts';
 
 /** Room to the edge of the screen. */
 const EDGE = 6;
@@ -57,19 +57,19 @@ const NOWHERE: Link = { from: [], to: [] };
 
 function itemsOf(session: Session, target: Selection, { onlyFaults = false, lines = [], x, y }: Menu): MenuItem[] {
   const show = { id: 'select', label: TEXT.showDetails, run: () => select(session, target) };
-  const acts = actsFor(session, target, onlyFaults ? 'fault' : undefined).map((act) => ({
-    id: act.id,
-    label: act.label,
-    keyHint: act.keys?.[0],
-    danger: act.group === 'fault',
-    run: () => act.run(session, target),
+  const actions = actionsFor(session, target, onlyFaults ? 'fault' : undefined).map((action) => ({
+    id: action.id,
+    label: action.label,
+    keyHint: action.keys?.[0],
+    danger: action.group === 'fault',
+    run: () => action.run(session, target),
   }));
   const ofLines = lines.map(({ name, link }) => ({
     id: `line ${name}`,
     label: FAULTS.lineTo(name),
     run: () => session.view.setState({ contextMenu: { target: null, link, x, y } }),
   }));
-  return [show, ...acts.slice(0, -1), ...cutFromSelected(session, target), ...ofLines, ...acts.slice(-1)];
+  return [show, ...actions.slice(0, -1), ...cutFromSelected(session, target), ...ofLines, ...actions.slice(-1)];
 }
 
 /** With one thing selected and the menu of another open, the line between them can be cut. */

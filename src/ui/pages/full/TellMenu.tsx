@@ -1,4 +1,4 @@
-import { SPEEDS } from '../../features/acts/acts.ts';
+import { SPEEDS } from '../../features/actions/actions.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { rateText } from '../../kit/time.ts';
@@ -7,7 +7,7 @@ import { PACES, preferences, TELLINGS } from '../../session/preferences.ts';
 import { usePlayback, usePreferences } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
-import { TEXT } from './text.ts';
+import { TEXT } from './parts/text.ts';
 
 /** How much is told, and at whose pace. */
 export function TellMenu({ className }: { readonly className?: string }) {

@@ -1,19 +1,19 @@
 import { lazy, Suspense } from 'react';
 import { brokenText } from '../../../words/index.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
-import { act, runAct } from '../../features/acts/acts.ts';
-import { TEXT as FAULTS } from '../../features/faults/text.ts';
-import { timeLeft, wholeSeconds } from '../../features/faults/time-left.ts';
+import { ActionButton } from '../../features/actions/ActionButton.tsx';
+import { actionById, runAction } from '../../features/actions/actions.ts';
 import { AppsHealth } from '../../features/health/Apps.tsx';
 import { Health } from '../../features/health/Health.tsx';
 import { ClassButton } from '../../features/teach/ClassButton.tsx';
-import { ActButton } from '../../kit/ActButton.tsx';
+import { TEXT as FAULTS } from '../../kit/fault-text.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Logo } from '../../kit/Logo.tsx';
 import { chooseLanguage } from '../../kit/language.ts';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { offerOf } from '../../kit/offer.ts';
 import { clockText } from '../../kit/time.ts';
+import { timeLeft, wholeSeconds } from '../../kit/time-left.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
@@ -21,9 +21,9 @@ import { preferences, THEMES } from '../../session/preferences.ts';
 import { useFaults, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { openBreak } from '../../session/view.ts';
+import { TEXT } from './parts/text.ts';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
-import { TEXT } from './text.ts';
 
 const Connected = lazy(() =>
   import('../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
@@ -54,7 +54,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             className={styles.word}
             aria-pressed={showsGuide}
             title={TEXT.guideHint}
-            onClick={() => runAct(session, 'toggle-guide')}
+            onClick={() => runAction(session, 'toggle-guide')}
           >
             {TEXT.guide}
           </button>
@@ -69,8 +69,8 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         <Faults />
         {!isPhone && (
           <>
-            <ActButton id="break" look="word" />
-            <ActButton id="present" look="word" />
+            <ActionButton id="break" look="word" />
+            <ActionButton id="present" look="word" />
           </>
         )}
       </div>
@@ -83,7 +83,7 @@ function TimeControls() {
   return (
     <fieldset className={styles.time}>
       <legend className="visually-hidden">{TEXT.time}</legend>
-      <ActButton
+      <ActionButton
         id="play-pause"
         look="word"
         icon={isPlaying ? 'pause' : 'play'}
@@ -133,7 +133,7 @@ function Faults() {
           hint: FAULTS.inTime(wholeSeconds(fault.since - now)),
           run: () => void attempt(session, { act: 'heal', id: fault.id }),
         })),
-        { id: 'heal-all', label: TEXT.healAll, run: () => runAct(session, 'heal-all') },
+        { id: 'heal-all', label: TEXT.healAll, run: () => runAction(session, 'heal-all') },
         { id: 'all', label: TEXT.allFaults, run: () => openBreak(session, null) },
       ]}
     >
@@ -155,7 +155,7 @@ const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: read
 function orreryItems(session: Session): readonly MenuItem[] {
   const { theme } = preferences.getState();
   const acts = menuOf(matchMedia(PHONE).matches).flatMap(([group, ids]) =>
-    ids.map(act).map(({ id, label, keys, enabled, run }) => ({
+    ids.map(actionById).map(({ id, label, keys, enabled, run }) => ({
       id,
       group,
       label,

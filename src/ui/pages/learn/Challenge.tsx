@@ -1,5 +1,6 @@
 import { lazy, Suspense, useCallback, useEffect, useState } from 'react';
 import type { Goal as Wanted } from '../../../lessons/lesson.ts';
+import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Goal, Hints } from '../../features/lesson/Goal.tsx';
 import { Onward } from '../../features/lesson/Onward.tsx';
 import { Problems } from '../../features/lesson/Problems.tsx';
@@ -10,7 +11,6 @@ import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Tabs } from '../../kit/Tabs.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import { Diagram } from '../../stage/Diagram.tsx';
 import { Bar } from './Bar.tsx';
 import { type PageData, standingOf } from './catalogue.ts';
 import { commandFor } from './commands.ts';
@@ -57,7 +57,7 @@ export function Challenge({ data, goal, onAgain }: ChallengeProps) {
           <Problems />
         </div>
         <div className={styles.picture}>
-          {isSet ? <Diagram isEmbedded hasWords={false} /> : <p className="starting">{TEXT.starting}</p>}
+          {isSet ? <ClusterDiagram isEmbedded hasWords={false} /> : <p className="starting">{TEXT.starting}</p>}
         </div>
       </main>
       <aside className={styles.tools} aria-label={TEXT.panels.label}>

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { Control } from '../../features/lesson/Control.tsx';
+import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
+import { Control } from '../../features/experiment/Control.tsx';
 import { Onward } from '../../features/lesson/Onward.tsx';
 import { Printed } from '../../features/lesson/Printed.tsx';
 import { Problems } from '../../features/lesson/Problems.tsx';
@@ -15,7 +16,6 @@ import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { Diagram } from '../../stage/Diagram.tsx';
 import styles from './playing.module.css';
 import { beatSentence } from './Spoken.tsx';
 import { TEXT } from './text.ts';
@@ -55,7 +55,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
           {visit && stop?.control ? (
             <Control />
           ) : visit ? (
-            <Diagram isEmbedded hasWords={false} />
+            <ClusterDiagram isEmbedded hasWords={false} />
           ) : (
             state.isBusy && <p className="starting">{isPreparing ? LESSON.preparing : TEXT.starting}</p>
           )}

@@ -2,7 +2,7 @@ import { createElement, useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../lessons/lesson.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
-import { chooseFile, saveFile } from '../../kit/hand-over.ts';
+import { chooseFile, saveFile } from '../../kit/files.ts';
 import { Bar } from './Bar.tsx';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
 import { Done, Parts } from './Parts.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Yaml } from '../../features/inspector/object/Yaml.tsx';
+import { Yaml } from '../../features/inspector/YamlView.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../session/keys.ts';

@@ -7,7 +7,7 @@ export interface Learnt {
   readonly isDone?: boolean;
   /** The stop at which it was left. */
   readonly stop?: number;
-  /** The fewest that have mended it. */
+  /** The fewest that have fixed it. */
   readonly moves?: number;
   /** Reviews in a row without a mistake, when the next is due, and the stops whose questions were missed. */
   readonly reviews?: number;

@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react';
-import { runAct } from '../../features/acts/acts.ts';
-import { useSession } from '../../session/context.ts';
+import { useDrawn } from '../context.ts';
 import { TEXT } from '../text.ts';
 import styles from './hands.module.css';
 
@@ -9,7 +8,7 @@ const CORD = 22;
 
 /** The plug on a machine's card: pulled or pressed, it cuts the power, and put back it gives it again. */
 export function Plug({ name, isIn }: { readonly name: string; readonly isIn: boolean }) {
-  const session = useSession();
+  const { actions } = useDrawn();
   const grabbedAt = useRef(0);
   const [pulled, setPulled] = useState<number>();
   const label = isIn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
@@ -32,7 +31,7 @@ export function Plug({ name, isIn }: { readonly name: string; readonly isIn: boo
         if (pulled !== undefined) setPulled(Math.max(-CORD, Math.min(isIn ? 0 : 8, clientY - grabbedAt.current)));
       }}
       onLostPointerCapture={() => setPulled(undefined)}
-      onClick={() => runAct(session, isIn ? 'power-off' : 'power-on', { type: 'machine', name })}
+      onClick={() => actions.setPower(name, !isIn)}
     >
       <svg width="28" height="24" viewBox="0 0 28 24" aria-hidden="true">
         <path d="M14 8V6q0-4 5-4h3M11.5 17v5m5-5v5" />

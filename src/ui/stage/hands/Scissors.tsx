@@ -1,9 +1,9 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
-import { isBetween } from '../../features/faults/sides.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
+import { isBetween } from '../../session/fault-sides.ts';
 import type { Link } from '../../session/view.ts';
 import { type Point, svgPath } from '../geometry.ts';
 import type { Edge, Layout } from '../layout/types.ts';

@@ -1,9 +1,9 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
-import { drawingStore, putOn } from '../../features/faults/drawing.ts';
-import { sideOfPart, spokenSide } from '../../features/faults/sides.ts';
-import { TEXT } from '../../features/faults/text.ts';
+import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
+import { sideOfPart, spokenSide } from '../../session/fault-sides.ts';
+import { drawingStore, putOn } from '../../session/partition-drawing.ts';
 import type { Session } from '../../session/session.ts';
 import { type Point, pathOf, svgPath } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';

@@ -1,4 +1,4 @@
-import { linkOf } from '../../features/faults/sides.ts';
+import { linkOf } from '../../session/fault-sides.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import type { Link } from '../../session/view.ts';
 import { distanceTo, type Point } from '../geometry.ts';

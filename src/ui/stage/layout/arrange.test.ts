@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { structureWith } from '../../testing/structure.ts';
 import { bottom, type Rect, right } from '../geometry.ts';
 import { partsOf, placesOf } from '../parts.ts';
 import { routesOf } from '../routes.ts';
+import { structureWith } from '../test-structure.ts';
 import { neighbour } from '../walk.ts';
 import { arrange } from './arrange.ts';
 import type { Layout } from './types.ts';

@@ -1,4 +1,4 @@
-import { CLOUD } from '../../features/cloud/use-cloud.ts';
+import { CLOUD } from '../../session/cloud.ts';
 import { type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
 import { nodeCard } from './card.ts';

@@ -1,4 +1,4 @@
-import { CLOUD } from '../../features/cloud/use-cloud.ts';
+import { CLOUD } from '../../session/cloud.ts';
 import { bottom, centre, right } from '../geometry.ts';
 import type { Measures } from './measures.ts';
 import { elastic, fixed, type Row } from './stack.ts';

@@ -1,4 +1,4 @@
-import { CONTROLLERS } from '../controllers.ts';
+import { CONTROLLERS } from '../../kit/controllers.ts';
 import { type Rect, rect } from '../geometry.ts';
 import type { Structure } from '../structure.ts';
 import { type Column, equal, share } from './columns.ts';

@@ -1,9 +1,9 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { colour } from '../../kit/colours.ts';
+import { podColour } from '../../kit/pod-colours.ts';
 import type { Session } from '../../session/session.ts';
 import { centre, type Path, type Point, pathOf, pointAt } from '../geometry.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
-import { podColour } from '../pod-status.ts';
 import type { Routes } from '../routes.ts';
 import { placeOf } from '../seats.ts';
 import { waitingPlaces } from '../waiting.ts';

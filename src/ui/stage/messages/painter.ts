@@ -1,6 +1,6 @@
 import type { MessageView } from '../../../model/cluster.ts';
-import { isCut } from '../../features/faults/sides.ts';
 import { colour } from '../../kit/colours.ts';
+import { isCut } from '../../session/fault-sides.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';

@@ -1,11 +1,11 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
+import { isSystemPodKey } from '../../../model/pod-names.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import type { FlowNode } from '../graph.ts';
 import { Part } from '../Part.tsx';
-import { isSystemPodKey } from '../pod-status.ts';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
 import styles from './Machine.module.css';

@@ -3,10 +3,13 @@ import { memo } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import type { MachineView } from '../../../model/cluster.ts';
+import { isSystemPodKey } from '../../../model/pod-names.ts';
+import { shortHost, tinyHost } from '../../../model/short-host.ts';
 import { hueOf } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { componentOf } from '../../session/keys.ts';
+import { isLeading } from '../../session/processes.ts';
 import { useComponent, useFaults, useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { useDrawn, useMachineBox } from '../context.ts';
 import { requestedOn } from '../figures.ts';
@@ -16,15 +19,12 @@ import { Plug } from '../hands/Plug.tsx';
 import { AGENTS, type Agent, type MachineBox } from '../layout/types.ts';
 import { measureText } from '../measure-text.ts';
 import { Part } from '../Part.tsx';
-import { isSystemPodKey } from '../pod-status.ts';
 import { seatsOf } from '../seats.ts';
-import { shortHost, tinyHost } from '../short-host.ts';
 import { useRole } from '../telling.ts';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
 import styles from './Machine.module.css';
 import { Pods } from './Pods.tsx';
-import { isLeading } from './use-process.ts';
 
 /** A computer of the cluster: its name and how it is, its agents, its pods; as much of it as there is room for. */
 export const MachineNode = memo(function MachineNode({ data: { key: name } }: NodeProps<FlowNode>) {

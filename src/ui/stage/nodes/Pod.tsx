@@ -1,19 +1,21 @@
 import { memo } from 'react';
 import type { Pod as PodObject } from '../../../model/api/generated/types.ts';
+import { shortPodName, tagOf } from '../../../model/pod-names.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
 import { podState } from '../../../model/pod-status.ts';
+import { PodGlyph } from '../../kit/PodGlyph.tsx';
+import { podColour } from '../../kit/pod-colours.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror, useObject } from '../../session/selectors.ts';
 import { isNotHeardOf } from '../node-status.ts';
 import { Part } from '../Part.tsx';
-import { podColour, podLabel, shortPodName, tagOf } from '../pod-status.ts';
+import { podLabel } from '../pod-status.ts';
 import { pullOf } from '../pulls.ts';
 import { useIsRelated } from '../related.ts';
 import type { PodMode } from '../slots.ts';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
 import { fitting } from './fitting.ts';
-import { PodGlyph } from './PodGlyph.tsx';
 import styles from './Pods.module.css';
 
 interface PodProps {

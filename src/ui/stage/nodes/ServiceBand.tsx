@@ -1,7 +1,7 @@
 import { useSession } from '../../session/context.ts';
+import { type Listed, listedBy } from '../../session/request-ends.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
-import { type Listed, listedBy } from '../requests/ends.ts';
 import { useEnds } from '../requests/StrandLayer.tsx';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';

@@ -1,11 +1,13 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { useFollowed } from '../../features/requests/following.ts';
+import { isSystemPodKey } from '../../../model/pod-names.ts';
 import { hueOf } from '../../kit/hues.ts';
 import { useSession } from '../../session/context.ts';
+import { useFollowed } from '../../session/followed-request.ts';
 import { hostOf } from '../../session/keys.ts';
 import { perSession } from '../../session/per-session.ts';
+import { fieldsOf } from '../../session/processes.ts';
 import { useComponent, useMachine, useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { useDrawn } from '../context.ts';
@@ -13,14 +15,12 @@ import type { FlowNode } from '../graph.ts';
 import { labelledIn, labelOf } from '../messages/label.ts';
 import { hueOfMessage } from '../messages/ways.ts';
 import { Part } from '../Part.tsx';
-import { isSystemPodKey } from '../pod-status.ts';
 import { useTold } from '../telling.ts';
 import { TEXT } from '../text.ts';
 import { WITH_COUNTS } from '../waiting.ts';
 import styles from './bars.module.css';
 import card from './card.module.css';
 import { fitting } from './fitting.ts';
-import { fieldsOf } from './use-process.ts';
 
 /** An API server: alone it is the bar through which everything goes, several stand in their machines. */
 export const ApiServerNode = memo(function ApiServerNode({ id: address }: NodeProps<FlowNode>) {

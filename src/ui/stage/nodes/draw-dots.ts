@@ -2,8 +2,8 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { colour } from '../../kit/colours.ts';
+import { podColour } from '../../kit/pod-colours.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { podColour } from '../pod-status.ts';
 import type { PodGrid, Slots } from '../slots.ts';
 
 interface Dots {

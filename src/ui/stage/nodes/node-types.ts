@@ -1,7 +1,7 @@
 import type { NodeTypes } from '@xyflow/react';
-import { CloudNode } from '../../features/cloud/CloudNode.tsx';
 import type { FlowNodeType } from '../graph.ts';
 import { ApiServerNode, LoadBalancerNode } from './bars.tsx';
+import { CloudNode } from './CloudNode.tsx';
 import { ClientNode } from './clients.tsx';
 import { FleetNode } from './Fleet.tsx';
 import { MachineNode } from './Machine.tsx';

@@ -1,16 +1,16 @@
 import type { NodeProps } from '@xyflow/react';
 import { type CSSProperties, memo, type ReactNode } from 'react';
+import { CONTROLLERS } from '../../kit/controllers.ts';
 import { hueOf } from '../../kit/hues.ts';
+import { fieldsOf, number, useProcess } from '../../session/processes.ts';
 import { useRevision, useUnboundPods } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
-import { CONTROLLERS } from '../controllers.ts';
 import type { FlowNode } from '../graph.ts';
 import { Part } from '../Part.tsx';
 import { TEXT } from '../text.ts';
 import card from './card.module.css';
 import { fitting } from './fitting.ts';
 import styles from './parts.module.css';
-import { fieldsOf, number, useProcess } from './use-process.ts';
 
 /** A part of a control plane of one machine: its name, and what it is there for or does. */
 export const PartNode = memo(function PartNode({ id }: NodeProps<FlowNode>) {

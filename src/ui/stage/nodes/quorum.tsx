@@ -5,6 +5,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { hostOf } from '../../session/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
+import { fieldsOf, isLeading, number, useProcess } from '../../session/processes.ts';
 import { useComponent, useMirror } from '../../session/selectors.ts';
 import { useDrawn } from '../context.ts';
 import { right } from '../geometry.ts';
@@ -14,7 +15,6 @@ import { Part } from '../Part.tsx';
 import { TEXT } from '../text.ts';
 import { fitting } from './fitting.ts';
 import styles from './quorum.module.css';
-import { fieldsOf, isLeading, number, useProcess } from './use-process.ts';
 
 /** What etcd's view says of its quorum. */
 interface Quorum {

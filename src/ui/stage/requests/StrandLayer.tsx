@@ -1,18 +1,18 @@
 import { memo, useEffect, useId, useRef } from 'react';
-import { CLOUD, CLOUD_HOST } from '../../features/cloud/use-cloud.ts';
-import { followOne } from '../../features/requests/following.ts';
-import { entryOf, mainUsers } from '../../features/requests/users.ts';
 import { hueOf } from '../../kit/hues.ts';
+import { CLOUD, CLOUD_HOST } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
+import { followOne } from '../../session/followed-request.ts';
+import { type End, endsOf } from '../../session/request-ends.ts';
 import { useMachine, useMirror, useRevision } from '../../session/selectors.ts';
 import { isStill } from '../../session/story.ts';
+import { entryOf, mainUsers } from '../../session/users.ts';
 import { type Point, type Rect, svgPath } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
 import card from '../nodes/card.module.css';
 import { fitting } from '../nodes/fitting.ts';
 import { useRole } from '../telling.ts';
 import { TEXT } from '../text.ts';
-import { type End, endsOf } from './ends.ts';
 import styles from './StrandLayer.module.css';
 import { type Strand, strandsOf, tabOf, trunkAt } from './strands.ts';
 

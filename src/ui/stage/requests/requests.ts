@@ -1,11 +1,11 @@
-import { entryOf, mainUsers } from '../../features/requests/users.ts';
 import { colour } from '../../kit/colours.ts';
+import { endsOf } from '../../session/request-ends.ts';
 import type { Session } from '../../session/session.ts';
+import { entryOf, mainUsers } from '../../session/users.ts';
 import { pathOf, pointAt } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
 import { type Scene, toScreen } from '../messages/screen.ts';
 import { drawShape } from '../messages/shapes.ts';
-import { endsOf } from './ends.ts';
 import { strandsOf } from './strands.ts';
 
 /** When time runs faster, a request is over before it can be seen. */

@@ -1,10 +1,10 @@
-import { CLOUD, CLOUD_HOST } from '../../features/cloud/use-cloud.ts';
+import { CLOUD, CLOUD_HOST } from '../../session/cloud.ts';
+import type { End } from '../../session/request-ends.ts';
 import type { Session } from '../../session/session.ts';
 import { bottom, type Point, type Rect, rect } from '../geometry.ts';
 import { balancerAt } from '../layout/cloud.ts';
 import type { Layout, MachineBox } from '../layout/types.ts';
 import { placeOf, seatsOf } from '../seats.ts';
-import type { End } from './ends.ts';
 
 /** The way of all requests that go to one endpoint, or of many to one node: up from the users, into a node, and on. */
 export interface Strand {

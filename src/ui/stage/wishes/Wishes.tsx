@@ -1,12 +1,12 @@
 import { memo, useState } from 'react';
-import { type Cell, MOST_CELLS } from '../../features/summaries/glance.ts';
+import { workloadColour } from '../../kit/pod-colours.ts';
 import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
+import { type Cell, MOST_CELLS } from '../../session/summaries/summary.ts';
 import { useDrawn } from '../context.ts';
 import type { Layout, Part as PartBox } from '../layout/types.ts';
 import card from '../nodes/card.module.css';
 import { Part } from '../Part.tsx';
-import { workloadColour } from '../pod-status.ts';
 import { useToldParts } from '../telling.ts';
 import { TEXT } from '../text.ts';
 import { Edge } from './Edge.tsx';

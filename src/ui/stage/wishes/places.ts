@@ -1,14 +1,14 @@
-import { type Glance, MOST_CELLS } from '../../features/summaries/glance.ts';
-import { GLANCES } from '../../features/summaries/index.ts';
+import { isSystemNamespace } from '../../../model/pod-names.ts';
 import { splitKey } from '../../session/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
+import { SUMMARIES } from '../../session/summaries/index.ts';
+import { MOST_CELLS, type Summary } from '../../session/summaries/summary.ts';
 import { rect, right } from '../geometry.ts';
 import type { Layout, Part } from '../layout/types.ts';
 import { measureText } from '../measure-text.ts';
-import { isSystemNamespace } from '../pod-status.ts';
 
 /** Something that a person has asked for, and as much of it as has room. */
-export interface Wish extends Glance {
+export interface Wish extends Summary {
   readonly id: string;
   readonly kind: string;
   readonly name: string;
@@ -23,7 +23,7 @@ const MORE = 64;
 const GAP = 8;
 
 function allWishes(mirror: Mirror): readonly Wish[] {
-  return Object.entries(GLANCES).flatMap(([kind, { word = kind, of }]) =>
+  return Object.entries(SUMMARIES).flatMap(([kind, { word = kind, of }]) =>
     mirror.keysOfKind(kind).flatMap((id) => {
       const { namespace, name } = splitKey(id);
       const glance = isSystemNamespace(namespace) ? undefined : of(mirror.object(id)!, mirror);

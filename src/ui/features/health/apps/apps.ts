@@ -1,8 +1,8 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { isSystemPodKey } from '../../../../model/pod-names.ts';
 import { splitKey } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { isSystemPodKey } from '../../../stage/pod-status.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
 import type { AppFact, AppLine } from './line.ts';
@@ -12,7 +12,7 @@ import { type Surroundings, surroundingsIn } from './surroundings.ts';
 import { whyPod } from './why-pod.ts';
 import { autoscalerLine, jobLine, whyHeld } from './workloads.ts';
 
-/** All apps at one glance: nothing to say about them, or what. */
+/** What is wrong with the apps, if anything. */
 export interface Apps {
   readonly count: number;
   readonly lines: readonly AppLine[];

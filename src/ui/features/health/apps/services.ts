@@ -20,9 +20,9 @@ export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact |
   const isPromised = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job'].some(
     (kind) =>
       mirror.keysOfKind(kind).some((key) => {
-        const { metadata: own, spec: wish } = mirror.object<Deployment>(key) as Deployment;
+        const { metadata: own, spec: desired } = mirror.object<Deployment>(key) as Deployment;
         return (
-          own.namespace === namespace && isMeant({ metadata: { labels: wish?.template?.metadata?.labels } } as Pod)
+          own.namespace === namespace && isMeant({ metadata: { labels: desired?.template?.metadata?.labels } } as Pod)
         );
       }),
   );

@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
 import { blindnessOf } from '../../../../words/blindness.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { endOf } from '../../summaries/status.ts';
+import { endOf } from '../../../session/summaries/status.ts';
 import type { AppFact, AppLine } from './line.ts';
 import type { Surroundings } from './surroundings.ts';
 import { whyPod } from './why-pod.ts';
@@ -39,7 +39,7 @@ export function jobLine(of: string, name: string, mirror: Mirror, around: Surrou
   return undefined;
 }
 
-/** An autoscaler that cannot calculate; its first figures take a while, and zero replicas are somebody's wish. */
+/** An autoscaler that cannot calculate; its first figures take a while, and zero replicas are intended. */
 export function autoscalerLine(of: string, mirror: Mirror): AppLine | undefined {
   const scaler = mirror.object(of) as HorizontalPodAutoscaler;
   const because = blindnessOf(scaler.status?.conditions);

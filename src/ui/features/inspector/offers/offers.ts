@@ -4,7 +4,7 @@ import type { ObjectRef } from '../../../../model/cluster.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { splitKey } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { apiTime } from '../api-time.ts';
+import { apiTime } from '../../panel/api-time.ts';
 import { largestFit } from './largest-fit.ts';
 import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';

@@ -2,10 +2,10 @@ import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../mod
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import type { Mirror } from '../../../session/mirror.ts';
+import { endOf } from '../../../session/summaries/status.ts';
 import metricsServer from '../../examples/metrics-server.yaml?raw';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
 import { whyHeld } from '../../health/apps/workloads.ts';
-import { endOf } from '../../summaries/status.ts';
 import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';
 

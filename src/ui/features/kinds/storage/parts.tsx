@@ -13,7 +13,7 @@ import { keyOf } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
 import { claimKeyIn, placeOf } from '../../../session/volumes.ts';
-import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../inspector/parts.tsx';
+import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../panel/parts.tsx';
 import { TEXT } from './text.ts';
 
 /** All objects of a kind, as the mirror has them now. */

@@ -2,7 +2,7 @@ import type { Scaling } from '../../../../model/api/autoscalers.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { useSession } from '../../../session/context.ts';
 import { componentOf } from '../../../session/keys.ts';
-import { useSlowMirror } from '../../inspector/use-slow.ts';
+import { useSlowMirror } from '../../../session/use-slow.ts';
 
 /** What controllers know of an object and do not write into it. */
 interface WorkedOut {

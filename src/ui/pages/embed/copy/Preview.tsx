@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { Picture } from '../frame/picture.ts';
+import type { Picture } from '../picture.ts';
 import { type EmbedEvent, VERSION } from '../protocol.ts';
 import { TEXT } from '../text.ts';
 import styles from './copy.module.css';

@@ -2,7 +2,7 @@ import { say } from '../../../../words/index.ts';
 import { toPayload } from '../../../../worker/payload.ts';
 import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
-import { takeMoment } from '../../../features/moment/moment.ts';
+import { takeMoment } from '../../../features/runs/moment.ts';
 import { clockText } from '../../../kit/time.ts';
 import type { Session } from '../../../session/session.ts';
 import { TEXT } from '../text.ts';

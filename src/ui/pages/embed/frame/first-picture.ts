@@ -1,8 +1,8 @@
 import { fromPayload } from '../../../../worker/payload.ts';
 import type { EmbedOptions } from '../options.ts';
+import { type Picture, readPicture } from '../picture.ts';
+import { FRAME_WORDS } from '../poster/words.ts';
 import PICTURES from './generated/pictures.json';
-import { type Picture, readPicture } from './picture.ts';
-import { FRAME_WORDS } from './words.ts';
 
 /** By language and lesson; pictures.test.ts has the engine make them. */
 const KNOWN: Readonly<Record<string, Readonly<Record<string, Picture>>>> = PICTURES;

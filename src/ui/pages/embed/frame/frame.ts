@@ -1,13 +1,13 @@
 import { type EmbedOptions, linkOf } from '../options.ts';
-import type { Bookmark, Player } from '../player/player.ts';
+import { type Picture, readPicture } from '../picture.ts';
+import type { Bookmark, Player } from '../player-api.ts';
+import { type Poster, posterOf } from '../poster/poster.ts';
+import { FRAME_WORDS, type FrameWords } from '../poster/words.ts';
 import { type Command, heightFor } from '../protocol.ts';
 import { showAccent, showTheme } from './colours.ts';
 import { firstPicture, plainPicture } from './first-picture.ts';
 import { loadPlayer } from './load-player.ts';
 import { listenToPage, tellNeighbours, tellPage } from './page-line.ts';
-import { type Picture, readPicture } from './picture.ts';
-import { type Poster, posterOf } from './poster.ts';
-import { FRAME_WORDS, type FrameWords } from './words.ts';
 
 /** How much of the frame has to be on the screen for time to run in it. */
 const SEEN = 0.1;

@@ -1,7 +1,7 @@
 import type { LanguageCode } from '../../../../words/languages.ts';
 import { loadLanguage } from '../../../kit/language.ts';
 import { loadFile } from '../../../kit/load-file.ts';
-import type { OpenPlayer, PlayerScope } from '../player/player.ts';
+import type { OpenPlayer, PlayerScope } from '../player-api.ts';
 
 /** Brings React, the diagram and the lessons, from the files that the build has named in the page. */
 export async function loadPlayer(language: LanguageCode): Promise<OpenPlayer> {

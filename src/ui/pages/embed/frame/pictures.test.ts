@@ -11,9 +11,9 @@ import type { Translation } from '../../../../words/spoken.ts';
 import { groundOf, Performer } from '../../../../worker/lessons/performer.ts';
 import { enter } from '../../../../worker/lessons/stops.ts';
 import { Mirror } from '../../../session/mirror.ts';
+import { readPicture } from '../picture.ts';
 import { pictureOf } from '../player/picture-of.ts';
 import { SCENARIO_NAMES } from '../scenario-names.ts';
-import { readPicture } from './picture.ts';
 
 const fresh = createCluster({ seed: 1 });
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { followMoment } from '../../../features/moment/moment.ts';
+import { followMoment } from '../../../features/runs/moment.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { Marks } from '../../../kit/Marks.tsx';

@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
-import { Control } from '../../../features/lesson/Control.tsx';
+import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
+import { Control } from '../../../features/experiment/Control.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
@@ -9,7 +10,6 @@ import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePlayback } from '../../../session/selectors.ts';
-import { Diagram } from '../../../stage/Diagram.tsx';
 import type { EmbedOptions } from '../options.ts';
 import { TEXT } from '../text.ts';
 import { Controls } from './Controls.tsx';
@@ -39,7 +39,11 @@ export function Embed({ show, options }: EmbedProps) {
       {stop?.control === undefined ? (
         // The wheel scrolls the page that the frame is in; with Ctrl it zooms.
         <div className={styles.diagram} onWheelCapture={(event) => event.ctrlKey || event.stopPropagation()}>
-          {isLow ? <Sketch title={show.title} options={options} /> : <Diagram isEmbedded hasWords={options.caption} />}
+          {isLow ? (
+            <Sketch title={show.title} options={options} />
+          ) : (
+            <ClusterDiagram isEmbedded hasWords={options.caption} />
+          )}
         </div>
       ) : (
         <div className={styles.control}>

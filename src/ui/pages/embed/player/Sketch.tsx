@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { useSession } from '../../../session/context.ts';
-import { sketchOf } from '../frame/poster.ts';
-import { FRAME_WORDS } from '../frame/words.ts';
 import type { EmbedOptions } from '../options.ts';
+import { sketchOf } from '../poster/poster.ts';
+import { FRAME_WORDS } from '../poster/words.ts';
 import styles from './Embed.module.css';
 import { pictureNow } from './events.ts';
 

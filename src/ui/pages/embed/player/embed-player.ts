@@ -1,6 +1,6 @@
 import fonts from '../../../kit/styles/fonts.css?url';
+import type { PlayerScope } from '../player-api.ts';
 import { openPlayer } from './open.tsx';
-import type { PlayerScope } from './player.ts';
 
 // They are in that sheet as a whole, and nobody waits for them.
 document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: fonts }));

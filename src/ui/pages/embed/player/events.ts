@@ -1,7 +1,7 @@
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
-import type { Picture } from '../frame/picture.ts';
+import type { Picture } from '../picture.ts';
 import type { EmbedEvent } from '../protocol.ts';
 import { pictureOf } from './picture-of.ts';
 import { showingStore } from './show.ts';

@@ -6,8 +6,8 @@ import type { Session } from '../../../session/session.ts';
 import { goToBeat, previousBeat } from '../../../session/story.ts';
 import { when } from '../../../session/when.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
+import type { Bookmark } from '../player-api.ts';
 import { TEXT } from '../text.ts';
-import type { Bookmark } from './player.ts';
 import { type Show, showingStore } from './show.ts';
 
 const state = (session: Session) => lessonStore(session).getState();

@@ -7,11 +7,11 @@ import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { createSession } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
+import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
 import { Embed } from './Embed.tsx';
 import { pictureNow, tellEvents } from './events.ts';
 import { openLessonShow } from './lesson-show.ts';
-import type { Opening, OpenPlayer } from './player.ts';
 import { openRunShow, showFromNow } from './run-show.ts';
 import type { Show } from './show.ts';
 

@@ -2,7 +2,7 @@ import type { Pod } from '../../../../model/api/generated/types.ts';
 import { podState } from '../../../../model/pod-status.ts';
 import { componentOf } from '../../../session/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { MOST_NODES, MOST_PODS, type Picture } from '../frame/picture.ts';
+import { MOST_NODES, MOST_PODS, type Picture } from '../picture.ts';
 
 /** The still picture of what a cluster shows now, with its words; `addresses` take part in it. */
 export function pictureOf(

@@ -4,8 +4,8 @@ import type { Session } from '../../../session/session.ts';
 import { nextBeat } from '../../../session/story.ts';
 import { when } from '../../../session/when.ts';
 import type { EmbedOptions } from '../options.ts';
+import type { Bookmark } from '../player-api.ts';
 import { TEXT } from '../text.ts';
-import type { Bookmark } from './player.ts';
 import { type Show, showingStore } from './show.ts';
 
 /** Replays a run, and stands before the first beat after `from`. */

@@ -1,6 +1,6 @@
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { perSession } from '../../../session/per-session.ts';
-import type { Bookmark } from './player.ts';
+import type { Bookmark } from '../player-api.ts';
 
 /** The story of an embed, a lesson or a run, between `from` and `to`. */
 export interface Show {

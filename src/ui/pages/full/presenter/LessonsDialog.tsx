@@ -6,7 +6,7 @@ import { lessonNamed } from '../../../features/lesson/source.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
-import { chooseFile } from '../../../kit/hand-over.ts';
+import { chooseFile } from '../../../kit/files.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
 import styles from './Presenter.module.css';

@@ -1,4 +1,4 @@
-import { runAct } from '../../../features/acts/acts.ts';
+import { runAction } from '../../../features/actions/actions.ts';
 import { goTo, next, previous, setAuto, skip } from '../../../features/lesson/runner.ts';
 import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import type { Move } from '../../../features/teach/notes-line.ts';
@@ -64,7 +64,7 @@ export function move(session: Session, to: Move): void {
   const state = lessonStore(session).getState();
   const { lesson, phase, index } = state;
   if (to === 'next') setAuto(session, 'beats');
-  if (lesson === undefined) runAct(session, to === 'previous' ? 'step-back' : 'step');
+  if (lesson === undefined) runAction(session, to === 'previous' ? 'step-back' : 'step');
   else if (to === 'previous')
     void (phase !== 'before' && stopOf(state)?.question ? goTo(session, index) : previous(session));
   else if (to === 'beat' && isAside(session) && hasNextBeat(session.story.getState())) session.source.beat('next');
@@ -76,5 +76,5 @@ export function move(session: Session, to: Move): void {
 export function playOrPause(session: Session): void {
   const { phase, auto } = lessonStore(session).getState();
   if (phase === 'playing' || auto === 'nothing') setAuto(session, auto === 'nothing' ? 'beats' : 'nothing');
-  else runAct(session, 'play-pause');
+  else runAction(session, 'play-pause');
 }

@@ -1,11 +1,12 @@
-import { runAct, showTab } from '../../../features/acts/acts.ts';
-import { isPressable, isWriting } from '../../../features/acts/shortcuts.ts';
-import { drawingStore } from '../../../features/faults/drawing.ts';
+import { runAction } from '../../../features/actions/actions.ts';
+import { isPressable, isWriting } from '../../../features/actions/shortcuts.ts';
 import { MOVE_KEYS } from '../../../features/teach/notes-line.ts';
 import { type Wall, wallStore } from '../../../features/teach/wall.ts';
 import type { IconName } from '../../../kit/icons.tsx';
+import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
+import { showTab } from '../../../session/view.ts';
 import { move, playOrPause, setBlank } from './moves.ts';
 import { hasNotesWindow, openNotes } from './notes.ts';
 import type { TEXT } from './text.ts';
@@ -36,12 +37,12 @@ export const TOOLS: readonly Tool[] = [
     key: 'T',
     run: (session) => (preferences.getState().dockOpen ? closeDock() : showTab(session, 'terminal')),
   },
-  { id: 'break', key: 'K', run: (session) => runAct(session, 'break') },
+  { id: 'break', key: 'K', run: (session) => runAction(session, 'break') },
   { id: 'blank', key: 'B', run: (session) => move(session, 'blank') },
   { id: 'lessons', key: 'L', run: (session) => session.view.setState({ dialog: 'lessons' }) },
   { id: 'notes', key: 'N', run: openNotes },
-  { id: 'class', key: 'C', run: (session) => runAct(session, 'class') },
-  { id: 'link', key: 'U', icon: 'copy', run: (session) => runAct(session, 'copy-link') },
+  { id: 'class', key: 'C', run: (session) => runAction(session, 'class') },
+  { id: 'link', key: 'U', icon: 'copy', run: (session) => runAction(session, 'copy-link') },
   { id: 'fullScreen', key: 'F', icon: 'fit', run: fillScreen },
   { id: 'leave', key: 'Esc', icon: 'close', run: leave },
 ];
@@ -52,7 +53,7 @@ function topmost(session: Session): (() => void) | undefined {
   if (wallStore(session).getState().isBlank) return () => setBlank(session, false);
   if (wallStore(session).getState().tool !== undefined) return () => take(session, undefined);
   if (selection ?? dialog ?? contextMenu ?? drawingStore(session).getState().form)
-    return () => runAct(session, 'clear-selection');
+    return () => runAction(session, 'clear-selection');
   return preferences.getState().dockOpen ? closeDock : undefined;
 }
 

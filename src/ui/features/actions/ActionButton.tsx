@@ -1,0 +1,23 @@
+import { Button, type ButtonProps } from '../../kit/Button.tsx';
+import type { Selection } from '../../session/view.ts';
+import { useAction } from './use-action.ts';
+
+interface ActionButtonProps extends Omit<ButtonProps, 'onClick' | 'disabled'> {
+  /** Id in app/acts.ts. */
+  readonly id: string;
+  readonly target?: Selection;
+  /** Show only the icon; the label is spoken. */
+  readonly iconOnly?: boolean;
+}
+
+/** A button that does an action of the table; its label and whether it can be pressed come from there. */
+export function ActionButton({ id, target, iconOnly, children, ...rest }: ActionButtonProps) {
+  const { action, isEnabled, run } = useAction(id, target);
+  const key = action.keys?.[0];
+  const hint = key === undefined ? action.label : `${action.label} (${key === ' ' ? 'Space' : key})`;
+  return (
+    <Button title={hint} aria-label={iconOnly ? action.label : undefined} disabled={!isEnabled} onClick={run} {...rest}>
+      {iconOnly ? undefined : (children ?? action.label)}
+    </Button>
+  );
+}

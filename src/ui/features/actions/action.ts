@@ -1,0 +1,20 @@
+import type { Session } from '../../session/session.ts';
+import type { Selection } from '../../session/view.ts';
+
+/** One action of the user: what button, shortcut, palette and context menu all read. */
+export interface Action {
+  readonly id: string;
+  readonly label: string;
+  /** `KeyboardEvent.key` values, with `Ctrl+`, `Shift+` or `Alt+` before them; the first is shown. */
+  readonly keys?: readonly string[];
+  readonly group: 'time' | 'view' | 'cluster' | 'object' | 'fault';
+  /** Acts on something: offered in its context menu and, for what is selected, in the inspector. */
+  readonly needsTarget?: boolean;
+  /** Without a target the selection is meant. */
+  enabled(session: Session, target: Selection | null): boolean;
+  run(session: Session, target: Selection | null): void;
+}
+
+/** Whether there is an engine that still runs: without one nothing can be done to the cluster. */
+export const connected = (session: Session): boolean =>
+  session.source.isConnected() && session.playback.getState().stopped === undefined;

@@ -1,0 +1,110 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import type { ComponentView, MachineView } from '../../../model/cluster.ts';
+import type { Input, Speed } from '../../../worker/protocol.ts';
+import type { InputResult } from '../../session/cluster.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import type { Session } from '../../session/session.ts';
+import { EMPTY_FRAME } from '../../testing/fixture.ts';
+import { createTestSession } from '../../testing/session.ts';
+import { ACTIONS, actionsFor, runAction } from './actions.ts';
+import { nameOf } from './shortcuts.ts';
+
+const inputs: Input[] = [];
+const speeds: Speed[] = [];
+let session: Session;
+let outcome: InputResult = {};
+
+beforeEach(() => {
+  inputs.length = 0;
+  outcome = {};
+  speeds.length = 0;
+  session = createTestSession({
+    input: async (input) => {
+      inputs.push(input);
+      return outcome;
+    },
+    speed: (speed) => speeds.push(speed),
+  });
+});
+
+describe('acts', () => {
+  it('have ids and keys of their own', () => {
+    const ids = ACTIONS.map((action) => action.id);
+    const keys = ACTIONS.flatMap((action) => action.keys ?? []);
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(new Set(keys).size).toBe(keys.length);
+  });
+
+  it('cut the power of a machine that has some, and offer to switch it on again', () => {
+    const node = { type: 'object', key: 'Node//kind-worker' } as const;
+    show(session.mirror, { powered: true });
+    expect(actionsFor(session, node, 'fault').map((action) => action.id)).toContain('power-off');
+    runAction(session, 'power-off', node);
+    expect(inputs).toEqual([{ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }]);
+    show(session.mirror, { powered: false });
+    expect(actionsFor(session, node, 'fault').map((action) => action.id)).toEqual(['power-on', 'break-more']);
+  });
+
+  it('cut the wires that are meant by a process without any', () => {
+    const component = (name: string) =>
+      ({
+        address: `${name}@kind-worker`,
+        component: name,
+        host: 'kind-worker',
+        running: true,
+        startedAt: 0,
+        view: {},
+      }) as ComponentView;
+    session.mirror.apply({ ...EMPTY_FRAME, full: true, components: [component('cni'), component('machine')] });
+    runAction(session, 'cut-off', { type: 'component', address: 'cni@kind-worker' });
+    runAction(session, 'cut-off', { type: 'component', address: 'machine@kind-worker' });
+    expect(inputs).toMatchObject([
+      { fault: { kind: 'partition', target: ['kindnet@kind-worker'] } },
+      { fault: { kind: 'partition', target: ['kind-worker'] } },
+    ]);
+  });
+
+  it('say why they were refused', async () => {
+    outcome = { error: { message: 'kind-worker has no power' } };
+    show(session.mirror, { powered: true });
+    runAction(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    await vi.waitFor(() => expect(session.view.getState().refusal?.message).toBe('kind-worker has no power'));
+    outcome = {};
+    runAction(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    expect(session.view.getState().refusal).toBeNull();
+  });
+
+  it('do nothing when they cannot', () => {
+    runAction(session, 'delete', { type: 'object', key: 'Pod/default/nobody' });
+    expect(inputs).toEqual([]);
+  });
+
+  it('go from the story to the speeds beside it', () => {
+    runAction(session, 'faster');
+    runAction(session, 'slower');
+    expect(speeds).toEqual([0.1, 0.01]);
+  });
+});
+
+describe('shortcuts', () => {
+  it('are spelled as actions spell them', () => {
+    const press = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
+    expect(nameOf({ ...press, key: '?', shiftKey: true })).toBe('?');
+    expect(nameOf({ ...press, key: '>', shiftKey: true })).toBe('Shift+>');
+    expect(nameOf({ ...press, key: 'k', metaKey: true })).toBe('Ctrl+k');
+  });
+});
+
+function show(mirror: Mirror, { powered }: { powered: boolean }): void {
+  const machine: MachineView = {
+    name: 'kind-worker',
+    role: 'worker',
+    powered,
+    boots: 1,
+    internalIP: '172.18.0.3',
+    running: [],
+    cpuMillis: 8000,
+    memoryBytes: 2 ** 34,
+  };
+  mirror.apply({ ...EMPTY_FRAME, full: true, machines: [machine] });
+}

@@ -1,0 +1,348 @@
+import { STORY_TEXT } from '../../kit/story-text.ts';
+import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
+import { preferences, THEMES } from '../../session/preferences.ts';
+import { say } from '../../session/said.ts';
+import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
+import type { Session } from '../../session/session.ts';
+import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
+import { openBreak, type Selection, showTab } from '../../session/view.ts';
+import { copyLink, openRun, saveRun } from '../runs/runs.ts';
+import { type Action, connected } from './action.ts';
+import { LABELS } from './labels.ts';
+import { LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
+import { FAULT_ACTIONS, OBJECT_ACTIONS } from './target-actions.ts';
+
+export type { Action } from './action.ts';
+
+/** Virtual milliseconds per real one, as the menu offers them to those who want no story. */
+export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60, 300, 1000] as const;
+
+const always = (): boolean => true;
+
+const TIME: readonly Action[] = [
+  {
+    id: 'play-pause',
+    label: LABELS['play-pause'],
+    keys: [' '],
+    group: 'time',
+    enabled: connected,
+    run: (session) => (session.playback.getState().playing ? session.source.pause() : session.source.play()),
+  },
+  {
+    id: 'step',
+    label: LABELS.step,
+    keys: ['ArrowRight', '.', 'PageDown'],
+    group: 'time',
+    enabled: connected,
+    run: (session) => {
+      if (turnLesson(session, 'next')) return;
+      const told = session.story.getState();
+      // What still moves is done at once.
+      if (hasNextBeat(told) || told.told?.isShown === false) nextBeat(session);
+      else if (session.playback.getState().speed === 'story') say(session, STORY_TEXT.allTold);
+      else session.source.step();
+    },
+  },
+  {
+    id: 'step-back',
+    label: LABELS['step-back'],
+    keys: ['ArrowLeft', ',', 'PageUp'],
+    group: 'time',
+    enabled: connected,
+    run: (session) => {
+      if (turnLesson(session, 'previous')) return;
+      if (hasPreviousBeat(session.story.getState())) return previousBeat(session);
+      session.source.pause();
+      stepBack(session);
+    },
+  },
+  {
+    id: 'to-newest',
+    label: LABELS['to-newest'],
+    keys: ['0'],
+    group: 'time',
+    enabled: (session) => connected(session) && isInPast(session),
+    run: returnToNewest,
+  },
+  {
+    id: 'step-selected',
+    label: LABELS['step-selected'],
+    keys: ['Shift+>', 'Shift+.'],
+    group: 'time',
+    enabled: (session, target) => connected(session) && target?.type === 'component',
+    run: (session, target) => {
+      if (target?.type === 'component') session.source.step(target.address);
+    },
+  },
+  {
+    id: 'run-until-idle',
+    label: LABELS['run-until-idle'],
+    keys: ['End'],
+    group: 'time',
+    enabled: (session) => connected(session) && (!session.mirror.settled || hasNextBeat(session.story.getState())),
+    run: (session) => session.source.runUntilIdle(),
+  },
+  {
+    id: 'slower',
+    label: LABELS.slower,
+    keys: ['['],
+    group: 'time',
+    enabled: connected,
+    run: (session) => changeSpeed(session, -1),
+  },
+  {
+    id: 'faster',
+    label: LABELS.faster,
+    keys: [']'],
+    group: 'time',
+    enabled: connected,
+    run: (session) => changeSpeed(session, 1),
+  },
+  {
+    id: 'story',
+    label: LABELS.story,
+    keys: ['s'],
+    group: 'time',
+    enabled: connected,
+    run: (session) => session.source.speed('story'),
+  },
+];
+
+const VIEW: readonly Action[] = [
+  {
+    id: 'clear-selection',
+    label: LABELS['clear-selection'],
+    keys: ['Escape'],
+    group: 'view',
+    enabled: always,
+    run: (session) => {
+      const { contextMenu, dialog } = session.view.getState();
+      if (contextMenu !== null) session.view.setState({ contextMenu: null });
+      else if (dialog !== null) session.view.setState({ dialog: null });
+      else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
+      else session.view.setState({ sheet: null, selection: null });
+    },
+  },
+  {
+    id: 'toggle-guide',
+    label: LABELS['toggle-guide'],
+    keys: ['g'],
+    group: 'view',
+    enabled: always,
+    run: toggleGuide,
+  },
+  {
+    id: 'toggle-lanes',
+    label: LABELS['toggle-lanes'],
+    keys: ['l'],
+    group: 'view',
+    enabled: always,
+    run: () => preferences.setState((state) => ({ lanesOpen: !state.lanesOpen })),
+  },
+  {
+    id: 'toggle-dock',
+    label: LABELS['toggle-dock'],
+    keys: ['d'],
+    group: 'view',
+    enabled: always,
+    run: toggleDock,
+  },
+  {
+    id: 'tab-yaml',
+    label: LABELS['tab-yaml'],
+    keys: ['y'],
+    group: 'view',
+    enabled: always,
+    run: (session) => {
+      session.view.setState({ toWrite: true });
+      showTab(session, 'yaml');
+    },
+  },
+  {
+    id: 'tab-terminal',
+    label: LABELS['tab-terminal'],
+    keys: ['`'],
+    group: 'view',
+    enabled: always,
+    run: (session) => showTab(session, 'terminal'),
+  },
+  {
+    id: 'tab-events',
+    label: LABELS['tab-events'],
+    keys: ['e'],
+    group: 'view',
+    enabled: always,
+    run: (session) => showTab(session, 'events'),
+  },
+  {
+    id: 'tab-messages',
+    label: LABELS['tab-messages'],
+    keys: ['m'],
+    group: 'view',
+    enabled: always,
+    run: (session) => showTab(session, 'messages'),
+  },
+  {
+    id: 'tab-rules',
+    label: LABELS['tab-rules'],
+    keys: ['r'],
+    group: 'view',
+    enabled: always,
+    run: (session) => showTab(session, 'rules'),
+  },
+  {
+    id: 'toggle-periodic',
+    label: LABELS['toggle-periodic'],
+    keys: ['h'],
+    group: 'view',
+    enabled: always,
+    run: () => preferences.setState((state) => ({ showPeriodic: !state.showPeriodic })),
+  },
+  {
+    id: 'next-theme',
+    label: LABELS['next-theme'],
+    keys: ['t'],
+    group: 'view',
+    enabled: always,
+    run: () =>
+      preferences.setState(({ theme }) => ({ theme: THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? 'system' })),
+  },
+  {
+    id: 'present',
+    label: LABELS.present,
+    keys: ['p'],
+    group: 'view',
+    enabled: always,
+    run: (session) => session.view.setState((state) => ({ presenting: !state.presenting })),
+  },
+  {
+    id: 'break',
+    label: LABELS.break,
+    keys: ['b'],
+    group: 'fault',
+    enabled: connected,
+    run: (session) => openBreak(session, null),
+  },
+  {
+    id: 'new-cluster',
+    label: LABELS['new-cluster'],
+    keys: ['n'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'new-cluster' }),
+  },
+  {
+    id: 'save-run',
+    label: LABELS['save-run'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void saveRun(session),
+  },
+  {
+    id: 'open-run',
+    label: LABELS['open-run'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: openRun,
+  },
+  {
+    id: 'copy-link',
+    label: LABELS['copy-link'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void copyLink(session),
+  },
+  {
+    id: 'copy-embed',
+    label: LABELS['copy-embed'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'embed' }),
+  },
+  {
+    id: 'history',
+    label: LABELS.history,
+    keys: ['i'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'history' }),
+  },
+  {
+    id: 'objects',
+    label: LABELS.objects,
+    keys: ['o'],
+    group: 'view',
+    enabled: always,
+    run: (session) => session.view.setState({ selection: null, sheet: 'inspector' }),
+  },
+  {
+    id: 'bridge',
+    label: LABELS.bridge,
+    group: 'cluster',
+    enabled: connected,
+    run: (session) => session.view.setState({ dialog: 'bridge' }),
+  },
+  {
+    id: 'class',
+    label: LABELS.class,
+    group: 'view',
+    enabled: connected,
+    run: (session) => session.view.setState({ dialog: 'class' }),
+  },
+  {
+    id: 'keys',
+    label: LABELS.keys,
+    keys: ['?'],
+    group: 'view',
+    enabled: always,
+    run: (session) => session.view.setState({ dialog: 'keys' }),
+  },
+];
+
+/** Every action there is; the order is that of menus. */
+export const ACTIONS: readonly Action[] = [...TIME, ...VIEW, ...OBJECT_ACTIONS, ...LESSON_ACTIONS, ...FAULT_ACTIONS];
+
+const BY_ID = new Map(ACTIONS.map((action) => [action.id, action]));
+
+export function actionById(id: string): Action {
+  const found = BY_ID.get(id);
+  if (found === undefined) throw new Error(`There is no action ${id}.`);
+  return found;
+}
+
+/** Runs an action on the target, or on what is selected; does nothing when it is not possible now. */
+export function runAction(
+  session: Session,
+  id: string,
+  target: Selection | null = session.view.getState().selection,
+): void {
+  const found = actionById(id);
+  if (found.enabled(session, target)) found.run(session, target);
+}
+
+/** What can be done with a thing, for its context menu and the inspector. */
+export function actionsFor(session: Session, target: Selection, group?: Action['group']): readonly Action[] {
+  return ACTIONS.filter(
+    (found) =>
+      found.needsTarget === true && (group === undefined || found.group === group) && found.enabled(session, target),
+  );
+}
+
+function changeSpeed(session: Session, by: -1 | 1): void {
+  const { speed } = session.playback.getState();
+  // A beat moves at about 1/40: from there one goes up or down.
+  const current = speed === 'story' ? 0.025 : speed;
+  const next =
+    by > 0 ? SPEEDS.find((candidate) => candidate > current) : SPEEDS.findLast((candidate) => candidate < current);
+  if (next !== undefined) session.source.speed(next);
+}
+
+function toggleGuide(session: Session): void {
+  preferences.setState((state) => ({ leftOpen: !state.leftOpen }));
+  session.view.setState((state) => ({ sheet: state.sheet === 'guide' ? null : 'guide' }));
+}
+
+function toggleDock(session: Session): void {
+  preferences.setState((state) => ({ dockOpen: !state.dockOpen }));
+  session.view.setState((state) => ({ sheet: state.sheet === 'dock' ? null : 'dock' }));
+}

@@ -1,0 +1,59 @@
+import type { CloudView, Fault } from '../../../model/cluster.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import type { CloudFaultName } from '../../../words/cloud-facts.ts';
+import { faultWords } from '../../../words/index.ts';
+import { CLOUD } from '../../session/cloud.ts';
+import { attempt } from '../../session/cluster.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import { type Selection, selectedNode } from '../../session/view.ts';
+import { type Action, connected } from './action.ts';
+
+/** What a fault is done to when this is selected; undefined when it does not fit. */
+type Aim = (selected: Selection | null, cloud: CloudView, mirror: Mirror) => Pick<Fault, 'target'> | undefined;
+
+const atCloud: Aim = (selected) => (selected?.type === 'component' && selected.address === CLOUD ? {} : undefined);
+
+const atMachine: Aim = (selected, _cloud, mirror) => {
+  const target = selectedNode(selected);
+  return mirror.machine(target ?? '')?.powered ? { target } : undefined;
+};
+
+const atBalancer: Aim = (selected, cloud, mirror) => {
+  const meant = cloud.balancers.find(
+    ({ service, phase }) =>
+      phase === 'active' &&
+      (selected?.type === 'object' ? selected.key === `Service/${service}` : atCloud(selected, cloud, mirror)),
+  );
+  return meant && { target: meant.service };
+};
+
+const AIMS: Readonly<Record<CloudFaultName, Aim>> = {
+  'cloud-vm-gone': atMachine,
+  'cloud-route-gone': atMachine,
+  'cloud-api-error': atCloud,
+  'cloud-api-slow': atCloud,
+  'cloud-quota': atCloud,
+  'cloud-lb-stop': atBalancer,
+};
+
+function faultFor(mirror: Mirror, kind: string, aim: Aim, selected: Selection | null): Fault | undefined {
+  const cloud = viewOf(mirror.component(CLOUD), 'cloud');
+  const aimed = cloud && aim(selected, cloud, mirror);
+  const isBroken = mirror.faults.some(({ fault }) => fault.kind === kind && fault.target === aimed?.target);
+  return aimed === undefined || isBroken ? undefined : { kind, ...aimed };
+}
+
+/** What can be broken in a cloud with one press. */
+export const CLOUD_ACTIONS: readonly Action[] = Object.entries(AIMS).map(
+  ([kind, aim]): Action => ({
+    id: kind,
+    label: faultWords(kind).title,
+    group: 'fault',
+    needsTarget: true,
+    enabled: (session, selected) => connected(session) && faultFor(session.mirror, kind, aim, selected) !== undefined,
+    run: (session, selected) => {
+      const fault = faultFor(session.mirror, kind, aim, selected);
+      if (fault !== undefined) void attempt(session, { act: 'inject', fault });
+    },
+  }),
+);

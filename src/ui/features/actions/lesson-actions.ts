@@ -1,0 +1,47 @@
+import type { Session } from '../../session/session.ts';
+import { namesLesson } from '../lesson/recognise.ts';
+import { lessonStore, stopOf } from '../lesson/store.ts';
+import type { Action } from './action.ts';
+import { LABELS } from './labels.ts';
+
+const lessons = () => import('../editor/lessons.ts');
+
+export const LESSON_ACTIONS: readonly Action[] = [
+  {
+    id: 'learn',
+    label: LABELS.lessons.learn,
+    group: 'cluster',
+    enabled: () => true,
+    run: () => location.assign('learn/index.html'),
+  },
+  {
+    id: 'make-lesson',
+    label: LABELS.lessons.make,
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void lessons().then(({ makeLesson }) => makeLesson(session)),
+  },
+  {
+    id: 'open-lesson',
+    label: LABELS.lessons.open,
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void lessons().then(({ chooseLesson }) => chooseLesson(session)),
+  },
+];
+
+/** Plays the lesson that the address names: whenever it names another, and at once unless a reload brings it back. */
+export function followLessonOfAddress(session: Session, isAtOnce: boolean): void {
+  const play = (): void =>
+    void (namesLesson() && lessons().then(({ playLessonOfAddress }) => playLessonOfAddress(session)));
+  if (isAtOnce && !location.hash.startsWith('#run=')) play();
+  addEventListener('hashchange', play);
+}
+
+/** While a lesson leads, the keys that go on and back are its own; says whether one does. */
+export function turnLesson(session: Session, way: 'next' | 'previous'): boolean {
+  const stop = stopOf(lessonStore(session).getState());
+  if (stop === undefined || stop.goal !== undefined) return false;
+  void import('../lesson/runner.ts').then((runner) => runner[way](session));
+  return true;
+}

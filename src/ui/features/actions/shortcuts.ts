@@ -1,0 +1,56 @@
+import type { Session } from '../../session/session.ts';
+import { ACTIONS } from './actions.ts';
+
+/** One listener for all actions with keys; never while the user writes. */
+export function listenToKeys(session: Session, target: Document): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.defaultPrevented || event.isComposing) return;
+    // Where it was pressed: of the editor, which keeps its inside to itself, the event's target is only the outside.
+    const [place = null] = event.composedPath();
+    if (event.key !== 'Escape' && isWriting(place)) return;
+    if (event.key === ' ' && isPressable(place)) return;
+    if (SCROLLING.has(event.key) && isScroller(place)) return;
+    const pressed = nameOf(event);
+    const { selection } = session.view.getState();
+    const action = ACTIONS.find(
+      (candidate) => candidate.keys?.includes(pressed) && candidate.enabled(session, selection),
+    );
+    if (action === undefined) return;
+    event.preventDefault();
+    action.run(session, selection);
+  };
+  target.addEventListener('keydown', onKeyDown);
+  return () => target.removeEventListener('keydown', onKeyDown);
+}
+
+/** `Ctrl+k`, `Shift+.`, `a`: as actions spell their keys. */
+export function nameOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>): string {
+  const isLetter = event.key.length === 1 && event.key !== '.' && event.key !== '>';
+  return [
+    event.ctrlKey || event.metaKey ? 'Ctrl+' : '',
+    event.altKey ? 'Alt+' : '',
+    // What Shift makes of a letter or sign is already another key.
+    event.shiftKey && !isLetter ? 'Shift+' : '',
+    event.key,
+  ].join('');
+}
+
+/** Whether keys that are pressed there make text. */
+export function isWriting(target: EventTarget | null): boolean {
+  return (
+    target instanceof HTMLElement && (target.isContentEditable || target.closest('input, textarea, select') !== null)
+  );
+}
+
+const SCROLLING = new Set(['ArrowLeft', 'ArrowRight', 'PageUp', 'PageDown', 'Home', 'End']);
+
+/** Whether the focus is on something that scrolls, as long logs do, and not on something inside it. */
+function isScroller(target: EventTarget | null): boolean {
+  if (!(target instanceof HTMLElement) || target.tabIndex < 0) return false;
+  return target.scrollHeight > target.clientHeight + 1 && getComputedStyle(target).overflowY !== 'visible';
+}
+
+/** Whether Space presses it. */
+export function isPressable(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && target.closest('button, a, summary, [role="button"], [role="tab"]') !== null;
+}

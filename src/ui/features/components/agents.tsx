@@ -1,0 +1,111 @@
+import type { RunningComponent } from '../../../model/cluster.ts';
+import { bytesText } from '../../kit/quantity.ts';
+import { spaced } from '../panel/numbers.ts';
+import { ComponentLink, Facts, Folded, Meter, Section, Sure } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import styles from './component.module.css';
+
+export function Containerd({ process }: { readonly process: RunningComponent<'containerd'> }) {
+  const { images, sandboxes, containers, running, pulls, network, memoryUsedBytes } = process.view;
+  return (
+    <>
+      <Section title={TEXT.status}>
+        <Facts
+          rows={[
+            [TEXT.sandboxes, spaced(sandboxes)],
+            [TEXT.containers, spaced(containers)],
+            [TEXT.containersRunning, spaced(running)],
+            [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
+            [TEXT.network, network],
+          ]}
+        />
+      </Section>
+      {pulls.length > 0 && (
+        <Section title={TEXT.pulls}>
+          {pulls.map(({ image, quarter }) => (
+            <div key={image} className={styles.pull}>
+              <code>{image}</code>
+              <Meter label={image} share={quarter / 4} />
+            </div>
+          ))}
+        </Section>
+      )}
+      <Folded title={`${TEXT.images} (${images.length})`}>{() => <CodeList lines={images} />}</Folded>
+    </>
+  );
+}
+
+function CodeList({ lines }: { readonly lines: readonly string[] }) {
+  return (
+    <ul className={styles.images}>
+      {lines.map((line) => (
+        <li key={line}>
+          <code>{line}</code>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Cni({ process }: { readonly process: RunningComponent<'cni'> }) {
+  const { addresses } = process.view;
+  return (
+    <Section title={TEXT.status}>
+      <Facts
+        rows={[
+          [TEXT.addresses, spaced(addresses)],
+          [TEXT.installedBy, <ComponentLink key="" address={`kindnet@${process.host}`} short />],
+        ]}
+      />
+    </Section>
+  );
+}
+
+export function Kindnet({ process }: { readonly process: RunningComponent<'kindnet'> }) {
+  const { podCIDR, routes } = process.view;
+  return (
+    <Section title={TEXT.status}>
+      <Facts
+        rows={[
+          [TEXT.podCIDR, podCIDR || '–'],
+          routes !== undefined && [TEXT.routesKnown, spaced(routes)],
+          routes !== undefined && [TEXT.routesKept, <ComponentLink key="" address={`machine@${process.host}`} short />],
+        ]}
+      />
+    </Section>
+  );
+}
+
+export function CoreDns({ process }: { readonly process: RunningComponent<'coredns'> }) {
+  const { services, answered } = process.view;
+  return (
+    <Section title={TEXT.status}>
+      <Facts
+        rows={[
+          [TEXT.knownServices, spaced(services)],
+          [TEXT.answered, spaced(answered)],
+        ]}
+      />
+    </Section>
+  );
+}
+
+export function MachineProcess({ process }: { readonly process: RunningComponent<'machine'> }) {
+  const { booted, services, boots, routes = [] } = process.view;
+  return (
+    <>
+      <Section title={TEXT.systemServices}>
+        <Facts
+          rows={[
+            [TEXT.booted, <Sure key="" is={booted} />],
+            [TEXT.boots, spaced(boots)],
+            ...Object.entries(services).map(([name, state]) => [name, state] as const),
+          ]}
+        />
+      </Section>
+      {routes.length > 0 && (
+        <Folded title={`${TEXT.routes} (${routes.length})`}>{() => <CodeList lines={routes} />}</Folded>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,134 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { RunningComponent } from '../../../model/cluster.ts';
+import type { KubeletPod } from '../../../model/views/kubelet.ts';
+import { Badge } from '../../kit/Badge.tsx';
+import { bytesText } from '../../kit/quantity.ts';
+import { Table } from '../../kit/Table.tsx';
+import { durationText } from '../../kit/time.ts';
+import { useObject } from '../../session/selectors.ts';
+import { useSecond } from '../../session/use-slow.ts';
+import { virtualTime } from '../panel/api-time.ts';
+import { cpuText } from '../panel/numbers.ts';
+import { Facts, Meter, Note, ObjectLink, Section, Sure } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import styles from './component.module.css';
+
+export function Kubelet({ process }: { readonly process: RunningComponent<'kubelet'> }) {
+  const { registered, runtimeReady, networkReady, memoryPressure, requested, pods, podCount, pulls, probes } =
+    process.view;
+  return (
+    <>
+      <Section title={TEXT.status}>
+        <Facts
+          rows={[
+            [TEXT.registered, <Sure key="" is={registered} />],
+            [TEXT.runtime, <Sure key="" is={runtimeReady} yes={TEXT.ready} no={TEXT.notReady} />],
+            [TEXT.network, <Sure key="" is={networkReady} yes={TEXT.ready} no={TEXT.notReady} />],
+            memoryPressure && [TEXT.memoryPressure, <Sure key="" is good={false} />],
+            [TEXT.lease, <LeaseAge key="" host={process.host} />],
+            [
+              TEXT.requestedHere,
+              `${cpuText(requested.cpuMillis)} CPU, ${bytesText(requested.memoryBytes)}, ${requested.pods} pods`,
+            ],
+          ]}
+        />
+      </Section>
+      {pulls.length > 0 && (
+        <Section title={TEXT.pulls}>
+          {pulls.map(({ image, container, pod, doneBytes, totalBytes }) => (
+            <div key={`${pod} ${container}`} className={styles.pull}>
+              <code>{image}</code>
+              <small>
+                {bytesText(doneBytes)} / {bytesText(totalBytes)}
+              </small>
+              <Meter label={image} share={totalBytes === 0 ? 0 : doneBytes / totalBytes} />
+            </div>
+          ))}
+        </Section>
+      )}
+      <Section title={`${TEXT.pods} (${podCount})`}>
+        <Table
+          label={TEXT.pods}
+          rows={pods.slice(0, SHOWN)}
+          rowKey={({ key }) => key}
+          empty={TEXT.none}
+          columns={[
+            { id: 'pod', label: TEXT.pod, cell: ({ key }) => <ObjectLink of={`Pod/${key}`} /> },
+            { id: 'state', label: TEXT.containers, cell: (pod) => <PodState pod={pod} /> },
+          ]}
+        />
+        {pods.length > SHOWN && <Note>{TEXT.more(pods.length - SHOWN)}</Note>}
+      </Section>
+      {probes.length > 0 && (
+        <Section title={TEXT.probes}>
+          <Table
+            label={TEXT.probes}
+            rows={probes.slice(0, SHOWN)}
+            rowKey={({ pod, container, type }) => `${pod} ${container} ${type}`}
+            columns={[
+              {
+                id: 'pod',
+                label: TEXT.pod,
+                cell: ({ pod, container }) => (
+                  <>
+                    <ObjectLink of={`Pod/${pod}`} /> <small>{container}</small>
+                  </>
+                ),
+              },
+              { id: 'type', label: TEXT.probe, cell: ({ type }) => type },
+              {
+                id: 'result',
+                label: TEXT.result,
+                cell: ({ last, result, run, output }) => (
+                  <span title={output}>
+                    <Badge tone={toneOf(last || result)}>{last || result}</Badge>
+                    {run > 1 && <small> ×{run}</small>}
+                  </span>
+                ),
+              },
+            ]}
+          />
+        </Section>
+      )}
+    </>
+  );
+}
+
+const SHOWN = 40;
+
+function toneOf(result: string): 'good' | 'bad' | 'unknown' {
+  return result === 'success' ? 'good' : result === 'unknown' || result === '' ? 'unknown' : 'bad';
+}
+
+function PodState({ pod: { containers, waiting, doing, stage, isStatic } }: { readonly pod: KubeletPod }) {
+  const reasons = waiting.filter(({ reason }) => reason !== '');
+  return (
+    <>
+      {containers.map(({ name, state, attempt }) => (
+        <span key={name} className={styles.run}>
+          {name} <small>{state.toLowerCase()}</small>
+          {attempt > 0 && <small> #{attempt}</small>}
+        </span>
+      ))}
+      {containers.length === 0 && reasons.length === 0 && stage === 'sync' && <small>–</small>}
+      {reasons.map(({ container, reason }) => (
+        <span key={container} className={styles.run}>
+          {container} <small className={styles.some}>{reason}</small>
+        </span>
+      ))}
+      {doing !== '' && <small className={styles.run}>{doing}</small>}
+      {stage !== 'sync' && <small className={styles.run}>{stage}</small>}
+      {isStatic && <small className={styles.run}>{TEXT.staticPod}</small>}
+    </>
+  );
+}
+
+/** How old the node's heartbeat is: what the node lifecycle controller looks at. */
+export function LeaseAge({ host }: { readonly host: string }) {
+  const lease = useObject<KubernetesObject & { spec?: { renewTime?: string } }>(`Lease/kube-node-lease/${host}`);
+  const now = useSecond();
+  const renewed = virtualTime(lease?.spec?.renewTime);
+  if (renewed === undefined) return <>{TEXT.leaseNever}</>;
+  const seconds = Math.max(0, Math.floor((now - renewed) / 1000));
+  return <>{TEXT.leaseAge(durationText(seconds * 1000).replace(/^0 ms$/, '0 s'))}</>;
+}

@@ -1,0 +1,84 @@
+/** What the full page does with lessons; loaded with the first of them. */
+
+import { dump } from 'js-yaml';
+import { beatText } from '../../../words/index.ts';
+import { toPayload } from '../../../worker/payload.ts';
+import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
+import { startOptions } from '../../kit/start.ts';
+import { preferences } from '../../session/preferences.ts';
+import { say } from '../../session/said.ts';
+import type { Session } from '../../session/session.ts';
+import { lessonOfRun } from '../lesson/of-run.ts';
+import { closeLesson, openLesson } from '../lesson/runner.ts';
+import { lessonOfAddress } from '../lesson/source.ts';
+import { lessonStore } from '../lesson/store.ts';
+import { TEXT } from '../lesson/text.ts';
+import { openFiles, openText } from './files.ts';
+
+const FILE = 'lesson.yaml';
+
+const yamlOf = (lesson: unknown): string =>
+  `${TEXT.made.head}\n${dump(JSON.parse(JSON.stringify(lesson)), { lineWidth: -1 })}`;
+const openedText = (session: Session): string =>
+  lessonStore(session).getState().text ?? yamlOf(lessonStore(session).getState().lesson);
+
+function showColumn(session: Session): void {
+  preferences.setState({ leftOpen: true });
+  session.view.setState({ sheet: 'guide' });
+}
+
+/** Plays a lesson's text; one with mistakes goes to the editor, which shows them. */
+export async function playLesson(session: Session, text: string, title = FILE): Promise<void> {
+  if (await openLesson(session, text)) showColumn(session);
+  else openText(session, text, title);
+}
+
+/** Plays the lesson that the address names; with `#edit` it is put into the editor too. */
+export async function playLessonOfAddress(session: Session): Promise<void> {
+  const isEdited = location.hash === '#edit';
+  const seed = new URLSearchParams(location.search).has('seed')
+    ? startOptions(location.search).options.seed
+    : undefined;
+  const found = await lessonOfAddress(location.href);
+  showColumn(session);
+  if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });
+  else if (!(await openLesson(session, found.source, { id: found.id, seed })))
+    openText(session, String(found.source), FILE);
+  else if (isEdited) editLesson(session);
+}
+
+export const chooseLesson = (session: Session): void =>
+  chooseFile('.yaml,.yml', (file) => void openFiles(session, [file]));
+
+/** Writes what was done so far into the editor, as a lesson. */
+export async function makeLesson(session: Session): Promise<void> {
+  const run = await session.source.query({ ask: 'run' });
+  const { messages, marks } = session.mirror.record;
+  const pods = messages.flatMap(({ objects = [] }) => objects.filter((key) => key.startsWith('Pod/')));
+  const told = session.story.getState().list.map(({ since, fact }) => ({ since, ...beatText(fact) }));
+  openText(session, yamlOf(lessonOfRun(run, { pods: [...new Set(pods)], told, marks })), FILE);
+}
+
+export const editLesson = (session: Session): void => openText(session, openedText(session), FILE);
+
+export const saveLesson = (session: Session): void => saveFile(FILE, openedText(session));
+
+/** Copies an address that plays the lesson as a page of its own. */
+export async function copyLessonLink(session: Session): Promise<void> {
+  const link = toPayload(openedText(session), 'lesson').then(
+    (payload) => new URL(`learn/index.html#lesson=${payload}`, location.href).href,
+  );
+  await Promise.all([link, copyText(link)]).then(
+    () => say(session, TEXT.panel.copied),
+    (error: Error) => say(session, TEXT.panel.notCopied(error.message)),
+  );
+}
+
+/** Back to free play, in the lesson's cluster. */
+export function leaveLesson(session: Session): void {
+  closeLesson(session);
+  const address = new URL(location.href);
+  address.searchParams.delete('lesson');
+  history.replaceState(null, '', address.pathname + address.search);
+  session.source.play();
+}

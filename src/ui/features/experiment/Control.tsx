@@ -1,0 +1,155 @@
+import { type ComponentType, useEffect, useId, useRef, useState } from 'react';
+import { type Control as Described, type Figure, type Slider, startOf } from '../../../lessons/lesson.ts';
+import type { Trial } from '../../../lessons/results.ts';
+import { useSession } from '../../session/context.ts';
+import type { Session } from '../../session/session.ts';
+import { Printed } from '../lesson/Printed.tsx';
+import { report } from '../lesson/runner.ts';
+import { call, cueOf, lessonStore, stopOf } from '../lesson/store.ts';
+import { TEXT } from '../lesson/text.ts';
+import { useLesson } from '../lesson/use-lesson.ts';
+import styles from './Control.module.css';
+import { Members, Pods, Rules } from './figures/cards.tsx';
+import { Room } from './figures/Room.tsx';
+import { type FigureProps, percent, Row } from './figures/Row.tsx';
+import { Chain, Requests, Timeline } from './figures/readings.tsx';
+
+const FIGURES: Readonly<Record<Figure, ComponentType<FigureProps>>> = {
+  room: Room,
+  members: Members,
+  pods: Pods,
+  rules: Rules,
+  requests: Requests,
+  chain: Chain,
+  timeline: Timeline,
+  terminal: ({ trial }) => (
+    <Row>
+      <Printed lines={trial.printed} />
+    </Row>
+  ),
+};
+
+/** The present stop's control, with what the engine makes of its value. */
+export function Control() {
+  const control = useLesson((state) => state.visits[state.index] && stopOf(state)?.control);
+  const index = useLesson((state) => state.index);
+  return control ? <Playing key={index} control={control} /> : null;
+}
+
+function Playing({ control }: { readonly control: Described }) {
+  const value = useLesson((state) => state.value) ?? startOf(control);
+  const locked = useLesson(({ phase }) => (phase === 'before' ? control.asked : undefined));
+  const tried = useTrial(value);
+  const { slider, figures } = control;
+  return (
+    <div className={styles.control}>
+      {slider ? (
+        <Ruler control={control} slider={slider} value={value} locked={locked} />
+      ) : (
+        <Choices control={control} value={value} locked={locked} />
+      )}
+      <div className={styles.figures} aria-live="polite" aria-atomic="true" aria-busy={tried?.value !== value}>
+        {figures.map((name) => {
+          const Drawn = FIGURES[name];
+          return tried && <Drawn key={name} control={control} {...tried} />;
+        })}
+      </div>
+    </div>
+  );
+}
+
+/** The newest trial; one is under way at a time, and of the values that came meanwhile the last counts. */
+function useTrial(value: number): { readonly value: number; readonly trial: Trial } | undefined {
+  const session = useSession();
+  const [tried, setTried] = useState<ReturnType<typeof useTrial>>();
+  const known = useRef(new Map<number, Promise<Trial>>());
+  const isAsking = useRef(false);
+  useEffect(() => {
+    if (isAsking.current || tried?.value === value) return;
+    isAsking.current = true;
+    const state = lessonStore(session).getState();
+    const asked = known.current.get(value) ?? call(session, 'attempt', { cue: cueOf(state, state.index), value });
+    known.current.set(value, asked);
+    asked
+      .finally(() => {
+        isAsking.current = false;
+      })
+      .then(
+        (trial) => setTried({ value, trial }),
+        (error) => report(session, error),
+      );
+  }, [session, value, tried]);
+  return tried;
+}
+
+interface InputProps {
+  readonly control: Described;
+  readonly value: number;
+  /** The value that is asked about, as long as there is no answer. */
+  readonly locked: number | undefined;
+}
+
+/** Without a question, trying the control is what the stop waits for. */
+const choose = (session: Session, value: number): void =>
+  lessonStore(session).setState((state) => ({ value, phase: stopOf(state)?.question ? state.phase : 'reached' }));
+
+function Ruler({ control, slider, value, locked }: InputProps & { readonly slider: Slider }) {
+  const session = useSession();
+  const { from, to, step = 1, unit = '', free = startOf(control) } = slider;
+  const most = locked === undefined ? to : free;
+  const every = [1, 2, 5, 10, 20, 50].find((round) => to / round <= 10) ?? 10 ** Math.ceil(Math.log10(to / 10));
+  const ticks = Array.from({ length: Math.floor(to / every) + 1 }, (_, i) => i * every);
+  return (
+    <Row name={control.label} note={<span className={styles.value}>{`${value} ${unit}`}</span>}>
+      <div className={styles.ruler} style={{ '--at': percent(value, to), '--free': percent(most, to) }}>
+        <input
+          type="range"
+          min={from % step > 1e-9 ? from % step : 0}
+          max={to}
+          step={step}
+          value={value}
+          aria-label={control.label}
+          aria-valuetext={`${value} ${unit}`}
+          onChange={({ target }) => choose(session, Math.max(from, Math.min(most, target.valueAsNumber)))}
+        />
+        <i className={styles.handle} />
+        <div className={styles.scale} aria-hidden="true">
+          {ticks.map((tick) => (
+            <span key={tick} style={{ left: percent(tick, to) }}>
+              {tick}
+            </span>
+          ))}
+          {locked !== undefined && (
+            <b className={styles.asked} title={TEXT.locked} style={{ left: percent(locked, to) }}>
+              ?
+            </b>
+          )}
+        </div>
+      </div>
+    </Row>
+  );
+}
+
+function Choices({ control, value, locked }: InputProps) {
+  const session = useSession();
+  const group = useId();
+  return (
+    <Row name={control.label}>
+      <div role="radiogroup" aria-label={control.label} className={styles.choices}>
+        {control.choices?.map(({ label }, i) => (
+          <label key={label} title={i === locked ? TEXT.locked : undefined}>
+            <input
+              type="radio"
+              name={group}
+              checked={i === value}
+              disabled={i === locked}
+              onChange={() => choose(session, i)}
+            />
+            {label}
+            {i === locked && <b className={styles.asked}>?</b>}
+          </label>
+        ))}
+      </div>
+    </Row>
+  );
+}

@@ -1,5 +1,0 @@
-import { COMPONENTS } from '../../kit/components.ts';
-import { componentOf } from '../../session/keys.ts';
-
-/** Whether `component-crash` can crash the process at an address. */
-export const canCrash = (address: string): boolean => COMPONENTS[componentOf(address)]?.canCrash === true;

@@ -1,0 +1,105 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { Badge } from '../../kit/Badge.tsx';
+import { splitKey } from '../../session/keys.ts';
+import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
+import { useSecond } from '../../session/use-slow.ts';
+import type { Selection } from '../../session/view.ts';
+import { BreakIt } from '../actions/BreakIt.tsx';
+import { kindPage } from '../kinds/index.ts';
+import { ageText, virtualTime } from '../panel/api-time.ts';
+import { Effects } from '../panel/Effects.tsx';
+import { Chips, Facts, Folded, Head, Lead, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import { Why } from '../panel/Why.tsx';
+import { Preemptor } from '../preemption/Preemption.tsx';
+import { ObjectEvents } from './Events.tsx';
+import { Offers } from './offers/Offers.tsx';
+import { Yaml } from './YamlView.tsx';
+
+/** One API object. */
+export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
+  const object = useObject(objectKey);
+  const { kind, namespace, name } = splitKey(objectKey);
+  const { about, Body, More, Badge: KindBadge } = kindPage(kind);
+  const target: Selection = { type: 'object', key: objectKey };
+  const ref = { apiVersion: object?.apiVersion, kind, namespace: namespace || undefined, name };
+  return (
+    <>
+      <Head
+        kicker={namespace === '' ? kind : `${kind} · ${namespace}`}
+        title={name}
+        badge={
+          object === undefined ? <Badge tone="unknown">{TEXT.none}</Badge> : KindBadge && <KindBadge of={objectKey} />
+        }
+      >
+        <Lead>{about}</Lead>
+      </Head>
+      {object === undefined ? (
+        <Gone objectKey={objectKey} />
+      ) : (
+        <>
+          {Body !== undefined && <Body of={objectKey} />}
+          <Offers objectKey={objectKey} />
+          <Why target={ref} version={object.metadata.resourceVersion} />
+          <Effects target={ref} version={object.metadata.resourceVersion} />
+          <BreakIt target={target} />
+          <ObjectEvents of={ref} />
+          {More !== undefined && <More of={objectKey} />}
+          <Metadata object={object} />
+          <Folded title={TEXT.yaml}>{() => <Yaml objectKey={objectKey} />}</Folded>
+        </>
+      )}
+    </>
+  );
+}
+
+/** A machine can be there although its Node is not. */
+function Gone({ objectKey }: { readonly objectKey: string }) {
+  const { kind, name } = splitKey(objectKey);
+  const machine = useMachine(kind === 'Node' ? name : '');
+  return (
+    <>
+      <Section title={TEXT.status}>
+        <Note icon="info">{TEXT.gone}</Note>
+        {machine !== undefined && <Facts rows={[[TEXT.power, machine.powered ? TEXT.on : TEXT.off]]} />}
+      </Section>
+      <Preemptor of={objectKey} />
+      <BreakIt target={{ type: 'object', key: objectKey }} />
+    </>
+  );
+}
+
+function Metadata({ object }: { readonly object: KubernetesObject }) {
+  const { metadata, kind } = object;
+  const owner =
+    metadata.ownerReferences?.find(({ controller }) => controller === true) ?? metadata.ownerReferences?.[0];
+  const owned = useOwnedBy(metadata.uid ?? '');
+  return (
+    <>
+      <Section title={TEXT.labels}>
+        <Chips of={metadata.labels} />
+        <Facts
+          rows={[
+            owner !== undefined && [
+              TEXT.owner,
+              <ObjectLink key="owner" of={`${owner.kind}/${metadata.namespace ?? ''}/${owner.name}`}>
+                {owner.kind} {owner.name}
+              </ObjectLink>,
+            ],
+            [TEXT.age, <Age key="age" since={metadata.creationTimestamp} />],
+          ]}
+        />
+      </Section>
+      {owned.length > 0 && kindPage(kind).Body === undefined && (
+        <Section title={TEXT.owned}>
+          <ObjectList keys={owned} />
+        </Section>
+      )}
+    </>
+  );
+}
+
+function Age({ since }: { readonly since: string | undefined }) {
+  const now = useSecond();
+  return <>{ageText(now, virtualTime(since))}</>;
+}

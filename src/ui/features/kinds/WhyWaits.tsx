@@ -1,0 +1,84 @@
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
+import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { say } from '../../../words/index.ts';
+import { bytesText } from '../../kit/quantity.ts';
+import { useSession } from '../../session/context.ts';
+import type { Mirror } from '../../session/mirror.ts';
+import { requestedOn, requestsOf } from '../../session/resource-requests.ts';
+import { useAnswer } from '../../session/use-answer.ts';
+import { useSecond } from '../../session/use-slow.ts';
+import { isReady } from '../health/apps/conditions.ts';
+import { becauseOf } from '../health/apps/refusals.ts';
+import { surroundingsIn } from '../health/apps/surroundings.ts';
+import { whyPod } from '../health/apps/why-pod.ts';
+import { Decision } from '../panel/Decision.tsx';
+import { Facts, Folded, Lead, Note, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+
+/** Why a pod does not run yet, or no more: for each node, or for the container that holds it up. */
+export function WhyWaits({ pod }: { readonly pod: Pod }) {
+  const { mirror } = useSession();
+  const { metadata, spec, status } = pod;
+  const around = surroundingsIn(mirror);
+  if (spec?.nodeName === undefined && !around.troubleOfClaims(pod)) return <NoPlace pod={pod} />;
+  const isOver = status?.phase === 'Succeeded' || metadata.deletionTimestamp !== undefined;
+  const why = isOver || isReady(pod) ? undefined : whyPod(pod, around);
+  if (why === undefined) return null;
+  return (
+    <Section title={TEXT.whyWaits}>
+      <Lead>{say(why)}</Lead>
+    </Section>
+  );
+}
+
+/** More nodes are in the scheduler's own words only. */
+const MOST_NODES = 8;
+
+function NoPlace({ pod }: { readonly pod: Pod }) {
+  const { mirror } = useSession();
+  // It may be tried again at any time.
+  const now = useSecond();
+  const { namespace = '', name = '' } = pod.metadata;
+  const decision = useAnswer({ ask: 'schedulingDecision', namespace, pod: name }, now) as
+    | SchedulingDecision
+    | null
+    | undefined;
+  if (decision === undefined) return null;
+  const nodes = decision?.nodes ?? [];
+  return (
+    <Section title={TEXT.whyWaits}>
+      {nodes.length === 0 ? (
+        <Note>{TEXT.notTried}</Note>
+      ) : (
+        <Facts rows={nodes.slice(0, MOST_NODES).map((node) => [node.node, refusalOf(mirror, node, pod)])} />
+      )}
+      {nodes.length > MOST_NODES && <Note>{TEXT.moreNodes(nodes.length - MOST_NODES)}</Note>}
+      {decision !== null && (
+        <Folded title={TEXT.schedulerSays} isInner>
+          {() => <Decision decision={decision} />}
+        </Folded>
+      )}
+    </Section>
+  );
+}
+
+/** What a node lacks, in a few words. */
+function refusalOf(mirror: Mirror, { node, filter }: NodeDecision, pod: Pod): string {
+  if (filter.ok) return TEXT.fits;
+  const [reason = filter.plugin] = filter.reasons;
+  const because = becauseOf(reason);
+  if (because === 'taint' && isPlane(mirror, node)) return TEXT.notForApps;
+  if (because !== 'cpu' && because !== 'memory') return because === undefined ? reason : TEXT.refusals[because];
+  const asked = requestsOf(pod);
+  const taken = requestedOn(node, mirror);
+  const { cpu, memory } = mirror.object<Node>(`Node//${node}`)?.status?.allocatable ?? {};
+  return because === 'cpu'
+    ? TEXT.cpuShort((asked.cpuMillis + taken.cpuMillis) / 1000 - millicores(cpu) / 1000)
+    : TEXT.short(bytesText(asked.memoryBytes + taken.memoryBytes - bytes(memory)));
+}
+
+const isPlane = (mirror: Mirror, name: string): boolean =>
+  mirror
+    .object<Node>(`Node//${name}`)
+    ?.spec?.taints?.some(({ key }) => key === 'node-role.kubernetes.io/control-plane') === true;

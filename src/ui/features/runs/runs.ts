@@ -1,0 +1,80 @@
+import { fromPayload } from '../../../worker/payload.ts';
+import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
+import { readTextFile } from '../../kit/read-file.ts';
+import { say } from '../../session/said.ts';
+import type { Session } from '../../session/session.ts';
+import type { Moment } from './read.ts';
+import { TEXT } from './text.ts';
+
+/** How the address of a shared run begins. */
+const FRAGMENT = '#run=';
+
+const moments = () => import('./moment.ts');
+const currentRun = async (session: Session): Promise<Moment> => (await moments()).takeMoment(session);
+
+/** Puts the run on the clipboard, for a report. */
+export const copyRun = (session: Session): Promise<void> =>
+  copyText(currentRun(session).then((run) => JSON.stringify(run, null, 2)));
+
+/** Hands the run to the browser as a file. */
+export async function saveRun(session: Session): Promise<void> {
+  const run = await currentRun(session);
+  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, JSON.stringify(run, null, 1));
+}
+
+/** An address that replays the run up to what is shown. */
+async function linkOfRun(session: Session): Promise<string> {
+  return `${location.origin}${location.pathname}${await (await moments()).fragmentOf(await currentRun(session))}`;
+}
+
+/** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */
+export async function copyLink(session: Session): Promise<void> {
+  const link = linkOfRun(session);
+  try {
+    await copyText(link);
+    say(session, TEXT.linkCopied);
+  } catch {
+    await link.then(
+      (address) => {
+        history.replaceState(null, '', address);
+        say(session, TEXT.linkInAddress);
+      },
+      (error: Error) => say(session, TEXT.noLink(error.message)),
+    );
+  }
+}
+
+/** Lets the reader choose a saved run, and replays it. */
+export function openRun(session: Session): void {
+  chooseFile('application/json,.json', (file) => void load(session, file.name, () => textOf(file)));
+}
+
+async function textOf(file: File): Promise<string> {
+  const read = await readTextFile(file);
+  if ('problem' in read) throw new Error(read.problem);
+  return read.text;
+}
+
+/** Whether a file's text is a saved run rather than a manifest. */
+export const isRunText = (text: string): boolean => /^\s*\{/.test(text) && /"format"\s*:\s*"orrery-run"/.test(text);
+
+/** Replays a saved run; what is wrong with it is said by the notice. */
+export async function loadRunText(session: Session, text: string, name: string): Promise<void> {
+  await load(session, name, async () => text);
+}
+
+/** Replays the run of the address, if it has one. */
+export async function loadRunOfAddress(session: Session): Promise<void> {
+  const { hash } = location;
+  if (!hash.startsWith(FRAGMENT)) return;
+  await load(session, 'the link', () => fromPayload(hash.slice(FRAGMENT.length), 'run'));
+}
+
+async function load(session: Session, name: string, read: () => Promise<string>): Promise<void> {
+  session.past.setState({ loading: 0, loaded: undefined });
+  try {
+    await (await moments()).openMoment(session, await read());
+  } catch (error) {
+    session.past.setState({ loading: undefined, loaded: { type: 'loaded', name, error: (error as Error).message } });
+  }
+}

@@ -1,0 +1,45 @@
+import { lazy, Suspense } from 'react';
+import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
+import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
+import { Spotlight } from '../../features/teach/Spotlight.tsx';
+import type { Scene } from '../../features/teach/scene.ts';
+import { STUDENT } from '../../features/teach/text.ts';
+import { usePlayback } from '../../session/selectors.ts';
+import styles from './pages.module.css';
+import { Typed } from './Typed.tsx';
+
+const Experiment = lazy(() =>
+  import('../../features/teach/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
+);
+
+/** The teacher's stage, drawn for this screen by an engine of its own. */
+export function FollowedStage({ scene }: { readonly scene: Scene }) {
+  const at = scene.experiment?.visits[0]?.at;
+  // A control is tried out on the cluster as it is, which has to have caught up.
+  const isTried = usePlayback(({ frameNow, led }) => at !== undefined && led !== undefined && frameNow >= at);
+  if (scene.isBlank)
+    return (
+      <p role="status" className={styles.empty}>
+        {STUDENT.blank}
+      </p>
+    );
+  return (
+    <>
+      <div className={styles.diagram}>
+        {isTried ? (
+          <Suspense>
+            <Experiment key={scene.experiment?.lesson?.stops[0]?.name} sentence={scene.direction.says?.lead} />
+          </Suspense>
+        ) : (
+          <ClusterDiagram isEmbedded />
+        )}
+        {scene.spot !== undefined && <Spotlight part={scene.spot} />}
+      </div>
+      <p className="visually-hidden" aria-live="polite">
+        {scene.direction.says?.lead} {scene.question?.ask}
+      </p>
+      {scene.direction.says === undefined && scene.question === undefined && <CaptionStrip />}
+      {scene.terminal !== undefined && <Typed terminal={scene.terminal} />}
+    </>
+  );
+}

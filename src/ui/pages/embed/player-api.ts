@@ -1,0 +1,31 @@
+/** What the light frame and the player, which is a script of its own, know of each other. */
+
+import type { EmbedOptions } from './options.ts';
+import type { Picture } from './picture.ts';
+import type { Command, EmbedEvent } from './protocol.ts';
+
+/** Where a story goes on after its engine was given up: a stop of a lesson and a beat of it, or a second of a run. */
+export interface Bookmark {
+  readonly at: number;
+  readonly beat?: number;
+}
+
+export interface Player {
+  obey(command: Command): void;
+  /** Time stands still while the frame is off the screen. */
+  see(isOnScreen: boolean): void;
+  place(): { readonly bookmark?: Bookmark; readonly picture: Picture };
+}
+
+export interface Opening {
+  readonly options: EmbedOptions;
+  readonly bookmark: Bookmark | undefined;
+  tell(event: EmbedEvent): void;
+}
+
+/** Resolves when the stage is set; rejects with a sentence when the story cannot be shown. */
+export type OpenPlayer = (opening: Opening) => Promise<Player>;
+
+export interface PlayerScope {
+  openPlayer?: OpenPlayer;
+}

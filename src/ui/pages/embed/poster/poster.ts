@@ -1,0 +1,90 @@
+import type { Picture, PicturedNode } from '../picture.ts';
+import styles from './poster.module.css';
+import type { FrameWords } from './words.ts';
+
+interface PosterProps {
+  readonly picture: Picture;
+  readonly words: FrameWords;
+  readonly hasSentence: boolean;
+  readonly button: string;
+  /** Where "Open in Orrery" leads. */
+  readonly link: string;
+  /** What of the address was not understood. */
+  readonly problems: readonly string[];
+  onPlay(): void;
+}
+
+export interface Poster {
+  readonly element: HTMLElement;
+  /** The player is on its way. */
+  wait(): void;
+  fail(sentence: string): void;
+}
+
+/** The still picture that stands until somebody presses Play: plain elements and the system's fonts. */
+export function posterOf({ picture, words, hasSentence, button, link, problems, onPlay }: PosterProps): Poster {
+  const play = Object.assign(make('button', styles.play, button), { type: 'button', onclick: onPlay });
+  const open = Object.assign(make('a', styles.open, words.open), { href: link, target: '_blank', rel: 'noopener' });
+  const notes = Object.assign(make('p', styles.notes, problems.join(' ')), { role: 'status', tabIndex: 0 });
+  const { stage, sentence } = sketchOf(picture, words, hasSentence);
+  const bar = make('div', styles.bar, make('h1', styles.title, picture.title), open, play);
+  return {
+    element: make('main', styles.poster, ...(problems.length > 0 ? [notes] : []), stage, bar),
+    wait() {
+      play.textContent = words.starting;
+    },
+    fail(why) {
+      play.textContent = button;
+      sentence.replaceChildren(Object.assign(make('span', styles.failure, why), { role: 'alert' }));
+    },
+  };
+}
+
+/** Draws a picture; it fits where the diagram does not. */
+export function sketchOf(
+  picture: Picture,
+  words: FrameWords,
+  hasSentence: boolean,
+): { stage: HTMLElement; sentence: HTMLElement } {
+  const sentence = make(
+    'p',
+    styles.sentence,
+    ...(hasSentence ? [make('b', '', picture.lead), ` ${picture.rest}`] : []),
+  );
+  const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
+  const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
+  const agent = picture.parts.findLast((part) => part === 'kubelet' || part === 'kube-proxy');
+  const stage = make('div', styles.stage, ...controlPlane(picture, words), sentence, row);
+  if (agent !== undefined) stage.style.setProperty('--to-nodes', `var(--hue-${agent})`);
+  return { stage, sentence };
+}
+
+function controlPlane({ parts }: Picture, words: FrameWords): HTMLElement[] {
+  const part = (component: string, name: string, className = styles.part): HTMLElement => {
+    const card = make('div', className, name);
+    card.style.setProperty('--hue', `var(--hue-${component}, var(--hue-user))`);
+    card.toggleAttribute('data-acts', parts.includes(component));
+    return card;
+  };
+  const above = { kubectl: 'kubectl', etcd: 'etcd', scheduler: 'Scheduler', 'controller-manager': words.controllers };
+  return [
+    make('div', styles.parts, ...Object.entries(above).map(([component, name]) => part(component, name))),
+    part('apiserver', words.apiserver, `${styles.part} ${styles.apiserver}`),
+  ];
+}
+
+function nodeCard({ name, isOff, pods }: PicturedNode, words: FrameWords): HTMLElement {
+  const glyphs = pods.map((isReady) => make('i', isReady && !isOff ? styles.ready : styles.unready));
+  const inside = make('div', styles.pods, ...glyphs, isOff ? words.off : '');
+  return make('div', isOff ? `${styles.node} ${styles.off}` : styles.node, name, inside);
+}
+
+function make<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  className = '',
+  ...children: (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
+  const element = Object.assign(document.createElement(tag), { className });
+  element.append(...children);
+  return element;
+}

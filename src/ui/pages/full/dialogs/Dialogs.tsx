@@ -1,0 +1,43 @@
+import { lazy, Suspense } from 'react';
+import { useView } from '../../../session/selectors.ts';
+
+const BreakDialog = lazy(() =>
+  import('../../../features/faults/BreakDialog.tsx').then(({ BreakDialog }) => ({ default: BreakDialog })),
+);
+const NewClusterDialog = lazy(() =>
+  import('./NewClusterDialog.tsx').then(({ NewClusterDialog }) => ({ default: NewClusterDialog })),
+);
+const BridgeDialog = lazy(() =>
+  import('../../../features/bridge/BridgeDialog.tsx').then(({ BridgeDialog }) => ({ default: BridgeDialog })),
+);
+const ClassDialog = lazy(() =>
+  import('../../../features/teach/ClassDialog.tsx').then(({ ClassDialog }) => ({ default: ClassDialog })),
+);
+const LessonsDialog = lazy(() =>
+  import('../presenter/LessonsDialog.tsx').then(({ LessonsDialog }) => ({ default: LessonsDialog })),
+);
+const KeysDialog = lazy(() => import('./KeysDialog.tsx').then(({ KeysDialog }) => ({ default: KeysDialog })));
+const HistoryDialog = lazy(() =>
+  import('./HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
+);
+const EmbedDialog = lazy(() =>
+  import('../../embed/copy/EmbedDialog.tsx').then(({ EmbedDialog }) => ({ default: EmbedDialog })),
+);
+
+/** At most one dialog is open; which one is in `view.dialog`. */
+export function Dialogs() {
+  const dialog = useView((state) => state.dialog);
+  if (dialog === null) return null;
+  return (
+    <Suspense>
+      {dialog === 'break' && <BreakDialog />}
+      {dialog === 'new-cluster' && <NewClusterDialog />}
+      {dialog === 'history' && <HistoryDialog />}
+      {dialog === 'bridge' && <BridgeDialog />}
+      {dialog === 'class' && <ClassDialog />}
+      {dialog === 'lessons' && <LessonsDialog />}
+      {dialog === 'embed' && <EmbedDialog />}
+      {dialog === 'keys' && <KeysDialog />}
+    </Suspense>
+  );
+}

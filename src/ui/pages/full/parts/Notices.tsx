@@ -1,0 +1,171 @@
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { say } from '../../../../words/index.ts';
+import { copyRun, saveRun } from '../../../features/runs/runs.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Icon, type IconName } from '../../../kit/icons.tsx';
+import { clockText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
+import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
+import styles from './Notices.module.css';
+import { TEXT } from './text.ts';
+
+/** What the page has to say about itself, over the diagram. */
+export function Notices({ addressProblems }: { readonly addressProblems: readonly string[] }) {
+  return (
+    <div className={styles.notices}>
+      <Stopped />
+      <Crashed />
+      <Address problems={addressProblems} />
+      <Loading />
+      <Making />
+      <Fallback />
+      <Refused />
+      <Said />
+    </div>
+  );
+}
+
+interface NoticeProps {
+  readonly icon: IconName;
+  /** It interrupts. */
+  readonly isBad?: boolean;
+  readonly children: ReactNode;
+  /** Buttons beside it. */
+  readonly acts?: ReactNode;
+  onClose?(): void;
+}
+
+function Notice({ icon, isBad = false, children, acts, onClose }: NoticeProps) {
+  return (
+    <div role={isBad ? 'alert' : 'status'} className={isBad ? `${styles.notice} ${styles.bad}` : styles.notice}>
+      <Icon name={icon} />
+      <div className={styles.text}>{children}</div>
+      {acts}
+      {onClose !== undefined && <Button small look="plain" icon="close" label={TEXT.close} onClick={onClose} />}
+    </div>
+  );
+}
+
+/** The engine failed an assertion; the run that reproduces it can be taken along. */
+function Stopped() {
+  const session = useSession();
+  const message = usePlayback((state) => state.stopped);
+  if (message === undefined) return null;
+  const acts = (
+    <>
+      <CopyRun />
+      <Button small icon="save" onClick={() => void saveRun(session)}>
+        {TEXT.saveRun}
+      </Button>
+    </>
+  );
+  return (
+    <Notice icon="warning" isBad acts={acts}>
+      <b>{TEXT.stopped}</b> <code>{message}</code>
+    </Notice>
+  );
+}
+
+/** A component has failed and is started again; who wants to can report it. */
+function Crashed() {
+  const session = useSession();
+  const fact = usePlayback((state) => state.crashed);
+  if (fact === undefined) return null;
+  return (
+    <Notice icon="info" acts={<CopyRun />} onClose={() => session.playback.setState({ crashed: undefined })}>
+      {say(fact)}
+    </Notice>
+  );
+}
+
+function CopyRun() {
+  const session = useSession();
+  const [isCopied, setCopied] = useState(false);
+  const copy = (): void => void copyRun(session).then(() => setCopied(true));
+  return (
+    <Button small icon="copy" onClick={copy}>
+      {isCopied ? TEXT.copied : TEXT.copyRun}
+    </Button>
+  );
+}
+
+/** What of the page's address was not understood. */
+function Address({ problems }: { readonly problems: readonly string[] }) {
+  const [isShown, setShown] = useState(true);
+  if (problems.length === 0 || !isShown) return null;
+  return (
+    <Notice icon="info" onClose={() => setShown(false)}>
+      {problems.map((problem) => (
+        <p key={problem}>{problem}</p>
+      ))}
+    </Notice>
+  );
+}
+
+/** How far a run is loaded, and what came of it. */
+function Loading() {
+  const session = useSession();
+  const loading = usePast((state) => state.loading);
+  const loaded = usePast((state) => state.loaded);
+  if (loading !== undefined) return <Notice icon="history">{TEXT.loadingRun(Math.floor(loading * 100))}</Notice>;
+  if (loaded === undefined) return null;
+  const { name, error, missed, differsAt } = loaded;
+  const close = (): void => session.past.setState({ loaded: undefined });
+  if (error !== undefined || missed !== undefined) {
+    return (
+      <Notice icon="warning" isBad onClose={close}>
+        {error !== undefined ? TEXT.notLoaded(name, error) : TEXT.loadedWithout(name, missed ?? [])}
+      </Notice>
+    );
+  }
+  return (
+    <Notice icon={differsAt === undefined ? 'check' : 'info'} onClose={close}>
+      {differsAt === undefined ? TEXT.loadedExactly(name) : TEXT.loadedDiffers(name, clockText(differsAt))}
+    </Notice>
+  );
+}
+
+/** Until then the old cluster is on the page. */
+function Making() {
+  const isMaking = usePlayback((state) => state.making);
+  return isMaking && <Notice icon="info">{TEXT.making}</Notice>;
+}
+
+/** Why the engine has no thread of its own: the page works, but may stutter. Or why there is none. */
+function Fallback() {
+  const reason = usePlayback((state) => state.fallback);
+  const missing = usePlayback((state) => state.missing);
+  const [isShown, setShown] = useState(true);
+  if (missing !== undefined) {
+    return (
+      <Notice icon="warning" isBad>
+        {TEXT.missing} ({missing})
+      </Notice>
+    );
+  }
+  if (reason === undefined || !isShown) return null;
+  return (
+    <Notice icon="info" onClose={() => setShown(false)}>
+      {TEXT.fallback} ({reason})
+    </Notice>
+  );
+}
+
+/** Why the last act was not done. */
+function Refused() {
+  const session = useSession();
+  const refusal = useView((state) => state.refusal);
+  if (refusal === null) return null;
+  return (
+    <Notice icon="warning" isBad onClose={() => session.view.setState({ refusal: null })}>
+      {TEXT.refused(refusal.act, refusal.message)}
+    </Notice>
+  );
+}
+
+function Said() {
+  const session = useSession();
+  const text = useStore(session.said, (state) => state.text);
+  return text === undefined ? null : <Notice icon="check">{text}</Notice>;
+}

@@ -1,0 +1,18 @@
+import type { Service } from '../../model/api/generated/types.ts';
+import type { CloudView } from '../../model/cluster.ts';
+import { viewOf } from '../../model/views/components.ts';
+import type { Mirror } from './mirror.ts';
+import { useComponent } from './selectors.ts';
+
+/** The cloud among the machines, and among the components. */
+export const CLOUD_HOST = 'cloud';
+export const CLOUD = 'cloud@cloud';
+
+/** What the cloud has; undefined in a cluster without one. */
+export function useCloud(): CloudView | undefined {
+  return viewOf(useComponent(CLOUD), 'cloud');
+}
+
+/** Whether the Service with this key asks for a load balancer. */
+export const isBalanced = (mirror: Mirror, key: string): boolean =>
+  mirror.object<Service>(key)?.spec?.type === 'LoadBalancer';

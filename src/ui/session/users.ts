@@ -1,0 +1,49 @@
+import type { Pod, Service } from '../../model/api/generated/types.ts';
+import type { UsersSpec, UsersView } from '../../model/cluster.ts';
+import { attempt } from './cluster.ts';
+import { useSession } from './context.ts';
+import type { Mirror } from './mirror.ts';
+import { useMirror } from './selectors.ts';
+import type { Session } from './session.ts';
+
+/** Enough to see shares, few enough to follow one with the eye. */
+const PER_SECOND = 10;
+
+export const useUsers = (): readonly UsersView[] => {
+  const { mirror } = useSession();
+  return useMirror('users', () => mirror.users);
+};
+
+/** Those whom the lower edge of the diagram is about: who asks now, else who was let in last. */
+export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
+  users.find(({ isAsking }) => isAsking) ?? users.findLast(({ isScript }) => !isScript);
+
+const firstOf = (mirror: Mirror, role: string): string | undefined =>
+  mirror.machineNames().find((name) => mirror.machine(name)?.role === role);
+
+/** From where a Service is asked unless somebody says: from outside where it has a port there, else from one of the nodes. */
+export function senderFor(mirror: Mirror, service: string): string {
+  if (!service.startsWith('Service/')) return 'outside';
+  const { type, ports = [] } = mirror.object<Service>(service)?.spec ?? {};
+  const isOpen = type === 'LoadBalancer' || ports.some(({ nodePort }) => nodePort !== undefined);
+  const node = firstOf(mirror, 'worker') ?? firstOf(mirror, 'control-plane');
+  return isOpen || node === undefined ? 'outside' : node;
+}
+
+/** Users begin to ask a Service, or an address. */
+export function letUsersIn(
+  session: Session,
+  service: string,
+  how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND },
+): void {
+  const { from = senderFor(session.mirror, service), ...rest } = how;
+  void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
+  // Nobody can be answered while time stands still.
+  session.source.play();
+}
+
+export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });
+
+/** The node where their requests come in, or begin. */
+export const entryOf = (mirror: Mirror, users: UsersView | undefined): string | undefined =>
+  users?.entry ?? mirror.object<Pod>(users?.spec.from ?? '')?.spec?.nodeName;
