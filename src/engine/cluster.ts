@@ -230,7 +230,7 @@ export class SimulatedCluster implements Stage {
   completions(terminal: string, line: string): readonly string[] {
     if (!hasLaptop()) return [];
     const part = laptopPart();
-    return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site.list);
+    return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site);
   }
 
   /** A terminal, with what it has shown since so many characters. */

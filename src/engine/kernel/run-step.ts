@@ -120,6 +120,17 @@ class StepEnv implements Env {
     return this.kernel.wallNow(this.host);
   }
 
+  machineAt(host: string): ReturnType<Required<Env>['machineAt']> {
+    const { kernel } = this;
+    const machine = kernel.machines.get(host);
+    if (!machine?.powered) return undefined;
+    const diskOf = (component: string): unknown => {
+      const running = kernel.processes.get(`${component}@${host}`);
+      return running ? kernel.definition(component).save?.(running.state) : machine.disks[component];
+    };
+    return { config: machine.config, diskOf };
+  }
+
   random(): number {
     return this.kernel.randomOf(this.self);
   }

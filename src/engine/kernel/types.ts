@@ -138,6 +138,11 @@ export interface Env {
   readonly periodic: boolean;
   /** Next number of this component's own stream, in [0, 1). */
   random(): number;
+  /**
+   * A computer with what its components keep on its disk; undefined without power. Programs that share a disk need no
+   * messages for it: the kubelet, a shell on a node, and the containers there.
+   */
+  machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
 }
 
 export type Step<State, B extends Body = Body> = (state: State, message: Message<B>, env: Env) => Effect[];

@@ -183,8 +183,11 @@ export interface ContainerConfig {
     readonly gid?: number;
     readonly groups?: readonly number[];
     readonly isReadOnly?: true;
-    /** It has dropped the capability to give files away. */
-    readonly lacksChown?: true;
+    readonly fsGroup?: number;
+    /** Capabilities that it adds to the usual ones, and that it drops. */
+    readonly add?: readonly string[];
+    readonly drop?: readonly string[];
+    readonly isPrivileged?: true;
   };
   readonly linux: {
     readonly cpuRequestMillis: number;
@@ -214,6 +217,8 @@ export interface Mount {
   readonly files?: Readonly<Record<string, string>>;
   /** Permissions of those files that have others than 0644. */
   readonly modes?: Readonly<Record<string, number>>;
+  /** It is a file, a socket or a device, and no directory. Not in CRI. */
+  readonly isFile?: true;
   /** It lies in memory, and takes so much. */
   readonly memoryBytes?: number;
 }

@@ -80,7 +80,7 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
   const node = client.informers.node?.objects.get(config.name) as Node | undefined;
   if (node && nodeAffinity?.required?.nodeSelectorTerms.every((term) => !matchesTerm(term, node)))
     return `MountVolume.NodeAffinity check ${failed} no matching NodeSelectorTerms`;
-  const missing = hostPath && hostPathProblem(hostPath, k.state.node.hostPaths);
+  const missing = hostPath && hostPathProblem(hostPath, k.env);
   if (missing) return `MountVolume.SetUp ${failed} ${missing}`;
   if (csi === undefined || (diskOf(volume) && config.isInCloud)) return undefined;
   return `MountVolume.MountDevice ${failed} kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name ${csi.driver} not found in the list of registered CSI drivers`;

@@ -121,14 +121,17 @@ export function securityOf({ spec }: Pod, { securityContext }: Container): Conta
   } = { ...spec.securityContext, ...securityContext };
   const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
   const { add, drop } = securityContext?.capabilities ?? {};
-  const hasChown = (names: readonly string[] = []): boolean => names.some((name) => /^(all|chown)$/i.test(name));
-  const lacksChown = hasChown(drop) && !hasChown(add) && !securityContext?.privileged;
-  if (!uid && !gid && !lacksChown && groups.length === 0 && !readOnlyRootFilesystem) return undefined;
+  const isPrivileged = securityContext?.privileged;
+  if (!uid && !gid && !add && !drop && !isPrivileged && groups.length === 0 && !readOnlyRootFilesystem)
+    return undefined;
   return {
     ...(uid && { uid }),
     ...(gid && { gid }),
     groups,
     ...(readOnlyRootFilesystem && { isReadOnly: true }),
-    ...(lacksChown && { lacksChown }),
+    ...(fsGroup && { fsGroup }),
+    ...(add && { add }),
+    ...(drop && { drop }),
+    ...(isPrivileged && { isPrivileged }),
   };
 }

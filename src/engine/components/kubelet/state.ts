@@ -243,8 +243,6 @@ export interface NodeState {
   runtimeDownSince: number;
   networkReady: boolean;
   networkMessage: string;
-  /** What hostPath mounts have made on the node. */
-  hostPaths: readonly string[];
   memoryPressure: boolean;
   /** When memory was last below the threshold. */
   pressureAt: number;
@@ -408,7 +406,6 @@ export function initialState(config: KubeletConfig): KubeletState {
       runtimeDownSince: 0,
       networkReady: false,
       networkMessage: NOT_READY_YET,
-      hostPaths: [],
       memoryPressure: false,
       pressureAt: 0,
     },

@@ -41,9 +41,7 @@ export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined 
     const { name } = volume;
     const unclaimed = claimProblem(k, worker, volume);
     if (unclaimed) return unclaimed;
-    const content = volume.hostPath
-      ? hostPathProblem(volume.hostPath, k.state.node.hostPaths)
-      : filesOf(k, worker, volume);
+    const content = volume.hostPath ? hostPathProblem(volume.hostPath, k.env) : filesOf(k, worker, volume);
     if (typeof content === 'string') return `MountVolume.SetUp failed for volume "${name}" : ${content}`;
   }
   return undefined;
@@ -181,8 +179,8 @@ export function mountsOf(
       hostPath: below ? `${path}/${below}` : path,
       readonly: readOnly || volume.persistentVolumeClaim?.readOnly === true,
     };
-    if (volume.hostPath && !k.state.node.hostPaths.includes(path))
-      k.state.node.hostPaths = [...k.state.node.hostPaths, path];
+    if (volume.hostPath && !below && !/^(Directory|$)/.test(volume.hostPath.type ?? ''))
+      Object.assign(mount, { isFile: true });
     if (volume.emptyDir?.medium === 'Memory')
       Object.assign(mount, { memoryBytes: bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory) });
     const modes = typeof files === 'object' ? modesOf(volume, files) : undefined;

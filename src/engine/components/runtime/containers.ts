@@ -1,4 +1,5 @@
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { removeTree } from '../../programs/shell/disk.ts';
 import { isInteractive, isInteractiveShell, startInteractive } from '../../programs/shell/interactive.ts';
 import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
 import { startShell } from '../../programs/shell/state.ts';
@@ -14,14 +15,14 @@ import type {
 import { beginChore, hasChore } from './chores.ts';
 import { componentProcess } from './component-config.ts';
 import { withEnvFiles } from './env-files.ts';
-import { Files } from './files.ts';
+import { filesOf, prepareMounts } from './files.ts';
 import { newId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { askNetwork } from './network.ts';
-import { layerOf, removeTree } from './node-files.ts';
+import { layerOf } from './node-files.ts';
 import { memoryOf } from './processes.ts';
 import { environmentOf, programOf } from './programs.ts';
 import { runScript, waitTimer } from './scripts.ts';
@@ -77,7 +78,7 @@ export function createContainer(
     program: NO_PROGRAM,
     waits: 0,
   });
-  for (const { hostPath, files } of config.mounts) if (files) state.volumes.set(hostPath, files);
+  prepareMounts(state, config.mounts, env.wallNow);
   return answer({ containerId: id });
 }
 
@@ -256,7 +257,7 @@ function endExecs(state: ContainerdState, containerId: string): Effect[] {
 
 function terminationMessage(state: ContainerdState, row: Container, exitCode: number): string {
   const written =
-    row.config.terminationMessagePath === '' ? '' : new Files(state, row).read(row.config.terminationMessagePath);
+    row.config.terminationMessagePath === '' ? '' : filesOf(state, row).readFile(row.config.terminationMessagePath);
   if (written) return written.slice(0, MESSAGE_MAX);
   if (exitCode !== 0 && row.config.terminationMessagePolicy === 'FallbackToLogsOnError') return lastLines(state, row);
   return '';
@@ -309,7 +310,7 @@ export function removeContainer(state: ContainerdState, request: RemoveContainer
 export function forget(state: ContainerdState, row: Container): Effect[] {
   state.containers.delete(row.id);
   dropLog(state, row.id);
-  removeTree(state, layerOf(row.id));
+  removeTree(state.files, layerOf(row.id));
   return [];
 }
 

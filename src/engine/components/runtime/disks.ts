@@ -1,6 +1,7 @@
 import { CLOUD } from '../../api/client/cloud-api.ts';
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
+import { putFile, removeTree } from '../../programs/shell/disk.ts';
 import {
   type DiskAccess,
   type DiskContent,
@@ -9,7 +10,6 @@ import {
   type DiskRead,
   mountPointOf,
 } from '../cri/disks.ts';
-import { putFile, removeTree } from './node-files.ts';
 import type { ContainerdState } from './state.ts';
 
 /** Mounts a disk of the cloud among the machine's files, or takes it out. */
@@ -21,13 +21,13 @@ export function takeDiskMessage(state: ContainerdState, body: DiskMount | DiskRe
   if (body.type !== 'diskRead') {
     // Once more, for what a cut wire may have lost.
     const last = known ? [toDisk({ type: 'writeDisk', disk, content: known })] : [];
-    removeTree(state, root);
+    removeTree(state.files, root);
     state.disks = others;
     return last;
   }
   if (!known || !body.wasHere) {
-    removeTree(state, root);
-    for (const [path, row] of Object.entries(body.content)) putFile(state, root + path, row);
+    removeTree(state.files, root);
+    for (const [path, row] of Object.entries(body.content)) putFile(state.files, root + path, row);
     state.disks = { ...others, [disk]: body.content };
   }
   const mounted: DiskMounted = { type: 'diskMounted', reply: true, disk };

@@ -13,7 +13,7 @@ import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
 import type { Answer } from '../../programs/shell/world.ts';
 import type { ExecSync } from '../cri/messages.ts';
 import { finish } from './containers.ts';
-import { Files } from './files.ts';
+import { filesOf } from './files.ts';
 import { newId } from './ids.ts';
 import { askNetwork } from './network.ts';
 import { isFaulty } from './probes.ts';
@@ -82,7 +82,7 @@ function shellOf({ command, session, input }: ExecSync, environment: Record<stri
 }
 
 function missingProgram(state: ContainerdState, row: Container, argv: readonly string[], env: Env): string | undefined {
-  const why = startProblem(new Files(state, row), { ...launchOf(state, row), argv });
+  const why = startProblem(filesOf(state, row), { ...launchOf(state, row), argv });
   return (
     why &&
     `failed to exec in container: failed to start exec "${newId(env)}": OCI runtime exec failed: exec failed: unable to start container process: ${why}`

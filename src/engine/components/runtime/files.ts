@@ -1,207 +1,180 @@
-import { bulk, firstBytes, sizeOf } from '../../programs/shell/bulk.ts';
+import { placeOnNode } from '../../programs/laptop/node-files.ts';
+import { bytesBelow, type Content, putFile } from '../../programs/shell/disk.ts';
 import { OutOfMemory } from '../../programs/shell/failure.ts';
-import { baseName } from '../../programs/shell/tools/io.ts';
+import { type FileSystem, fileSystem, type Place, type User } from '../../programs/shell/file-system.ts';
 import type { Mount } from '../cri/messages.ts';
-import { canHave, treeOf } from './image-content.ts';
+import { canHave, imageTree } from './image-content.ts';
 import { imageNamed } from './images.ts';
-import { bytesBelow, freeDiskBytes, layerOf, putFile, removeTree } from './node-files.ts';
+import { freeDiskBytes, layerOf } from './node-files.ts';
+import { processTable } from './process-table.ts';
 import { programsOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
 import { systemFile } from './system-files.ts';
 
-/** Characters of one file that are kept; a log that only grows keeps its end, and its size. */
-const FILE_MAX = 65_536;
 const SHARED_MEMORY_BYTES = 64 * 1_048_576;
+/** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */
+const KUBELET = '/var/lib/kubelet/';
+/** Where a described image lets its user write. */
+const WRITABLE = /^\/(home|data|var\/lib)(\/|$)/;
 
-const above = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 /** /var/run is a link to /run. */
 const resolved = (path: string): string => path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
 
-/** Where a path of a container lies on the node: in the mount with the longest fitting path, or in its own layer. */
-interface Place {
-  readonly key: string;
-  readonly mount: Mount | undefined;
-  /** Below the mount, without a slash in front. */
-  readonly rest: string;
+export function userOf({ config: { security, image } }: Container): User {
+  const { user, accounts } = imageNamed(image);
+  const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
+  return { uid, gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0), groups };
 }
 
 /** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
-export class Files {
-  constructor(
-    private readonly state: ContainerdState,
-    private readonly container: Container,
-    private readonly wallNow = 0,
-  ) {}
+export function filesOf(state: ContainerdState, container: Container, now = 0): FileSystem {
+  const { security, image } = container.config;
+  return fileSystem({
+    disk: state.files,
+    user: userOf(container),
+    isRestricted: Boolean(security?.uid),
+    now,
+    place: (path) => placeOf(state, container, resolved(path)),
+    mayHave: (path) => mayHave(state, container, resolved(path)),
+    makesDirectory: (path) => imageNamed(image).system === undefined && !mountAt(container, resolved(path)),
+  });
+}
 
-  /** Undefined if there is no such file. */
-  readonly read = (path: string): string | undefined => {
-    const { key, mount, rest } = this.place(path);
-    const written = this.state.files.get(key);
-    if (written) return written.text;
-    const given = mount
-      ? this.given(mount)[rest]
-      : (systemFile(this.state, this.container, path) ?? this.ofImage(path));
-    return typeof given === 'string' ? given : undefined;
-  };
-
-  /** Names in a directory; undefined if it is none. */
-  readonly list = (path: string): string[] | undefined => {
-    const { files } = this.state;
-    const { key, mount, rest } = this.place(path);
-    if (files.get(key)?.isRemoved || this.read(path) !== undefined) return undefined;
-    const { mounts, workingDir } = this.container.config;
-    const below = (prefix: string, paths: readonly string[]): string[] =>
-      paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
-    const inImage = mount ? undefined : this.ofImage(resolved(path));
-    const names = new Set([
-      ...(mount ? below(rest && `${rest}/`, Object.keys(this.given(mount))) : (inImage ?? [])),
-      ...below(resolved(path).replace(/\/?$/, '/'), [
-        ...mounts.map(({ containerPath }) => resolved(containerPath)),
-        `${workingDir}/`,
-      ]),
-      ...[...files.keysBy('directory', key)].map(baseName),
-    ]);
-    const isThere = names.size > 0 || inImage !== undefined || files.has(key) || rest === '';
-    return isThere ? [...names].filter((name) => name !== '' && !files.get(`${key}/${name}`)?.isRemoved) : undefined;
-  };
-
-  /** Writes or appends; false if there is no such directory, no permission or no space. */
-  readonly write = (path: string, text: string, append: boolean): boolean => {
-    const { key, mount } = this.place(path);
-    const before = this.read(path);
-    if (this.denial(path) || (before === undefined && !this.makeRoomFor(path))) return false;
-    const wanted = append ? (before ?? '') + text : text;
-    const [bytes, had] = [sizeOf(text), this.state.files.get(key)?.bytes ?? 0];
-    const room = this.room(mount) + (append ? 0 : had);
-    const all = bytes > room ? firstBytes(wanted, room + (append ? had : 0)) : wanted;
-    const kept = all.length > FILE_MAX ? bulk(sizeOf(all.slice(0, -FILE_MAX / 2))) + all.slice(-FILE_MAX / 2) : all;
-    const size = Math.min(bytes, room) + (append ? had : 0);
-    const limit = this.container.config.linux.memoryLimitBytes;
-    if (mount?.memoryBytes && limit > 0 && bytesBelow(this.state, mount.hostPath) - had + size >= limit)
-      throw new OutOfMemory();
-    const mode = this.state.files.get(key)?.mode;
-    putFile(this.state, key, { text: kept, bytes: size, at: this.wallNow, ...(mode !== undefined && { mode }) });
-    return bytes <= room;
-  };
-
-  /** Removes a file or a directory with all in it; false if there was none, or it has to stay. */
-  readonly remove = (path: string): boolean => {
-    const { key, rest } = this.place(path);
-    if (this.denial(path) || !(this.has(path) || this.mayHave(path))) return false;
-    for (const name of this.list(path) ?? []) this.remove(`${path.replace(/\/$/, '')}/${name}`);
-    if (rest === '') return false;
-    if (this.ofImage(path) === undefined) removeTree(this.state, key);
-    if (this.has(path) || this.mayHave(path)) putFile(this.state, key, { isRemoved: true });
-    return true;
-  };
-
-  /** With those above it. */
-  readonly makeDirectory = (path: string): void => {
-    const { key, rest } = this.place(path);
-    if (rest === '' || this.read(path) !== undefined || (this.denial(path) && !this.list(path))) return;
-    this.makeDirectory(above(path));
-    if (this.state.files.get(key)?.isRemoved ?? !this.state.files.has(key))
-      putFile(this.state, key, { at: this.wallNow });
-  };
-
-  /** Why a path cannot be written, unless its directory is missing. */
-  readonly refusal = (path: string): string | undefined =>
-    this.denial(path) ?? (this.room(this.place(path).mount) === 0 ? 'No space left on device' : undefined);
-
-  readonly modeOf = (path: string): number | undefined => {
-    const { key, mount, rest } = this.place(path);
-    const own = this.state.files.get(key)?.mode;
-    return own ?? (this.read(path) === undefined ? undefined : (mount?.modes?.[rest] ?? 0o644));
-  };
-
-  readonly setMode = (path: string, mode: number): string | undefined => {
-    const { key } = this.place(path);
-    const row = this.state.files.get(key);
-    if (row && !this.denial(path)) putFile(this.state, key, { ...row, mode });
-    return this.denial(path);
-  };
-
-  /** What a program that nobody has described may have written is fresh. */
-  readonly writtenAt = (path: string): number =>
-    this.state.files.get(this.place(path).key)?.at ?? (this.has(path) ? this.container.createdAt : this.wallNow);
-
-  /** Whether a path that is not known may be there: in an image, or from a program, that nobody has described. */
-  readonly mayHave = (path: string): boolean => {
-    const { state, container } = this;
-    const { key, mount } = this.place(path);
-    if (mount?.files || state.files.has(key) || this.has(path) || /^\/(var\/)?run\/secrets\//.test(path)) return false;
-    const hasUnknown = (one: Container): boolean => programsOf(one).some(({ program }) => program.isUnknown);
-    if (mount) {
-      const sharers = state.containers
-        .by('sandbox', container.podSandboxId)
-        .filter(({ config }) => config.mounts.some(({ hostPath }) => hostPath === mount.hostPath));
-      return sharers.some(
-        (one) =>
-          hasUnknown(one) ||
-          (one.state === 'EXITED' && one.config.name !== container.config.name && !imageNamed(one.config.image).known),
-      );
-    }
-    const image = imageNamed(container.config.image);
-    if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
-      return true;
-    return image.known ? /^[/a-z]*bin\//.test(path) && canHave(image, path) : !path.startsWith('/tmp/');
-  };
-
-  private has(path: string): boolean {
-    return this.read(path) !== undefined || this.list(path) !== undefined;
+/** The runtime makes what is to be mounted from the node and is not there yet. */
+export function prepareMounts(state: ContainerdState, mounts: readonly Mount[], now: number): void {
+  for (const { hostPath, files, isFile } of mounts) {
+    if (files) state.volumes.set(hostPath, files);
+    if (files || hostPath.startsWith(KUBELET)) continue;
+    const { key, given } = placeOnNode(state.config, state.files, resolved(hostPath));
+    const row = state.files.get(key);
+    if (row ? row.isRemoved : given() === undefined)
+      putFile(state.files, key, { at: now, ...(isFile && { text: '' }) });
   }
+}
 
-  private makeRoomFor(path: string): boolean {
-    const directory = above(path);
-    const isOpen = imageNamed(this.container.config.image).system === undefined;
-    if (this.list(path) || !(this.list(directory) || this.mayHave(directory) || (isOpen && !this.place(path).mount)))
-      return false;
-    this.makeDirectory(directory);
-    return true;
+/** The mount with the longest fitting path, and what is left of the path below it. */
+function mountAt({ config, podUid }: Container, path: string): { mount: Mount; rest: string } | undefined {
+  let mount: Mount | undefined;
+  let length = 0;
+  for (const one of path.startsWith('/dev/shm') ? [...config.mounts, sharedMemory(podUid)] : config.mounts) {
+    const at = resolved(one.containerPath);
+    if (at.length > length && path.startsWith(at) && (path[at.length] ?? '/') === '/')
+      [mount, length] = [one, at.length];
   }
-
-  private denial(path: string): string | undefined {
-    const { mount } = this.place(path);
-    const { security, image, terminationMessagePath } = this.container.config;
-    if (!mount && (path.startsWith('/dev/') || path === terminationMessagePath)) return undefined;
-    if (mount ? mount.readonly || mount.files : security?.isReadOnly) return 'Read-only file system';
-    const isRoots =
-      !mount && imageNamed(image).system !== undefined && !/^(\/var)?\/tmp(\/|$)|^\/(home|data|var\/lib)\//.test(path);
-    return isRoots && security?.uid ? 'Permission denied' : undefined;
-  }
-
-  private room(mount: Mount | undefined): number {
-    return mount?.memoryBytes
-      ? Math.max(0, mount.memoryBytes - bytesBelow(this.state, mount.hostPath))
-      : freeDiskBytes(this.state);
-  }
-
-  private given({ hostPath }: Mount): Readonly<Record<string, string>> {
-    return this.state.volumes.get(hostPath) ?? {};
-  }
-
-  private ofImage(path: string): string | readonly string[] | undefined {
-    return treeOf(imageNamed(this.container.config.image)).get(path);
-  }
-
-  private place(given: string): Place {
-    const { id, config, podUid } = this.container;
-    const path = resolved(given);
-    let mount: Mount | undefined;
-    let length = 0;
-    for (const one of path.startsWith('/dev/shm') ? [...config.mounts, sharedMemory(podUid)] : config.mounts) {
-      const at = resolved(one.containerPath);
-      if (at.length > length && path.startsWith(at) && (path[at.length] ?? '/') === '/')
-        [mount, length] = [one, at.length];
-    }
-    const rest = path.slice(length + 1);
-    return { key: (mount?.hostPath.replace(/\/$/, '') ?? layerOf(id)) + (rest && `/${rest}`), mount, rest };
-  }
+  return mount && { mount, rest: path.slice(length + 1) };
 }
 
 const sharedMemory = (podUid: string): Mount => ({
   containerPath: '/dev/shm',
-  hostPath: `/var/lib/kubelet/pods/${podUid}/shm`,
+  hostPath: `${KUBELET}pods/${podUid}/shm`,
   readonly: false,
   memoryBytes: SHARED_MEMORY_BYTES,
 });
+
+/** The container whose root `/proc/PID/root` is, and the path there. */
+function throughProcess(state: ContainerdState, container: Container, path: string): [Container, string] | undefined {
+  const [, pid, rest = '/'] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
+  const id = pid && processTable(state, container).find((one) => one.pid === Number(pid))?.containerId;
+  const other = id && state.containers.get(id);
+  return other ? [other, rest] : undefined;
+}
+
+function placeOf(state: ContainerdState, container: Container, path: string): Place {
+  const other = throughProcess(state, container, path);
+  if (other) return placeOf(state, ...other);
+  const found = mountAt(container, path);
+  const place = found ? placeInVolume(state, container, found.mount, found.rest) : placeInImage(state, container, path);
+  const { mounts, workingDir } = container.config;
+  const given = (): Content | undefined => {
+    const own = place.given();
+    if (typeof own === 'string') return own;
+    const made = namesBelow(path.replace(/\/?$/, '/'), [
+      ...mounts.map((one) => resolved(one.containerPath)),
+      `${workingDir}/`,
+    ]);
+    return made.length > 0 ? [...(own ?? []), ...made.filter(Boolean)] : own;
+  };
+  return { ...place, given };
+}
+
+const namesBelow = (prefix: string, paths: readonly string[]): string[] =>
+  paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
+
+function placeInImage(state: ContainerdState, container: Container, path: string): Place {
+  const { security, terminationMessagePath } = container.config;
+  const image = imageNamed(container.config.image);
+  const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;
+  // Nobody knows the owners in an image that is not described, so nothing is refused there.
+  const isUsers = isDevice || image.system === undefined || WRITABLE.test(path);
+  const isProgram = (): boolean => image.known && /^[/a-z]*bin\//.test(path) && canHave(image, path);
+  return {
+    key: layerOf(container.id) + path.replace(/^\/$/, ''),
+    given: () => systemFile(state, container, path) ?? imageTree(image).get(path) ?? (isProgram() ? '' : undefined),
+    usual: () => ({
+      at: container.createdAt,
+      ...(isUsers && { uid: security?.uid ?? 0 }),
+      ...(isProgram() && { mode: 0o755 }),
+    }),
+    isReadOnly: !isDevice && security?.isReadOnly === true,
+    isTop: path === '/',
+    room: () => freeDiskBytes(state),
+  };
+}
+
+function placeInVolume(state: ContainerdState, { config, createdAt }: Container, mount: Mount, rest: string): Place {
+  const { hostPath, files, modes, memoryBytes, readonly } = mount;
+  const onNode = placeOnNode(
+    state.config,
+    state.files,
+    resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath),
+  );
+  const common = {
+    ...onNode,
+    isTop: rest === '',
+    isReadOnly: readonly || files !== undefined || onNode.isReadOnly === true,
+  };
+  if (!hostPath.startsWith(KUBELET) || !/^(pods|plugins)\/./.test(hostPath.slice(KUBELET.length))) return common;
+  const { fsGroup: gid } = config.security ?? {};
+  const used = (): number => bytesBelow(state.files, hostPath);
+  const limit = config.linux.memoryLimitBytes;
+  return {
+    ...common,
+    given: () => {
+      const filled = state.volumes.get(hostPath) ?? {};
+      const names = namesBelow(rest && `${rest}/`, Object.keys(filled));
+      return Object.hasOwn(filled, rest) ? filled[rest] : names.length > 0 || rest === '' ? names : undefined;
+    },
+    usual: (isDirectory) => {
+      const mode = isDirectory ? 0o777 : (modes?.[rest] ?? 0o644);
+      return { at: createdAt, ...(gid ? { gid, mode: mode | (isDirectory ? 0o2000 : 0o440) } : { mode }) };
+    },
+    ...(memoryBytes && {
+      room: () => Math.max(0, memoryBytes - used()),
+      grows: (bytes) => {
+        if (limit > 0 && used() + bytes >= limit) throw new OutOfMemory();
+      },
+    }),
+  };
+}
+
+/** Whether a path that is not known may be there: in an image, or from a program, that nobody has described. */
+function mayHave(state: ContainerdState, container: Container, path: string): boolean {
+  const other = throughProcess(state, container, path);
+  if (other) return mayHave(state, ...other);
+  const { mount } = mountAt(container, path) ?? {};
+  if (mount?.files || path.startsWith('/run/secrets/')) return false;
+  const hasUnknown = (one: Container): boolean => programsOf(one).some(({ program }) => program.isUnknown);
+  if (mount) {
+    const sharers = state.containers
+      .by('sandbox', container.podSandboxId)
+      .filter(({ config }) => config.mounts.some(({ hostPath }) => hostPath === mount.hostPath));
+    return sharers.some(
+      (one) =>
+        hasUnknown(one) ||
+        (one.state === 'EXITED' && one.config.name !== container.config.name && !imageNamed(one.config.image).known),
+    );
+  }
+  if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
+    return true;
+  return !imageNamed(container.config.image).known && !path.startsWith('/tmp/');
+}

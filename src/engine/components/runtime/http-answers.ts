@@ -1,6 +1,7 @@
 import { formatDate } from '../../programs/shell/date.ts';
+import type { FileSystem } from '../../programs/shell/file-system.ts';
 import { STAND_IN } from '../../programs/shell/tools/web-clients.ts';
-import { Files } from './files.ts';
+import { filesOf } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import type { Image } from './images.ts';
 import { imageNamed, versionOf } from './images.ts';
@@ -33,7 +34,7 @@ export interface Serving {
   readonly namespace: string;
   /** How long it has been serving. */
   readonly upMs: number;
-  readonly files: Files;
+  readonly files: FileSystem;
 }
 
 export type { HttpAnswer };
@@ -56,7 +57,7 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
       ip: addressOf(state, sandbox),
       namespace: sandbox.config.namespace,
       upMs: now - found.since,
-      files: new Files(state, row),
+      files: filesOf(state, row),
     },
     request,
   );
@@ -128,7 +129,7 @@ function file({ program, files, hostname, ip }: Serving, request: HttpRequest, p
     remote_addr: client.split(':')[0] as string,
   };
   const read = (name: string): string | undefined =>
-    files.read(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
+    files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
   return serveFiles(program, { path, host, port, values, read, list: files.list });
 }
 

@@ -1,4 +1,6 @@
 import { isTool } from '../../programs/shell/builtins.ts';
+import { directories, type Tree, treeOf } from '../../programs/shell/disk.ts';
+import { accountFiles, osRelease } from '../../programs/shell/operating-systems.ts';
 import { matchesPattern } from '../../programs/shell/regex.ts';
 import { isShell } from '../../programs/shell/shells.ts';
 import { baseName, wordsOf } from '../../programs/shell/tools/io.ts';
@@ -59,44 +61,39 @@ export function canHave(image: Image, path: string): boolean {
 }
 
 const DIRECTORIES = 'bin dev/shm etc home lib lib64 proc root sys tmp usr/bin usr/sbin var/www';
+const FROM_KUBELET = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
+const IN_SHELL = /^(break|continue|disown|hash|let|read|shopt|ulimit|umask)$/;
 const MORE_DIRECTORIES = 'media mnt opt run sbin srv usr/local/bin usr/share var/lib var/log var/tmp';
 
-/** The files of an image by their paths, and its directories with the names in them. */
-export type Tree = ReadonlyMap<string, string | readonly string[]>;
 const trees = new WeakMap<Image, Tree>();
 
 /** What is known of an image's files. */
-export function treeOf(image: Image): Tree {
+export function imageTree(image: Image): Tree {
   const known = trees.get(image);
   if (known) return known;
   const { system = 'debian', files } = image;
-  const directories = `${DIRECTORIES} ${system === 'busybox' ? '' : MORE_DIRECTORIES} ${system === 'debian' ? 'boot' : ''}`;
-  const all = {
-    ...Object.fromEntries(wordsOf(directories).map((path) => [`/${path}/`, ''])),
-    ...{
-      '/etc/hostname': '',
-      '/etc/hosts': '',
-      '/etc/resolv.conf': '',
-      '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
-    },
-    ...(system !== 'busybox' && { '/etc/os-release': `ID=${image.name === 'ubuntu' ? image.name : system}\n` }),
+  const programs =
+    image.system && image.hasShell
+      ? [...SYSTEMS[system]].filter((name) => /^[a-z]/.test(name) && !IN_SHELL.test(name))
+      : [];
+  const tree = treeOf({
+    ...directories(
+      `${DIRECTORIES} ${system === 'busybox' ? '' : MORE_DIRECTORIES} ${system === 'debian' ? 'boot' : ''}`,
+    ),
+    ...Object.fromEntries([...programs.map((name) => `/bin/${name}`), ...FROM_KUBELET].map((path) => [path, ''])),
+    ...accountFiles(image.accounts),
+    ...(image.system &&
+      system !== 'busybox' && {
+        '/etc/os-release': osRelease(image.name === 'ubuntu' ? image.name : system, image.release),
+      }),
     ...files,
-  };
-  const tree = new Map<string, string | readonly string[]>();
-  for (const [path, text] of Object.entries(all)) {
-    const names = path.split('/');
-    for (let depth = 1; depth < names.length; depth++) {
-      const directory = names.slice(0, depth).join('/') || '/';
-      tree.set(directory, [...new Set([...(tree.get(directory) ?? []), names[depth] as string])].filter(Boolean));
-    }
-    if (!path.endsWith('/')) tree.set(path, text);
-  }
+  });
   trees.set(image, tree);
   return tree;
 }
 
 /** Whether a mount puts a directory over a file of the image, or a file over a directory: a `subPath` too few, or too many. */
 export function isOfAnotherType({ containerPath, files }: Mount, image: Image): boolean {
-  const covered = files && image.known ? treeOf(image).get(containerPath.replace(/\/$/, '')) : undefined;
+  const covered = files && image.known ? imageTree(image).get(containerPath.replace(/\/$/, '')) : undefined;
   return covered !== undefined && (typeof covered === 'string') !== (files?.[''] !== undefined);
 }

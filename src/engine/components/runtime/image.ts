@@ -40,6 +40,10 @@ export interface Image {
   readonly logs: readonly string[];
   /** Whom it runs as, a number or a name; undefined: root. */
   readonly user: string | undefined;
+  /** Its users beside root, with their numbers. */
+  readonly accounts: Readonly<Record<string, number>>;
+  /** The release of its system, where the tag says it. */
+  readonly release?: string;
   /** The component of the cluster that this image is. */
   readonly component: string | undefined;
   /** False for the default given to images that are not in the catalogue. */
@@ -78,6 +82,7 @@ export function make(name: string, { mb, mib = 8, ...row }: Row, known: boolean)
     cpuMillis: 1,
     logs: NO_STRINGS,
     user: undefined,
+    accounts: {},
     component: undefined,
     ...row,
     name,

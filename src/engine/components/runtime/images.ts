@@ -21,6 +21,8 @@ export function imageOf(reference: ImageReference): Image {
   return remembered(`${name} ${tag}`, () => {
     const image = clusterImage(name) ?? catalogueImage(name);
     if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
+    if (/^(alpine|debian|ubuntu)$/.test(name) && /^(\d|latest)/.test(tag))
+      return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
     return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;
   });
 }

@@ -1,5 +1,6 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
-import { type Assumption, OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
+import { OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
+import type { Assumption } from '../../programs/shell/world.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageNamed, versionOf } from './images.ts';
 import type { Container, ContainerdState, LogChunk } from './state.ts';

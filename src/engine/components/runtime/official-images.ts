@@ -1,3 +1,4 @@
+import { directories } from '../../programs/shell/disk.ts';
 import { GO, type Row } from './image.ts';
 import { nginxFiles } from './software/nginx-files.ts';
 
@@ -7,6 +8,7 @@ export const NGINX: Row = {
   system: 'debian',
   tools: ['curl', 'envsubst', 'openssl', 'service'],
   files: nginxFiles(80, true),
+  accounts: { nginx: 101 },
   env: { NGINX_VERSION: '{version}' },
   entrypoint: ['/docker-entrypoint.sh'],
   cmd: ['nginx', '-g', 'daemon off;'],
@@ -26,6 +28,20 @@ export const NGINX: Row = {
   ],
 };
 export const APACHE_FILES = {
+  ...directories('usr/local/apache2/bin usr/local/apache2/cgi-bin usr/local/apache2/logs usr/local/apache2/modules'),
+  ...directories('usr/local/apache2/conf/extra usr/local/apache2/conf/original'),
+  '/usr/local/apache2/conf/magic': '',
+  '/usr/local/apache2/conf/mime.types': 'text/html html htm\ntext/plain txt\n',
+  '/usr/local/apache2/conf/httpd.conf': `ServerRoot "/usr/local/apache2"
+Listen 80
+User www-data
+Group www-data
+#ServerName www.example.com:80
+DocumentRoot "/usr/local/apache2/htdocs"
+DirectoryIndex index.html
+ErrorLog /proc/self/fd/2
+CustomLog /proc/self/fd/1 common
+`,
   '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
 };
 // A shell without a terminal reads end-of-file and exits 0 at once, as it really does.
@@ -55,6 +71,7 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     system: 'debian',
     tools: ['redis-*', 'gosu'],
     files: { '/data/': '' },
+    accounts: { redis: 999 },
     mb: 45,
     versions: '2.8 3.2 4.0 5.0 6.2 7.4 8.4',
     entrypoint: ['docker-entrypoint.sh'],
@@ -81,8 +98,9 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     system: 'debian',
     tools: ['pg*', 'psql', '*db', '*user', 'bash', 'gosu', 'openssl', 'less'],
     portVariable: 'PGPORT',
+    accounts: { postgres: 999 },
     env: { PGDATA: '/var/lib/postgresql/data' },
-    files: { '/var/lib/postgresql/data/': '' },
+    files: { '/var/lib/postgresql/data/': '', '/docker-entrypoint-initdb.d/': '' },
     mb: 155,
     versions: '9.6 10.23 11.22 12.22 13.23 14.20 15.15 16.11 17.7 18.1',
     entrypoint: ['docker-entrypoint.sh'],
@@ -98,6 +116,8 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
     ],
   },
   mysql: {
+    accounts: { mysql: 999 },
+    files: { '/var/lib/mysql/': '', '/etc/mysql/conf.d/': '', '/docker-entrypoint-initdb.d/': '' },
     portVariable: 'MYSQL_TCP_PORT',
     mb: 230,
     versions: '5.7 8.4 9.5',

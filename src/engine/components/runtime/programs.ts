@@ -1,9 +1,10 @@
 import { isTool } from '../../programs/shell/builtins.ts';
+import type { FileSystem } from '../../programs/shell/file-system.ts';
 import { DEFAULT_PATH } from '../../programs/shell/state.ts';
 import { absolute } from '../../programs/shell/streams.ts';
 import { baseName } from '../../programs/shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../../programs/shell/tools/sh.ts';
-import { Files } from './files.ts';
+import { filesOf } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { imageNamed, versionOf } from './images.ts';
 import { freeDiskBytes } from './node-files.ts';
@@ -38,7 +39,7 @@ export function environmentOf(state: ContainerdState, { config, podSandboxId }: 
 export function launchOf(state: ContainerdState, container: Container): Launch {
   const { command, args, envs, workingDir, isTask, linux, security } = container.config;
   const image = imageNamed(container.config.image);
-  const { read, list, refusal } = new Files(state, container);
+  const { readFile: read, list, refusal } = filesOf(state, container);
   return {
     image,
     argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
@@ -55,11 +56,11 @@ export function launchOf(state: ContainerdState, container: Container): Launch {
 }
 
 /** Whether the container has a program of this name: from its image, a package manager or a volume. */
-export function hasProgram(files: Files, { image, cwd }: Launch, name: string): boolean {
-  if (canHave(image, name) || files.read(INSTALLED_MARK) !== undefined) return true;
+export function hasProgram(files: FileSystem, { image, cwd }: Launch, name: string): boolean {
+  if (canHave(image, name) || files.readFile(INSTALLED_MARK) !== undefined) return true;
   const path = absolute(cwd, name);
   if (!/^\S*\/\S+$/.test(name)) return false;
-  return files.read(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
+  return files.readFile(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
 }
 
 const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
@@ -70,10 +71,11 @@ const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
 };
 
 /** Why runc cannot start a process. Source: opencontainers/runc libcontainer/init_linux.go. */
-export function startProblem(files: Files, launch: Launch): string | undefined {
+export function startProblem(files: FileSystem, launch: Launch): string | undefined {
   const [name = ''] = launch.argv;
+  if (name.includes('/') && files.list(absolute(launch.cwd, name))) return `exec: "${name}": is a directory`;
   const script = scriptOf(launch);
-  if (script) return (files.modeOf(script) ?? 0) & 0o111 ? undefined : `exec: "${name}": permission denied`;
+  if (script) return files.stat(script).mode & 0o111 ? undefined : `exec: "${name}": permission denied`;
   if (hasProgram(files, launch, name)) return undefined;
   return `exec: "${name}": ${name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH'}`;
 }
@@ -94,7 +96,7 @@ export function programOf(state: ContainerdState, container: Container): Program
 }
 
 function findProgram(state: ContainerdState, container: Container): Program | string {
-  const files = new Files(state, container);
+  const files = filesOf(state, container);
   const given = launchOf(state, container);
   const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
   if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;

@@ -1,9 +1,9 @@
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
-import type { Assumption } from '../../programs/shell/assumptions.ts';
+import { usedBytes } from '../../programs/shell/disk.ts';
 import { runShell, type ShellResult } from '../../programs/shell/run.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
-import type { Answer } from '../../programs/shell/world.ts';
+import type { Answer, Assumption } from '../../programs/shell/world.ts';
 import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { measureLater } from './node-files.ts';
@@ -30,7 +30,7 @@ export function runScript(
   answer?: Answer,
 ): ShellResult & { effects: Effect[] } {
   const { state, container } = stay;
-  const usedBefore = state.diskUsedBytes;
+  const usedBefore = usedBytes(state.files);
   const assumptions: Assumption[] = [];
   const ran = runShell(shell, worldOf(stay, env, assumptions), answer);
   const isGate = !stay.isTyped && (owner !== '' || container.config.isInit === true);
@@ -38,7 +38,7 @@ export function runScript(
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
   const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);
   for (const assumption of assumptions) noteAssumption(state, container.id, env.wallNow, assumption);
-  if (state.diskUsedBytes > usedBefore) effects.push(...measureLater(state, container));
+  if (usedBytes(state.files) > usedBefore) effects.push(...measureLater(state, container));
   return { ...result, effects };
 }
 

@@ -3,6 +3,7 @@ import type { ApiResponse } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
 import type { ErrandDone } from '../../programs/laptop/errands.ts';
+import { type Disk, defineDisk } from '../../programs/shell/disk.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
 import type { CniConfig, CniResult } from '../cri/cni.ts';
 import type { DiskContent, DiskMount, DiskRead } from '../cri/disks.ts';
@@ -134,17 +135,6 @@ export interface Pull {
   readonly quarter: number;
 }
 
-/** A file written by a process, by its path on the node; directories have no text. */
-export interface FileRow {
-  readonly text?: string;
-  readonly bytes?: number;
-  readonly mode?: number;
-  /** When it was written. */
-  readonly at?: number;
-  /** It hides what the image has there. */
-  readonly isRemoved?: true;
-}
-
 /** Fifty lines of a container's log. */
 export type LogChunk = readonly (readonly [at: number, text: string])[];
 
@@ -172,7 +162,7 @@ export interface ContainerdState {
   readonly execs: Table<Exec>;
   readonly followers: Table<Follower>;
   readonly pulls: Table<Pull>;
-  readonly files: Table<FileRow>;
+  readonly files: Disk;
   /** What the kubelet put into volumes, by their path on the node. */
   readonly volumes: Table<Readonly<Record<string, string>>>;
   readonly logs: Table<LogChunk>;
@@ -186,7 +176,6 @@ export interface ContainerdState {
   /** Whom container events go to; '' before somebody asked. */
   subscriber: Address;
   memoryUsedBytes: number;
-  diskUsedBytes: number;
   memoryPressure: boolean;
   /** By container; absent until somebody asks what they use. */
   meters?: Table<Meter>;
@@ -250,9 +239,7 @@ const newContainers = defineTable<Container>('containerd/containers', {
 const newExecs = defineTable<Exec>('containerd/execs', { container: ({ containerId }) => containerId });
 const newFollowers = defineTable<Follower>('containerd/followers');
 const newPulls = defineTable<Pull>('containerd/pulls');
-const newFiles = defineTable<FileRow>('containerd/files', {
-  directory: (_row, path) => path.slice(0, path.lastIndexOf('/')),
-});
+const newFiles = defineDisk('containerd/files');
 const newVolumes = defineTable<Readonly<Record<string, string>>>('containerd/volumes');
 const newLogs = defineTable<LogChunk>('containerd/logs');
 const newLogLengths = defineTable<number>('containerd/log-lengths');
@@ -267,7 +254,7 @@ export interface ContainerdDisk {
   readonly images: Table<RuntimeImage>;
   readonly sandboxes: Table<Sandbox>;
   readonly containers: Table<Container>;
-  readonly files: Table<FileRow>;
+  readonly files: Disk;
   readonly volumes: Table<Readonly<Record<string, string>>>;
   readonly logs: Table<LogChunk>;
   readonly logLengths: Table<number>;
@@ -304,7 +291,6 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     podSubnet: disk?.podSubnet ?? '',
     subscriber: '',
     memoryUsedBytes: disk && !rebooted ? disk.memoryUsedBytes : SYSTEM_MEMORY_BYTES,
-    diskUsedBytes: [...(disk?.files.values() ?? [])].reduce((sum, { bytes = 0 }) => sum + bytes, 0),
     memoryPressure: false,
     registryFaults: [],
     probeFaults: [],

@@ -1,10 +1,16 @@
+import type { Content } from '../../programs/shell/disk.ts';
+import { baseName } from '../../programs/shell/tools/io.ts';
+import type { Process } from '../../programs/shell/world.ts';
+import { capabilitiesOf } from './capabilities.ts';
+import { processTable } from './process-table.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 
 /** The files that the kubelet and the kernel make for a container. */
-export function systemFile(state: ContainerdState, container: Container, path: string): string | undefined {
+export function systemFile(state: ContainerdState, container: Container, path: string): Content | undefined {
   const { memoryLimitBytes, cpuLimitMillis } = container.config.linux;
   if (path === '/sys/fs/cgroup/memory.max') return `${memoryLimitBytes || 'max'}\n`;
   if (path === '/sys/fs/cgroup/cpu.max') return `${cpuLimitMillis * 100 || 'max'} 100000\n`;
+  if (path.startsWith('/proc')) return procFile(state, container, path);
   if (!path.startsWith('/etc/')) return undefined;
   const sandbox = state.sandboxes.get(container.podSandboxId);
   if (!sandbox) return undefined;
@@ -18,6 +24,39 @@ export function systemFile(state: ContainerdState, container: Container, path: s
     default:
       return undefined;
   }
+}
+
+/** What people look at in /proc. */
+function procFile(state: ContainerdState, container: Container, path: string): Content | undefined {
+  const all = processTable(state, container);
+  if (path === '/proc') return [...all.map(({ pid }) => String(pid)), 'self'];
+  const [, , pid, name] = path.split('/', 4);
+  const process = all.find((one) => (pid === 'self' ? one.containerId === container.id : String(one.pid) === pid));
+  if (process === undefined || path.split('/').length > 4) return undefined;
+  if (name === undefined) return ['cmdline', 'root', 'status'];
+  if (process.argv.length === 0) return name === 'status' ? statusOf(process, '?', container) : undefined;
+  if (name === 'cmdline') return `${process.argv.join('\0')}\0`;
+  const owner = state.containers.get(process.containerId) ?? container;
+  return name === 'status' ? statusOf(process, baseName(process.argv[0] ?? ''), owner) : undefined;
+}
+
+function statusOf({ pid, uid }: Process, name: string, { config: { security } }: Container): string {
+  const bounding = capabilitiesOf(security);
+  // A process that is not root's loses its capabilities when it starts.
+  const own = uid === 0 ? bounding : 0n;
+  const masks = Object.entries({ CapInh: 0n, CapPrm: own, CapEff: own, CapBnd: bounding, CapAmb: 0n });
+  const four = (id = 0): string => Array(4).fill(id).join('\t');
+  const fields = [
+    ...Object.entries({
+      Name: name,
+      Pid: pid,
+      Uid: four(uid),
+      Gid: four(security?.gid),
+      Groups: security?.groups?.join(' ') ?? '',
+    }),
+    ...masks.map(([title, mask]) => [title, mask.toString(16).padStart(16, '0')]),
+  ];
+  return fields.map(([title, value]) => `${title}:\t${value}\n`).join('');
 }
 
 const LOCAL_HOSTS = `127.0.0.1\tlocalhost

@@ -1,11 +1,11 @@
 import type { Env } from '../../kernel/types.ts';
-import { type Assumption, assumeOutput, OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
+import { assumeOutput, warn } from '../../programs/shell/assumptions.ts';
 import { isTool } from '../../programs/shell/builtins.ts';
 import { Failure } from '../../programs/shell/failure.ts';
 import { quoted } from '../../programs/shell/state.ts';
 import { baseName, linesOf, print } from '../../programs/shell/tools/io.ts';
-import type { Io, Outcome, ShellWorld } from '../../programs/shell/world.ts';
-import { Files } from './files.ts';
+import type { Assumption, Io, Outcome, ShellWorld } from '../../programs/shell/world.ts';
+import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
@@ -39,23 +39,22 @@ export interface Stay {
 /** The container as a script sees it. `assumptions` is filled with what is taken for granted. */
 export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ShellWorld {
   const { state, container, pid, hasOpenInput, signals } = stay;
-  const { security, linux, image } = container.config;
-  const files = new Files(state, container, env.wallNow);
+  const { linux, image } = container.config;
+  const files = filesOf(state, container, env.wallNow);
   const launch = launchOf(state, container);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
-  const { read: readFile, remove, list, makeDirectory, mayHave, refusal, modeOf, setMode, writtenAt } = files;
   return {
-    ...{ readFile, remove, list, makeDirectory, mayHave, refusal, modeOf, setMode, writtenAt },
+    ...files,
     ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
     ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
-    user: { uid: Number(launch.image.user) || 0, ...security },
+    user: userOf(container),
     isUnknownImage: !launch.image.known,
     ...(!stay.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|k8s.*busybox/.test(image),
     writeFile: (path, text, append) => {
-      if (!/^\/proc\/1\/fd\/[12]$/.test(path)) return files.write(path, text, append);
+      if (!/^\/proc\/1\/fd\/[12]$/.test(path)) return files.writeFile(path, text, append);
       appendLog(state, container.id, env.wallNow, linesOf(text));
       return true;
     },
@@ -126,8 +125,6 @@ function run({ state, container, pid: own, signals }: Stay, launch: Launch, io: 
 function install(argv: readonly string[], io: Io): number {
   const installs = argv.includes('add') || argv.includes('install');
   if (installs && !io.world.writeFile(INSTALLED_MARK, '', false)) throw new Failure('Read-only file system');
-  const assumption = { unknown: 'downloading packages', outcome: 'their programs are assumed to be installed' };
-  if (io.world.assume) io.world.assume(assumption);
-  else io.err(OWN_PREFIX + sentenceOf(assumption));
+  warn(io, 'downloading packages', 'their programs are assumed to be installed');
   return 0;
 }

@@ -1,12 +1,12 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import type { Site } from '../../traffic/packets/site.ts';
-import { HOME } from '../laptop/desk.ts';
-import { isDirectory, listDirectory, pathOn, readFile } from '../laptop/files.ts';
+import { HOME, laptopFiles } from '../laptop/files.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Programs } from '../laptop/program.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { builtins } from '../shell/builtins.ts';
+import type { FileSystem } from '../shell/file-system.ts';
 import { commandOf, commandsUnder } from './commands.ts';
 import { listAt } from './describe/at.ts';
 import { WITHOUT_VALUE } from './flag-table.ts';
@@ -19,6 +19,7 @@ interface Seat {
   readonly terminal: string;
   readonly programs: Programs;
   readonly list: Site['list'];
+  readonly files: FileSystem;
 }
 
 const VALUES: Readonly<Record<string, string>> = {
@@ -62,7 +63,7 @@ function forKubectl(seat: Seat, words: readonly string[], word: string): readonl
     flags.find(({ name, short, type }) => type !== 'b' && [`--${name}`, `-${short}`].includes(text))?.name;
   const awaited = (text?: string) => ((flagOf(text) ?? '') in WITHOUT_VALUE ? undefined : flagOf(text));
   const args = rest.filter((one, i) => !one.startsWith('-') && awaited(rest[i - 1]) === undefined);
-  const config = (parseYaml(readFile(seat.laptop.files, `${HOME}/.kube/config`) ?? '').documents[0]?.value ??
+  const config = (parseYaml(laptopFiles(seat.laptop).readFile(`${HOME}/.kube/config`) ?? '').documents[0]?.value ??
     {}) as Kubeconfig;
   const contexts = Array.isArray(config.contexts) ? config.contexts.filter((one) => typeof one?.name === 'string') : [];
   const current = contexts.find(({ name }) => name === config['current-context'])?.context?.namespace;
@@ -106,12 +107,11 @@ function namesOf({ list }: Seat, called: string, namespace: string): string[] {
   return found ? list(found.kind, found.namespaced ? namespace : undefined).map(({ metadata }) => metadata.name) : [];
 }
 
-function filesFor({ laptop, terminal }: Seat, word: string): string[] {
-  const { state, host } = laptop.shells.get(terminal) ?? {};
-  const place = (path: string): string =>
-    pathOn(host, absolute({ cwd: state?.cwd ?? HOME, env: state?.vars ?? { HOME } }, path));
+function filesFor({ laptop, terminal, files }: Seat, word: string): string[] {
+  const { state } = laptop.shells.get(terminal) ?? {};
+  const place = (path: string): string => absolute({ cwd: state?.cwd ?? HOME, env: state?.vars ?? { HOME } }, path);
   const folder = word.slice(0, word.lastIndexOf('/') + 1);
-  return (listDirectory(laptop.files, place(folder)) ?? [])
+  return (files.list(place(folder)) ?? [])
     .filter((name) => word !== folder || !name.startsWith('.'))
-    .map((name) => folder + name + (isDirectory(laptop.files, place(folder + name)) ? '/' : ''));
+    .map((name) => folder + name + (files.list(place(folder + name)) ? '/' : ''));
 }

@@ -64,5 +64,5 @@ function* fetchFiles(kubectl: Kubectl, remote: Remote, from: string, to: string)
     if ((yield* listDirectory(path)) !== undefined) throw wrong(`open ${to}: is a directory`);
     files[path] = decodeBase64((yield* remote('base64 "$0"', file)).replaceAll('\n', ''));
   }
-  yield { ask: 'install', host: invocation.host, files };
+  yield { ask: 'install', files };
 }

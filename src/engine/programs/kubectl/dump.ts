@@ -44,7 +44,7 @@ export function* dump(kubectl: Kubectl): Run {
     for (const pod of yield* list('pods', namespace))
       keep(`${namespace}/${pod.metadata.name}/logs.txt`, yield* logsOf(kubectl, pod as Pod));
   }
-  yield { ask: 'install', host: invocation.host, files };
+  yield { ask: 'install', files };
   if (folder !== '') kubectl.out(`Cluster info dumped to ${folder}\n`);
   return 0;
 }

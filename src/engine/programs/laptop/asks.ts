@@ -2,9 +2,10 @@ import { call } from '../../api/client/client.ts';
 import { newRequestId, requestOf } from '../../api/client/connection.ts';
 import { sendInput } from '../../api/client/kubelet-api.ts';
 import { cancel, send, timer } from '../../kernel/types.ts';
+import { install } from '../shell/file-system.ts';
 import { type Desk, PROCESS_TIMER } from './desk.ts';
 import type { ErrandRequest } from './errands.ts';
-import { install, listDirectory, pathOn, readFile, writeFile } from './files.ts';
+import { filesAt } from './files.ts';
 import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
 import { hangUp, listenerAt, respond } from './ports.ts';
@@ -78,13 +79,13 @@ function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply |
   const { host } = process;
   switch (ask.ask) {
     case 'read':
-      return { reply: readFile(laptop.files, pathOn(host, ask.path)) };
+      return { reply: filesAt(laptop, env, host).readFile(ask.path) };
     case 'write':
-      return { reply: ask.path === '/dev/null' || writeFile(laptop.files, pathOn(host, ask.path), ask.text, false) };
+      return { reply: ask.path === '/dev/null' || filesAt(laptop, env, host).writeFile(ask.path, ask.text, false) };
     case 'list':
-      return { reply: listDirectory(laptop.files, pathOn(host, ask.path)) };
+      return { reply: filesAt(laptop, env, host).list(ask.path) };
     case 'install':
-      return { reply: install(laptop.files, ask.host, ask.files) };
+      return { reply: install(filesAt(laptop, env, host), ask.files) };
     case 'run':
       runFor(desk, id, ask.source, ask.host);
       return undefined;

@@ -28,4 +28,3 @@ export const PROCESS_TIMER = 'laptop/process/';
 export const ALLOWANCE = 8;
 /** How long what has to wait does so. */
 export const BREATH_MS = 100;
-export const HOME = '/home/user';

@@ -26,8 +26,6 @@ export interface ToolResult {
 export interface Errands {
   /** Which node has this name or address. */
   readonly find: { readonly asked: { readonly name: string }; readonly result: string | null };
-  /** The files that a node was set up with. */
-  readonly files: { readonly asked: object; readonly result: Readonly<Record<string, string>> };
   readonly tool: { readonly asked: { readonly argv: readonly string[] }; readonly result: ToolResult };
   readonly http: {
     readonly asked: { readonly address: string; readonly port: number; readonly request: HttpRequest };

@@ -1,59 +1,44 @@
-import type { File, Laptop } from './state.ts';
+import type { Env } from '../../kernel/types.ts';
+import { directories, treeOf } from '../shell/disk.ts';
+import { Failure } from '../shell/failure.ts';
+import { type FileSystem, fileSystem, type Place, type User } from '../shell/file-system.ts';
+import { accountFiles } from '../shell/operating-systems.ts';
+import { type NodeSetup, nodeFiles, nodeFilesAt } from './node-files.ts';
+import type { Laptop } from './state.ts';
 
-type Files = Laptop['files'];
+export const HOME = '/home/user';
+export const USER: User = { uid: 1000, gid: 1000, groups: [] };
 
-/** Where the table has a path of the laptop, or of a node: each node has a root of its own. */
-export const pathOn = (host: string | undefined, path: string): string =>
-  host === undefined ? path : `${host}:${path === '/' ? '' : path}`;
+const TREE = treeOf({
+  ...directories('home/user opt tmp'),
+  ...accountFiles({ user: USER.uid }),
+  '/etc/hostname': 'laptop\n',
+  '/etc/hosts': '127.0.0.1\tlocalhost\n',
+});
 
-/** Writes files, and the directories that they need. */
-export function install(files: Files, host: string | undefined, texts: Readonly<Record<string, string>>): void {
-  for (const [path, text] of Object.entries(texts)) {
-    makeDirectory(files, folderOf(pathOn(host, path)));
-    files.set(pathOn(host, path), { text });
-  }
+export function laptopFiles({ files }: Laptop, now = 0): FileSystem {
+  const place = (path: string): Place => ({
+    key: path.replace(/\/$/, ''),
+    given: () => TREE.get(path),
+    usual: () => (path.startsWith(HOME) ? { uid: USER.uid, gid: USER.gid } : undefined),
+    isTop: path === '/',
+  });
+  return fileSystem({ disk: files, user: USER, now, place });
 }
 
-/** A node's kubelet does not read its configuration again, so nobody is led to think that they have changed it. */
-export const READ_ONLY = /^[^/]+:\/(etc\/kubernetes|var\/lib\/kubelet)(\/|$)/;
-const isRoot = (path: string): boolean => path === '/' || !path.includes('/');
-
-/** Content of a file; undefined if there is none. */
-export const readFile = (files: Files, path: string): string | undefined => files.get(path)?.text;
-
-/** False if its directory does not exist. */
-export function writeFile(files: Files, path: string, text: string, append: boolean): boolean {
-  if (!isDirectory(files, folderOf(path)) || isDirectory(files, path) || READ_ONLY.test(path)) return false;
-  files.set(path, { text: append ? (readFile(files, path) ?? '') + text : text });
-  return true;
+/** The files that a shell works on: the laptop's, or after `ssh` those of that machine. */
+export function filesAt(laptop: Laptop, env: Env, host: string | undefined): FileSystem {
+  if (host === undefined) return laptopFiles(laptop, env.wallNow);
+  const config = env.machineAt?.(host)?.config as NodeSetup | undefined;
+  if (config === undefined) return unreachable(host);
+  // A load balancer or a machine for etcd has no containers to share a disk with.
+  return nodeFilesAt(env, host) ?? nodeFiles(config, laptop.files, env.wallNow, `${host}:`);
 }
 
-/** Removes a file or a directory with all in it; false if there was none. */
-export function removePath(files: Files, path: string): boolean {
-  if (READ_ONLY.test(path)) return false;
-  let found = files.delete(path) !== undefined;
-  for (const inner of [...files.keysBy('directory', path)]) found = removePath(files, inner) || found;
-  return found;
+function unreachable(host: string): FileSystem {
+  const fail = (): never => {
+    throw new Failure(`${host} does not answer; exit leaves it.`, 255);
+  };
+  const reads = { readFile: fail, list: fail, stat: fail, refusal: fail, isReadable: fail, mayHave: fail };
+  return { ...reads, writeFile: fail, remove: fail, makeDirectory: fail, change: fail };
 }
-
-/** Names in a directory; undefined if it is none. */
-export function listDirectory(files: Files, path: string): readonly string[] | undefined {
-  if (!isDirectory(files, path)) return undefined;
-  return [...files.keysBy('directory', path)].map((inner) => inner.slice(inner.lastIndexOf('/') + 1)).sort();
-}
-
-/** With those above it. */
-export function makeDirectory(files: Files, path: string): void {
-  if (isRoot(path) || files.has(path)) return;
-  makeDirectory(files, folderOf(path));
-  files.set(path, DIRECTORY);
-}
-
-const DIRECTORY: File = {};
-
-export function isDirectory(files: Files, path: string): boolean {
-  const file = files.get(path);
-  return isRoot(path) || (file !== undefined && file.text === undefined);
-}
-
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';

@@ -1,20 +1,17 @@
 import { startInteractive } from '../shell/interactive.ts';
 import { startShell } from '../shell/state.ts';
-import { type Desk, HOME } from './desk.ts';
-import { makeDirectory, pathOn } from './files.ts';
+import type { Desk } from './desk.ts';
+import { HOME } from './files.ts';
 import type { Process, Shell } from './state.ts';
 
 /** Who is logged in: the user on the laptop, root on a node. */
-function account({ laptop }: Desk, host: string | undefined): { HOME: string; USER: string } {
-  const who = host === undefined ? { HOME, USER: 'user' } : { HOME: '/root', USER: 'root' };
-  for (const folder of [who.HOME, '/tmp', '/opt']) makeDirectory(laptop.files, pathOn(host, folder));
-  return who;
-}
+const account = (host: string | undefined): { HOME: string; USER: string } =>
+  host === undefined ? { HOME, USER: 'user' } : { HOME: '/root', USER: 'root' };
 
 /** Gives a terminal a new shell, on the laptop or on a node; the one that it had waits for its end. */
 export function logIn(desk: Desk, terminal: string, host?: string): void {
   const { shells } = desk.laptop;
-  const variables = account(desk, host);
+  const variables = account(host);
   const outer = shells.get(terminal);
   const state = { ...startInteractive(variables), cwd: variables.HOME };
   shells.set(terminal, { state, terminal, said: '', jobs: [], ...(host && { host }), ...(outer && { outer }) });
@@ -26,7 +23,7 @@ export function runFor(desk: Desk, owner: string, source: string, on: string | u
   const { shells, processes } = desk.laptop;
   const process = processes.get(owner) as Process;
   const { terminal } = shells.get(process.shell) as Shell;
-  const there = on === undefined ? undefined : account(desk, on);
+  const there = on === undefined ? undefined : account(on);
   const state = { ...startShell(['bash', '-c', source], there ?? process.env), cwd: there?.HOME ?? process.cwd };
   const host = on ?? process.host;
   const shell = `${owner}/${process.told}`;

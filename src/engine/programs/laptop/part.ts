@@ -17,7 +17,7 @@ export interface LaptopPart {
   /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
   bring(desk: Place, terminal: string, what: Outside, reply: unknown): Effect[];
   /** What the last word of a line may become. */
-  complete(laptop: Laptop, terminal: string, line: string, list: Site['list']): readonly string[];
+  complete(laptop: Laptop, terminal: string, line: string, site: Site): readonly string[];
   /** Does an errand that has arrived at a machine. */
   runErrand(site: Site, message: Message): void;
   /** An answer to one of its requests. */

@@ -54,8 +54,8 @@ export type Ask =
   | { readonly ask: 'run'; readonly source: string; readonly host?: string }
   /** Gives the terminal to a shell on a node; answered with how that ended. */
   | { readonly ask: 'login'; readonly host: string }
-  /** Puts files on the laptop or a node, with their directories. */
-  | { readonly ask: 'install'; readonly host?: string; readonly files: Readonly<Record<string, string>> }
+  /** Puts files on its computer, with their directories. */
+  | { readonly ask: 'install'; readonly files: Readonly<Record<string, string>> }
   /** An address outside the model, which whoever shows the terminal fetches. */
   | { readonly ask: 'download'; readonly url: string }
   /** Answered at once with the number of a stream, whose end brings what came of it. */

@@ -1,5 +1,6 @@
 import { timer } from '../../kernel/types.ts';
 import { builtins } from '../shell/builtins.ts';
+import { ROOT } from '../shell/file-system.ts';
 import { INTERACT, isUnfinished } from '../shell/interactive.ts';
 import { runShell } from '../shell/run.ts';
 import { isShell } from '../shell/shells.ts';
@@ -7,7 +8,7 @@ import { deadlineOf } from '../shell/slice.ts';
 import { quoted, type ShellWait } from '../shell/state.ts';
 import type { Answer, Io, Outcome, ShellWorld } from '../shell/world.ts';
 import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
-import { listDirectory, makeDirectory, pathOn, READ_ONLY, readFile, removePath, writeFile } from './files.ts';
+import { filesAt, USER } from './files.ts';
 import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell } from './jobs.ts';
 import { promptOf } from './logins.ts';
 import { show, waitFor } from './screen.ts';
@@ -169,7 +170,6 @@ function end(desk: Desk, id: string, code: number): void {
 
 function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorld {
   const { laptop, env } = desk;
-  const { files } = laptop;
   const { host } = laptop.shells.get(id) as Shell;
   return {
     now: env.now,
@@ -179,12 +179,8 @@ function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorl
     captureMax: CAPTURE_MAX,
     slicesPerPause: 8,
     has: (name) => isInstalled(desk, host, name) || Object.hasOwn(builtins, name) || isShell(name),
-    refusal: (path) => (READ_ONLY.test(pathOn(host, path)) ? 'Read-only file system' : undefined),
-    readFile: (path) => readFile(files, pathOn(host, path)),
-    writeFile: (path, text, append) => writeFile(files, pathOn(host, path), text, append),
-    remove: (path) => removePath(files, pathOn(host, path)),
-    list: (path) => listDirectory(files, pathOn(host, path)),
-    makeDirectory: (path) => makeDirectory(files, pathOn(host, path)),
+    ...filesAt(laptop, env, host),
+    user: host === undefined ? USER : ROOT,
     start: (argv, io) => (io.answer?.for === 'program' ? hear(io, speaker) : start(desk, id, argv, io)),
     detach: (job) => addJob(desk, id, job),
     hasOpenInput: laptop.terminals.has(id),

@@ -1,11 +1,12 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
+import { type Disk, defineDisk } from '../shell/disk.ts';
 import type { ShellState } from '../shell/state.ts';
 import type { Ask, Happening } from './program.ts';
 
 /** The user's own computer: its files, its terminals and what runs in them. */
 export interface Laptop {
-  readonly files: Table<File>;
+  readonly files: Disk;
   readonly terminals: Table<Terminal>;
   /** The shell of each terminal has its name; others run a command line for a program. */
   readonly shells: Table<Shell>;
@@ -19,11 +20,6 @@ export interface Laptop {
   /** Streams that are open, by the id of their request. */
   readonly streams: Table<{ readonly process: string }>;
   nextProcess: number;
-}
-
-/** Without a text it is a directory. */
-export interface File {
-  readonly text?: string;
 }
 
 export interface Terminal {
@@ -104,9 +100,7 @@ export interface Told {
   readonly at: number;
 }
 
-const newFiles = defineTable<File>('laptop/files', {
-  directory: (_file, path) => path.slice(0, path.lastIndexOf('/')) || '/',
-});
+const newFiles = defineDisk('laptop/files');
 const newTerminals = defineTable<Terminal>('laptop/terminals');
 const newShells = defineTable<Shell>('laptop/shells');
 const newProcesses = defineTable<Process>('laptop/processes');

@@ -1,11 +1,15 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
+import { networkOf } from '../../traffic/packets/machine-network.ts';
 import type { Site } from '../../traffic/packets/site.ts';
 import type { Errand, ErrandDone, ErrandRequest } from '../laptop/errands.ts';
+import { laptopFiles } from '../laptop/files.ts';
+import { nodeFiles } from '../laptop/node-files.ts';
+import type { Laptop } from '../laptop/state.ts';
 import { Failure } from '../shell/failure.ts';
+import type { FileSystem } from '../shell/file-system.ts';
 import { crictl, ps } from './crictl.ts';
 import { etcdctl } from './etcdctl.ts';
-import { filesOf } from './files.ts';
 import { machineNamed, requestFrom } from './http.ts';
 import { ip } from './ip.ts';
 import { iptables, iptablesSaved, nft } from './iptables.ts';
@@ -51,8 +55,6 @@ function resultOf(visit: Visit, errand: Errand, isLaptop: boolean): unknown {
   switch (errand.kind) {
     case 'find':
       return machineNamed(visit, errand.name)?.name ?? null;
-    case 'files':
-      return filesOf(visit.config);
     case 'http':
       return requestFrom(visit, isLaptop ? undefined : visit.config.name, errand);
     case 'tool':
@@ -63,4 +65,17 @@ function resultOf(visit: Visit, errand: Errand, isLaptop: boolean): unknown {
         return failure(`${errand.argv[0]}: ${error.message}`, 2);
       }
   }
+}
+
+/** The files of the computer that a terminal is logged in to, for somebody who only looks. */
+export function filesSeenAt(laptop: Laptop, terminal: string, { kernel }: Site): FileSystem {
+  const host = laptop.shells.get(terminal)?.host;
+  if (host === undefined) return laptopFiles(laptop);
+  const disk = networkOf(kernel, host).runtime?.files;
+  return nodeFiles(
+    kernel.machine(host).config as MachineConfig,
+    disk ?? laptop.files,
+    kernel.now,
+    disk ? '' : `${host}:`,
+  );
 }

@@ -1,13 +1,5 @@
 import { Failure } from './failure.ts';
-import type { Io, ShellWorld } from './world.ts';
-
-/** Something that the model cannot run or does not know, and the outcome that it takes instead. */
-export interface Assumption {
-  /** For example `the program nodetool`. */
-  readonly unknown: string;
-  /** For example `it is assumed to succeed`. */
-  readonly outcome: string;
-}
+import type { Assumption, Io, ShellWorld } from './world.ts';
 
 /** Begins every line in which the model speaks of itself. */
 export const OWN_PREFIX = 'orrery: ';
@@ -37,11 +29,17 @@ export function assumeOutput(io: Io, unknown: string, outcome: string): void {
   if (io.isCaptured && !io.isDiscarded) io.missOutput(unknown);
 }
 
+/** As `assume`, where the result is of use also to a person: they get it, with a warning. */
+export function warn(io: Io, unknown: string, outcome: string): void {
+  if (io.world.assume) io.world.assume({ unknown, outcome });
+  else io.err(OWN_PREFIX + sentenceOf({ unknown, outcome }));
+}
+
 export const SUCCEEDS = 'it is assumed to succeed without output';
 
 /** Whether a path that the model does not know is taken to exist. */
 export function isAssumed(io: Io, path: string): boolean {
-  if (!io.world.mayHave?.(io.path(path))) return false;
+  if (!io.world.mayHave(io.path(path))) return false;
   assume(io.world, `the file ${io.path(path)}`, 'it is assumed to exist and to be empty');
   return true;
 }

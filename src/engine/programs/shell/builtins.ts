@@ -5,6 +5,7 @@ import { basicTools } from './tools/basics.ts';
 import { fileTools } from './tools/files.ts';
 import { baseName, print } from './tools/io.ts';
 import { networkTools } from './tools/network.ts';
+import { ownerTools } from './tools/owners.ts';
 import { runnerTools } from './tools/runners.ts';
 import { systemTools } from './tools/system.ts';
 import { textTools } from './tools/text.ts';
@@ -15,6 +16,7 @@ export const builtins: Tools = {
   ...basicTools,
   ...textTools,
   ...fileTools,
+  ...ownerTools,
   ...archiveTools,
   ...networkTools,
   ...runnerTools,

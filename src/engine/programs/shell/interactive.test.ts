@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { ROOT } from './file-system.ts';
 import { interruptShell, isUnfinished, startInteractive } from './interactive.ts';
 import { runShell } from './run.ts';
 import type { ShellState } from './state.ts';
+import { Box } from './test-box.ts';
 import type { Answer, ShellWorld } from './world.ts';
 
 const WORLD: ShellWorld = {
@@ -9,11 +11,8 @@ const WORLD: ShellWorld = {
   wallNow: 0,
   random: () => 0,
   hostname: 'laptop',
-  readFile: () => undefined,
-  writeFile: () => false,
-  remove: () => false,
-  list: () => [],
-  makeDirectory: () => {},
+  ...new Box([], {}).files,
+  user: ROOT,
   start: ([name], io) => {
     if (name !== 'ask') return undefined;
     if (io.answer?.for !== 'program') return { for: 'program', id: io.env().join() };

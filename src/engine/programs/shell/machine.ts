@@ -208,7 +208,7 @@ export class Machine implements Scope {
     if (name === '-') return options;
     if (name === 'RANDOM') return String(Math.floor(this.world.random() * 32_768));
     if (name === 'BASH_SOURCE' || name === 'BASH_SOURCE[0]') return this.get('0');
-    if (name === 'UID' || name === 'EUID') return String(this.world.user?.uid ?? 0);
+    if (name === 'UID' || name === 'EUID') return String(this.world.user.uid);
     if (name === 'HOSTNAME') return this.world.hostname;
     if (name === 'SECONDS') return String(Math.floor((this.world.now - (this.world.startedAt ?? 0)) / 1000));
     return /^\d+$/.test(name) ? this.list('@')[Number(name) - 1] : vars[`${name}[0]`];

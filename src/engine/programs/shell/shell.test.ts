@@ -10,9 +10,9 @@ describe('documented scripts', () => {
   it('exec-liveness: the file exists for thirty seconds', () => {
     const box = new Box(['/bin/sh', '-c', 'touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600']);
     box.run(29_999);
-    expect(box.files.has('/tmp/healthy')).toBe(true);
+    expect(box.files.readFile('/tmp/healthy') !== undefined).toBe(true);
     box.run(30_000);
-    expect(box.files.has('/tmp/healthy')).toBe(false);
+    expect(box.files.readFile('/tmp/healthy') !== undefined).toBe(false);
     expect(box.run()).toEqual({ code: 0, wait: 'exit' });
     expect(box.now).toBe(630_000);
   });
@@ -56,7 +56,7 @@ describe('documented scripts', () => {
     `,
     ]);
     box.run(1500);
-    expect(box.files.get('/data/2.log')).toBe(
+    expect(box.files.readFile('/data/2.log')).toBe(
       'Thu Jan  1 00:00:00 UTC 2026 INFO 0\nThu Jan  1 00:00:01 UTC 2026 INFO 1\n',
     );
   });
@@ -87,9 +87,9 @@ describe('documented scripts', () => {
   it('sidecar: follows the log that another container writes', () => {
     const box = new Box(['/bin/sh', '-c', 'tail -n+1 -F /data/1.log']);
     box.run(500);
-    box.files.set('/data/1.log', 'one\ntwo\n');
+    box.files.writeFile('/data/1.log', 'one\ntwo\n', false);
     box.run(2500);
-    box.files.set('/data/1.log', 'one\ntwo\nthree\n');
+    box.files.writeFile('/data/1.log', 'one\ntwo\nthree\n', false);
     expect(box.run(5000)).toEqual({ wait: 'time' });
     expect(box.lines).toEqual(['one', 'two', 'three']);
   });
@@ -97,7 +97,7 @@ describe('documented scripts', () => {
   it('termination message: written after a while', () => {
     const box = new Box(['/bin/sh', '-c', 'sleep 10 && echo Sleep expired > /tmp/termination-log']);
     expect(box.run().code).toBe(0);
-    expect(box.files.get('/tmp/termination-log')).toBe('Sleep expired\n');
+    expect(box.files.readFile('/tmp/termination-log')).toBe('Sleep expired\n');
   });
 
   it('downward API: prints a file whenever it is there', () => {
@@ -107,7 +107,7 @@ describe('documented scripts', () => {
           sleep 5;
         done;`;
     const box = new Box(['sh', '-c', script]);
-    box.files.set('/data/labels', 'zone="us"\n');
+    box.files.writeFile('/data/labels', 'zone="us"\n', false);
     box.run(4000);
     expect(box.lines).toEqual(['', '', 'zone="us"']);
   });
@@ -140,7 +140,7 @@ describe('documented scripts', () => {
       fi`;
     const box = new Box(['bash', '-c', script]);
     expect(box.run().code).toBe(0);
-    expect(box.files.get('/data/server-id.cnf')).toBe('[mysqld]\nserver-id=100\n');
+    expect(box.files.readFile('/data/server-id.cnf')).toBe('[mysqld]\nserver-id=100\n');
     expect(box.lines).toContain('primary');
     expect(box.lines).toContain('+ echo primary');
   });

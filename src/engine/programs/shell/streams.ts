@@ -110,6 +110,8 @@ export class Streams {
 
   private openInput(op: string, path: string): string | undefined {
     const text = op === '<<' ? path : op === '<<<' ? `${path}\n` : contentOf(this.world, this.absolute(path));
+    if (!op.includes('<<') && !this.world.isReadable(this.absolute(path)))
+      return `can't open ${path}: Permission denied`;
     this.input = text ?? '';
     return text === undefined && !op.endsWith('&') ? `can't open ${path}: no such file` : undefined;
   }
@@ -127,7 +129,7 @@ export class Streams {
   }
 
   private whyNot(path: string): string {
-    return this.world.refusal?.(path) ?? 'nonexistent directory';
+    return this.world.refusal(path) ?? 'nonexistent directory';
   }
 
   absolute(path: string): `/${string}` {

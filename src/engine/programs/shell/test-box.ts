@@ -1,18 +1,23 @@
 import { mix } from '../../kernel/random.ts';
+import { defineDisk, directories, treeOf } from './disk.ts';
+import { type FileSystem, fileSystem, type Place, ROOT } from './file-system.ts';
 import { runShell } from './run.ts';
 import { type ShellState, startShell } from './state.ts';
-import { baseName } from './tools/io.ts';
 import type { Answer, ShellWorld } from './world.ts';
 
-const above = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+const newDisk = defineDisk('test/files');
+const TREE = treeOf({
+  ...directories('tmp data usr work-dir'),
+  '/etc/passwd': 'root:x:0:0\n',
+  '/etc/group': 'root:x:0\n',
+});
 
 /** A container with a few files in memory; time moves to wherever the script waits. */
 export class Box {
   now = 0;
   draws = 0;
   slices = 0;
-  readonly files = new Map<string, string>();
-  readonly directories = new Set(['/', '/tmp', '/data', '/usr', '/work-dir']);
+  private readonly disk = newDisk();
   readonly lines: string[] = [];
   lookup: (name: string) => string[] = () => [];
   state: ShellState;
@@ -21,8 +26,13 @@ export class Box {
     this.state = startShell(argv, env);
   }
 
-  private paths(): string[] {
-    return [...this.files.keys(), ...this.directories];
+  get files(): FileSystem {
+    const place = (path: string): Place => ({
+      key: path.replace(/\/$/, ''),
+      given: () => TREE.get(path),
+      isTop: path === '/',
+    });
+    return fileSystem({ disk: this.disk, user: ROOT, now: this.now, place });
   }
 
   private world(): ShellWorld {
@@ -31,25 +41,8 @@ export class Box {
       wallNow: this.now,
       random: () => mix(this.draws++),
       hostname: 'web-0',
-      readFile: (path) => this.files.get(path),
-      writeFile: (path, text, append) => {
-        if (!this.directories.has(above(path))) return false;
-        this.files.set(path, (append ? (this.files.get(path) ?? '') : '') + text);
-        return true;
-      },
-      remove: (path) => {
-        const all = this.paths().filter((other) => `${other}/`.startsWith(`${path}/`));
-        return all.filter((other) => this.files.delete(other) || this.directories.delete(other)).length > 0;
-      },
-      list: (path) =>
-        this.directories.has(path)
-          ? this.paths()
-              .filter((other) => other !== '/' && above(other) === path)
-              .map(baseName)
-          : undefined,
-      makeDirectory: (path) => {
-        for (let at = path; at !== '/'; at = above(at)) this.directories.add(at);
-      },
+      ...this.files,
+      user: ROOT,
       isBusybox: true,
       start: (argv) => (argv[0] === 'nginx' ? { for: 'signal' } : undefined),
     };

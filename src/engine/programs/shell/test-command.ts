@@ -90,8 +90,9 @@ function unary(operator: string, value: string, io: Io): boolean {
   if (operator === '-d') return isDirectory;
   if (operator === '-f') return text !== undefined;
   if (operator === '-s') return isDirectory || Boolean(text);
-  if (operator === '-w' && world.refusal?.(path(value))) return false;
-  if (operator === '-x' && text !== undefined) return ((world.modeOf?.(path(value)) ?? 0o755) & 0o111) !== 0;
+  if (operator === '-w' && world.refusal(path(value))) return false;
+  if (operator === '-r' && !world.isReadable(path(value))) return false;
+  if (operator === '-x' && text !== undefined) return (world.stat(path(value)).mode & 0o111) !== 0;
   return text !== undefined || isDirectory || (operator === '-x' && world.has?.(value) === true);
 }
 

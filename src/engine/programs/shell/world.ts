@@ -1,23 +1,14 @@
-import type { Assumption } from './assumptions.ts';
+import type { FileSystem, User } from './file-system.ts';
 import type { ShellState, ShellWait } from './state.ts';
 
-/** The container around the script. Paths are absolute; nothing here takes time. */
-export interface ShellWorld {
+/** The computer or container around a script. Nothing here takes time. */
+export interface ShellWorld extends FileSystem {
   readonly now: number;
   /** For what prints the time. */
   readonly wallNow: number;
   readonly hostname: string;
   /** In [0, 1). */
   random(): number;
-  /** Content of a file; undefined if there is none. */
-  readFile(path: string): string | undefined;
-  /** False if its directory does not exist. */
-  writeFile(path: string, text: string, append: boolean): boolean;
-  /** Removes a file or a directory with all in it; false if there was none. */
-  remove(path: string): boolean;
-  /** Names in a directory; undefined if it is none. */
-  list(path: string): readonly string[] | undefined;
-  makeDirectory(path: string): void;
   /**
    * Runs a program of the world's own, before all tools; undefined: it has none of that name. `isLast`: the script has
    * nothing to do after it.
@@ -35,28 +26,28 @@ export interface ShellWorld {
   readonly isBusybox?: boolean;
   /** Its `nslookup` tries the search list only for names without a dot, as that of BusyBox since 1.29. */
   readonly searchesShortNamesOnly?: boolean;
-  /** Whether a path that is not known may be in the image all the same. */
-  readonly mayHave?: (path: string) => boolean;
   /** Its image is not described: it may have any program and set any variable. */
   readonly isUnknownImage?: boolean;
   /** Records what the model takes for granted; absent where a person types, who gets an error instead. */
   readonly assume?: (assumption: Assumption) => void;
-  /** Why a path cannot be written, unless its directory is missing. */
-  readonly refusal?: (path: string) => string | undefined;
-  readonly modeOf?: (path: string) => number | undefined;
-  /** Changes the permissions, or says why not. */
-  readonly setMode?: (path: string, mode: number) => string | undefined;
-  readonly writtenAt?: (path: string) => number;
   /** Somebody may type: who reads waits. */
   readonly hasOpenInput?: boolean;
   /** Bytes at which the kernel kills the script. */
   readonly memoryMax?: number;
   readonly pid?: number;
   readonly startedAt?: number;
-  readonly user?: { readonly uid?: number; readonly gid?: number; readonly groups?: readonly number[] };
+  readonly user: User;
   readonly processes?: () => readonly Process[];
   /** False if there is no such process. */
   readonly signal?: (pid: number, signal: string) => boolean;
+}
+
+/** Something that the model cannot run or does not know, and the outcome that it takes instead. */
+export interface Assumption {
+  /** For example `the program nodetool`. */
+  readonly unknown: string;
+  /** For example `it is assumed to succeed`. */
+  readonly outcome: string;
 }
 
 export interface Process {

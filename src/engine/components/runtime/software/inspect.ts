@@ -1,11 +1,11 @@
 import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
 import { NotModelled } from '../../../programs/shell/assumptions.ts';
+import { bytesBelow, usedBytes } from '../../../programs/shell/disk.ts';
 import { format } from '../../../programs/shell/tools/format.ts';
 import { baseName, print } from '../../../programs/shell/tools/io.ts';
 import { forHumans } from '../../../programs/shell/tools/listing.ts';
 import { type Options, readOptions } from '../../../programs/shell/tools/options.ts';
 import type { Io } from '../../../programs/shell/world.ts';
-import { bytesBelow } from '../node-files.ts';
 import { neighboursOf, programsOf } from '../processes.ts';
 import type { Container, ContainerdState } from '../state.ts';
 import { addressOf } from '../system-files.ts';
@@ -38,7 +38,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
       device: string,
       path: string,
       all = bytes(state.config.ephemeralStorage),
-      used = state.diskUsedBytes,
+      used = usedBytes(state.files),
     ): string =>
       format(columns, [
         device,
@@ -51,7 +51,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
       .filter(({ containerPath }) => wanted?.startsWith(containerPath) ?? true)
       .map(({ containerPath, hostPath, memoryBytes }) =>
         memoryBytes
-          ? row('tmpfs', containerPath, memoryBytes, bytesBelow(state, hostPath))
+          ? row('tmpfs', containerPath, memoryBytes, bytesBelow(state.files, hostPath))
           : row('/dev/vda1', containerPath),
       );
     const title = format(columns, [

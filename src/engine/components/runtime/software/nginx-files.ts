@@ -23,12 +23,16 @@ Commercial support is available at
 </html>
 `;
 
+const OTHER_FILES =
+  '/docker-entrypoint.d/10-listen-on-ipv6-by-default.sh /docker-entrypoint.d/15-local-resolvers.envsh /docker-entrypoint.d/20-envsubst-on-templates.sh /docker-entrypoint.d/30-tune-worker-processes.sh /etc/nginx/fastcgi_params /etc/nginx/modules/ /etc/nginx/scgi_params /etc/nginx/uwsgi_params /var/log/nginx/access.log /var/log/nginx/error.log';
+
 /** The files of an image of nginx that people read and replace. One that is not root keeps its own in /tmp. */
 export const nginxFiles = (port: number, isRoot: boolean): Record<string, string> => ({
   '/docker-entrypoint.sh': '',
-  '/docker-entrypoint.d/': '',
+  ...Object.fromEntries(OTHER_FILES.split(' ').map((path) => [path, ''])),
+  '/etc/nginx/mime.types':
+    'types {\n    text/html html htm;\n    text/css css;\n    text/plain txt;\n    application/json json;\n}\n',
   '/var/cache/nginx/': '',
-  '/var/log/nginx/': '',
   '/usr/share/nginx/html/index.html': WELCOME,
   '/usr/share/nginx/html/50x.html': '<h1>An error occurred.</h1>\n',
   '/etc/nginx/nginx.conf': `worker_processes  auto;
@@ -44,6 +48,7 @@ http {${isRoot ? '' : '\n    client_body_temp_path /tmp/client_temp;'}
 `,
   '/etc/nginx/conf.d/default.conf': `server {
     listen       ${port};
+    listen  [::]:${port};
     server_name  localhost;
 
     location / {

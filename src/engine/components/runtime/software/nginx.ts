@@ -2,6 +2,7 @@ import { Failure } from '../../../programs/shell/failure.ts';
 import { matchesPattern } from '../../../programs/shell/regex.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
 import { baseName } from '../../../programs/shell/tools/io.ts';
+import { hasCapability } from '../capabilities.ts';
 import { type Includes, readConfig, type Site, sitesOf } from './nginx-config.ts';
 import { exits, isLoopback, type Launch, main, option, type Program, portOf } from './program.ts';
 
@@ -48,7 +49,12 @@ function configured(launch: Launch, path: string): Program {
     config.flatMap((one) => [one, ...one.block]).find(({ name }) => name === wanted)?.args[0];
   const temporary = setting('client_body_temp_path') ?? '/var/cache/nginx/client_temp';
   needsToWrite(launch, 'mkdir', temporary);
-  if (launch.security?.lacksChown && !launch.security.uid && !launch.image.user && setting('user') !== 'root')
+  if (
+    !hasCapability(launch.security, 'CHOWN') &&
+    !launch.security?.uid &&
+    !launch.image.user &&
+    setting('user') !== 'root'
+  )
     throw new Failure(`chown("${temporary}", 101) failed (1: Operation not permitted)`);
   needsToWrite(launch, 'open', setting('pid') ?? '/run/nginx.pid');
   const open = portsOf(sites, ([address]) => !isLoopback(address));

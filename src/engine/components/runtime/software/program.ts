@@ -1,4 +1,5 @@
-import { type Assumption, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
+import { SUCCEEDS } from '../../../programs/shell/assumptions.ts';
+import type { Assumption } from '../../../programs/shell/world.ts';
 import type { ContainerConfig } from '../../cri/messages.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';

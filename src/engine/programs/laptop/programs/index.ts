@@ -54,7 +54,6 @@ export const PROGRAMS: Programs = {
   vim: editor,
   watch: Object.assign(watch, { interrupted: 0 }),
   wget,
-  whoami: (invocation) => says(invocation.host ? 'root\n' : 'user\n')(invocation),
   yq: says(
     'not part of this model: kubectl prints any file as JSON for jq with create --dry-run=client -o json -f FILE.',
     127,

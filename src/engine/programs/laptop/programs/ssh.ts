@@ -14,9 +14,8 @@ export function* ssh(invocation: Invocation, args: readonly string[] = invocatio
   if (name === undefined) return fail('usage: ssh NODE [command]');
   const host = yield* errand(invocation, { kind: 'find', name });
   if (!host) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`);
-  const files = yield* errand(invocation, { kind: 'files' }, host);
-  if (files === undefined) return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
-  yield { ask: 'install', host, files };
+  if (!(yield* errand(invocation, { kind: 'find', name }, host)))
+    return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
   const command =
     args
       .slice(at + 1)

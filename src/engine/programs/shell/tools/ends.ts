@@ -1,8 +1,7 @@
-import { assume } from '../assumptions.ts';
-import { firstBytes, hasBulk } from '../bulk.ts';
+import { firstBytes } from '../bulk.ts';
 import type { ShellWait } from '../state.ts';
 import type { Io } from '../world.ts';
-import { each, held, orInput, read } from './io.ts';
+import { each, held, orInput, read, warnOfBulk } from './io.ts';
 import { amountOf, readOptions } from './options.ts';
 
 /** How often `tail -f` looks at its files. */
@@ -28,8 +27,7 @@ export function head(argv: readonly string[], io: Io): number {
   return each(io, 'head', paths, (path) => {
     const text = read(io, path);
     const part = isBytes ? firstBytes(text, end) : linesWithEnds(text).slice(0, end).join('');
-    if (!isBytes && hasBulk(part))
-      assume(io.world, 'the content of a file or pipe this large', 'a part of it is left out');
+    if (!isBytes) warnOfBulk(io, part);
     io.out(title(path) + part);
   });
 }

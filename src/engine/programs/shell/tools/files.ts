@@ -6,10 +6,11 @@ import { find } from './find.ts';
 import { baseName, cannot, each, exists, held, isDirectory, NO_SUCH_FILE, print, read, tree, write } from './io.ts';
 import { du, ls, modeOf, stat } from './listing.ts';
 import { amountOf, readOptions } from './options.ts';
+import { changedMode } from './owners.ts';
 
 /** The tools for files and directories. A link is a copy. */
 export const fileTools: Tools = {
-  ...{ chmod, dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
+  ...{ dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
   ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
   install: (argv, io) => (argv.includes('-d') ? mkdir([...argv, '-p'], io) : copy(argv, io)),
   touch: (argv, io) =>
@@ -24,14 +25,15 @@ export const fileTools: Tools = {
 };
 
 const refused = (io: Io, verb: string, path: string, why = NO_SUCH_FILE): Failure =>
-  new Failure(`${cannot(io, verb, path)}: ${io.world.refusal?.(io.path(path)) ?? why}`);
+  new Failure(`${cannot(io, verb, path)}: ${io.world.refusal(io.path(path)) ?? why}`);
 
 function realpath(argv: readonly string[], io: Io): number {
   return print(io, readOptions(argv).operands.map(io.path));
 }
 
 function remove(io: Io, path: string): void {
-  if (!io.world.remove(io.path(path))) throw refused(io, 'remove', path);
+  if (!io.world.remove(io.path(path)))
+    throw refused(io, 'remove', path, exists(io, path) ? 'Permission denied' : NO_SUCH_FILE);
 }
 
 function rm(argv: readonly string[], io: Io): number {
@@ -48,12 +50,14 @@ function makeDirectory(io: Io, path: string): void {
 }
 
 function mkdir(argv: readonly string[], io: Io): number {
-  const { operands, has } = readOptions(argv, 'm o g');
+  const { operands, has, value } = readOptions(argv, 'm o g');
+  const mode = value('m');
   return each(io, 'mkdir', operands, (path) => {
-    const hasPlace = isDirectory(io, `${path}/..`) || io.world.mayHave?.(io.path(`${path}/..`));
+    const hasPlace = isDirectory(io, `${path}/..`) || io.world.mayHave(io.path(`${path}/..`));
     const why = exists(io, path) ? 'File exists' : hasPlace ? undefined : NO_SUCH_FILE;
     if (why && !has('p', 'parents')) throw new Failure(`${cannot(io, 'create directory', path)}: ${why}`);
     makeDirectory(io, path);
+    if (mode && why !== 'File exists') io.world.change(io.path(path), { mode: changedMode(0o777, mode) });
   });
 }
 
@@ -68,7 +72,7 @@ function mktemp(argv: readonly string[], io: Io): number {
 
 function copy(argv: readonly string[], io: Io): number {
   const [name = ''] = argv;
-  const { operands, has } = readOptions(argv, 'm o g');
+  const { operands, has, value } = readOptions(argv, 'm o g');
   const target = operands.pop();
   if (target === undefined || operands.length === 0) throw new Failure('missing file operand');
   return each(io, name, operands, (from) => {
@@ -85,7 +89,7 @@ function copy(argv: readonly string[], io: Io): number {
       throw new Failure(`'${from}' cannot be put into itself`);
     if (has('n') && exists(io, to)) return;
     copyTree(io, io.path(from), io.path(to));
-    if (name === 'install') io.world.setMode?.(io.path(to), 0o755);
+    if (name === 'install') io.world.change(io.path(to), { mode: changedMode(0, value('m') ?? '755') });
     if (name === 'mv') remove(io, from);
   });
 }
@@ -96,34 +100,9 @@ function copyTree(io: Io, from: string, to: string): void {
     if (isDirectory(io, path)) makeDirectory(io, into);
     else {
       write(io, into, read(io, path), false, cannot(io, 'create', into));
-      io.world.setMode?.(into, modeOf(io, path));
+      io.world.change(into, { mode: modeOf(io, path) });
     }
   }
-}
-
-const BITS: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777, r: 0o444, w: 0o222, x: 0o111 };
-
-function chmod(argv: readonly string[], io: Io): number {
-  const [mode = '', ...paths] = argv.slice(1).filter((word) => !/^-[Rvf]+$/.test(word));
-  const bitsOf = (letters: string): number => [...letters].reduce((sum, letter) => sum | (BITS[letter] ?? 0), 0);
-  const changed = (old: number, clause: string): number => {
-    const [who, sign, what = ''] = clause.split(/([-+=])/);
-    const bits = bitsOf(who || 'a') & bitsOf(what);
-    if (sign === undefined) return Number.parseInt(clause, 8) || 0;
-    return sign === '-' ? old & ~bits : (sign === '=' ? old & ~bitsOf(who || 'a') : old) | bits;
-  };
-  return each(
-    io,
-    'chmod',
-    paths.flatMap((path) => (argv.includes('-R') ? tree(io, path) : path)),
-    (path) => {
-      if (isAssumed(io, path)) return;
-      const why = exists(io, path)
-        ? io.world.setMode?.(io.path(path), mode.split(',').reduce(changed, modeOf(io, path)))
-        : NO_SUCH_FILE;
-      if (why) throw new Failure(`${path}: ${why}`);
-    },
-  );
 }
 
 function resize(argv: readonly string[], io: Io): number {

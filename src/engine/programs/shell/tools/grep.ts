@@ -21,7 +21,7 @@ export function grep(argv: readonly string[], io: Io): number {
   const isNamed = !has('h') && (has('H', 'r', 'R') || paths.length > 1);
   let isFound = false;
   const status = each(has('s') ? { ...io, err: () => {} } : io, 'grep', paths, (path) => {
-    if (path !== '-' && !exists(io, path) && !io.world.mayHave?.(io.path(path)))
+    if (path !== '-' && !exists(io, path) && !io.world.mayHave(io.path(path)))
       throw new Failure(`${path}: ${NO_SUCH_FILE}`, 2);
     const lines = readLines(io, [path]);
     const isInverted = has('v', 'invert-match');

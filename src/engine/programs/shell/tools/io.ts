@@ -1,5 +1,5 @@
-import { assume, isAssumed, NotModelled } from '../assumptions.ts';
-import { bulk, ENDLESS_BYTES, hasBulk, sizeOf } from '../bulk.ts';
+import { isAssumed, NotModelled, warn } from '../assumptions.ts';
+import { bulk, ENDLESS_BYTES, hasBulk, sizeOf, withoutBulk } from '../bulk.ts';
 import { Failure, OutOfMemory } from '../failure.ts';
 import type { Io, ShellWorld } from '../world.ts';
 
@@ -34,13 +34,15 @@ export function read(io: Io, path = '-'): string {
     return text;
   }
   const text = contentOf(io.world, io.path(path));
+  const what = io.world.isBusybox ? `can't open '${path}'` : path;
+  if (text !== undefined && !io.world.isReadable(io.path(path))) throw new Failure(`${what}: Permission denied`);
   if (text !== undefined) return text;
   if (isAssumed(io, path)) {
     io.missOutput(path);
     return '';
   }
   if (io.world.list(io.path(path))) throw new Failure(`${io.world.isBusybox ? 'read error' : path}: Is a directory`);
-  throw new Failure(`${io.world.isBusybox ? `can't open '${path}'` : path}: ${NO_SUCH_FILE}`);
+  throw new Failure(`${what}: ${NO_SUCH_FILE}`);
 }
 
 export const orInput = (paths: readonly string[]): readonly string[] => (paths.length > 0 ? paths : ['-']);
@@ -52,8 +54,13 @@ export const readLines = (io: Io, paths: readonly string[]): string[] =>
 /** A file for a tool that looks at every line of it. */
 export function readWhole(io: Io, path?: string): string {
   const text = held(io.world, read(io, path));
-  if (hasBulk(text)) assume(io.world, 'the content of a file or pipe this large', 'a part of it is left out');
+  warnOfBulk(io, text);
   return text;
+}
+
+/** Of a very large file or pipe only the size is kept. */
+export function warnOfBulk(io: Io, text: string): void {
+  if (hasBulk(text) && withoutBulk(text) !== '') warn(io, 'all of a text this large', 'a part of it is left out');
 }
 
 /** A text that a process keeps in its memory. */
@@ -67,7 +74,7 @@ export function write(io: Io, path: string, text: string, append = false, what =
   if (path === '/dev/stdout') io.out(text);
   else if (path === '/dev/stderr') io.err(text.replace(/\n$/, ''));
   else if (path !== '/dev/null' && !io.world.writeFile(io.path(path), text, append))
-    throw new Failure(`${what}: ${io.world.refusal?.(io.path(path)) ?? NO_SUCH_FILE}`);
+    throw new Failure(`${what}: ${io.world.refusal(io.path(path)) ?? NO_SUCH_FILE}`);
 }
 
 /** Does something with each operand, and goes on after those that fail. */

@@ -6,14 +6,13 @@ import type { Io } from '../world.ts';
 import { format } from './format.ts';
 import { cannot, each, exists, isDirectory, NO_SUCH_FILE, print, tree } from './io.ts';
 import { readOptions } from './options.ts';
+import { nameOf } from './owners.ts';
 
 const BLOCK = 4096;
 
-/** The permissions of a file, or the usual ones where the world keeps none. */
-export const modeOf = (io: Io, path: string): number =>
-  io.world.modeOf?.(io.path(path)) ?? (isDirectory(io, path) ? 0o755 : 0o644);
+export const modeOf = (io: Io, path: string): number => io.world.stat(io.path(path)).mode;
 /** When a file was written. */
-export const writtenAt = (io: Io, path: string): number => io.world.writtenAt?.(io.path(path)) ?? 0;
+export const writtenAt = (io: Io, path: string): number => io.world.stat(io.path(path)).at;
 
 const bytesOf = (io: Io, path: string): number =>
   isDirectory(io, path) ? BLOCK : sizeOf(io.world.readFile(io.path(path)) ?? '');
@@ -22,7 +21,8 @@ const spaceOf = (io: Io, paths: readonly string[]): number =>
 
 function permissionsOf(io: Io, path: string): string {
   const mode = modeOf(io, path);
-  return (isDirectory(io, path) ? 'd' : '-') + [...'rwxrwxrwx'].map((c, n) => (mode & (0o400 >> n) ? c : '-')).join('');
+  const letters = [...`rwxrw${mode & 0o2000 ? 's' : 'x'}rw${mode & 0o1000 ? 't' : 'x'}`];
+  return (isDirectory(io, path) ? 'd' : '-') + letters.map((c, n) => (mode & (0o400 >> n) ? c : '-')).join('');
 }
 
 /** Bytes as `-h` prints them. */
@@ -41,8 +41,10 @@ export function ls(argv: readonly string[], io: Io): number {
   const lineOf = (path: string, name: string): string => {
     if (!has('l', 'n')) return name;
     const size = has('h') ? forHumans(bytesOf(io, path)) : bytesOf(io, path);
-    const columns = io.world.isBusybox ? '%s    1 root     root     %9s %s %s' : '%s 1 root root %5s %s %s';
-    return format(columns, [permissionsOf(io, path), size, formatDate(writtenAt(io, path), '%b %e %R'), name]);
+    const { uid, gid, at } = io.world.stat(io.path(path));
+    const owners = has('n') ? [uid, gid] : [nameOf(io, 'passwd', uid) ?? uid, nameOf(io, 'group', gid) ?? gid];
+    const columns = io.world.isBusybox ? '%s    1 %-8s %-8s %9s %s %s' : '%s 1 %s %s %5s %s %s';
+    return format(columns, [permissionsOf(io, path), ...owners, size, formatDate(at, '%b %e %R'), name]);
   };
   return each(io, 'ls', paths, (path) => {
     if (!exists(io, path) && !isAssumed(io, path))
@@ -101,9 +103,11 @@ export function stat(argv: readonly string[], io: Io): number {
   const { operands, value } = readOptions(argv, 'c format');
   return each(io, 'stat', operands, (path) => {
     if (!exists(io, path) && !isAssumed(io, path)) throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
+    const { uid, gid } = io.world.stat(io.path(path));
     const fields: Readonly<Record<string, string | number>> = {
       ...{ n: path, s: bytesOf(io, path), a: modeOf(io, path).toString(8), A: permissionsOf(io, path) },
-      ...{ u: 0, g: 0, U: 'root', G: 'root', F: isDirectory(io, path) ? 'directory' : 'regular file' },
+      ...{ u: uid, g: gid, U: nameOf(io, 'passwd', uid) ?? 'UNKNOWN', G: nameOf(io, 'group', gid) ?? 'UNKNOWN' },
+      ...{ F: isDirectory(io, path) ? 'directory' : 'regular file' },
       ...{ Y: formatDate(writtenAt(io, path), '%s'), y: formatDate(writtenAt(io, path), '%F %T.%N %z') },
     };
     const template = value('c', 'format') ?? '  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)\nModify: %y';

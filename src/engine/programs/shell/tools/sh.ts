@@ -32,7 +32,7 @@ export function shell([name = 'sh', ...words]: readonly string[], io: Io): Outco
   }
   if (first === undefined || options.includes('s'))
     return { script: !io.isPiped && io.world.hasOpenInput ? INTERACT : read(io), name, args: rest, options };
-  if (io.world.mayHave?.(io.path(first))) return { script: quoted([io.path(first), ...args]) };
+  if (io.world.mayHave(io.path(first))) return { script: quoted([io.path(first), ...args]) };
   if (exists(io, first)) return { script: read(io, first), name: first, args, options };
   const isBash = name.endsWith('bash');
   throw new Failure(`${isBash ? first : `can't open '${first}'`}: ${NO_SUCH_FILE}`, isBash ? 127 : 2);
@@ -60,7 +60,7 @@ export function runScriptFile([name = '', ...args]: readonly string[], io: Io): 
     io.err(`${io.get('0')}: ${name}: ${why}`);
     return code;
   };
-  if (((io.world.modeOf?.(io.path(file)) ?? 0o755) & 0o111) === 0) return refuse('Permission denied', 126);
+  if ((io.world.stat(io.path(file)).mode & 0o111) === 0) return refuse('Permission denied', 126);
   if (program.endsWith('\r') || io.world.has?.(program) === false) return refuse('not found', 127);
   const argv = [program, ...wordsOf(options.join(' ')), file, ...args];
   return isShell(program) ? shell(argv, io) : { script: quoted(argv) };

@@ -8,9 +8,9 @@ import { readOptions } from './options.ts';
 
 const KERNEL = '6.8.0-52-generic';
 
-/** The tools that tell of the machine, its user and its processes. */
+/** The tools that tell of the machine and its processes. */
 export const systemTools: Tools = {
-  ...{ id, ps, kill, pkill: kill, killall: kill, pgrep, pidof: pgrep },
+  ...{ ps, kill, pkill: kill, killall: kill, pgrep, pidof: pgrep },
   hostname: (argv, io) => {
     const { has } = readOptions(argv);
     const { hostname } = io.world;
@@ -19,11 +19,6 @@ export const systemTools: Tools = {
     if (has('i', 'I')) return print(io, [address]);
     return print(io, [has('f', 'fqdn') ? full : has('d') ? full.slice(hostname.length + 1) : hostname]);
   },
-  whoami: (_argv, io) => {
-    const { uid = 0 } = io.world.user ?? {};
-    if (uid !== 0) throw new Failure(`unknown uid ${uid}`);
-    return print(io, ['root']);
-  },
   uname: (argv, io) => {
     const { has } = readOptions(argv);
     const parts = Object.entries({ s: 'Linux', n: io.world.hostname, r: KERNEL, m: 'x86_64', o: 'GNU/Linux' });
@@ -31,22 +26,12 @@ export const systemTools: Tools = {
   },
 };
 
-function id(argv: readonly string[], io: Io): number {
-  const { has } = readOptions(argv);
-  const { uid = 0, gid = 0, groups = [] } = io.world.user ?? {};
-  const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
-  const named = (number: number): string => (number === 0 ? '0(root)' : String(number));
-  if (has('n')) return print(io, [(has('u') ? uid : gid) || 'root']);
-  if (has('u', 'g', 'G')) return print(io, [has('u') ? uid : has('g') ? gid : all.join(' ')]);
-  return print(io, [`uid=${named(uid)} gid=${named(gid)} groups=${all.map(named).join(',')}`]);
-}
-
 const processesOf = (io: Io): readonly Process[] =>
   io.world.processes?.() ?? [{ pid: 1, uid: 0, argv: [io.get('0') ?? 'sh'] }];
 
 function ps(argv: readonly string[], io: Io): number {
   const others = processesOf(io);
-  const own = { pid: Math.max(0, ...others.map(({ pid }) => pid)) + 6, uid: io.world.user?.uid ?? 0, argv };
+  const own = { pid: Math.max(0, ...others.map(({ pid }) => pid)) + 6, uid: io.world.user.uid, argv };
   const isListed = others.some((one) => one.argv.join() === argv.join());
   const rows = (isListed ? others : [...others, own]).map((one) =>
     format('%5d %-8s  0:00 %s', [one.pid, one.uid || 'root', one.argv.join(' ').replaceAll('\n', ' ')]),

@@ -2,7 +2,7 @@ import { decodeBase64, encodeBase64, utf8 } from '../../../api/base64.ts';
 import { normalDiff, unifiedDiff } from '../../../api/unified-diff.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
 import { assume } from '../assumptions.ts';
-import { bulk, ENDLESS_BYTES, hasBulk, sizeOf } from '../bulk.ts';
+import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Outcome, Tools } from '../world.ts';
 import { awk } from './awk/index.ts';
@@ -10,7 +10,7 @@ import { column, cut, paste, tr } from './columns.ts';
 import { head, tail } from './ends.ts';
 import { format, unescaped } from './format.ts';
 import { grep } from './grep.ts';
-import { each, linesOf, orInput, print, read, readLines, readWhole, wordsOf, write } from './io.ts';
+import { each, linesOf, orInput, print, read, readLines, readWhole, warnOfBulk, wordsOf, write } from './io.ts';
 import { amountOf, readOptions } from './options.ts';
 import { sed } from './sed.ts';
 import { shuf, sort, uniq } from './sort.ts';
@@ -89,7 +89,11 @@ function cat(argv: readonly string[], io: Io): Outcome {
         readLines(io, [path]).map((line, n) => format('%6d\t%s', [n + 1, line])),
       );
     else if (has('A')) io.out(read(io, path).replaceAll('\t', '^I').replaceAll('\r', '^M').replaceAll('\n', '$\n'));
-    else io.out(read(io, path));
+    else {
+      const text = read(io, path);
+      io.out(text);
+      if (!io.isCaptured) warnOfBulk(io, text);
+    }
   });
 }
 
@@ -106,8 +110,7 @@ function wc(argv: readonly string[], io: Io): number {
   const files = orInput(operands).map((path) => ({ path, text: read(io, path) }));
   if (files.length > 1) files.push({ path: 'total', text: files.map(({ text }) => text).join('') });
   for (const { path, text } of files) {
-    if (hasBulk(text) && (asked[0] || asked[1] || !asked[2]))
-      assume(io.world, 'counting the lines of a file this large', 'the count is too low');
+    if (asked[0] || asked[1] || !asked[2]) warnOfBulk(io, text);
     const all = [text.split('\n').length - 1, wordsOf(text).length, sizeOf(text)];
     const counts = all.filter((_, n) => asked[n] || !asked.includes(true));
     const width = counts.length * files.length === 1 ? 0 : io.world.isBusybox ? 9 : 7;

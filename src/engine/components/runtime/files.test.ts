@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { typist } from '../../testing/typist.ts';
+
+const { cluster, run } = typist();
+
+function pod(name: string, container: string, spec = ''): void {
+  const text = `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: main, ${container}}], ${spec}}}`;
+  expect(cluster.apply(text).map(({ verb }) => verb)).toEqual(['created']);
+}
+const SLEEPS = 'image: busybox, command: [sleep, "9999"]';
+const at = (path: string): string => `volumeMounts: [{name: v, mountPath: ${path}}]`;
+const hostPath = (path: string, type: string): string =>
+  `volumes: [{name: v, hostPath: {path: ${path}, type: ${type}}}]`;
+const USER = 'securityContext: {runAsUser: 1234, fsGroup: 4321}';
+
+run("ssh kind-worker 'mkdir /mnt/site && echo hello > /mnt/site/index.html'");
+run('kubectl create secret generic key --from-literal=k=v');
+pod('site', `image: nginx, ${at('/usr/share/nginx/html')}`, hostPath('/mnt/site', 'Directory'));
+pod('release', `${SLEEPS}, ${at('/release')}`, hostPath('/etc/os-release', 'File'));
+pod('missing', `${SLEEPS}, ${at('/f')}`, hostPath('/etc/nothing', 'File'));
+pod('host-user', `${SLEEPS}, ${at('/d')}`, `${hostPath('/srv/new', 'DirectoryOrCreate')}, ${USER}`);
+pod('own-user', `${SLEEPS}, ${at('/d')}`, `volumes: [{name: v, emptyDir: {}}], ${USER}`);
+pod(
+  'locked',
+  `${SLEEPS}, ${at('/d')}`,
+  'volumes: [{name: v, secret: {secretName: key, defaultMode: 256}}], securityContext: {runAsUser: 7}',
+);
+pod('able', `${SLEEPS}, securityContext: {capabilities: {add: [NET_ADMIN]}}`);
+pod('shared', `${SLEEPS}}, {name: web, image: nginx`, 'shareProcessNamespace: true');
+pod('slip', 'image: busybox, command: [/tmp]', 'restartPolicy: Never');
+pod('apache', 'image: "httpd:2.4"');
+cluster.advance(30_000);
+
+describe('a node has one disk', () => {
+  it('for its shell and its hostPath volumes', () => {
+    expect(run('kubectl exec site -- curl -s localhost')).toBe('hello');
+    run('kubectl exec site -- sh -c "echo back > /usr/share/nginx/html/b"');
+    expect(run('ssh kind-worker cat /mnt/site/b; ssh kind-worker ls /srv')).toBe('back\nnew');
+  });
+
+  it('on which a hostPath finds a file, or says that there is none', () => {
+    expect(run('kubectl exec release -- head -1 /release')).toBe('PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"');
+    expect(run('kubectl describe pod missing')).toContain('hostPath type check failed: /etc/nothing is not a file');
+  });
+
+  it('which kubectl debug shows under /host', () => {
+    const line =
+      'kubectl debug node/kind-worker -it --profile=general --image=alpine -- cat /host/etc/hostname /host/mnt/site/index.html';
+    expect(run(line)).toMatch(/kind-worker\nhello$/);
+  });
+
+  it('also while containerd is stopped, and not without power', () => {
+    expect(
+      run(
+        "ssh kind-worker 'systemctl stop containerd; sleep 1; echo 1 > /tmp/n; systemctl start containerd; sleep 9; cat /tmp/n'",
+      ),
+    ).toBe('1');
+    const other = typist();
+    other.run('ssh kind-worker');
+    other.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    expect(other.run('cat /etc/hostname')).toContain('kind-worker does not answer');
+  });
+});
+
+it.each([
+  ['host-user', 'touch /d/a', 'touch: /d/a: Permission denied'],
+  [
+    'own-user',
+    'touch /d/a; stat -c "%u %g %a" /d /d/a; chown 0 /d/a',
+    '0 4321 2777\n1234 4321 644\nchown: /d/a: Operation not permitted',
+  ],
+  ['locked', 'cat /d/k', "cat: can't open '/d/k': Permission denied"],
+  ['site', 'touch /a; chown nginx:nginx /a; chmod g+w /a; ls -l /a | cut -c1-24', '-rw-rw-r-- 1 nginx nginx'],
+  ['able', 'grep CapEff /proc/1/status', 'CapEff:\t00000000a80435fb'],
+  ['own-user', 'grep CapEff /proc/1/status', 'CapEff:\t0000000000000000'],
+  ['shared -c main', 'head -1 /proc/$(pidof nginx)/root/etc/nginx/nginx.conf', 'worker_processes  auto;'],
+  ['apache', 'ls /usr/local/apache2/conf | xargs', 'extra httpd.conf magic mime.types original'],
+])('in %s: %s', (name, script, printed) => {
+  expect(run(`kubectl exec ${name} -- sh -c '${script}' 2>&1 | grep -v '^command terminated'`)).toBe(printed);
+});
+
+it('a directory is no command', () => {
+  expect(run('kubectl get pod slip -o jsonpath={..terminated.message}')).toContain('exec: "/tmp": is a directory');
+});
+
+it('files on the laptop have modes and an owner too', () => {
+  expect(run('echo "echo ran" > s; ./s; chmod +x s; ./s; stat -c %U s')).toBe(
+    'bash: ./s: Permission denied\nran\nuser',
+  );
+});
