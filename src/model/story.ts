@@ -15,7 +15,12 @@ export interface Beat {
   readonly actors: readonly Address[];
   /** They, and whoever they talk with. */
   readonly parts: readonly Address[];
-  /** Keys (`Kind/namespace/name`) of the objects that it is about. */
+  /** Which controllers act inside those processes, by their service accounts: `replicaset-controller`. */
+  readonly controllers?: readonly string[];
+  /**
+   * Keys (`Kind/namespace/name`) of the objects that it is about: first those that change, then their owners, Services and
+   * nodes, and whatever else the sentence names. One may not exist, such as the Secret that a pod waits for.
+   */
   readonly objects: readonly string[];
   /** The messages that made it, in the order in which they were sent: only they are drawn and labelled. */
   readonly messages: readonly MessageView[];

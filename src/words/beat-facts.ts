@@ -10,6 +10,7 @@ export interface BeatFacts
     WorkloadBeatFacts,
     CloudBeatFacts,
     PodFacts,
+    AppBeatFacts,
     RequestFacts,
     ClusterFacts {}
 
@@ -36,7 +37,7 @@ export interface WishFacts {
 export interface PodFacts {
   /** `had`: pods of the same app that were there before; `placed`: how many of the new ones have a node already. */
   /** `maker`: what their controller is called after. */
-  'pods-made': { maker: string; pods: number; had: number; isNewVersion: boolean; placed: number };
+  'pods-made': { maker: string; set: string; pods: number; had: number; placed: number };
   'pods-placed': { pods: number; nodes: readonly NodeShare[] };
   /** `short`: the resource that there is too little of. */
   'pods-unplaced': { pods: number; short?: string };
@@ -50,6 +51,7 @@ export interface PodFacts {
     ready: number;
     wanted?: number;
     updated?: number;
+    set?: string;
     services: readonly string[];
   };
   'rules-written': { isEverywhere: boolean; service: string; ip?: string; ready: number };
@@ -59,7 +61,10 @@ export interface PodFacts {
     pods: number;
     app: string;
     left: number;
-    isOld: boolean;
+    /** The ReplicaSet of the old version, in a rolling update. */
+    oldSet?: string;
+    /** Of how many apps the pods are; `app` is the first. */
+    apps: number;
     isGone: boolean;
     services: readonly string[];
   };
@@ -74,7 +79,7 @@ export interface PodFacts {
   'container-crashed': { app: string; exitCode: number; why?: 'memory' | 'probe'; isRestarted: boolean };
   /** After their machine was down. */
   'containers-restarted': { pods: number };
-  'starts-delayed': { app: string; reason: string };
+  'starts-delayed': { app: string; reason: string; obstacle?: Obstacle };
   'rollout-stuck': { app: string; ready: number; wanted?: number };
   /** `why`: as the API server says it. */
   refused: { kind: string; quota?: string; why: string };
@@ -90,6 +95,49 @@ export interface PodFacts {
   /** The same as before, several times. */
   again: { pods: number; crashes: number; isReplacing: boolean };
   'only-retries': Nothing;
+}
+
+/** Whole apps, their rollouts, and what stands in their way. `apps` counts workloads. */
+export interface AppBeatFacts {
+  'manifest-applied': { objects: number; workloads: number; services: number };
+  'apps-pods-made': { apps: number; pods: number };
+  /** `ready` and `wanted` count pods. */
+  'apps-ready': { apps: number; ready: number; wanted: number };
+  /** `others`: how many more apps are stuck. */
+  'app-stuck': { app: string; ready: number; wanted: number; others: number; obstacle: Obstacle };
+  /** `set` and `oldSet` are ReplicaSets; `old`: how many pods the old one has. */
+  'rollout-pods-made': { app: string; set: string; pods: number; oldSet: string; old: number };
+  'rollout-done': { app: string; set: string; oldSet: string; ready: number };
+  /** `budget`: a PodDisruptionBudget, which needs so many healthy pods and has so many. */
+  'eviction-refused': { app: string; budget: string; needed?: number; healthy?: number };
+  'drain-blocked': { budget: string; refusals: number };
+}
+
+/** Why a pod is not ready, or is not created. */
+export interface Obstacle {
+  readonly because:
+    | 'missing'
+    | 'missing-key'
+    | 'image'
+    | 'exit'
+    | 'memory'
+    | 'cannot-start'
+    | 'mount'
+    | 'init'
+    | 'probe'
+    | 'resource'
+    | 'unbound'
+    | 'no-node'
+    | 'quota'
+    | 'refused';
+  /** Of the object that is missing, or that lacks the key. */
+  readonly kind?: string;
+  /** Of that object, or of the image, container, resource or quota. */
+  readonly name?: string;
+  readonly key?: string;
+  readonly exitCode?: number;
+  /** As Kubernetes says it. */
+  readonly message?: string;
 }
 
 /** Nodes, the parts that run the cluster, and what is done to them from outside. */
@@ -131,7 +179,8 @@ export interface Counted {
 
 /** How users fare. */
 export interface RequestFacts {
-  'requests-answered': { pods: number };
+  /** `service`: the key of the Service that they call; `pods`: its ready endpoints. */
+  'requests-answered': { service?: string; pods: number };
   /** Of the newest that failed: why, and on which node its pod is. `oneIn`: of so many pods one does not answer. */
   'requests-fail': Counted & { because?: string; node?: string; status?: number; oneIn?: number };
   /** `unanswered`: since they began to fail, if that was in this story. */

@@ -117,7 +117,7 @@ it('runs until nothing new is to come, also when something is tried for ever', (
   // Nobody could read what is said on the way.
   const told = host.said.slice(before).flatMap((one) => (one.type === 'frame' ? [one.playback.told?.beat] : []));
   expect([...new Set(told)]).toEqual([-1, host.beats.length - 1]);
-  expect(host.beats.at(-1)?.fact.say).toBe('only-retries');
+  expect(host.beats.at(-1)?.fact.say).toBe('app-stuck');
   expect(host.told).toMatchObject({ beat: host.beats.length - 1, isShown: true });
   expect(host.pass()).toBe(0);
 });

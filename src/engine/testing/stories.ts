@@ -38,6 +38,21 @@ const does =
 
 const USERS: Act = { act: 'ask', users: { to: 'Service/default/web', perSecond: 10, waits: true } };
 
+const BUDGET = `apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: keep-web }
+spec: { minAvailable: 3, selector: { matchLabels: { app: web } } }
+`;
+
+/** Twelve Deployments with their Services, which become ready one after the other. */
+const SHOP = Array.from({ length: 12 }, (_, i) =>
+  web
+    .replaceAll('web', `part-${i}`)
+    .replace('replicas: 3', 'replicas: 1')
+    .replace('nodePort: 30080', `nodePort: ${31000 + i}`)
+    .replace(/^( *)image: .*/m, `$&\n$1readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: ${3 * i} }`),
+).join('---\n');
+
 const afterAWhile =
   (act: Act) =>
   (cluster: SimulatedCluster): void => {
@@ -129,6 +144,26 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
     act: does({ act: 'inject', fault: { kind: 'cloud-vm-gone', target: 'kind-worker', forMs: 180_000 } }),
   },
   drain: { title: 'A node is drained', before: [apply(web)], act: drain },
+  'drain-blocked': {
+    title: 'A PodDisruptionBudget allows no eviction',
+    before: [apply(web), apply(BUDGET)],
+    act: does({ act: 'type', terminal: 'main', text: 'kubectl drain kind-worker --ignore-daemonsets\n' }),
+  },
+  'missing-secret': {
+    title: 'A Deployment needs a Secret that does not exist',
+    act: does(apply(web.replace(/^( *)image: .*/m, '$&\n$1envFrom: [{ secretRef: { name: password } }]'))),
+  },
+  'whole-app': { title: 'An app of twelve workloads is applied', act: does(apply(SHOP)) },
+  'node-death-with-whole-app': {
+    title: 'A node with several workloads loses its power while users ask, and gets it back',
+    before: [apply(SHOP), apply(web), USERS],
+    act: afterAWhile({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker', forMs: 600_000 } }),
+  },
+  'many-replicas': {
+    title: 'Users wait for 70 replicas on 20 workers',
+    options: { workers: 20 },
+    act: does(apply(web.replace('replicas: 3', 'replicas: 70')), USERS),
+  },
   'apiserver-crash': {
     title: 'The API server crashes',
     before: [apply(web)],

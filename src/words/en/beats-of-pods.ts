@@ -4,13 +4,7 @@ import { by, listed, number, several, upper } from './numbers.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
   // --- from a wish to a pod that answers ---
-  'pods-made': ({ maker, pods, had, isNewVersion, placed }) => {
-    if (isNewVersion)
-      return {
-        title: `${upper(several(pods, 'new pod'))} on paper`,
-        lead: `A controller makes ${several(pods, 'pod')} of the new version`,
-        rest: `beside the ${several(had, 'old one')}.`,
-      };
+  'pods-made': ({ maker, pods, had, placed }) => {
     const lead =
       had > 0
         ? `A controller counts, and makes the ${by(pods, 'pod that is', `${number(pods)} pods that are`)} missing.`
@@ -87,7 +81,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
   }),
 
   // --- pods that end ---
-  'pods-leaving': ({ pods, app, left, isOld, isGone, services }) => ({
+  'pods-leaving': ({ pods, app, left, oldSet: isOld, isGone, services }) => ({
     title: by(pods, 'A pod ends', `${upper(several(pods, 'pod'))} end`),
     lead: `${upper(several(pods, isOld ? 'old pod' : 'pod'))} of ${app} ${by(pods, 'ends', 'end')}${left === 0 ? '' : `; ${number(left)} ${by(left, 'stays', 'stay')}`}.`,
     rest:

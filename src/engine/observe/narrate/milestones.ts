@@ -11,7 +11,6 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { MilestoneFacts, OneOf } from '../../../words/facts.ts';
 import { isEstablished } from '../../api/kinds/custom/resources.ts';
 import { kindOf } from '../../api/kinds/index.ts';
-import { isFullyBound } from '../../api/volume-matching.ts';
 import { DISK_DRIVER, diskOf, LOCAL_PATH, PROVISIONED_BY, SELECTED_NODE } from '../../api/volumes.ts';
 
 export type Milestone = OneOf<MilestoneFacts>;
@@ -46,7 +45,7 @@ function ofClaim(before?: PersistentVolumeClaim, after?: PersistentVolumeClaim):
   const size = after.status?.capacity?.storage;
   if (deletionTimestamp !== before.metadata.deletionTimestamp) return { say: 'claim-ending', claim };
   if (node && node !== before.metadata.annotations?.[SELECTED_NODE]) return { say: 'claim-node-chosen', claim, node };
-  if (isFullyBound(after) && !isFullyBound(before)) return { say: 'claim-bound', claim };
+  if (after.status?.phase === 'Bound' && before.status?.phase !== 'Bound') return { say: 'claim-bound', claim };
   if (before.status?.phase !== 'Bound' || size === before.status.capacity?.storage) return undefined;
   if (size === undefined) return { say: 'claim-lost', claim };
   return { say: 'claim-grown', claim, size };

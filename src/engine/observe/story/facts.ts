@@ -13,9 +13,13 @@ import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { componentOf, hasType, hostOf } from '../../kernel/types.ts';
 import { factOfUsers } from '../../traffic/users/acts.ts';
+import { readinessOf } from './apps.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
-import { type App, type Scene, SERVICE_NAME } from './scene.ts';
+import { appOf, appsOf, distinct } from './lists.ts';
+import { obstacleOfPod } from './obstacle.ts';
+import { isNewest, podsMade, replicaSetsOf, setOf } from './replicas.ts';
+import { type Scene, SERVICE_NAME } from './scene.ts';
 import type { CommonTopic, Topic } from './topic.ts';
 import { imagesOf, statusesOf } from './written.ts';
 
@@ -41,17 +45,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   objects: ({ list }, scene) => closedOrOpened(list, scene) ?? kept(list),
 
   // --- from a wish to a pod that answers ---
-  made: ({ list }, scene) => {
-    const app = appOf(list, scene);
-    const sets = setsOf(list);
-    const pods = scene.podsOf(app);
-    const others = pods.filter((pod) => !sets.includes(controllerOf(pod)?.name ?? ''));
-    const isNewVersion = others.length > 0;
-    const placed = scene.placedUntil(list.at(-1)?.at ?? 0, list);
-    const first = list[0]?.object;
-    const maker = (first && controllerOf(first)?.kind.replace(/Controller$/, '')) ?? 'ReplicaSet';
-    return { say: 'pods-made', maker, pods: list.length, had: pods.length - list.length, isNewVersion, placed };
-  },
+  made: ({ list }, scene) => podsMade(list, scene),
   placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
   unplaced: ({ list }) => {
     const short = /Insufficient ([\w/-]+)/.exec(list.at(-1)?.detail ?? '')?.[1];
@@ -75,21 +69,22 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     return { say: 'containers-started', pods, nodes, isAddressed, wasFetched: asked.length > 0 };
   },
   ready: ({ list }, scene) => {
-    const pods = distinct(of(list, 'pod-ready'), ({ key }) => key);
-    if (pods.length === 0) return undefined;
-    const app = appOf(of(list, 'pod-ready'), scene);
-    const services = servicesOf(list);
-    const sets = setsOf(of(list, 'pod-ready'));
+    const readied = of(list, 'pod-ready');
+    if (readied.length === 0) return undefined;
+    const apps = appsOf(readied, scene);
+    if (apps.length > 1) return readinessOf(apps, scene);
+    const app = appOf(readied, scene);
+    const [set] = setsOf(readied);
     const all = scene.readyPodsOf(app);
-    const updated = all.filter((pod) => sets.includes(controllerOf(pod)?.name ?? '')).length;
+    const updated = all.filter((pod) => setOf(pod) === set).length;
     return {
       say: 'pods-ready',
-      pods: pods.length,
+      pods: distinct(readied, ({ key }) => key).length,
       app: app.name,
       ready: all.length,
       wanted: app.wanted,
-      services,
-      ...(sets.length > 0 && updated < all.length && { updated }),
+      services: servicesOf(list),
+      ...(updated < all.length && isNewest(set, app, scene) && { updated, set }),
     };
   },
   rules: ({ list }, scene) => {
@@ -107,13 +102,18 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const app = appOf(ending, scene);
     const gone = of(list, 'pod-gone').length;
     const stay = scene.readyPodsOf(app);
-    const sets = setsOf(ending);
+    const apps = appsOf(ending, scene);
+    const [set] = setsOf(ending);
+    const isOld = replicaSetsOf(app, scene)
+      .slice(1)
+      .includes(set ?? '');
     return {
       say: 'pods-leaving',
       pods: ending.length,
       app: app.name,
       left: stay.length,
-      isOld: scene.podsOf(app).some((pod) => !sets.includes(controllerOf(pod)?.name ?? '')),
+      ...(apps.length === 1 && isOld && { oldSet: set }),
+      apps: apps.length,
       isGone: gone >= ending.length,
       services: servicesOf(list),
     };
@@ -165,11 +165,16 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     return { say: 'container-crashed', app, exitCode: ended.exitCode, why, isRestarted };
   },
   crashing: ({ list }, scene) => {
-    return { say: 'starts-delayed', app: appOf(list, scene).name, reason: list[0]?.detail ?? '' };
+    const { detail: reason = '', object } = list[0] as Happening;
+    const obstacle = reason === 'CrashLoopBackOff' ? undefined : obstacleOfPod(object as Pod, scene);
+    return { say: 'starts-delayed', app: appOf(list, scene).name, reason, ...(obstacle && { obstacle }) };
   },
-  refused: ({ list }) => {
+  refused: ({ list }, scene) => {
     const { key = '', detail = '' } = list[0] as Happening;
-    const [kind = ''] = key.split('/');
+    const [kind = '', namespace] = key.split('/');
+    // A manifest may bring a pod's ServiceAccount just after its Deployment.
+    const account = /serviceaccount "(.+)" not found/.exec(detail)?.[1];
+    if (account !== undefined && scene.find(`ServiceAccount/${namespace}/${account}`)) return undefined;
     const quota = /exceeded quota: ([\w.-]+)/.exec(detail)?.[1];
     return { say: 'refused', kind, quota, why: detail };
   },
@@ -318,18 +323,10 @@ function closedOrOpened(list: readonly Happening[], scene: Scene): BeatFact | un
 
 const of = (list: readonly Happening[], what: What): readonly Happening[] => list.filter((one) => one.what === what);
 
-export function distinct<T, V>(list: readonly T[], read: (item: T) => V | undefined): V[] {
-  return [...new Set(list.map(read))].filter((value): value is V & {} => value !== undefined);
-}
-
 const nameIn = ({ key = '' }: Happening): string => key.slice(key.lastIndexOf('/') + 1);
 
 const nodeOf = ({ object, before }: Happening): string | undefined =>
   ((object ?? before) as Pod | undefined)?.spec?.nodeName;
-
-/** The app that most of it is about: the first one. */
-const appOf = (list: readonly Happening[], scene: Scene): App =>
-  scene.appOf(list[0]?.key ?? '', list[0]?.object ?? list[0]?.before);
 
 /** Names of the sets that own these pods. */
 const setsOf = (list: readonly Happening[]): readonly string[] =>

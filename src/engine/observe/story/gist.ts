@@ -2,7 +2,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import { componentOf } from '../../kernel/types.ts';
 import type { Gathering } from './group.ts';
 import type { Happening, What } from './happening.ts';
-import { isSystem, type Scene } from './scene.ts';
+import { isWorkload, type Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
 import { statusesOf } from './written.ts';
 
@@ -49,7 +49,7 @@ export function gistTopic(happening: Happening, scene: Scene, gathering: Gatheri
   if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   switch (what) {
     case 'wish-kept':
-      return key.startsWith('Service/') ? 'service' : WORKLOADS.test(key) ? 'wish' : 'objects';
+      return key.startsWith('Service/') ? 'service' : isWorkload(key) ? 'wish' : 'objects';
     case 'endpoints-listed':
     case 'rules-written':
       return listTopic(happening, scene, gathering);
@@ -63,7 +63,7 @@ export function gistTopic(happening: Happening, scene: Scene, gathering: Gatheri
       if (componentOf(by) === 'machine') return undefined;
       return LEADING.has(componentOf(by)) || scene.isBroken(by) ? 'started' : undefined;
   }
-  if (isSystem(key.split('/')[1])) return undefined;
+  if (scene.isClustersOwn(key, happening.object ?? happening.before)) return undefined;
   switch (what) {
     case 'pod-made':
       return gathering.isOpen('given-up') ? 'given-up' : 'made';
@@ -85,8 +85,6 @@ export function gistTopic(happening: Happening, scene: Scene, gathering: Gatheri
 /** Whether a pod is not ready because a container of it has ended. */
 const hasEnded = ({ object }: Happening): boolean =>
   statusesOf(object as Pod).some(({ state, ready }) => !ready && (state?.terminated ?? state?.waiting) !== undefined);
-
-const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//;
 
 /** What leaves a Service with fewer pods. */
 const FEWER: readonly Topic[] = ['leaving', 'unready', 'crashed'];

@@ -53,6 +53,8 @@ export type What =
   | 'process-started'
   | 'cut-off'
   | 'refused'
+  /** A PodDisruptionBudget does not allow it; the detail names the budget. */
+  | 'eviction-refused'
   /** The cloud is asked for something, answers, or finds a node's health changed. */
   | 'cloud'
   // From outside.

@@ -6,8 +6,9 @@ import type { Message } from '../../kernel/types.ts';
 import { Clockwork } from './clockwork.ts';
 import { isFlight } from './flights.ts';
 import { gistTopic } from './gist.ts';
-import { Gathering, type Group } from './group.ts';
+import { Gathering } from './group.ts';
 import type { Happening } from './happening.ts';
+import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
 import { type Asked, RequestWatch } from './requests.ts';
 import { Scene, type Store } from './scene.ts';
@@ -42,7 +43,6 @@ interface Cluster extends Store, Asked {
   readonly isTypedIn: boolean;
   readonly faults: readonly ActiveFault[];
   readonly nextDeedAt: number | undefined;
-  store(): { readonly revision: number } | undefined;
   advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
 
@@ -54,12 +54,15 @@ export class Look {
   private readonly gathering = new Gathering<Topic>();
   private readonly scene: Scene;
   private readonly clockwork: Clockwork;
+  private readonly outline: Outline | undefined;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
   /** When something happened that had not happened before. */
   private newsAt: number;
   private hasDeeds = false;
+  /** An eviction was refused: kubectl drain waits, and asks again. */
+  private isEvicting = false;
   private askAgainAt = 0;
   /** Timers that have rung since: they ring again and again. */
   private readonly rung = new Set<string>();
@@ -73,17 +76,19 @@ export class Look {
     this.telling = telling;
     this.limit = limit;
     this.newsAt = copy.now;
-    this.witness = new Witness(copy.kernel, copy.store()?.revision ?? 0);
-    this.scene = new Scene(copy, copy.kernel);
+    const revision = copy.store()?.revision ?? 0;
+    this.witness = new Witness(copy.kernel, revision);
+    this.scene = new Scene(copy, copy.kernel, revision);
+    this.outline = telling === 'gist' ? new Outline(this.scene) : undefined;
     this.requests = new RequestWatch(copy);
-    this.teller = new Teller(copy.kernel, this.scene, this.requests, telling !== 'gist');
+    this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline);
     this.clockwork = new Clockwork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
   }
 
   /** When the last of it has happened, also of what is not told. */
   get endsAt(): number {
-    const told = this.beats.at(-1)?.to ?? this.newsAt;
+    const told = Math.max(this.beats.at(-1)?.to ?? this.newsAt, this.teller.untoldUntil);
     const { settledAt = told } = this;
     return settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
   }
@@ -97,12 +102,13 @@ export class Look {
   goOn(stop: () => boolean): boolean {
     if (this.end !== undefined) return true;
     this.cluster.advanceTo(this.limit, (message) => this.see(message) || stop());
-    if (this.end === undefined && this.cluster.now >= this.limit) this.finish('settled');
+    if (this.end === undefined && this.cluster.now >= this.limit) this.finish('settled', true);
     return this.end !== undefined;
   }
 
   /** Whether the story ends with this message. */
   private see(message: Message): boolean {
+    this.scene.record(message);
     for (const act of this.witness.acts()) this.take(act);
     for (const happening of this.witness.of(message)) this.take(happening);
     if (this.telling === 'messages' && isFlight(message)) {
@@ -113,7 +119,7 @@ export class Look {
     const { now } = this.cluster;
     const fact = this.requests.see();
     if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
-    if (now >= this.gathering.nextAt) for (const group of this.gathering.complete(now)) this.tell(group);
+    if (now >= this.gathering.nextAt && !this.outline?.isWaiting(now)) this.tellComplete(now);
     if (!this.cluster.settled) this.settledAt = undefined;
     else this.settledAt ??= now;
     const end = this.endAt(now);
@@ -124,9 +130,11 @@ export class Look {
   private take(happening: Happening): void {
     const { what } = happening;
     if (what === 'fault' || what === 'healed') this.hasDeeds = true;
+    if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
     this.clockwork.note(happening);
+    this.outline?.note(happening);
     if (this.telling === 'messages') return;
     const topicOf = this.telling === 'gist' ? gistTopic : partsTopic;
     const thread = THREADS.find((one) => one.takes(happening, this.scene));
@@ -135,8 +143,9 @@ export class Look {
     if (topic !== undefined) this.gathering.add(topic, happening, gapMsOf(happening, topic));
   }
 
-  private tell(group: Group<Topic>): void {
-    if (this.teller.tell(group)) this.hasNews();
+  private tellComplete(now: number): void {
+    const groups = this.gathering.complete(now);
+    for (const group of this.outline?.arrange(groups) ?? groups) if (this.teller.tell(group)) this.hasNews();
   }
 
   private hasNews(): void {
@@ -156,7 +165,7 @@ export class Look {
       return undefined;
     }
     if (cluster.settled && cluster.faults.length === 0 && quietMs >= (this.hasDeeds ? ROUND_MS : 0)) {
-      if (!this.scene.isWaiting()) return 'settled';
+      if (!this.scene.isWaiting() && !(this.isEvicting && cluster.isTypedIn)) return 'settled';
     }
     // Only that somebody hears nothing, or a probe that fails, can still lead to something.
     if (quietMs < SILENCE_MS) {
@@ -185,10 +194,11 @@ export class Look {
     return this.cluster.kernel.log.acts.at(-1)?.body.type === 'typed';
   }
 
-  private finish(end: End): void {
+  /** `isCutShort`: something else is done to the cluster, so how this would have ended is not known. */
+  private finish(end: End, isCutShort = false): void {
     this.end = end;
     const now = this.settledAt ?? this.cluster.now;
-    for (const group of this.gathering.complete(Number.POSITIVE_INFINITY)) this.tell(group);
+    this.tellComplete(Number.POSITIVE_INFINITY);
     const last: BeatFact | undefined =
       end === 'retries'
         ? { say: 'only-retries' }
@@ -196,7 +206,7 @@ export class Look {
           ? { say: 'nothing-changed' }
           : undefined;
     // What is only tried again takes no time to tell.
-    this.teller.end(last, end === 'retries' ? undefined : now);
+    this.teller.end(last, end === 'retries' ? undefined : now, isCutShort);
   }
 }
 

@@ -1,7 +1,7 @@
 import { gistTopic } from './gist.ts';
 import type { Gathering } from './group.ts';
 import type { Happening, What } from './happening.ts';
-import { isSystem, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
 
 /** What the gist tells with something else, or leaves out. */
@@ -29,5 +29,5 @@ export function partsTopic(happening: Happening, scene: Scene, gathering: Gather
   // The API server's own address is no app's.
   if (topic === 'listed' && happening.actor === undefined) return undefined;
   if (key === 'Service/default/kubernetes') return undefined;
-  return isSystem(key.split('/')[1]) ? undefined : topic;
+  return scene.isClustersOwn(key, happening.object ?? happening.before) ? undefined : topic;
 }

@@ -1,3 +1,4 @@
+import { percentNow } from '../../../model/tallies.ts';
 import type { FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
 
@@ -36,6 +37,8 @@ export class RequestWatch {
   private since: Sample | undefined;
   private failed: Sample;
   private hasTold = false;
+  /** How many requests had ended when the users' own figures were last read, which is costly. */
+  private checked = -1;
 
   constructor(cluster: Asked) {
     this.cluster = cluster;
@@ -100,8 +103,8 @@ export class RequestWatch {
     this.state = 'well';
     this.since = undefined;
     if (!isFirst) return undefined;
-    const { endpoints = [] } = this.cluster.users().at(-1) ?? {};
-    return { say: 'requests-answered', pods: endpoints.filter(({ answered }) => answered > 0).length };
+    // The teller counts the Service's ready pods at the end of the step.
+    return { say: 'requests-answered', service: this.cluster.users().at(-1)?.service, pods: 0 };
   }
 
   private healed(since: Sample, now: Sample): BeatFact | undefined {
@@ -110,6 +113,12 @@ export class RequestWatch {
     const rate = requests < WATCH.requests ? 1 / FEW_PODS : Math.max(1, unanswered) / requests;
     if (between(this.failed, now).requests * rate < MISSED_FAILURES || now.at - this.failed.at < WATCH.leastMs)
       return undefined;
+    // The figure beside the users has to say the same.
+    const isAllAnswered = ({ isAsking, seconds }: UsersView): boolean =>
+      !isAsking || (percentNow(seconds) ?? 100) === 100;
+    if (now.requests === this.checked) return undefined;
+    this.checked = now.requests;
+    if (!this.cluster.users().every(isAllAnswered)) return undefined;
     this.state = 'well';
     this.since = undefined;
     return { say: 'requests-healed', unanswered: since === this.samples[0] ? 0 : unanswered };

@@ -6,14 +6,16 @@ import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Address } from '../../kernel/types.ts';
+import { type Address, componentOf, type Message } from '../../kernel/types.ts';
 import type { Happening } from './happening.ts';
-import { condition } from './written.ts';
+import { PastObjects } from './past.ts';
+import { condition, readyIn } from './written.ts';
 
 /** What a cluster can be asked while a story is made of it. */
 export interface Store {
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
   list(kind: string, namespace?: string): readonly KubernetesObject[];
+  store(): { readonly revision: number } | undefined;
   /** Who asks the apps, and by whom they were answered. */
   users(): readonly UsersView[];
 }
@@ -40,12 +42,22 @@ export class Scene {
 
   private readonly kernel: Kernel;
   private readonly unanswering = new Set<string>();
-  /** When each pod was given a node. */
-  private readonly placedAt = new Map<string, number>();
   /** When an image was first asked for, by node and image. */
   private readonly askedAt = new Map<string, number>();
 
-  constructor(store: Store, kernel: Kernel) {
+  /** Workloads that a person has written in this story. */
+  private readonly applied = new Set<string>();
+  private readonly firstRevision: number;
+  /** By revision, from the first of the story. */
+  private readonly committedAt: number[] = [];
+  private readonly past: ReadonlyMap<string, PastObjects>;
+  /** The end of the step that is being told: pods and endpoints are counted as they are then. */
+  private moment: { readonly at: number; pods?: readonly Pod[]; byApp?: Map<string, Pod[]> };
+
+  constructor(store: Store, kernel: Kernel, revision: number) {
+    this.past = new Map(['Pod', 'EndpointSlice'].map((kind) => [kind, new PastObjects(store.list(kind), revision)]));
+    this.firstRevision = revision + 1;
+    this.moment = { at: kernel.now };
     this.store = store;
     this.kernel = kernel;
     // Whose a set is will be asked when its owner is gone.
@@ -66,13 +78,40 @@ export class Scene {
     return app;
   }
 
-  /** Pods of an app that are not told to end. */
+  /** Records when etcd commits a revision, which is when the page shows it, and the writes that it then reports. */
+  record({ body, to, dueAt, sentAt }: Message): void {
+    const latest = componentOf(to) === 'etcd' ? (this.store.store()?.revision ?? 0) : 0;
+    while (this.firstRevision + this.committedAt.length <= latest) this.committedAt.push(dueAt);
+    if (body.type !== 'watchResponse') return;
+    for (const event of body.events) {
+      const at = this.committedAt[event.kv.modRevision - this.firstRevision] ?? sentAt;
+      this.past.get(event.kv.value?.kind ?? '')?.record(event, at);
+    }
+  }
+
+  /** From now on counts are those of that moment. */
+  showAt(at: number): void {
+    this.moment = { at };
+  }
+
+  get pods(): readonly Pod[] {
+    this.moment.pods ??= (this.past.get('Pod')?.at(this.moment.at) ?? []) as readonly Pod[];
+    return this.moment.pods;
+  }
+
+  /** Pods of an app that are not being deleted. */
   podsOf(app: App): readonly Pod[] {
-    const [, namespace = ''] = app.key.split('/');
-    const pods = this.store.list('Pod', namespace) as readonly Pod[];
-    return pods.filter(
-      (pod) => pod.metadata.deletionTimestamp === undefined && this.appOf(keyOf(pod), pod).key === app.key,
-    );
+    if (this.moment.byApp === undefined) {
+      const byApp = new Map<string, Pod[]>();
+      for (const pod of this.pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined)) {
+        const { key } = this.appOf(keyOf(pod), pod);
+        const pods = byApp.get(key) ?? [];
+        pods.push(pod);
+        byApp.set(key, pods);
+      }
+      this.moment.byApp = byApp;
+    }
+    return this.moment.byApp.get(app.key) ?? [];
   }
 
   readyPodsOf(app: App): readonly Pod[] {
@@ -91,8 +130,24 @@ export class Scene {
 
   /** Pods that people have asked for, on a node. */
   podsOn(node: string): readonly Pod[] {
-    const pods = this.store.list('Pod') as readonly Pod[];
-    return pods.filter(({ spec, metadata }) => spec?.nodeName === node && !isSystem(metadata.namespace));
+    return this.pods.filter((pod) => pod.spec?.nodeName === node && !this.isClustersOwn(keyOf(pod), pod));
+  }
+
+  /** Whether it belongs to the cluster itself. People put add-ons into kube-system too. */
+  isClustersOwn(key: string, object?: KubernetesObject): boolean {
+    return isSystem(key.split('/')[1]) && !(this.applied.size > 0 && this.applied.has(this.appOf(key, object).key));
+  }
+
+  get hasUsers(): boolean {
+    return this.store.users().some(({ isAsking, isScript }) => isAsking && !isScript);
+  }
+
+  /** How many ready endpoints the Service of that key has. */
+  readyBehind(service: string): number {
+    const slices = this.past.get('EndpointSlice')?.at(this.moment.at) ?? [];
+    return slices
+      .filter(({ metadata }) => `Service/${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}` === service)
+      .reduce((sum, slice) => sum + readyIn(slice), 0);
   }
 
   /** Keys of the Services that users ask, and of the nodes that their requests come to. */
@@ -106,7 +161,7 @@ export class Scene {
 
   /** Takes note of what later sentences depend on. */
   note({ what, key = '', at, before, by, host, object, detail = '' }: Happening): void {
-    if (what === 'pod-placed') this.placedAt.set(key, at);
+    if (what === 'wish-kept' && isWorkload(key)) this.applied.add(key);
     const asked = `${host} ${detail}`;
     if (what === 'image-asked' && !this.askedAt.has(asked)) this.askedAt.set(asked, at);
     if (what === 'wish-kept' && key.startsWith('Service/') && before === undefined) this.services.add(key);
@@ -128,11 +183,6 @@ export class Scene {
       spec?.nodeName === host &&
       (status?.containerStatuses ?? []).some(({ image, state }) => image === detail && state?.waiting !== undefined);
     return (this.askedAt.get(`${host} ${detail}`) ?? at) < at && (this.store.list('Pod') as Pod[]).some(isWaiting);
-  }
-
-  /** How many of these pods had a node by then. */
-  placedUntil(at: number, pods: readonly Happening[]): number {
-    return pods.filter(({ key = '' }) => (this.placedAt.get(key) ?? Number.POSITIVE_INFINITY) <= at).length;
   }
 
   /** How much of etcd's group runs; undefined when one member is all there is. */
@@ -188,6 +238,9 @@ const nameOf = (key: string): App => ({ key, name: key.slice(key.lastIndexOf('/'
 
 const hasCopies = (object: KubernetesObject | undefined): object is Deployment =>
   object !== undefined && ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(object.kind);
+
+export const isWorkload = (key: string): boolean =>
+  /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//.test(key);
 
 /** The cluster's own parts live there. */
 export const isSystem = (namespace: string | undefined): boolean => namespace === 'kube-system';

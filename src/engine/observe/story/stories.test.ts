@@ -2,7 +2,22 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Beat, Telling } from '../../../model/story.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, textOf, wordsOf } from '../../testing/stories.ts';
+import { disagreements } from '../../testing/story-agreement.ts';
 import { Look } from './look.ts';
+
+const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
+  apply: { gist: 9, parts: 30 },
+  'apply-for-users': { gist: 9 },
+  'many-replicas': { gist: 9 },
+  'image-typo': { gist: 9 },
+  'missing-secret': { gist: 9 },
+  'whole-app': { gist: 12 },
+  'machine-gone': { gist: 12 },
+  'node-death-with-whole-app': { gist: 12 },
+  'public-address': { gist: 9 },
+  'node-death': { gist: 12 },
+  'node-death-with-users': { gist: 12 },
+};
 
 describe('what is told of', () => {
   it.each(Object.entries(STORIES))('%s', async (name, story: StoryToTell) => {
@@ -13,6 +28,9 @@ describe('what is told of', () => {
     await expect(`# ${story.title}\n\n${text.join('\n\n')}\n`).toMatchFileSnapshot(
       `../../testdata/stories/${name}.txt`,
     );
+    const { beats } = lookAhead(cluster, 'gist');
+    expect(beats.length).toBeLessThanOrEqual(MOST[name]?.gist ?? Number.POSITIVE_INFINITY);
+    expect(disagreements(cluster, beats)).toEqual([]);
   });
 });
 
@@ -33,13 +51,6 @@ function check(beats: readonly Beat[], since: number): void {
   }
 }
 
-const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
-  apply: { gist: 9, parts: 30 },
-  'public-address': { gist: 9 },
-  'node-death': { gist: 12 },
-  'node-death-with-users': { gist: 12 },
-};
-
 it('is short, in order and without gaps, whatever the seed', () => {
   const names = fc.constantFrom(...Object.keys(STORIES));
   const tellings = fc.constantFrom<Telling>('gist', 'parts');
@@ -50,9 +61,47 @@ it('is short, in order and without gaps, whatever the seed', () => {
       check(beats, cluster.now);
       expect(beats.length).toBeGreaterThan(0);
       expect(beats.length).toBeLessThanOrEqual(MOST[name]?.[telling] ?? Number.POSITIVE_INFINITY);
+      expect(disagreements(cluster, beats)).toEqual([]);
     }),
     { numRuns: 25 },
   );
+});
+
+const mainSteps = (name: string): readonly Beat[] => lookAhead(begin(STORIES[name] as StoryToTell), 'gist').beats;
+
+it('notices a sentence that disagrees with the cluster', () => {
+  const early = mainSteps('apply').map((beat) => ({ ...beat, to: beat.from }));
+  expect(disagreements(begin(STORIES.apply as StoryToTell), early).join()).toMatch(/pods-ready.* says 3, but .* has 0/);
+});
+
+it('says which controller acts and which objects a step is about', () => {
+  const { controllers, objects } = mainSteps('apply').find(({ fact }) => fact.say === 'pods-made') as Beat;
+  expect(controllers).toEqual(['replicaset-controller']);
+  expect(objects.map((key) => key.split('/')[0])).toEqual(['Pod', 'Pod', 'Pod', 'ReplicaSet', 'Deployment']);
+});
+
+it('names the old and the new ReplicaSet of a rolling update', () => {
+  const cluster = begin(STORIES['rolling-update'] as StoryToTell);
+  const old = cluster.list('ReplicaSet', 'default').map(({ metadata }) => metadata.name);
+  const { beats } = lookAhead(cluster, 'gist');
+  cluster.settle();
+  const sets = cluster.list('ReplicaSet', 'default').map(({ metadata }) => metadata.name);
+  const names = { oldSet: old[0], set: sets.find((name) => name !== old[0]) };
+  for (const beat of [beats[1], beats.at(-1)] as Beat[]) {
+    expect(beat.fact).toMatchObject(names);
+    for (const name of sets) expect(wordsOf(beat)).toContain(name);
+    for (const name of sets) expect(beat.objects).toContain(`ReplicaSet/default/${name}`);
+  }
+});
+
+it.each([
+  ['missing-secret', /Secret password/, 'Secret/default/password'],
+  ['image-typo', /nginx:1\.72/, 'Deployment/default/web'],
+  ['drain-blocked', /PodDisruptionBudget keep-web/, 'PodDisruptionBudget/default/keep-web'],
+])('ends %s with the reason', (name, reason, key) => {
+  const last = mainSteps(name).at(-1) as Beat;
+  expect(wordsOf(last)).toMatch(reason);
+  expect(last.objects).toContain(key);
 });
 
 it('is what then happens, and looking ahead changes nothing', () => {

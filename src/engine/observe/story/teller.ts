@@ -5,12 +5,19 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Address, Message } from '../../kernel/types.ts';
 import { viewMessage } from '../labels.ts';
 import { factFor } from '../why.ts';
-import { distinct, factOf } from './facts.ts';
+import { readinessOf, stuckAmong } from './apps.ts';
+import { factOf } from './facts.ts';
 import { Flights } from './flights.ts';
 import type { Group } from './group.ts';
 import type { Happening } from './happening.ts';
+import { appsOf, distinct } from './lists.ts';
+import { isReady } from './obstacle.ts';
+import type { Outline } from './outline.ts';
+import { rolloutDone } from './replicas.ts';
 import type { RequestWatch } from './requests.ts';
-import type { Scene } from './scene.ts';
+import { type App, isWorkload, keyOf, type Scene } from './scene.ts';
+import { namedIn, objectsOf } from './subjects.ts';
+import { blockedDrain } from './threads/evictions.ts';
 import type { Topic } from './topic.ts';
 
 /** Time in which there was nothing to tell is worth a word from here on. */
@@ -44,50 +51,85 @@ export class Teller {
   /** Whether something that had failed has only failed again since the last news. */
   hasFailures = false;
   private again: Group<Topic>[] = [];
+  /** News that the outline has left out since the last step. */
+  private untold: Group<Topic>[] = [];
+  /** Apps for which pods were created or could not be. */
+  private readonly started = new Map<string, App>();
+  private readonly refusedEvictions: Group<Topic>[] = [];
 
   private readonly kernel: Kernel;
   private readonly requests: RequestWatch;
+  private readonly outline: Outline | undefined;
   private readonly isInFull: boolean;
 
-  /** `isInFull`: answers are shown too. */
-  constructor(kernel: Kernel, scene: Scene, requests: RequestWatch, isInFull: boolean) {
+  /** Without an outline every part is told, and answers are shown too. */
+  constructor(kernel: Kernel, scene: Scene, requests: RequestWatch, outline: Outline | undefined) {
     this.requests = requests;
     this.kernel = kernel;
-    this.isInFull = isInFull;
+    this.outline = outline;
+    this.isInFull = outline === undefined;
     this.scene = scene;
     this.flights = new Flights(kernel);
     this.until = kernel.now;
   }
 
+  /** When the last thing happened that no step tells. */
+  get untoldUntil(): number {
+    return this.untold.reduce((latest, { last }) => Math.max(latest, last), 0);
+  }
+
   /** Whether it was news. */
   tell(group: Group<Topic>): boolean {
+    this.scene.showAt(this.endOf([group]));
     const fact = factOf(group, this.scene);
     if (fact === undefined) return false;
+    this.remember(fact, group);
+    const isNews = this.isNews(fact, group);
+    const hadPlan = this.outline?.apps !== undefined;
+    const said =
+      isNews || hadPlan ? (this.outline ? this.outline.edit(fact, group, this.beats.length) : fact) : undefined;
+    const hasPlan = this.outline?.apps !== undefined;
+    if (said === undefined || !(isNews || hasPlan)) {
+      if (hasPlan && isNews) this.untold.push(group);
+      else if (!hasPlan && this.goesOn(group.topic)) this.again.push(group);
+      return isNews;
+    }
+    // In the middle of what goes on one after the other a new thing comes first, and the rest is told at its end.
+    if (!this.goesOn(group.topic)) this.tellAgain();
+    if (group.list[0]?.what === 'requests') this.addOfRequests(said, group.last);
+    else this.add(said, [group]);
+    return true;
+  }
+
+  /** Keeps what the last step may need. */
+  private remember({ say }: BeatFact, group: Group<Topic>): void {
+    if (say === 'eviction-refused') this.refusedEvictions.push(group);
+    const starts = group.list.filter(
+      ({ what, key = '', object }) =>
+        what === 'pod-made' || (what === 'wish-kept' && object !== undefined && isWorkload(key)),
+    );
+    for (const app of appsOf(starts, this.scene)) this.started.set(app.key, app);
+  }
+
+  private isNews(fact: BeatFact, group: Group<Topic>): boolean {
     // One fault that hits several parts at once is said once.
     if (group.topic === 'outside' && group.first > this.until) this.said.clear();
-    if (group.list[0]?.what === 'requests') return this.tellRequests(fact, group.last);
+    // An app that keeps failing and coming back does so with other numbers each time, and is no news for that.
+    const isOfRequests = group.list[0]?.what === 'requests';
     const isOfSubject = this.goesOn(group.topic) || FAILS.has(group.topic);
-    const saying = isOfSubject ? `${fact.say} ${this.subjectOf(group)}` : JSON.stringify(fact);
+    const saying = isOfRequests
+      ? fact.say
+      : isOfSubject
+        ? `${fact.say} ${this.subjectOf(group)}`
+        : JSON.stringify(fact);
     // Every part is told as often as it acts, unless it only fails again.
-    if (this.said.has(saying) && (isOfSubject || !this.isInFull)) {
-      if (this.goesOn(group.topic)) this.again.push(group);
+    const isToldOnce = isOfRequests || isOfSubject || !this.isInFull || fact.say === 'eviction-refused';
+    if (this.said.has(saying) && isToldOnce) {
       this.hasFailures ||= FAILS.has(group.topic);
       return false;
     }
     this.said.add(saying);
-    this.hasFailures = false;
-    // In the middle of what goes on one after the other a new thing comes first, and the rest is told at its end.
-    if (!this.goesOn(group.topic)) this.tellAgain();
-    this.add(fact, [group]);
-    return true;
-  }
-
-  /** An app that keeps failing and coming back does so with other numbers each time, and is no news for that. */
-  private tellRequests(fact: BeatFact, at: number): boolean {
-    if (this.said.has(fact.say)) return false;
-    this.said.add(fact.say);
-    this.tellAgain();
-    this.addOfRequests(fact, at);
+    if (!isOfRequests) this.hasFailures = false;
     return true;
   }
 
@@ -95,7 +137,13 @@ export class Teller {
     const from = this.until;
     this.until = Math.max(from, at);
     const objects = fact.say === 'requests-fail' && fact.node !== undefined ? [`Node//${fact.node}`] : [];
-    const about = { actors: [], parts: [], objects: [...objects, ...this.scene.askedByUsers()], messages: [] };
+    const about = {
+      actors: [],
+      parts: [],
+      controllers: [],
+      objects: [...objects, ...this.scene.askedByUsers()],
+      messages: [],
+    };
     this.beats.push({ fact, from, to: this.until, ...about, isOfRequests: true });
   }
 
@@ -104,13 +152,57 @@ export class Teller {
     return !this.isInFull && GOES_ON.has(topic);
   }
 
-  /** Nothing more will come. */
-  end(last: BeatFact | undefined, now: number | undefined): void {
+  /** Nothing more will come. A story that is cut short does not say how it ended. */
+  end(last: BeatFact | undefined, now: number | undefined, isCutShort: boolean): void {
     this.tellAgain();
-    if (last !== undefined) this.add(last, [], now);
+    const hasOutcome = !isCutShort && this.tellOutcome();
+    if (last !== undefined && !hasOutcome && this.hasRoom) this.add(last, [], now);
     const at = Math.min(now ?? this.until, this.until + LATER_MS);
-    const sum = this.beats.length > 1 ? this.requests.sum(at) : undefined;
+    const sum = this.beats.length > 1 && this.hasRoom && !hasOutcome ? this.requests.sum(at) : undefined;
     if (sum !== undefined) this.addOfRequests(sum, at);
+  }
+
+  private get hasRoom(): boolean {
+    return this.outline?.hasRoom(this.beats.length) ?? true;
+  }
+
+  /** Says what stands in the way of what was asked for; false when nothing does. */
+  private tellOutcome(): boolean {
+    const { scene, outline, untold } = this;
+    const drain = blockedDrain(
+      this.refusedEvictions.flatMap(({ list }) => list),
+      scene,
+    );
+    if (drain !== undefined) {
+      this.add(drain, this.refusedEvictions.slice(1));
+      return true;
+    }
+    const apps = outline?.apps ?? [...this.started.values()];
+    // Whether they are stuck shows at the very end; the step has to end at a moment when that can be seen.
+    scene.showAt(this.kernel.now);
+    const atLast = stuckAmong(apps, scene);
+    if (atLast === undefined) {
+      scene.showAt(this.endOf(untold));
+      if (outline?.isOpen && untold.some(({ topic }) => topic === 'ready')) this.add(readinessOf(apps, scene), untold);
+      return false;
+    }
+    scene.showAt(this.endOf(untold));
+    const early = stuckAmong(apps, scene);
+    const isSeenEarly = JSON.stringify(early) === JSON.stringify(atLast);
+    const { app, fact } = atLast;
+    // The step before has just said it.
+    if (isSeenEarly && apps.length === 1 && this.beats.at(-1)?.fact.say === 'pods-unplaced') return true;
+    this.add(fact, [], isSeenEarly ? this.endOf(untold) : this.kernel.now);
+    const pods = scene.podsOf(app).filter((pod) => !isReady(pod));
+    const reporters = distinct(pods, ({ spec }) => (spec.nodeName ? `kubelet@${spec.nodeName}` : undefined));
+    const beat = this.beats.pop() as Beat;
+    this.beats.push({
+      ...beat,
+      ...(reporters.length > 0 && { actors: reporters, parts: reporters, controllers: [] }),
+      objects: [...new Set([...pods.map(keyOf), app.key, ...namedIn(fact, app.key.split('/')[1] ?? '')])],
+      ...(beat.to - beat.from >= LATER_MS && { laterMs: beat.to - beat.from }),
+    });
+    return true;
   }
 
   /** Whose pods, which Service, which machine: the same again is no news. */
@@ -131,23 +223,34 @@ export class Teller {
     const count = (topic: Topic): number =>
       groups.filter((group) => group.topic === topic).reduce((sum, { list }) => sum + list.length, 0);
     const [pods, crashes] = [count('made'), count('crashing')];
-    if (pods + crashes > 0) this.add({ say: 'again', pods, crashes, isReplacing: count('leaving') > 0 }, groups);
+    if (pods + crashes === 0) return;
+    this.scene.showAt(this.endOf(groups));
+    const ended = groups.flatMap(({ list }) => list).filter(({ what }) => what === 'pod-ending');
+    const isReplacing = count('leaving') > 0;
+    this.add(rolloutDone(ended, this.scene) ?? { say: 'again', pods, crashes, isReplacing }, groups);
+  }
+
+  /** When a step that tells of these groups ends. */
+  private endOf(groups: readonly Group[]): number {
+    return groups.reduce(
+      (latest, { last, topic }) => Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0)),
+      this.until,
+    );
   }
 
   private add(fact: BeatFact, groups: readonly Group[], end = this.until): void {
     const happenings = groups.flatMap(({ list }) => list);
     const from = this.until;
-    const to = groups.reduce(
-      (latest, { last, topic }) => Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0)),
-      Math.max(end, from),
-    );
+    const to = Math.max(end, this.endOf(groups));
+    this.scene.showAt(to);
+    this.untold = this.untold.filter(({ last }) => last > to);
     const messages = this.flights.to(
       happenings.map(({ message }) => message),
       this.isInFull,
     );
     const begins = groups.reduce((earliest, { first }) => Math.min(earliest, first), to);
     const laterMs = begins - from;
-    const isLater = laterMs >= LATER_MS && fact.say !== 'again';
+    const isLater = groups.length > 0 && laterMs >= LATER_MS && fact.say !== 'again' && fact.say !== 'rollout-done';
     const before = this.beats.at(-1);
     const actors = actorsOf(happenings);
     this.until = to;
@@ -157,7 +260,8 @@ export class Teller {
       to,
       actors: groups.length === 0 ? (before?.actors ?? []) : actors,
       parts: groups.length === 0 ? (before?.parts ?? []) : partsOf(happenings, messages),
-      objects: distinct(happenings, ({ key }) => key),
+      controllers: distinct(happenings, ({ actor }) => actor),
+      objects: objectsOf(fact, happenings, this.scene, this.outline?.apps),
       // What led to it long before is no part of what is seen.
       messages: messages.filter(({ dueAt }) => !isLater || dueAt > begins - LATER_MS).slice(0, MAX_MESSAGES),
       ...(isLater && { laterMs, meanwhile: this.requests.during(from, to) }),
@@ -177,6 +281,7 @@ export class Teller {
       to: this.until,
       actors: [sender],
       parts: [sender, receiver],
+      controllers: view.actor === undefined ? [] : [view.actor],
       objects: view.objects ?? [],
       messages: [view],
       ...(sentAt - from >= LATER_MS && { laterMs: sentAt - from }),

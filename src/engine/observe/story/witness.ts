@@ -1,5 +1,7 @@
+import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
+import { kindOf } from '../../api/kinds/index.ts';
 import type { EtcdEvent, RaftMessage } from '../../components/etcd/messages.ts';
 import type { RuleChange } from '../../components/network/packet-filter.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
@@ -41,7 +43,8 @@ export class Witness {
 
   *of(message: Message): Generator<Happening> {
     const { body, dueAt: at, from, to, periodic } = message;
-    if (periodic) return;
+    // kubectl drain asks again by a timer, and each refusal counts.
+    if (periodic && !(body.type === 'apiResponse' && body.status === 429)) return;
     const onNode = { at, message, by: from, host: hostOf(to) };
     switch (body.type) {
       case 'watchResponse':
@@ -123,11 +126,16 @@ export class Witness {
     const after = event.type === 'put' ? event.kv.value : undefined;
     const news = written({ before, after });
     const request = requestBehind(this.kernel, event.cause);
-    const by = request?.from ?? message.to;
-    const isWish = componentOf(by) === 'kubectl';
     if (news === undefined) return;
     const object = (after ?? before) as KubernetesObject;
     const { user = '', path = '' } = (request?.body ?? {}) as Partial<ApiRequest>;
+    // On the way of a request the API server may write other objects, such as the budget of an evicted pod.
+    const isAskedFor =
+      componentOf(request?.from ?? '') !== 'kubectl' ||
+      (splitPath(path)?.kind ?? object.kind) === object.kind ||
+      kindOf(object) === undefined;
+    const by = (isAskedFor && request?.from) || message.to;
+    const isWish = componentOf(by) === 'kubectl';
     const what = isWish ? 'wish-kept' : news.what;
     const isEviction = isWish && path.endsWith('/eviction');
     const counts = what === 'endpoints-listed' && { ready: readyIn(after), wasReady: readyIn(before) };
@@ -138,20 +146,21 @@ export class Witness {
   private *refusal(message: Message, { status, body }: ApiResponse): Generator<Happening> {
     if (status < 400 || componentOf(message.to) === 'load-balancer') return;
     const request = requestBehind(this.kernel, message.cause);
-    const { message: detail } = (body ?? {}) as { message?: string };
-    if (request === undefined || !REFUSALS.has(status)) return;
+    const { message: detail, details } = (body ?? {}) as Partial<Status>;
+    const budget = details?.causes?.find(({ reason }) => reason === 'DisruptionBudget');
+    if (request === undefined || !(REFUSALS.has(status) || budget)) return;
     const { path, user } = request.body;
     const parts = splitPath(path);
     if (parts?.kind === 'Event') return;
     const key = parts && `${parts.kind}/${parts.namespace}/${parts.name}`;
     yield {
-      what: 'refused',
+      what: budget ? 'eviction-refused' : 'refused',
       at: message.dueAt,
       message,
       by: message.from,
       host: hostOf(request.from),
       key,
-      detail,
+      detail: budget?.message ?? detail,
       actor: actorOf(user),
     };
   }

@@ -100,14 +100,14 @@ function containerWritten(old: Pod, pod: Pod): Written | undefined {
     const was = before.get(status.name);
     const reason = status.state?.waiting?.reason;
     if (reason !== undefined && reason !== was?.state?.waiting?.reason && !STARTING.has(reason))
-      return { what: IMAGE.has(reason) ? 'image-fails' : 'container-waits', detail: reason };
+      return { what: IMAGE_FAILURES.has(reason) ? 'image-fails' : 'container-waits', detail: reason };
     if (was !== undefined && status.restartCount > was.restartCount) return { what: 'container-ended' };
   }
   return undefined;
 }
 
 const STARTING: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing']);
-const IMAGE: ReadonlySet<string> = new Set([
+export const IMAGE_FAILURES: ReadonlySet<string> = new Set([
   'ErrImagePull',
   'ImagePullBackOff',
   'InvalidImageName',

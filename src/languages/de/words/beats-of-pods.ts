@@ -4,22 +4,16 @@ import type { BeatText, Words } from '../../../words/language.ts';
 import { beat, by, count, listed, number, several, upper } from './grammar.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
-  'pods-made': ({ maker, pods, had, isNewVersion, placed }) =>
-    isNewVersion
-      ? beat(
-          `${upper(several(pods, 'ein neuer Pod', 'neue Pods'))} auf Papier`,
-          `Ein Controller erstellt ${several(pods, 'einen Pod', 'Pods')} der neuen Version`,
-          `neben ${by(had, 'dem', `den ${number(had)}`)} alten.`,
-        )
-      : beat(
-          `${upper(several(pods, 'ein Pod', 'Pods'))} auf Papier`,
-          had > 0
-            ? `Ein Controller zählt nach und erstellt ${by(pods, 'den fehlenden Pod', `die ${number(pods)} fehlenden Pods`)}.`
-            : `Der ${maker}-Controller liest den Wunsch und erstellt ${several(pods, 'einen Pod', 'Pods')}.`,
-          placed > 0
-            ? `${upper(several(placed, 'einer hat', 'haben'))} schon einen Platz.`
-            : `Noch gibt es ${by(pods, 'ihn', 'sie')} nur auf dem Papier.`,
-        ),
+  'pods-made': ({ maker, pods, had, placed }) =>
+    beat(
+      `${upper(several(pods, 'ein Pod', 'Pods'))} auf Papier`,
+      had > 0
+        ? `Ein Controller zählt nach und erstellt ${by(pods, 'den fehlenden Pod', `die ${number(pods)} fehlenden Pods`)}.`
+        : `Der ${maker}-Controller liest den Wunsch und erstellt ${several(pods, 'einen Pod', 'Pods')}.`,
+      placed > 0
+        ? `${upper(several(placed, 'einer hat', 'haben'))} schon einen Platz.`
+        : `Noch gibt es ${by(pods, 'ihn', 'sie')} nur auf dem Papier.`,
+    ),
   'pods-placed': ({ pods, nodes }) =>
     beat(
       `Ein Platz für ${by(pods, 'den', 'jeden')} Pod`,
@@ -93,7 +87,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
       `Auf ${isEverywhere ? 'jedem Node' : 'den Nodes'} macht kube-proxy aus der Liste Regeln:`,
       `Wer ${ip ?? service} aufruft, ${ready === 0 ? 'wird abgewiesen' : `erreicht ${by(ready, 'diesen Pod', `einen der ${number(ready)}`)}`}.`,
     ),
-  'pods-leaving': ({ pods, app, left, isOld, isGone, services }) =>
+  'pods-leaving': ({ pods, app, left, oldSet: isOld, isGone, services }) =>
     beat(
       podsDo(pods, 'endet', 'enden'),
       `${upper(isOld ? several(pods, 'ein alter Pod', 'alte Pods') : several(pods, 'ein Pod', 'Pods'))} von ${app} ${by(pods, 'endet', 'enden')}${left === 0 ? '' : `; ${several(left, 'einer bleibt', 'bleiben')}`}.`,

@@ -6,24 +6,17 @@ import { instead, itsPods, resourceName, Some, some } from './common.ts';
 import { a, agree, aKind, listed, number, several } from './grammar.ts';
 
 export const POD_BEATS: Words<PodFacts, BeatText> = {
-  'pods-made': ({ maker, pods, had, isNewVersion, placed }) =>
-    isNewVersion
-      ? {
-          title: `${upper(several(pods, 'un pod nuevo', 'pods nuevos'))} en papel`,
-          lead: `Un controlador crea ${some(pods)} de la nueva versión`,
-          rest: `junto ${by(had, 'al viejo', `a los ${number(had)} viejos`)}.`,
-        }
-      : {
-          title: `${Some(pods)} en papel`,
-          lead:
-            had > 0
-              ? `Un controlador cuenta y crea ${all(pods)} que ${agree(pods, 'falta')}.`
-              : `El controlador de ${maker} lee el deseo y crea ${some(pods)}.`,
-          rest:
-            placed > 0
-              ? `${upper(number(placed))} ya ${agree(placed, 'tiene')} lugar.`
-              : `Por ahora solo ${agree(pods, 'existe')} en papel.`,
-        },
+  'pods-made': ({ maker, pods, had, placed }) => ({
+    title: `${Some(pods)} en papel`,
+    lead:
+      had > 0
+        ? `Un controlador cuenta y crea ${all(pods)} que ${agree(pods, 'falta')}.`
+        : `El controlador de ${maker} lee el deseo y crea ${some(pods)}.`,
+    rest:
+      placed > 0
+        ? `${upper(number(placed))} ya ${agree(placed, 'tiene')} lugar.`
+        : `Por ahora solo ${agree(pods, 'existe')} en papel.`,
+  }),
   'pods-placed': ({ pods, nodes }) => ({
     title: `Un lugar para ${each(pods)}`,
     lead: `El scheduler da un lugar ${a(each(pods))}:`,
@@ -93,7 +86,7 @@ export const POD_BEATS: Words<PodFacts, BeatText> = {
     rest: `quien llama a ${ip ?? service} ${ready === 0 ? 'es rechazado' : `llega a ${by(ready, 'ese pod', `uno de los ${number(ready)}`)}`}.`,
   }),
 
-  'pods-leaving': ({ pods, app, left, isOld, isGone, services }) => ({
+  'pods-leaving': ({ pods, app, left, oldSet: isOld, isGone, services }) => ({
     title: `${agree(pods, 'Termina')} ${some(pods)}`,
     lead: `${agree(pods, 'Termina')} ${some(pods)}${isOld ? by(pods, ' viejo', ' viejos') : ''} de ${app}${left === 0 ? '' : `; ${agree(left, 'queda')} ${number(left)}`}.`,
     rest:

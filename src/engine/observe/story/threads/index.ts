@@ -1,5 +1,6 @@
 import { AUTOSCALERS } from './autoscalers.ts';
 import { CLOUD } from './cloud.ts';
+import { EVICTIONS } from './evictions.ts';
 import { JOBS } from './jobs.ts';
 import { MILESTONES } from './milestones.ts';
 import { ROLLOUTS } from './rollouts.ts';
@@ -13,6 +14,7 @@ export const THREADS: readonly Thread[] = [
   ...USERS,
   ...MILESTONES,
   ...ROLLOUTS,
+  ...EVICTIONS,
   ...AUTOSCALERS,
   ...STATEFUL_SETS,
   ...JOBS,

@@ -1,0 +1,44 @@
+import type { BeatFact } from '../../../words/beat-facts.ts';
+import { isReady, obstacleOf } from './obstacle.ts';
+import type { App, Scene } from './scene.ts';
+
+/** Whether its pods are meant to finish, so that nobody waits for them to be ready. */
+const isBatch = ({ key }: App): boolean => /^(Job|CronJob)\//.test(key);
+
+function countsOf(app: App, scene: Scene): { ready: number; wanted: number; isReady: boolean } {
+  const pods = scene.podsOf(app).filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
+  const ready = pods.filter(isReady).length;
+  const wanted = app.wanted ?? pods.length;
+  return { ready, wanted, isReady: ready >= wanted && ready === pods.length };
+}
+
+/** Whether all of them have the pods that they ask for, and every pod is ready. */
+export const areReady = (apps: readonly App[], scene: Scene): boolean =>
+  apps.every((app) => isBatch(app) || countsOf(app, scene).isReady);
+
+/** How far several apps are, taken together. */
+export function readinessOf(apps: readonly App[], scene: Scene): BeatFact {
+  const counts = apps.filter((app) => !isBatch(app)).map((app) => countsOf(app, scene));
+  return {
+    say: 'apps-ready',
+    apps: counts.length,
+    ready: counts.reduce((sum, { ready }) => sum + ready, 0),
+    wanted: counts.reduce((sum, { ready, wanted }) => sum + Math.max(ready, wanted), 0),
+  };
+}
+
+/** What keeps these apps from being ready. Of several reasons it names the one that most of them share. */
+export function stuckAmong(apps: readonly App[], scene: Scene): { fact: BeatFact; app: App } | undefined {
+  const stuck = apps.flatMap((app) => {
+    const obstacle = obstacleOf(app, scene);
+    // A Job that works for long is not ready either.
+    const isWorking = isBatch(app) && (obstacle?.because === 'probe' || obstacle?.because === 'init');
+    return obstacle === undefined || isWorking ? [] : [{ app, obstacle }];
+  });
+  const sharing = (because: string): number => stuck.filter(({ obstacle }) => obstacle.because === because).length;
+  const [first] = stuck.toSorted((a, b) => sharing(b.obstacle.because) - sharing(a.obstacle.because));
+  if (first === undefined) return undefined;
+  const { app, obstacle } = first;
+  const { ready, wanted } = countsOf(app, scene);
+  return { app, fact: { say: 'app-stuck', app: app.name, ready, wanted, others: stuck.length - 1, obstacle } };
+}

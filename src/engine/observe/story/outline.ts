@@ -1,0 +1,215 @@
+import type { BeatFact } from '../../../words/beat-facts.ts';
+import { hostOf } from '../../kernel/types.ts';
+import { areReady, readinessOf } from './apps.ts';
+import { FOLLOWS_MS, type Group } from './group.ts';
+import type { Happening } from './happening.ts';
+import { distinct } from './lists.ts';
+import { type App, isWorkload, keyOf, type Scene } from './scene.ts';
+import type { Thread } from './threads/thread.ts';
+import type { Topic } from './topic.ts';
+
+type Say = BeatFact['say'];
+
+/** The most main steps of a Deployment with its Service that starts well, and of anything larger. */
+const MOST_STEPS = { deployment: 9, app: 12 } as const;
+/** More objects than these are applied in one step. */
+const FEW_OBJECTS = 3;
+/** The pods of a manifest's last workload have been created and scheduled so long after it. */
+const LAST_PODS_MS = 500;
+/** A loop at a terminal may write for ever. */
+const LONGEST_APPLY_MS = 30_000;
+/** What happens so long after all is well is another matter, such as an autoscaler's. */
+const AFTERMATH_MS = 60_000;
+
+const READINESS: ReadonlySet<Say> = new Set(['pods-ready', 'apps-ready', 'members-ready']);
+/** Why something does not start matters more than how it would have gone on. */
+const TROUBLES: ReadonlySet<Say> = new Set([
+  'pods-unplaced',
+  'pod-lacks-storage',
+  'claim-stuck',
+  'image-missing',
+  'container-crashed',
+  'starts-delayed',
+  'refused',
+  'cloud-says-no',
+]);
+/** The last step gives the reason if it lasts, and otherwise it was no trouble. */
+const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
+const OUTAGES: ReadonlySet<string> = new Set(['node-power-off', 'node-reboot', 'kubelet-stop', 'cloud-vm-gone']);
+
+interface Plan {
+  readonly limit: number;
+  /** Steps that have a place kept for them. So has the one that says that all is ready, or why it is not. */
+  readonly reserved: readonly Say[];
+  readonly apps: readonly App[];
+  readonly isOutage: boolean;
+}
+
+/**
+ * Keeps the main steps few when a manifest is applied or a worker is lost, however many workloads that concerns. Each kind
+ * of step is told once, and the steps that explain most have a place kept for them.
+ */
+export class Outline {
+  private readonly scene: Scene;
+  /** What a person has written in one go. */
+  private writes: Happening[] = [];
+  private plan: Plan | undefined;
+  private readonly told = new Set<Say>();
+  /** When the story said that all is ready. */
+  private readyAt: number | undefined;
+  private hasBegun = false;
+
+  constructor(scene: Scene) {
+    this.scene = scene;
+  }
+
+  /** The apps that the story follows; undefined when it is told without an outline. */
+  get apps(): readonly App[] | undefined {
+    return this.plan?.apps;
+  }
+
+  /** Whether it has still to say what became of them. */
+  get isOpen(): boolean {
+    return this.plan !== undefined && this.readyAt === undefined;
+  }
+
+  hasRoom(steps: number): boolean {
+    return steps < (this.plan?.limit ?? Number.POSITIVE_INFINITY);
+  }
+
+  note(happening: Happening): void {
+    const { what, object } = happening;
+    const isWrite = what === 'wish-kept' && object !== undefined && object.metadata.deletionTimestamp === undefined;
+    if (isWrite && !this.hasBegun) this.writes.push(happening);
+  }
+
+  /** Whether nothing can be told yet, because it is not known how much is being applied. */
+  isWaiting(now: number): boolean {
+    const [first, last] = [this.writes[0], this.writes.at(-1)];
+    if (first === undefined || last === undefined || now > first.at + LONGEST_APPLY_MS) return false;
+    return now < last.at + FOLLOWS_MS + (this.isLarge ? LAST_PODS_MS : 0);
+  }
+
+  /** The groups in the order in which they are told, with all writes of a large manifest as one. */
+  arrange(groups: readonly Group<Topic>[]): readonly Group<Topic>[] {
+    const { writes, isLarge } = this;
+    if (writes.length === 0) return groups;
+    this.plan = this.planOfWrites();
+    this.writes = [];
+    this.hasBegun = true;
+    if (!isLarge) return groups;
+    const all = (topic: Topic): Happening[] => groups.flatMap((group) => (group.topic === topic ? group.list : []));
+    const rest = groups.flatMap(({ topic, list }) =>
+      topic === 'made' || topic === 'placed' || topic === 'service'
+        ? []
+        : groupOf(
+            topic,
+            list.filter((one) => !writes.includes(one)),
+          ),
+    );
+    const placed = groupOf('placed', all('placed'));
+    return [...groupOf(APPLIED, writes), ...groupOf('made', all('made')), ...placed, ...rest];
+  }
+
+  /** What is said of a group after so many steps; undefined when the outline leaves it out. */
+  edit(fact: BeatFact, group: Group<Topic>, steps: number): BeatFact | undefined {
+    if (fact.say === 'broken') this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
+    const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;
+    if (isOver && !this.plan?.isOutage) this.plan = undefined;
+    const { plan } = this;
+    if (plan === undefined) return fact;
+    if (TROUBLES.has(fact.say)) this.readyAt = undefined;
+    if (READINESS.has(fact.say) && areReady(plan.apps, this.scene)) {
+      const isNews = this.readyAt === undefined && !this.told.has('pods-ready');
+      this.readyAt ??= group.last;
+      if (!isNews) return undefined;
+      this.told.add('pods-ready');
+      return plan.apps.length > 1 ? readinessOf(plan.apps, this.scene) : fact;
+    }
+    const said = READINESS.has(fact.say) && plan.apps.length > 1 ? readinessOf(plan.apps, this.scene) : fact;
+    if (!this.admits(said.say, plan, steps)) return undefined;
+    this.told.add(said.say);
+    return said;
+  }
+
+  private admits(say: Say, plan: Plan, steps: number): boolean {
+    if (say === 'outside-told' && !plan.isOutage) return steps < plan.limit - 1;
+    if (this.told.has(say) || PASSING.has(say) || say === 'pods-ready' || say === 'members-ready') return false;
+    const hasReadyPods = this.told.has('pods-ready') || this.told.has('apps-ready');
+    if (say === 'rules-written' && !hasReadyPods) return false;
+    if (say === 'apps-ready' && plan.reserved.includes('containers-started') && !this.told.has('containers-started'))
+      return false;
+    if (say === 'images-fetched' && (plan.isOutage || this.told.has('containers-started'))) return false;
+    const taken = steps + (this.readyAt === undefined ? 1 : 0);
+    if (TROUBLES.has(say) && !plan.isOutage) return taken < MOST_STEPS.app;
+    if (plan.reserved.includes(say)) return taken < plan.limit;
+    return taken + plan.reserved.filter((one) => !this.told.has(one)).length < plan.limit;
+  }
+
+  private get workloads(): readonly Happening[] {
+    return this.writes.filter(({ key = '' }) => isWorkload(key));
+  }
+
+  private get isLarge(): boolean {
+    const controllers = this.workloads.filter(({ object }) => object?.kind !== 'Pod');
+    return controllers.length > 1 || (this.writes.length > FEW_OBJECTS && this.workloads.length < this.writes.length);
+  }
+
+  private planOfWrites(): Plan | undefined {
+    const { scene, workloads, writes, isLarge } = this;
+    const apps = distinct(workloads, ({ key }) => key).map((key) => scene.appOf(key));
+    const isNewDeployment = workloads.some(({ object, before }) => object?.kind === 'Deployment' && !before);
+    if (apps.length === 0 || !(isLarge || isNewDeployment)) return undefined;
+    const has = (kind: string): boolean => writes.some(({ object }) => object?.kind === kind);
+    const isSmall = !isLarge && writes.every(({ object }) => /^(Deployment|Service)$/.test(object?.kind ?? ''));
+    const reserved: Say[] = [
+      isLarge ? 'manifest-applied' : 'copies-wanted',
+      apps.length > 1 ? 'apps-pods-made' : 'pods-made',
+      'pods-placed',
+    ];
+    if (scene.isOfAddress) reserved.push('balancer-ordered', 'address-published');
+    else reserved.push('containers-started');
+    if (has('Service') && !isLarge) reserved.push(scene.isOfAddress ? 'address-wanted' : 'services-wanted');
+    if (has('Service') && !scene.isOfAddress) reserved.push('rules-written');
+    if (has('PersistentVolumeClaim')) reserved.push('claim-bound');
+    if (apps.length > 1) reserved.push('apps-ready');
+    if (scene.hasUsers) reserved.push('requests-answered');
+    return { limit: isSmall ? MOST_STEPS.deployment : MOST_STEPS.app, reserved, apps, isOutage: false };
+  }
+
+  /** Only for a worker with pods that would be replaced: the loss of the control plane is another story. */
+  private planOfOutage({ list }: Group<Topic>): Plan | undefined {
+    const { scene } = this;
+    const { message, by } = list[0] as Happening;
+    if (message.body.type !== 'fault') return undefined;
+    const { fault } = message.body;
+    const node = hostOf(by);
+    const labels = scene.find(`Node//${node}`)?.metadata.labels ?? {};
+    if (!OUTAGES.has(fault.kind) || 'node-role.kubernetes.io/control-plane' in labels) return undefined;
+    const keys = distinct(scene.podsOn(node), (pod) => scene.appOf(keyOf(pod), pod).key);
+    const apps = keys.map((key) => scene.appOf(key)).filter(({ wanted }) => wanted !== undefined);
+    if (apps.length === 0) return undefined;
+    const isGone = fault.kind === 'cloud-vm-gone';
+    const reserved: Say[] = ['broken', 'nodes-silent'];
+    reserved.push(...(isGone ? (['machines-gone', 'pods-collected'] as const) : (['pods-given-up'] as const)));
+    if (fault.forMs !== undefined) reserved.push('outside-told', isGone ? 'nodes-initialized' : 'nodes-back');
+    if (fault.forMs !== undefined && isGone) reserved.push('routes-made');
+    if (scene.hasUsers) reserved.push('requests-fail', 'requests-healed');
+    return { limit: MOST_STEPS.app, reserved, apps, isOutage: true };
+  }
+}
+
+const APPLIED: Thread = {
+  takes: () => false,
+  fact: (list) => ({
+    say: 'manifest-applied',
+    objects: distinct(list, ({ key }) => key).length,
+    workloads: distinct(list, ({ key = '' }) => (isWorkload(key) ? key : undefined)).length,
+    services: distinct(list, ({ key }) => (key?.startsWith('Service/') ? key : undefined)).length,
+  }),
+};
+
+function groupOf(topic: Topic, list: readonly Happening[]): Group<Topic>[] {
+  const [first, last] = [list[0], list.at(-1)];
+  return first && last ? [{ topic, list, first: first.at, last: last.at }] : [];
+}

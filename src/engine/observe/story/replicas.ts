@@ -1,0 +1,58 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { BeatFact } from '../../../words/beat-facts.ts';
+import type { Happening } from './happening.ts';
+import { appOf, appsOf } from './lists.ts';
+import { type App, keyOf, type Scene } from './scene.ts';
+
+/** The name of what controls a pod. */
+export const setOf = (pod: KubernetesObject | undefined): string | undefined => pod && controllerOf(pod)?.name;
+
+const revisionOf = ({ metadata }: KubernetesObject): number =>
+  Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+
+/** Names of a Deployment's ReplicaSets, the newest revision first. */
+export function replicaSetsOf(app: App, scene: Scene): readonly string[] {
+  const sets = scene.all('ReplicaSet', app.key.split('/')[1]).filter((set) => setOf(set) === app.name);
+  return sets.sort((a, b) => revisionOf(b) - revisionOf(a)).map(({ metadata }) => metadata.name);
+}
+
+export const isNewest = (set: string | undefined, app: App, scene: Scene): boolean =>
+  set !== undefined && replicaSetsOf(app, scene)[0] === set;
+
+/** What is said of pods that controllers have created. */
+export function podsMade(list: readonly Happening[], scene: Scene): BeatFact {
+  const apps = appsOf(list, scene);
+  if (apps.length > 1) return { say: 'apps-pods-made', apps: apps.length, pods: list.length };
+  const app = appOf(list, scene);
+  const first = list[0]?.object as Pod;
+  const set = setOf(first) ?? app.name;
+  const all = scene.podsOf(app);
+  const old = all.filter((pod) => setOf(pod) !== set);
+  if (old.length > 0 && isNewest(set, app, scene)) {
+    const oldSet = setOf(old[0]) ?? '';
+    const stay = old.filter((pod) => setOf(pod) === oldSet).length;
+    return { say: 'rollout-pods-made', app: app.name, set, pods: list.length, oldSet, old: stay };
+  }
+  const made = new Set(list.map(({ key }) => key));
+  const others = all.filter((pod) => setOf(pod) === set && !made.has(keyOf(pod)));
+  return {
+    say: 'pods-made',
+    maker: controllerOf(first)?.kind.replace(/Controller$/, '') ?? 'ReplicaSet',
+    set,
+    pods: list.length,
+    had: others.filter(({ status }) => status?.phase !== 'Failed').length,
+    placed: all.filter((pod) => made.has(keyOf(pod)) && pod.spec.nodeName).length,
+  };
+}
+
+/** That a Deployment has replaced these pods, and only pods of its newest ReplicaSet are left. */
+export function rolloutDone(ended: readonly Happening[], scene: Scene): BeatFact | undefined {
+  const [app, ...others] = appsOf(ended, scene);
+  if (app === undefined || others.length > 0) return undefined;
+  const [set, ...older] = replicaSetsOf(app, scene);
+  const oldSet = setOf(ended[0]?.object ?? ended[0]?.before) ?? '';
+  if (set === undefined || !older.includes(oldSet)) return undefined;
+  if (scene.podsOf(app).some((pod) => setOf(pod) !== set)) return undefined;
+  return { say: 'rollout-done', app: app.name, set, oldSet, ready: scene.readyPodsOf(app).length };
+}

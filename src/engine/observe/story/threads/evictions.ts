@@ -1,0 +1,34 @@
+import type { BeatFact } from '../../../../words/beat-facts.ts';
+import type { Happening } from '../happening.ts';
+import type { Scene } from '../scene.ts';
+import type { Thread } from './thread.ts';
+
+/** The budget that the API server names as the cause of a refusal, with its figures. */
+function budgetIn({ detail = '' }: Happening): { budget: string; needed?: number; healthy?: number } {
+  const [, budget = '', needed, healthy] =
+    /budget (\S+)(?: needs (\d+) healthy pods and has (\d+))?/.exec(detail) ?? [];
+  return { budget, ...(needed !== undefined && { needed: Number(needed), healthy: Number(healthy) }) };
+}
+
+/** A drain that a PodDisruptionBudget holds up. */
+export const EVICTIONS: readonly Thread[] = [
+  {
+    takes: ({ what }) => what === 'eviction-refused',
+    fact([first], scene) {
+      return { say: 'eviction-refused', app: scene.appOf(first.key ?? '').name, ...budgetIn(first) };
+    },
+  },
+];
+
+/** How a story ends in which pods that could not be evicted are still there. */
+export function blockedDrain(refusals: readonly Happening[], scene: Scene): BeatFact | undefined {
+  const stays = ({ key = '' }: Happening): boolean => {
+    const pod = scene.find(key);
+    return pod !== undefined && pod.metadata.deletionTimestamp === undefined;
+  };
+  const last = refusals.findLast(stays);
+  if (last === undefined) return undefined;
+  const { budget } = budgetIn(last);
+  const refused = refusals.filter((one) => budgetIn(one).budget === budget).length;
+  return refused > 1 ? { say: 'drain-blocked', budget, refusals: refused } : undefined;
+}
