@@ -14,6 +14,7 @@ import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
 import { applyDocuments, jobPods } from '../src/engine/testing/workload-bench';
 import { busyHour, seekTimes } from '../src/worker/history-bench';
+import { draftCosts } from './bench-drafts.ts';
 
 interface Figure {
   readonly unit: string;
@@ -21,8 +22,11 @@ interface Figure {
   readonly target?: number;
   /** Whether more is better than the target; less is without it. */
   readonly moreIsBetter?: boolean;
-  readonly measure: () => number | Promise<number>;
+  readonly measure: () => Measured | Promise<Measured>;
 }
+
+/** One value, or several by name: each gets a line of its own. */
+type Measured = number | Readonly<Record<string, number>>;
 
 const HOUR_MS = 3_600_000;
 const FIGURES: Readonly<Record<string, Figure>> = {
@@ -30,6 +34,8 @@ const FIGURES: Readonly<Record<string, Figure>> = {
   'pods-10': { unit: 'CPU s', measure: () => startPods(10, 10).seconds },
   'pods-100': { unit: 'CPU s', measure: () => startPods(100, 10).seconds },
   'pods-1000': { unit: 'CPU s', target: 1, measure: () => startPods(1_000, 10).seconds },
+  drafts: { unit: '% of pods-1000', measure: () => drafts({ workers: 10 }, 1_000) },
+  'drafts-ha': { unit: '% of starting 100 pods', measure: () => drafts({ profile: 'ha' }, 100) },
   'job-pods-1000': { unit: 'CPU s', target: 1, measure: () => jobPods(cpuSeconds, 1_000) },
   'pods-3000': { unit: 'CPU s', target: 4, measure: () => startPods(3_000, 28).seconds },
   'apply-500': { unit: 'CPU s', measure: () => applyDocuments(cpuSeconds, 500) },
@@ -126,14 +132,20 @@ if (first === MEASURE) {
 // --- one line per figure ----------------------------------------------------------------------------------------------
 
 function reportMeasured(name: string, { unit, target, moreIsBetter }: Omit<Figure, 'measure'>): boolean {
-  const value = measureApart(name);
-  if (value === undefined) return false;
-  const holds = target === undefined || (moreIsBetter ? value >= target : value <= target);
-  return report({ name, value: rounded(value), unit, target: target ?? null, holds });
+  const measured = measureApart(name);
+  if (measured === undefined) return false;
+  const line = (label: string, value: number): boolean => {
+    const holds = target === undefined || (moreIsBetter ? value >= target : value <= target);
+    return report({ name: label, value: rounded(value), unit, target: target ?? null, holds });
+  };
+  if (typeof measured === 'number') return line(name, measured);
+  return Object.entries(measured)
+    .map(([part, value]) => line(`${name}/${part}`, value))
+    .every(Boolean);
 }
 
 /** Runs this very program in a fresh process for one figure; for one of the page, the program that opens it. */
-function measureApart(name: string): number | undefined {
+function measureApart(name: string): Measured | undefined {
   const inPage = PAGE[name] !== undefined;
   const program = inPage
     ? [resolve('scripts/bench-page.mjs')]
@@ -142,7 +154,7 @@ function measureApart(name: string): number | undefined {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  if (status === 0) return JSON.parse(stdout) as number;
+  if (status === 0) return JSON.parse(stdout) as Measured;
   console.error(`${name} could not be measured.`);
   return undefined;
 }
@@ -193,12 +205,23 @@ function createDefault(): number {
 function startPods(replicas: number, workers: number): { seconds: number; cluster: Cluster } {
   const cluster = createCluster({ seed: 1, workers });
   const stop = cpuSeconds();
+  deployAndWait(cluster, replicas);
+  return { seconds: stop(), cluster };
+}
+
+function drafts(options: ClusterOptions, replicas: number): Record<string, number> {
+  return draftCosts({
+    create: () => createCluster({ seed: 1, ...options }),
+    run: (cluster) => deployAndWait(cluster, replicas),
+  });
+}
+
+function deployAndWait(cluster: Cluster, replicas: number): void {
   cluster.apply(manifests(replicas));
   // Asked once a virtual second: the question must not be what is measured.
   for (let second = 0; second < 3_600; second++) {
     cluster.advance(1_000);
-    if (readyReplicas(cluster) === replicas && listedAddresses(cluster) === replicas)
-      return { seconds: stop(), cluster };
+    if (readyReplicas(cluster) === replicas && listedAddresses(cluster) === replicas) return;
   }
   throw new Error(`${readyReplicas(cluster)} of ${replicas} pods ready, ${listedAddresses(cluster)} addresses listed`);
 }

@@ -1,4 +1,4 @@
-import { createDraft, finishDraft } from 'immer';
+import { stepOnDraft } from './draft.ts';
 import { WAITS_ASIDE_MS } from './limits.ts';
 import type { Machines } from './machines.ts';
 import { wholeTicks } from './time.ts';
@@ -47,10 +47,7 @@ function effectsOf(kernel: Machines, process: Process, message: Message, step: S
   const { inPlace } = kernel.definition(process.component);
   const env = new StepEnv(kernel, process, message);
   if (inPlace) return step(process.state, message, env);
-  const draft = createDraft(process.state as object);
-  const effects = step(draft, message, env);
-  process.state = finishDraft(draft);
-  return effects;
+  return stepOnDraft(process, (draft) => step(draft, message, env));
 }
 
 function perform(kernel: Machines, effect: Effect, process: Process, message: Message): void {

@@ -1,3 +1,4 @@
+import { withoutDrafts } from './draft.ts';
 import { assert, EngineError } from './types.ts';
 
 /** Values of an index for one row: none, one or several. */
@@ -100,7 +101,8 @@ export class Table<V> {
     return this.rows.has(key);
   }
 
-  set(key: string, value: V): void {
+  set(key: string, row: V): void {
+    const value = withoutDrafts(row);
     this.kept = undefined;
     if (this.indexOf.length > 0) {
       const old = this.rows.get(key);

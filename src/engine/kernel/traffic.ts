@@ -1,3 +1,4 @@
+import { type Draft, produce } from 'immer';
 import { Agenda } from './agenda.ts';
 import type { Disturbances } from './disturbances.ts';
 import { MessageLog } from './message-log.ts';
@@ -149,6 +150,12 @@ export class Traffic {
 
   state<S>(address: Address): S | undefined {
     return this.processes.get(address)?.state as S | undefined;
+  }
+
+  /** Changes a process's state between its steps. A state that went through a draft is frozen, except for its tables. */
+  update<S>(address: Address, change: (draft: Draft<S>) => void): void {
+    const process = this.processes.get(address);
+    if (process !== undefined) process.state = produce(process.state as S, change);
   }
 
   /** A message of the past or on its way, while it is kept. */

@@ -152,8 +152,8 @@ export interface ComponentDefinition<State = unknown, B extends Body = Body, Con
   /** First part of its address. */
   readonly component: string;
   /**
-   * The step changes its state in place instead of through an immer draft: for components that handle so many messages
-   * that making a draft for each would be a third of the whole run (docs/decisions/0003).
+   * The step changes its state in place instead of through an immer draft. Only for a component whose drafts would
+   * cost more than 2 % of starting 1,000 pods (docs/decisions/0003).
    */
   readonly inPlace?: boolean;
   /** State of a fresh process; `disk` is what `save` kept when the last one on this host ended. */

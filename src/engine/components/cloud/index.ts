@@ -6,7 +6,6 @@ import { view } from './view.ts';
 
 export const definition: ComponentDefinition<CloudState, never, CloudConfig> = {
   component: 'cloud',
-  inPlace: true,
   create: createCloud,
   step,
   datagrams: ['healthChecked'],

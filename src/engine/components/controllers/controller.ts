@@ -64,7 +64,7 @@ export interface ControllerContext {
 
 /**
  * One of the many controllers in the controller manager: its own state, its own workqueue, the shared informers.
- * `State` is plain data and tables; never keep a draft of it in an effect.
+ * `State` is plain data and tables.
  */
 export interface Controller<State extends object = object> {
   /** Name of the controller and of its workqueue, for example `replicaset-controller`. */

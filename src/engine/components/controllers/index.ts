@@ -25,7 +25,7 @@ import { taintEvictionController } from './taint-eviction/index.ts';
 import { VOLUME_CONTROLLERS } from './volume/index.ts';
 
 /** One row each, in the order in which they see a change. */
-export const definition = controllerManager({ component: 'controller-manager', name: 'kube-controller-manager' }, [
+const manager = controllerManager({ component: 'controller-manager', name: 'kube-controller-manager' }, [
   deploymentController,
   replicaSetController,
   daemonSetController,
@@ -52,3 +52,5 @@ export const definition = controllerManager({ component: 'controller-manager', n
   ...VOLUME_CONTROLLERS,
   tokenController,
 ]);
+
+export const definition: typeof manager = { ...manager, inPlace: true };

@@ -23,7 +23,6 @@ export function controllerManager(
   const crew = new Crew(controllers);
   return {
     component,
-    inPlace: true,
     create: (config) => createControllerManager(name, crew, config),
     step: stepOf(crew),
     peers: ({ manager }) => [manager.client.server],

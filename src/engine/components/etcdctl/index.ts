@@ -69,7 +69,6 @@ const step: Step<EtcdctlState, Body> = (state, { body }) => {
 
 export const definition: ComponentDefinition<EtcdctlState, never> = {
   component: 'etcdctl',
-  inPlace: true,
   create: () => ({ commands: newCommandsTable() }),
   step,
 };

@@ -4,7 +4,6 @@ import { step, view } from './step.ts';
 
 export const definition: ComponentDefinition<IngressNginxState, never, IngressNginxConfig> = {
   component: 'ingress-nginx',
-  inPlace: true,
   create: createIngressNginx,
   step: step as never,
   peers: (state) => [state.client.server],

@@ -1,7 +1,6 @@
 import type { Node } from '../../../model/api/generated/types.ts';
 import type { KindnetView } from '../../../model/views/node.ts';
 import { receive, startInformers } from '../../api/client/index.ts';
-import { plain } from '../../kernel/plain.ts';
 import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
 import type { CniConfig } from '../cri/cni.ts';
 import type { ReplaceRoutes } from '../network/messages.ts';
@@ -20,14 +19,14 @@ export const step: Step<KindnetState, Body> = (state, message, env) => {
   const { body } = message;
   if (body.type === 'start') return startInformers(state.client, env);
   if (body.type === 'timer' && body.key === ROUTES) {
-    const routes = plain(state.fresh);
+    const routes = state.fresh;
     state.fresh = [];
     return replaceRoutes(routes, env);
   }
   const received = receive(state.client, message, env);
   if (!received) return [];
   const effects: Effect[] = [...received.effects];
-  const routes = [...plain(state.fresh)];
+  const routes = [...state.fresh];
   const isSet = routes.length > 0;
   for (const { type, object } of received.deltas) {
     const node = object as unknown as Node;

@@ -1,7 +1,6 @@
 import type { EndpointSlice, Node, Service } from '../../../model/api/generated/types.ts';
 import type { KubeProxyView } from '../../../model/views/node.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../../api/client/index.ts';
-import { plain } from '../../kernel/plain.ts';
 import { type Body, type Effect, type Env, type Message, type Step, send, timer } from '../../kernel/types.ts';
 import { type ProxyNode, serviceFragments } from '../network/fragments.ts';
 import type { HealthCheck, HealthChecked } from '../network/messages.ts';
@@ -143,7 +142,7 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
   state.last = { at: env.now, full, services: set.length + remove.length, changes };
   state.restoring = state.nextRequestId++;
   const rules: RuleChange = {
-    ...(full && { full: { config: plain(state.rules), node } }),
+    ...(full && { full: { config: state.rules, node } }),
     large: state.endpoints > LARGE_CLUSTER_ENDPOINTS,
     set,
     remove,

@@ -4,7 +4,6 @@ import { isSuccess } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { collectionPath, type Resource } from '../../api/resources.ts';
-import { plain } from '../../kernel/plain.ts';
 import {
   type Address,
   type Body,
@@ -52,7 +51,7 @@ const step: Step<KubeadmState, Body> = (state, message, env) => {
 };
 
 function createNext(state: KubeadmState, env: Env): Effect[] {
-  const object = plain(state.config).objects[state.created];
+  const object = state.config.objects[state.created];
   if (object === undefined) return [];
   const resource = kindOf(object) as Resource;
   const path = collectionPath(resource, object.metadata.namespace);

@@ -7,7 +7,6 @@ import { step } from './step.ts';
 
 export const definition: ComponentDefinition<MachineState, never, MachineConfig> = {
   component: 'machine',
-  inPlace: true,
   create: (config) => ({
     config,
     booted: false,

@@ -5,7 +5,6 @@ import { step } from './step.ts';
 
 export const definition: ComponentDefinition<MetricsServerState, never, MetricsServerConfig> = {
   component: 'metrics-server',
-  inPlace: true,
   create: createMetricsServer,
   step,
   peers: ({ client }) => [client.server],

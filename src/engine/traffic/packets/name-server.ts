@@ -20,11 +20,12 @@ const MAX_CACHED = 1_000;
 
 /** CoreDNS on that machine answers; undefined when none runs there. Before it has seen the cluster it knows no name. */
 export function askNameServer(kernel: Kernel, machine: string, { server, names, type }: Question): LookUp | undefined {
-  const state = kernel.state<CoreDnsState>(`coredns@${machine}`);
+  const address = `coredns@${machine}`;
+  const state = kernel.state<CoreDnsState>(address);
   if (state === undefined) return undefined;
   let answer: LookUp = { server, queries: 1, records: [], ttl: 0 };
   for (const [i, name] of (hasSynced(state.client) ? names : []).entries()) {
-    state.answered++;
+    kernel.update<CoreDnsState>(address, (draft) => void draft.answered++);
     const kept = isOwnName(name) ? { ttl: TTL_MS / 1000 } : throughCache(state, `${type} ${name}`, kernel.now);
     answer = { ...answer, queries: i + 1, ...kept };
     const records = recordsOf(state.client, name, type);
