@@ -42,7 +42,7 @@ async function bundle() {
   });
 }
 
-/** Only the declarations that the door's own ones name. */
+/** Writes the declarations of the entry, and only those that it refers to. */
 function writeTypes() {
   const all = mkdtempSync(join(root, 'node_modules/.types-'));
   const declarations = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', 'src'];

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import type { Lesson } from '../src/lessons/lesson.ts';
 import { readLesson } from '../src/lessons/read.ts';
+import type { Lesson } from '../src/model/lessons/lesson.ts';
 
 const EXAMPLES = 'src/ui/features/examples';
 

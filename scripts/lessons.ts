@@ -1,6 +1,6 @@
 // Plays lessons on many seeds: `npm run lessons -- [--seeds 100] [--tell] [files]`; without files, all that come with Orrery.
 import { parseArgs } from 'node:util';
-import type { Trial } from '../src/lessons/results.ts';
+import type { Trial } from '../src/model/lessons/calls.ts';
 import { flawsOf, type Listener } from '../src/worker/lessons/proof.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 

@@ -9,7 +9,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Plan, type Profile, planOf } from '../src/engine/testing/simulation/plan';
+import { type Profile, planOf, type RandomRun } from '../src/engine/testing/simulation/plan';
 import { type Outcome, runPlan } from '../src/engine/testing/simulation/run';
 import { shrink } from '../src/engine/testing/simulation/shrink';
 import { transcriptOf } from '../src/engine/testing/simulation/transcript';
@@ -151,7 +151,7 @@ function playPart(): void {
   }
 }
 
-function runCompared(plan: Plan): Outcome {
+function runCompared(plan: RandomRun): Outcome {
   return runPlan(plan, { compare: plan.seed % COMPARE_EVERY === 0 });
 }
 
@@ -164,7 +164,7 @@ function reportSome(failures: readonly Failed[]): void {
   }
 }
 
-function report(plan: Plan): void {
+function report(plan: RandomRun): void {
   const started = performance.now();
   const { failure } = runCompared(plan);
   if (failure === undefined) return;

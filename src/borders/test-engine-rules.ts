@@ -52,7 +52,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   languages: (_file, { target, isType }) =>
     isType || isAmong(target, 'languages', 'words', 'model') ? undefined : 'a translation knows only types of the page',
   model: (_file, { target, isType }) =>
-    isAmong(target, 'model') || (isType && (FACTS.has(target ?? '') || target === 'lessons/results'))
+    isAmong(target, 'model') || (isType && FACTS.has(target ?? ''))
       ? undefined
       : 'the model imports only itself and the types of facts',
   lessons(file, { target }) {

@@ -1,5 +1,5 @@
 /** What travels between a teacher and a class: MQTT 3.1.1 at QoS 0, with nothing retained. See docs/teaching.md. */
-import type { Lead } from '../model/lead.ts';
+import type { LeaderPosition } from '../model/lead.ts';
 import type { RunActs } from '../worker/protocol.ts';
 
 /**
@@ -17,7 +17,7 @@ export const MAX_BULLETIN_BYTES = 8 * 1024 * 1024;
 /** What is new on a stage. `Scene` is what it shows besides the run. */
 export interface News<Scene> {
   readonly acts: RunActs;
-  readonly lead: Lead;
+  readonly lead: LeaderPosition;
   readonly scene: Scene;
 }
 

@@ -39,36 +39,36 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import type { Store } from './components/etcd/state.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
-import type { Stage } from './inputs/acts/act-target.ts';
+import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
-import { Course, type Position } from './inputs/acts/course.ts';
-import { Deeds } from './inputs/acts/deeds.ts';
 import { followGroupChange, submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
 import { callOf, responseOf } from './inputs/acts/rest.ts';
-import { type Crash, SafetyNet } from './inputs/acts/safety-net.ts';
 import { Calls } from './inputs/calls/calls.ts';
-import { LAPTOP, type Plan } from './inputs/setup/machines.ts';
-import { type More, momentParts, newParts } from './inputs/setup/parts.ts';
+import { type Crash, CrashRecovery } from './inputs/crash-recovery.ts';
+import { EventLoop, type Position } from './inputs/event-loop.ts';
+import { FaultScheduler } from './inputs/faults/fault-scheduler.ts';
+import { LAPTOP, type MachineLayout } from './inputs/setup/machines.ts';
+import { type InputState, momentParts, newParts } from './inputs/setup/parts.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { type BaseBody, hasType, type Message as KernelMessage } from './kernel/types.ts';
+import { ClusterReader } from './observe/cluster-reader.ts';
 import { FrameBuilder } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
-import { Reading } from './observe/reading.ts';
 import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
 import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
 import { networkOf } from './traffic/packets/machine-network.ts';
 import { viewRules } from './traffic/packets/rules-view.ts';
 import type { Site } from './traffic/packets/site.ts';
 import { factOfUsers, type UsersAct } from './traffic/users/acts.ts';
-import { Asking } from './traffic/users/asking.ts';
 import { beginUsers, endUsers } from './traffic/users/begin.ts';
-import { newUsersBook } from './traffic/users/book.ts';
 import { sumOf } from './traffic/users/counting.ts';
 import { followRequest } from './traffic/users/following.ts';
+import { RequestRunner } from './traffic/users/request-runner.ts';
 import { isAskingAt } from './traffic/users/scripts.ts';
+import { newUsersState } from './traffic/users/state.ts';
 import { checkUsers } from './traffic/users/target.ts';
 import { viewUsers } from './traffic/users/viewing.ts';
 
@@ -78,21 +78,21 @@ export type * from '../model/cluster.ts';
 export type { SchedulingDecision } from '../model/views/scheduler.ts';
 export type { WatchEvent } from './api/client/messages.ts';
 export { lineOfField } from './api/yaml.ts';
-export type { Take } from './inputs/acts/act-target.ts';
+export type { OutcomePoll } from './inputs/acts/act-target.ts';
 export { perform } from './inputs/acts/acts.ts';
-export type { Position } from './inputs/acts/course.ts';
 export { GroupError } from './inputs/acts/group-changes.ts';
-export type { Crash } from './inputs/acts/safety-net.ts';
-export { Aside } from './inputs/calls/aside.ts';
 export { unanswered } from './inputs/calls/calls.ts';
 export { isLastPiece, type Piece } from './inputs/calls/pieces.ts';
+export { ReadOnlyCall } from './inputs/calls/read-only-call.ts';
+export type { Crash } from './inputs/crash-recovery.ts';
+export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
 export { randomFault } from './inputs/faults/chaos.ts';
 export { OptionsError } from './inputs/setup/options.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
-export { Look } from './observe/story/look.ts';
+export { Lookahead } from './observe/story/lookahead.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */
 export type Message<B extends BaseBody = BaseBody> = KernelMessage<B>;
@@ -108,33 +108,33 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
 
 /** A cluster: acts, time, and what can be read of it. What it says, it says in facts. */
-export class SimulatedCluster implements Stage {
+export class SimulatedCluster implements ActTarget {
   readonly kernel: Kernel;
   readonly calls: Calls;
-  private readonly more: More;
-  private readonly reading: Reading;
-  private readonly deeds: Deeds;
-  private readonly course: Course;
-  private net: SafetyNet | undefined;
+  private readonly inputs: InputState;
+  private readonly reader: ClusterReader;
+  private readonly faultScheduler: FaultScheduler;
+  private readonly loop: EventLoop;
+  private recovery: CrashRecovery | undefined;
   /** What happens just now has happened before, and was told. */
-  private isReliving = false;
+  private isReplaying = false;
   private readonly site: Site;
   private readonly observers = new Set<{ builder: FrameBuilder; listener: (frame: Frame) => void; marks: Mark[] }>();
 
-  constructor(kernel: Kernel, plan: Plan, more: More) {
+  constructor(kernel: Kernel, plan: MachineLayout, inputs: InputState) {
     this.kernel = kernel;
-    this.more = more;
+    this.inputs = inputs;
     this.calls = new Calls(kernel, (mark) => this.mark(mark));
-    this.reading = new Reading(kernel, plan);
-    this.deeds = new Deeds(kernel, more, {
+    this.reader = new ClusterReader(kernel, plan);
+    this.faultScheduler = new FaultScheduler(kernel, inputs, {
       mark: (mark) => this.mark(mark),
-      tell: (fact, act) => this.tell(fact, act),
+      tell: (fact, messageId) => this.tell(fact, messageId),
     });
-    this.course = new Course(kernel, this.deeds, this.reading);
+    this.loop = new EventLoop(kernel, this.faultScheduler, this.reader);
     this.site = {
       kernel,
-      get: (kind, namespace, name) => this.reading.get(kind, namespace, name),
-      list: (kind, namespace) => this.reading.list(kind, namespace),
+      get: (kind, namespace, name) => this.reader.get(kind, namespace, name),
+      list: (kind, namespace) => this.reader.list(kind, namespace),
     };
     this.bringUsers();
     kernel.tap = (message) => this.delivered(message);
@@ -146,11 +146,11 @@ export class SimulatedCluster implements Stage {
   }
 
   get options(): ClusterOptions {
-    return this.more.options;
+    return this.inputs.options;
   }
 
   get faults(): readonly ActiveFault[] {
-    return this.more.faults;
+    return this.inputs.faults;
   }
 
   get settled(): boolean {
@@ -176,11 +176,11 @@ export class SimulatedCluster implements Stage {
 
   /** Hands objects to kubectl without waiting; ask `applied` for the results. */
   submitApply(objects: readonly KubernetesObject[], namespace: string): number {
-    const id = this.more.nextCommand++;
+    const id = this.inputs.nextCommand++;
     const names = objects.map((object) => `${object.kind?.toLowerCase()}/${object.metadata?.name}`);
-    const text = `kubectl apply ${names.slice(0, 3).join(' ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`;
-    const act = this.kernel.submit(KUBECTL, { type: 'apply', id, objects, namespace, text });
-    this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: act.id });
+    const text = `kubectl apply ${names.slice(0, 3).join(' ')}${names.length > 3 ? ` and ${names.length - 3} inputs` : ''}`;
+    const message = this.kernel.submit(KUBECTL, { type: 'apply', id, objects, namespace, text });
+    this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: message.id });
     return id;
   }
 
@@ -196,11 +196,11 @@ export class SimulatedCluster implements Stage {
   }
 
   /** Hands one REST call to kubectl without waiting; ask `answered` for the answer. */
-  submitRequest(call: Call, act?: string): number {
-    const id = this.more.nextCommand++;
-    const text = act ?? `${call.method} ${call.path}`;
+  submitRequest(call: Call, command?: string): number {
+    const id = this.inputs.nextCommand++;
+    const text = command ?? `${call.method} ${call.path}`;
     const { id: messageId } = this.kernel.submit(KUBECTL, { type: 'raw', id, call, text });
-    if (act !== undefined) this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: act }, messageId });
+    if (command !== undefined) this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId });
     return id;
   }
 
@@ -244,9 +244,9 @@ export class SimulatedCluster implements Stage {
 
   /** Changes who is in etcd's group, without waiting; ask `groupChanged`. Throws a `GroupError` for what makes no sense. */
   submitGroupChange(command: EtcdCommand): number {
-    const id = this.more.nextCommand;
+    const id = this.inputs.nextCommand;
     const { text, messageId } = submitGroupChange(this.kernel, id, command);
-    this.more.nextCommand++;
+    this.inputs.nextCommand++;
     this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId });
     return id;
   }
@@ -285,35 +285,35 @@ export class SimulatedCluster implements Stage {
 
   /** Starts a fault, now or after `inMs`. Throws a `FaultError` that says what is wrong with it; nothing has happened then. */
   startFault(fault: Fault): ActiveFault {
-    return this.deeds.start(fault);
+    return this.faultScheduler.start(fault);
   }
 
   /** Faults that wait for their time. */
   get planned(): readonly ActiveFault[] {
-    return this.more.planned;
+    return this.inputs.planned;
   }
 
   /** Heals one fault, or all; what a chaos has broken heals with it. Throws a `FaultError` for an id that is not active. */
   heal(id?: string): void {
-    this.deeds.heal(id);
+    this.faultScheduler.heal(id);
   }
 
   /** Users begin to ask. Throws a `Refusal` that says what makes no sense. */
   ask(users: UsersSpec): void {
     checkUsers(users, this.kernel);
-    this.actOfUsers({ type: 'usersAsk', users }, () => beginUsers(this.asking().book, users, this.now));
+    this.actOfUsers({ type: 'usersAsk', users }, () => beginUsers(this.requestRunner().usersState, users, this.now));
   }
 
-  private asking(): Asking {
-    this.more.users ??= newUsersBook();
-    this.course.asking ??= new Asking(this.more.users, this.site);
-    return this.course.asking;
+  private requestRunner(): RequestRunner {
+    this.inputs.users ??= newUsersState();
+    this.loop.requestRunner ??= new RequestRunner(this.inputs.users, this.site);
+    return this.loop.requestRunner;
   }
 
   /** Users stop asking: those of that name, or all. What is on its way comes to its end. */
   stopAsking(name?: string): void {
     const body = { type: 'usersStop', ...(name !== undefined && { name }) } as const;
-    this.actOfUsers(body, () => endUsers(this.more.users ?? newUsersBook(), name));
+    this.actOfUsers(body, () => endUsers(this.inputs.users ?? newUsersState(), name));
   }
 
   private actOfUsers(act: UsersAct, run: () => void): void {
@@ -323,7 +323,7 @@ export class SimulatedCluster implements Stage {
 
   /** Whether users send requests just now. */
   get isAsked(): boolean {
-    return this.more.users?.users.some((users) => isAskingAt(users, this.now)) ?? false;
+    return this.inputs.users?.users.some((users) => isAskingAt(users, this.now)) ?? false;
   }
 
   /** Whether a command runs in a terminal, or has just been typed. */
@@ -336,17 +336,17 @@ export class SimulatedCluster implements Stage {
 
   /** What users have seen, and what of theirs is on its way; what is over since that time is in it too. */
   users(since = this.now): UsersView[] {
-    return this.more.users === undefined ? [] : viewUsers(this.more.users, this.site, since);
+    return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, since);
   }
 
   /** What has become of the requests of all users together. */
   usersTotal(): Tally {
-    return sumOf(this.more.users?.users.map(({ total }) => total) ?? []);
+    return sumOf(this.inputs.users?.users.map(({ total }) => total) ?? []);
   }
 
   /** A request with its whole way, the rules that it met included: the newest that is over, or one of the newest thousand. */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
-    return this.more.users && followRequest(this.more.users, this.site, this.faults, id);
+    return this.inputs.users && followRequest(this.inputs.users, this.site, this.faults, id);
   }
 
   // --- time ------------------------------------------------------------------------------------------------------
@@ -357,12 +357,12 @@ export class SimulatedCluster implements Stage {
 
   /** When something happens next from outside: a planned fault, the end of one, a stroke of chaos. */
   get nextDeedAt(): number | undefined {
-    return this.deeds.next()?.at;
+    return this.faultScheduler.next()?.at;
   }
 
   /** Moves time to the target, or less far when `stop` says so after a message or a deed; true when it got there. */
   advanceTo(target: number, stop?: (message: KernelMessage) => boolean): boolean {
-    const arrived = (this.net ?? this.course).advanceTo(target, stop);
+    const arrived = (this.recovery ?? this.loop).advanceTo(target, stop);
     this.publish();
     return arrived;
   }
@@ -372,24 +372,24 @@ export class SimulatedCluster implements Stage {
    * which is what tests want.
    */
   outlive(tell: (crash: Crash) => void = () => {}): this {
-    const { kernel, course } = this;
-    const relive = (from: Moment, again: () => void): void => this.relive(from, again);
-    this.net = new SafetyNet({ kernel, course, moment: () => this.moment(), relive }, tell);
+    const { kernel, loop } = this;
+    const replay = (from: Moment, again: () => void): void => this.replay(from, again);
+    this.recovery = new CrashRecovery({ kernel, loop, moment: () => this.moment(), replay }, tell);
     return this;
   }
 
-  private relive(from: Moment, again: () => void): void {
-    const nothing = Object.fromEntries(Object.keys(this.more).map((name) => [name, undefined]));
-    Object.assign(this.more, nothing, returnTo(this.kernel, from));
+  private replay(from: Moment, again: () => void): void {
+    const nothing = Object.fromEntries(Object.keys(this.inputs).map((name) => [name, undefined]));
+    Object.assign(this.inputs, nothing, returnTo(this.kernel, from));
     this.bringUsers();
-    this.isReliving = true;
+    this.isReplaying = true;
     again();
-    this.isReliving = false;
+    this.isReplaying = false;
   }
 
   private bringUsers(): void {
-    const { users } = this.more;
-    this.course.asking = users && new Asking(users, this.site);
+    const { users } = this.inputs;
+    this.loop.requestRunner = users && new RequestRunner(users, this.site);
   }
 
   /** Where in the run this is: at that time, after so many messages. */
@@ -401,18 +401,18 @@ export class SimulatedCluster implements Stage {
   advanceToPosition({ at, after }: Position): void {
     const { kernel } = this;
     if (kernel.delivered < after) this.advanceTo(at, () => kernel.delivered >= after);
-    this.course.arrive(at);
+    this.loop.arrive(at);
   }
 
   /** Delivers exactly one message and says which. */
   step(): MessageView | undefined {
-    const message = this.course.deliverNext();
+    const message = this.loop.deliverNext();
     this.publish();
-    return message && this.reading.view(message);
+    return message && this.reader.view(message);
   }
 
   runUntil(predicate: (cluster: this) => boolean, maxMs: number): boolean {
-    const done = this.course.until(() => predicate(this), maxMs);
+    const done = this.loop.until(() => predicate(this), maxMs);
     this.publish();
     return done;
   }
@@ -422,7 +422,7 @@ export class SimulatedCluster implements Stage {
   }
 
   private waitFor<T>(take: () => T | undefined, requests = 1): T | undefined {
-    const result = this.course.waitFor(take, requests * MAX_WAIT_MS);
+    const result = this.loop.waitFor(take, requests * MAX_WAIT_MS);
     this.publish();
     return result;
   }
@@ -430,25 +430,25 @@ export class SimulatedCluster implements Stage {
   // --- reading ---------------------------------------------------------------------------------------------------
 
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
-    return this.reading.get(kind, namespace, name);
+    return this.reader.get(kind, namespace, name);
   }
 
   list(kind: string, namespace?: string): KubernetesObject[] {
-    return this.reading.list(kind, namespace);
+    return this.reader.list(kind, namespace);
   }
 
   /** etcd's data: of the member that has applied most, on its disk if it does not run. */
   store(): Store | undefined {
-    return this.reading.store();
+    return this.reader.store();
   }
 
   schedulingDecision(namespace: string, pod: string): SchedulingDecision | undefined {
-    return this.reading.schedulingDecision(namespace, pod);
+    return this.reader.schedulingDecision(namespace, pod);
   }
 
   /** The node's packet filter as `iptables-save` prints it; throws a `FaultError` for a machine that does not exist. */
   iptablesSave(node: string): string {
-    return this.reading.iptablesSave(node);
+    return this.reader.iptablesSave(node);
   }
 
   /** The node's rules by Service and as text, in kube-proxy's mode; undefined for a machine that does not exist. */
@@ -463,42 +463,42 @@ export class SimulatedCluster implements Stage {
 
   /** Events about an object, oldest first. */
   eventsOf(ref: ObjectRef): KubernetesObject[] {
-    return this.reading.eventsOf(ref);
+    return this.reader.eventsOf(ref);
   }
 
   /** What a container has written so far, as its node's log file has it; empty when there is none. */
   logs(namespace: string, pod: string, container?: string): string {
-    return this.reading.logs(namespace, pod, container);
+    return this.reader.logs(namespace, pod, container);
   }
 
   /** What the model has taken for granted about a container, because it cannot run it: a sentence each. */
   assumptions(namespace: string, pod: string, container?: string): readonly string[] {
-    return this.reading.assumptions(namespace, pod, container);
+    return this.reader.assumptions(namespace, pod, container);
   }
 
   /** REST path of an object; undefined for a kind that is not served. */
   pathOf(ref: ObjectRef): string | undefined {
-    return this.reading.pathOf(ref);
+    return this.reader.pathOf(ref);
   }
 
   /** The complete chain of causes of a message, or of the last write of an object: nearest first. */
   why(target: ObjectRef | number): Cause[] {
-    return this.reading.why(target);
+    return this.reader.why(target);
   }
 
   /** What a message, an act, or the writes of an object led to, oldest first. */
   effects(target: ObjectRef | number): Consequences {
-    return this.reading.effects(target);
+    return this.reader.effects(target);
   }
 
   /** Who spent how long on what, from the beginning of a chain of causes on; undefined when nothing is known of it. */
   trace(target: ObjectRef | number): Trace | undefined {
-    return this.reading.trace(target);
+    return this.reader.trace(target);
   }
 
   /** A message of the kept past or on its way. */
-  message(id: number): ReturnType<Reading['message']> {
-    return this.reading.message(id);
+  message(id: number): ReturnType<ClusterReader['message']> {
+    return this.reader.message(id);
   }
 
   private kubectl(): KubectlState {
@@ -506,20 +506,20 @@ export class SimulatedCluster implements Stage {
   }
 
   snapshot(): PackedSnapshot {
-    return pack(takeSnapshot(this.kernel, this.more));
+    return pack(takeSnapshot(this.kernel, this.inputs));
   }
 
   /** This moment, in memory: far cheaper than a snapshot, and `continueFrom` goes on from it. */
   moment(): Moment {
-    const moment = takeMoment(this.kernel, this.more);
-    this.net?.keep(moment);
+    const moment = takeMoment(this.kernel, this.inputs);
+    this.recovery?.keep(moment);
     return moment;
   }
 
   /** A second cluster like this one; neither knows of the other. */
   fork(): SimulatedCluster {
     const copy = continueFrom(this.moment());
-    return this.net === undefined ? copy : copy.outlive();
+    return this.recovery === undefined ? copy : copy.outlive();
   }
 
   /**
@@ -531,8 +531,10 @@ export class SimulatedCluster implements Stage {
       const { id, fault, ...rest } = active;
       return { id, fault, sentence: sentenceOf(fault), ...rest };
     };
-    const { faults, planned } = this.more;
-    return digestOf(takeSnapshot(this.kernel, { ...this.more, faults: faults.map(told), planned: planned.map(told) }));
+    const { faults, planned } = this.inputs;
+    return digestOf(
+      takeSnapshot(this.kernel, { ...this.inputs, faults: faults.map(told), planned: planned.map(told) }),
+    );
   }
 
   // --- observing -------------------------------------------------------------------------------------------------
@@ -545,22 +547,22 @@ export class SimulatedCluster implements Stage {
 
   private delivered(message: KernelMessage): void {
     followGroupChange(this.kernel, message);
-    if (hasType(message, 'connect')) this.asking().take(message);
+    if (hasType(message, 'connect')) this.requestRunner().take(message);
     if (message.body.type === 'errand' && hasLaptop()) laptopPart().runErrand(this.site, message);
-    if (this.isReliving) return;
+    if (this.isReplaying) return;
     for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);
   }
 
   /** A caption that no message brings: what a user did to the machines themselves. */
   private tell(fact: Fact, messageId: number): void {
-    if (this.isReliving) return;
+    if (this.isReplaying) return;
     const caption = { at: this.now, messageId, component: 'machine', fact, objects: [] };
     for (const { builder } of this.observers) builder.say(caption);
   }
 
   private mark(mark: Mark): void {
-    if (this.isReliving) return;
+    if (this.isReplaying) return;
     for (const { marks } of this.observers) marks.push(mark);
   }
 
@@ -568,8 +570,8 @@ export class SimulatedCluster implements Stage {
   publish(): void {
     this.calls.timePassed();
     for (const observer of this.observers) {
-      const { faults, planned } = this.more;
-      const users = (since: number) => (this.more.users === undefined ? undefined : this.users(since));
+      const { faults, planned } = this.inputs;
+      const users = (since: number) => (this.inputs.users === undefined ? undefined : this.users(since));
       observer.listener(observer.builder.take(observer.marks.splice(0), faults, planned, users));
     }
   }

@@ -40,6 +40,8 @@ import {
 import { loadTerminal } from './terminal.ts';
 
 export * from './cluster.ts';
+// The names under which these were first released.
+export { Lookahead as Look, type OutcomePoll as Take, ReadOnlyCall as Aside } from './cluster.ts';
 export type {
   ActiveFault,
   Caption,

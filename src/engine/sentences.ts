@@ -1,4 +1,4 @@
-import type * as door from '../model/cluster.ts';
+import type * as model from '../model/cluster.ts';
 import { ENGLISH } from '../words/en/index.ts';
 import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
 import { sentenceIn } from '../words/say.ts';
@@ -7,53 +7,53 @@ import { sentenceIn } from '../words/say.ts';
  * What the engine says in facts, with the English sentence beside each: for programs. A sentence is made when it is read.
  */
 
-export interface Caption extends door.Caption {
+export interface Caption extends model.Caption {
   readonly text: string;
 }
 
-export interface Mark extends door.Mark {
+export interface Mark extends model.Mark {
   readonly text: string;
 }
 
-export interface ActiveFault extends door.ActiveFault {
+export interface ActiveFault extends model.ActiveFault {
   /** What is broken. */
   readonly sentence: string;
 }
 
-export interface Cause extends door.Cause {
+export interface Cause extends model.Cause {
   readonly sentence: string;
 }
 
-export interface Consequence extends door.Consequence {
+export interface Consequence extends model.Consequence {
   readonly sentence: string;
 }
 
-export interface Consequences extends door.Consequences {
+export interface Consequences extends model.Consequences {
   readonly list: readonly Consequence[];
 }
 
-export interface Span extends door.Span {
+export interface Span extends model.Span {
   readonly name: string;
 }
 
-export interface Trace extends door.Trace {
+export interface Trace extends model.Trace {
   readonly title: string;
   readonly spans: readonly Span[];
 }
 
-export interface FaultKind extends door.FaultKind {
+export interface FaultKind extends model.FaultKind {
   /** What it does, as on a button. */
   readonly title: string;
   /** What it is expected to show, in one or two plain sentences. */
   readonly expect: string;
 }
 
-export interface HealthLine extends door.HealthLine {
+export interface HealthLine extends model.HealthLine {
   readonly title: string;
   readonly text: string;
 }
 
-export interface Frame extends door.Frame {
+export interface Frame extends model.Frame {
   readonly captions: readonly Caption[];
   readonly marks: readonly Mark[];
   readonly faults: readonly ActiveFault[];
@@ -87,7 +87,7 @@ export function withSentence<T extends { readonly fact: Fact }>(told: T): T & { 
   };
 }
 
-export function activeFault(active: door.ActiveFault): ActiveFault {
+export function activeFault(active: model.ActiveFault): ActiveFault {
   return {
     ...active,
     get sentence() {
@@ -96,12 +96,12 @@ export function activeFault(active: door.ActiveFault): ActiveFault {
   };
 }
 
-export const consequences = ({ list, more }: door.Consequences): Consequences => ({
+export const consequences = ({ list, more }: model.Consequences): Consequences => ({
   list: list.map(withSentence),
   more,
 });
 
-export function trace(of: door.Trace): Trace {
+export function trace(of: model.Trace): Trace {
   return {
     ...of,
     spans: of.spans.map((span) => ({
@@ -116,9 +116,9 @@ export function trace(of: door.Trace): Trace {
   };
 }
 
-export const healthLine = (line: door.HealthLine): HealthLine => withText({ ...line, title: ENGLISH.health[line.id] });
+export const healthLine = (line: model.HealthLine): HealthLine => withText({ ...line, title: ENGLISH.health[line.id] });
 
-export const frame = ({ health, ...of }: door.Frame): Frame => ({
+export const frame = ({ health, ...of }: model.Frame): Frame => ({
   ...of,
   captions: of.captions.map(withText),
   marks: of.marks.map(withText),
@@ -127,7 +127,7 @@ export const frame = ({ health, ...of }: door.Frame): Frame => ({
   ...(health && { health: health.map(healthLine) }),
 });
 
-export function faultKind(name: string, kind: door.FaultKind): FaultKind {
+export function faultKind(name: string, kind: model.FaultKind): FaultKind {
   const { title = '', expect = '' } = ENGLISH.faults[name as FaultName] ?? {};
   return { ...kind, title, expect };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { englishKeys, englishPhrases, keysOf, translationOf } from '../../scripts/translations.ts';
-import { createCluster, Look } from '../engine/cluster.ts';
+import { createCluster, Lookahead } from '../engine/cluster.ts';
 import { finderFor } from '../ui/kit/terms/find.ts';
 import { GLOSSARY } from '../words/en/glossary.ts';
 import { ENGLISH } from '../words/en/index.ts';
@@ -14,7 +14,7 @@ const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
 cluster.apply(readFileSync('src/ui/features/examples/nginx-deployment.yaml', 'utf8'));
-const look = new Look(cluster, 'parts', cluster.now + 20_000);
+const look = new Lookahead(cluster, 'parts', cluster.now + 20_000);
 while (!look.goOn(() => false));
 
 const told = ({ beats }: Language): string[] =>

@@ -31,4 +31,4 @@ export const COURSE = {
   ],
 } as const;
 
-export type Shelf = keyof typeof COURSE;
+export type LessonGroup = keyof typeof COURSE;

@@ -1,5 +1,5 @@
+import type { Lesson } from '../model/lessons/lesson.ts';
 import { phrase } from '../words/spoken.ts';
-import type { Lesson } from './lesson.ts';
 
 /** Fields with words for the reader, and those that lead to such fields; all others are the engine's. */
 const WORDS = new Set([

@@ -1,8 +1,16 @@
 import { lineOfField, parseYaml } from '../engine/api/yaml.ts';
 import { completed, FaultError } from '../engine/inputs/faults/catalogue.ts';
 import { checkOptions } from '../engine/inputs/setup/options.ts';
+import {
+  type Control,
+  type Files,
+  filled,
+  type Lesson,
+  MAX_LESSON_BYTES,
+  type Step,
+  type Stop,
+} from '../model/lessons/lesson.ts';
 import { type Complaint, complaintsOf } from './check.ts';
-import { type Control, type Files, filled, type Lesson, MAX_LESSON_BYTES, type Step, type Stop } from './lesson.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 import { LESSON_SCHEMA, typeOf } from './schema.ts';
 import { TEXT } from './text.ts';

@@ -1,5 +1,5 @@
 import { FAULT_KINDS } from '../engine/inputs/faults/catalogue.ts';
-import { FIGURES, MEASURES, POD_STATES } from './lesson.ts';
+import { FIGURES, MEASURES, POD_STATES } from '../model/lessons/lesson.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
 /** The part of JSON Schema that lessons need. */

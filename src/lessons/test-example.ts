@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from '../model/lessons/lesson.ts';
 import { readLesson } from './read.ts';
 
 /** The lesson that the manual begins with. */

@@ -1,9 +1,9 @@
-import type { LessonCall, LessonReply } from '../lessons/results.ts';
 import type { Fact } from '../words/facts.ts';
 import type { KubernetesObject, ObjectRef } from './api/object.ts';
 import type { Cause, Consequences, Trace } from './causes.ts';
 import type { FaultKind } from './faults.ts';
 import type { MessageView } from './frame.ts';
+import type { LessonCall, LessonReply } from './lessons/calls.ts';
 import type { NodeRules, RuleCounts } from './node-rules.ts';
 import type { Run, RunActs } from './run.ts';
 import type { TerminalView } from './terminal.ts';

@@ -46,10 +46,10 @@ export interface RunRecord {
 }
 
 /** The inputs of a branch from some place on. */
-export interface Acts<Entered> {
+export interface Acts<Input> {
   /** Another one for another run or branch. */
   readonly branch: string;
   readonly options: ClusterOptions;
   readonly from: number;
-  readonly inputs: readonly Entered[];
+  readonly inputs: readonly Input[];
 }

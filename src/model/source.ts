@@ -1,14 +1,14 @@
 import type { Fact } from '../words/facts.ts';
 import type { Act, Outcome } from './act.ts';
+import type { BridgeRequest, BridgeResponse } from './bridge.ts';
 import type { CompareWith, Difference } from './comparison.ts';
 import type { Frame } from './frame.ts';
-import type { Lead } from './lead.ts';
+import type { LeaderPosition } from './lead.ts';
 import type { ClusterOptions } from './options.ts';
 import type { HistoryView, Place, Playback, Speed } from './playback.ts';
 import type { Query, QueryAnswers } from './query.ts';
 import type { LedRun, Missed, Run, RunRecord } from './run.ts';
 import type { Beat, Telling } from './story.ts';
-import type { Visit, VisitPiece } from './visit.ts';
 
 /**
  * Where a page gets its cluster from. The worker's client implements it with a running engine. A read-only source
@@ -45,9 +45,9 @@ export interface ClusterSource {
   /** Runs a second cluster on the same clock; null stops it. */
   compare(what: CompareWith | null): void;
   /** Keeps in step with another page, until anything else is asked for. */
-  follow(lead: Lead, run?: LedRun): void;
+  follow(lead: LeaderPosition, run?: LedRun): void;
   /** Passes on a request of a real program, whose answers come as `visited` events; null ends all of them. */
-  visit(visit: Visit | null): void;
+  visit(visit: BridgeRequest | null): void;
   /** Stops the engine. The source reports nothing after this. */
   close(): void;
 }
@@ -92,7 +92,7 @@ export type EngineEvent =
       readonly catchingUp?: number;
       readonly error?: string;
     }
-  | ({ readonly type: 'visited' } & VisitPiece)
+  | ({ readonly type: 'visited' } & BridgeResponse)
   | { readonly type: 'history'; readonly history: HistoryView }
   /** How far a run is loaded (0 to 1), or what came of it. */
   | { readonly type: 'loading'; readonly done: number }

@@ -1,5 +1,5 @@
 import type { ClusterSource, SourceEvent } from '../model/source.ts';
-import { type Line, openLine } from './line.ts';
+import { type EngineConnection, openLine } from './engine-connection.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 import { isRecorded, recordedFrame } from './recorded.ts';
 
@@ -23,7 +23,7 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
   const pending = new Map<number, (answer: never) => void>();
   /** Settings that were made before the engine was needed. */
   const settings: ToWorker[] = [];
-  let line: Line | undefined;
+  let line: EngineConnection | undefined;
   let nextId = 1;
   let hasAnswered = false;
   let clustersRequested = 0;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
-import { type Other, otherOf } from './compare.ts';
+import { type ComparedCluster, otherOf } from './compare.ts';
 import { differencesOf, MAX_DIFFERENCES } from './differences.ts';
 import { History } from './history.ts';
 import type { CompareWith, Difference, Input } from './protocol.ts';
@@ -22,14 +22,14 @@ spec:
 const act = (history: History, input: Input): void => void history.input(input, () => {});
 const go = (history: History, ms: number): void => void history.advanceTo(history.cluster.now + ms);
 
-function beside(history: History, what: CompareWith): Other {
+function beside(history: History, what: CompareWith): ComparedCluster {
   const other = otherOf(history, OPTIONS, what, () => 0);
   if (other === undefined) throw new Error('There is nothing to compare with.');
   return other;
 }
 
 /** Takes the other cluster to the time of the shown one, as the host does: in many small goes. */
-function follow(history: History, other: Other): readonly Difference[] {
+function follow(history: History, other: ComparedCluster): readonly Difference[] {
   for (let i = 0; i < 10_000 && other.cluster.now !== history.cluster.now; i++) {
     let left = 200;
     other.goTo(history.cluster.now, () => left-- <= 0);
@@ -84,7 +84,7 @@ describe('the same run with one difference', { timeout: 60_000 }, () => {
     go(history, 30_000);
     act(history, web(2, 'nginx:1.26'));
     const other = beside(history, { with: 'maxSurge', value: 0 });
-    const pods = ({ cluster }: { cluster: Other['cluster'] }): number =>
+    const pods = ({ cluster }: { cluster: ComparedCluster['cluster'] }): number =>
       cluster.list('Pod', 'default').filter(({ metadata }) => !metadata.deletionTimestamp).length;
     let most = 0;
     for (let i = 0; i < 40; i++) {

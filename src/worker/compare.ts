@@ -1,14 +1,14 @@
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { type Differences, differencesOf } from './differences.ts';
 import { History } from './history.ts';
-import type { Entered } from './playhead.ts';
+import type { RecordedInput } from './playhead.ts';
 import type { CompareWith } from './protocol.ts';
 import { varied } from './variants.ts';
 
 type Stop = () => boolean;
 
 /** The other cluster of a comparison: it is taken to the time of the shown one. */
-export interface Other {
+export interface ComparedCluster {
   readonly cluster: SimulatedCluster;
   /** False when it has not got there yet. */
   goTo(at: number, stop: Stop): boolean;
@@ -20,13 +20,14 @@ export function otherOf(
   options: ClusterOptions,
   what: CompareWith,
   realNow: () => number,
-): Other | undefined {
+): ComparedCluster | undefined {
   return what.with === 'branch'
     ? otherBranch(history, what.branch)
     : variant(history, new History(createCluster(optionsOf(options, what)), realNow, history.tellCrash), what);
 }
 
-export const differences = (here: SimulatedCluster, { cluster }: Other): Differences => differencesOf(here, cluster);
+export const differences = (here: SimulatedCluster, { cluster }: ComparedCluster): Differences =>
+  differencesOf(here, cluster);
 
 function optionsOf(options: ClusterOptions, what: CompareWith): ClusterOptions {
   if (what.with === 'etcdMembers') return { ...options, etcdMembers: what.value };
@@ -34,7 +35,7 @@ function optionsOf(options: ClusterOptions, what: CompareWith): ClusterOptions {
 }
 
 /** Another future of the same run; beyond its newest moment it just runs on, and nothing of that is kept. */
-function otherBranch(history: History, id: number): Other | undefined {
+function otherBranch(history: History, id: number): ComparedCluster | undefined {
   let head = history.playheadAt(history.cluster.now, id);
   if (head === undefined) return undefined;
   return {
@@ -52,9 +53,9 @@ function otherBranch(history: History, id: number): Other | undefined {
 }
 
 /** The same acts at the same times, done to a cluster with one difference. */
-function variant(history: History, other: History, what: CompareWith): Other {
-  const changed = new WeakMap<Entered, Entered>();
-  const change = (entered: Entered): Entered => {
+function variant(history: History, other: History, what: CompareWith): ComparedCluster {
+  const changed = new WeakMap<RecordedInput, RecordedInput>();
+  const change = (entered: RecordedInput): RecordedInput => {
     let made = changed.get(entered);
     if (made === undefined) {
       const { at, after, input } = entered;
@@ -63,7 +64,7 @@ function variant(history: History, other: History, what: CompareWith): Other {
     }
     return made;
   };
-  let acts: readonly Entered[] = [];
+  let acts: readonly RecordedInput[] = [];
   return {
     get cluster() {
       return other.cluster;

@@ -1,5 +1,5 @@
 import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
-import { type Lead, SAMPLE_MS } from '../model/lead.ts';
+import { type LeaderPosition, SAMPLE_MS } from '../model/lead.ts';
 import type { History } from './history.ts';
 import { isBefore } from './playhead.ts';
 import type { LedRun, Playback, RunInput } from './protocol.ts';
@@ -28,7 +28,7 @@ export class Follower {
   /** Real time that the way to the first of them has had. */
   private spentMs = 0;
   private rate = 0;
-  private told: Lead['told'];
+  private told: LeaderPosition['told'];
   /** Which story is told here for that. */
   private story: string | undefined;
 
@@ -41,7 +41,7 @@ export class Follower {
   }
 
   /** `run` comes with the first lead, and whenever it has changed. */
-  hear({ times, told }: Lead, run: LedRun | undefined): void {
+  hear({ times, told }: LeaderPosition, run: LedRun | undefined): void {
     if (run !== undefined) {
       this.run = run;
       this.isJoined = false;

@@ -9,7 +9,7 @@ import {
   type SimulatedCluster,
 } from '../engine/cluster.ts';
 import { titleOf } from './act-title.ts';
-import { type Entered, isBefore, type Pending, Playhead, type Script } from './playhead.ts';
+import { isBefore, type Pending, Playhead, type RecordedInput, type Script } from './playhead.ts';
 import type { BranchView, HistoryView, Input, Missed, RunInput } from './protocol.ts';
 
 /** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
@@ -41,7 +41,7 @@ interface Branch extends Script {
   readonly parent?: number;
   /** Where it left its parent. */
   readonly forkedAt: number;
-  readonly inputs: Entered[];
+  readonly inputs: RecordedInput[];
   kept: Kept[];
   end: Position;
 }
@@ -128,7 +128,7 @@ export class History {
     }
     const isNew = this.isPast;
     if (isNew) this.fork(position, titleOf(input));
-    const entered: Entered = { ...position, input, reply };
+    const entered: RecordedInput = { ...position, input, reply };
     this.current.inputs.push(entered);
     this.current.end = position;
     this.head.entered++;

@@ -1,6 +1,7 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { actsOf, answerOf } from './answers.ts';
+import { BridgeClients } from './bridge-clients.ts';
 import { digestOf } from './digest.ts';
 import { Follower } from './follower.ts';
 import { History } from './history.ts';
@@ -12,7 +13,6 @@ import type { Clock } from './real-time.ts';
 import { type Recorder, recordOf } from './recorder.ts';
 import { runOf, wholeRunOf } from './run-of.ts';
 import { SideBySide } from './side-by-side.ts';
-import { Visitors } from './visitors.ts';
 
 /** Real time of one tick that counts at most: a machine that was asleep does not catch up. */
 const MAX_TICK_MS = 100;
@@ -21,7 +21,7 @@ const BUDGET_MS = 24;
 /** How often the budget is looked at. */
 const CHECK_EVERY = 64;
 
-/** Anything else is the user's own wish, with which following another page ends. */
+/** Any other message comes from the user, and ends the following of another page. */
 const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible']);
 
 type Post = (message: FromWorker) => void;
@@ -49,7 +49,7 @@ export class Host {
   private epoch = 0;
   private visible = true;
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.run, ...part }));
-  private readonly visitors: Visitors;
+  private readonly bridgeClients: BridgeClients;
   private follower: Follower | undefined;
   private lastTick = 0;
   private ticking = false;
@@ -60,7 +60,7 @@ export class Host {
     this.post = send;
     this.clock = clock;
     this.outlives = outlives;
-    this.visitors = new Visitors({
+    this.bridgeClients = new BridgeClients({
       clock,
       player: this.player,
       history: () => this.history,
@@ -68,7 +68,7 @@ export class Host {
       work: (run) => this.work(run),
       tell: (piece) => send({ type: 'visited', ...piece }),
     });
-    this.player.isVisited = () => this.visitors.haveTime;
+    this.player.isVisited = () => this.bridgeClients.haveTime;
   }
 
   receive(message: ToWorker): void {
@@ -143,7 +143,7 @@ export class Host {
         this.follower.hear(message.lead, message.run);
         break;
       case 'visit':
-        this.visitors.receive(message.visit);
+        this.bridgeClients.receive(message.visit);
         break;
       case 'query':
         this.post({
@@ -259,7 +259,7 @@ export class Host {
   private tellBeat(to: 'next' | 'previous' | number, isStill: boolean): void {
     const { history } = this;
     const { story } = this.player;
-    if (history === undefined || (to === 'next' && this.visitors.haveTime)) return;
+    if (history === undefined || (to === 'next' && this.bridgeClients.haveTime)) return;
     const earlier = to === 'next' ? undefined : story.earlier(to);
     if (earlier !== undefined) {
       history.seek(earlier.at);
@@ -282,7 +282,7 @@ export class Host {
     const isNew = history.input(input, reply);
     if (isNew === undefined) return;
     this.player.begin(history, still);
-    this.visitors.wake();
+    this.bridgeClients.wake();
     if (isNew) this.tellHistory(history.branch);
     history.cluster.publish();
   }
@@ -319,7 +319,7 @@ export class Host {
       const message = {
         type: 'frame',
         epoch,
-        frame: this.visitors.echoes.over(frame),
+        frame: this.bridgeClients.slowReplay.over(frame),
         playback: (this.follower ?? this.player).playback(this.history as History),
         place,
       } as const;

@@ -1,9 +1,9 @@
 import type { Message, Position, SimulatedCluster } from '../engine/cluster.ts';
-import { nearestTick, type Outcome, perform, type Take } from '../engine/cluster.ts';
+import { nearestTick, type Outcome, type OutcomePoll, perform } from '../engine/cluster.ts';
 import type { Run, RunInput } from './protocol.ts';
 
 /** An input of a run, as it was entered. */
-export interface Entered extends RunInput {
+export interface RecordedInput extends RunInput {
   /** Whoever still waits for its outcome. */
   reply?: ((outcome: Outcome) => void) | undefined;
   /** Why the cluster did not do it, or not all of it. */
@@ -12,13 +12,13 @@ export interface Entered extends RunInput {
 
 /** An act that is under way. */
 export interface Pending {
-  readonly input: Entered;
-  readonly take: Take;
+  readonly input: RecordedInput;
+  readonly take: OutcomePoll;
 }
 
 /** What has been done in a run, and how far it has come. */
 export interface Script {
-  readonly inputs: readonly Entered[];
+  readonly inputs: readonly RecordedInput[];
   readonly end: Position;
   /** For another cluster than the one that it was done to: only the times of the inputs count. */
   readonly byTime?: boolean;
@@ -41,7 +41,7 @@ export class Playhead {
   /** Where the run did not go as it was recorded: it was made by another engine. */
   differs: Position | undefined;
   /** Told of every input that is entered, with the place where that really was. */
-  onEnter: ((entered: Entered) => void) | undefined;
+  onEnter: ((entered: RecordedInput) => void) | undefined;
 
   constructor(cluster: SimulatedCluster, entered = 0, pending: readonly Pending[] = []) {
     this.cluster = cluster;
@@ -97,7 +97,7 @@ export class Playhead {
     } else cluster.advanceToPosition(next);
   }
 
-  private enter(input: Entered): void {
+  private enter(input: RecordedInput): void {
     const entered = this.onEnter === undefined ? input : { ...input, ...this.cluster.position };
     this.onEnter?.(entered);
     const take = perform(this.cluster, input.input);

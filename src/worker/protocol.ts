@@ -3,21 +3,21 @@
  */
 
 import type { Act as Input, Outcome } from '../model/act.ts';
+import type { BridgeRequest } from '../model/bridge.ts';
 import type { ClusterOptions } from '../model/cluster.ts';
 import type { CompareWith } from '../model/comparison.ts';
-import type { Lead } from '../model/lead.ts';
+import type { LeaderPosition } from '../model/lead.ts';
 import type { Speed } from '../model/playback.ts';
 import type { Query, QueryAnswers } from '../model/query.ts';
 import type { LedRun, Run } from '../model/run.ts';
 import type { EngineEvent } from '../model/source.ts';
 import type { Telling } from '../model/story.ts';
-import type { Visit } from '../model/visit.ts';
 
+export type { BridgeRequest, BridgeResponse, ToPage } from '../model/bridge.ts';
 export type * from '../model/comparison.ts';
 export type * from '../model/playback.ts';
 export type * from '../model/query.ts';
 export type * from '../model/run.ts';
-export type { ToPage, Visit, VisitPiece } from '../model/visit.ts';
 /** The user's acts: they replay, so each is plain data. */
 export type { Input };
 
@@ -51,9 +51,9 @@ export type ToWorker =
   /** Put another cluster beside the shown one, on the same clock; null ends it. */
   | { readonly type: 'compare'; readonly what: CompareWith | null }
   /** Keep in step with another page, until the user does something; `run` comes first and when it has changed. */
-  | { readonly type: 'follow'; readonly lead: Lead; readonly run?: LedRun }
+  | { readonly type: 'follow'; readonly lead: LeaderPosition; readonly run?: LedRun }
   /** From a real program, through the bridge; null: none may visit any more. */
-  | { readonly type: 'visit'; readonly visit: Visit | null }
+  | { readonly type: 'visit'; readonly visit: BridgeRequest | null }
   | { readonly type: 'query'; readonly id: number; readonly query: Query };
 
 export type FromWorker =

@@ -10,7 +10,7 @@ export interface Clock {
 const MOST_MS = 2_000;
 
 /** Does some work again and again; the work gets the real time that has passed, and says how long it may rest. */
-export class Pulse {
+export class Ticker {
   private readonly clock: Clock;
   private readonly work: (realMs: number) => number | undefined;
   private lastAt: number | undefined;

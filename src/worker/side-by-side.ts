@@ -1,5 +1,5 @@
 import type { ClusterOptions, Frame, SimulatedCluster } from '../engine/cluster.ts';
-import { differences, type Other, otherOf } from './compare.ts';
+import { type ComparedCluster, differences, otherOf } from './compare.ts';
 import type { History } from './history.ts';
 import type { CompareWith, FromWorker } from './protocol.ts';
 
@@ -18,14 +18,14 @@ interface Stage {
 /** Another cluster beside the history's, on the same clock, and what differs between them. */
 export class SideBySide {
   private readonly history: History;
-  private readonly other: Other;
+  private readonly other: ComparedCluster;
   private readonly stage: Stage;
   /** The other cluster as the page has it; another one after a seek. */
   private shown: SimulatedCluster | undefined;
   private unobserve = (): void => {};
   private toldAt = 0;
 
-  private constructor(history: History, other: Other, stage: Stage) {
+  private constructor(history: History, other: ComparedCluster, stage: Stage) {
     this.history = history;
     this.other = other;
     this.stage = stage;

@@ -1,4 +1,4 @@
-import { Look } from '../engine/cluster.ts';
+import { Lookahead } from '../engine/cluster.ts';
 import type { Beat, Telling, Told } from '../model/story.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
@@ -44,7 +44,7 @@ export class Storyteller {
   private isStill = false;
   /** The last position that was given out. */
   private said: Told | undefined;
-  private look: Look | undefined;
+  private look: Lookahead | undefined;
   private motion: Motion | undefined;
   private isHeld = false;
 
@@ -134,7 +134,7 @@ export class Storyteller {
     };
     this.leave(line);
     this.branch = history.branch;
-    this.look = new Look(copy, this.telling, until);
+    this.look = new Lookahead(copy, this.telling, until);
     const others = (this.lines.get(this.branch) ?? []).filter((other) => other.since !== since);
     const before = others.filter((other) => other.since < since).map((other) => endedAt(other, since));
     this.lines.set(this.branch, [...before, line, ...others.filter((other) => other.since > since)]);

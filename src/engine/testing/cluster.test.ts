@@ -109,7 +109,7 @@ describe('a new cluster', () => {
   });
 });
 
-describe('the door', () => {
+describe('the interface for programs', () => {
   it('applies, changes nothing the second time, and changes what differs', () => {
     const cluster = createCluster({ workers: 1 });
     expect(cluster.apply(deployment(1)).map(({ verb }) => verb)).toEqual(['created']);

@@ -3,8 +3,8 @@ import type { SimulatedCluster } from '../index.ts';
 
 /** A claim for one gibibyte. */
 export function claim(name: string, spec: object = {}): object {
-  const wish = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-  return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec: { ...wish, ...spec } };
+  const defaults = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec: { ...defaults, ...spec } };
 }
 
 /** A folder that somebody offers by hand. */

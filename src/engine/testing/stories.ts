@@ -19,7 +19,7 @@ import web from '../../ui/features/examples/web.yaml?raw';
 import { beatText } from '../../words/index.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
 import { perform } from '../inputs/acts/acts.ts';
-import { Look } from '../observe/story/look.ts';
+import { Lookahead } from '../observe/story/lookahead.ts';
 
 /** Something that is done to a cluster, and what was there before. */
 export interface StoryToTell {
@@ -194,8 +194,8 @@ export function begin({ options, before = [], act }: StoryToTell, seed = 1): Sim
 
 const MOST_BEATS = 400;
 
-export function lookAhead(cluster: SimulatedCluster, telling: Telling): Look {
-  const look = new Look(cluster.fork(), telling);
+export function lookAhead(cluster: SimulatedCluster, telling: Telling): Lookahead {
+  const look = new Lookahead(cluster.fork(), telling);
   look.goOn(() => look.beats.length > MOST_BEATS);
   return look;
 }
@@ -206,7 +206,7 @@ export const wordsOf = ({ fact }: Beat): string => {
 };
 
 /** A story as text: when, what is said, and its line in the list. */
-export function textOf({ beats, end }: Look, since: number): string {
+export function textOf({ beats, end }: Lookahead, since: number): string {
   const lines = beats.flatMap((beat) => {
     const { title } = beatText(beat.fact);
     const at = ((beat.to - since) / 1000).toFixed(2).padStart(8);

@@ -12,7 +12,7 @@ import { health } from '../observe/health.ts';
 import { viewMessage } from '../observe/labels.ts';
 import { healthLine } from '../sentences.ts';
 import { askAndTell, tellCloud, tellWay } from './packet-story.ts';
-import { type Act, perform } from './simulation/acts.ts';
+import { perform, type RandomAction } from './simulation/acts.ts';
 import { Checker } from './simulation/checker.ts';
 import { converge } from './simulation/converge.ts';
 import { startCluster } from './simulation/start.ts';
@@ -146,7 +146,7 @@ class Story {
       // etcdctl, then a change of who is in etcd's group, in JSON; tend: what is next so that the group is whole again.
       case 'etcdctl':
       case 'tend': {
-        const act: Act = verb === 'tend' ? { do: 'tend' } : { do: 'members', command: JSON.parse(rest) };
+        const act: RandomAction = verb === 'tend' ? { do: 'tend' } : { do: 'members', command: JSON.parse(rest) };
         const [done] = perform(this.get(), act);
         return done?.do === 'members' ? JSON.stringify(done.command) : 'nothing is done';
       }

@@ -1,6 +1,6 @@
 import { isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Visit } from '../../model/visit.ts';
-import { type Clock, Pulse } from '../../worker/real-time.ts';
+import type { BridgeRequest } from '../../model/bridge.ts';
+import { type Clock, Ticker } from '../../worker/real-time.ts';
 import type { Switchboard } from './switchboard.ts';
 
 export { createCluster } from '../../engine/cluster.ts';
@@ -17,7 +17,7 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
   const calls = new Map<number, number>();
   const waiting = new Set<number>();
   let isStopped = false;
-  const pulse = new Pulse(clock, (realMs) => {
+  const ticker = new Ticker(clock, (realMs) => {
     if (isStopped) return undefined;
     const deadline = clock.now() + BUDGET_MS;
     cluster.advanceTo(cluster.now + realMs * speed, () => clock.now() > deadline);
@@ -29,10 +29,10 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
     if (isLastPiece(piece)) calls.delete(id);
     board.hear({ id, piece });
   };
-  board.plug((visit: Visit): void => {
+  board.plug((visit: BridgeRequest): void => {
     const { id } = visit;
-    pulse.catchUp(BUDGET_MS * 2);
-    pulse.wake(BUSY_MS);
+    ticker.catchUp(BUDGET_MS * 2);
+    ticker.wake(BUSY_MS);
     const call = calls.get(id);
     if (visit.do === 'open') {
       waiting.add(id);
@@ -47,7 +47,7 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
       waiting.delete(id);
     }
   });
-  pulse.wake(BUSY_MS);
+  ticker.wake(BUSY_MS);
   return () => {
     isStopped = true;
   };

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { ToPage, VisitPiece } from '../../model/visit.ts';
+import type { BridgeResponse, ToPage } from '../../model/bridge.ts';
 import type { Extension } from '../extension.ts';
 import type { Api } from './api.ts';
 import { isLocal, refuseUpgrade } from './guards.ts';
@@ -41,9 +41,9 @@ export function bridgeToPages({ board, exportLine }: Api): Extension {
   };
 }
 
-function pieceOf(text: string): VisitPiece | undefined {
+function pieceOf(text: string): BridgeResponse | undefined {
   try {
-    const said = JSON.parse(text) as VisitPiece;
+    const said = JSON.parse(text) as BridgeResponse;
     return typeof said.piece.is === 'string' ? said : undefined;
   } catch {
     return undefined;

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { addressesOf, serve } from '../../../bin/serve.mjs';
 import type { Piece } from '../../engine/index.ts';
-import type { Visit } from '../../model/visit.ts';
+import type { BridgeRequest } from '../../model/bridge.ts';
 import { type Api, openApi } from './api.ts';
 import { bridgeToPages } from './pages.ts';
 import { accessTo, ask } from './test-client.ts';
@@ -48,7 +48,7 @@ it('the configuration is for its user alone, and is written over no other', asyn
 });
 
 it('a flood is told to come back, and what was taken is answered', async () => {
-  const taken: Visit[] = [];
+  const taken: BridgeRequest[] = [];
   api.board.plug((visit) => taken.push(visit));
   const opening = { method: 'GET', path: '/' };
   const flood = Array.from({ length: 200 }, () => new Promise<Piece>((resolve) => api.board.open(opening, resolve)));
@@ -58,7 +58,9 @@ it('a flood is told to come back, and what was taken is answered', async () => {
 });
 
 it('a broken frame ends its session, also in the cluster', async () => {
-  const hungUp = new Promise<Visit>((resolve) => api.board.plug((visit) => visit.do === 'close' && resolve(visit)));
+  const hungUp = new Promise<BridgeRequest>((resolve) =>
+    api.board.plug((visit) => visit.do === 'close' && resolve(visit)),
+  );
   const socket = new WebSocket(
     `${api.url}/api/v1/namespaces/a/pods/b/exec?command=sh`,
     'v5.channel.k8s.io',

@@ -1,6 +1,6 @@
-import { type Hear, isLastPiece } from '../../engine/inputs/calls/pieces.ts';
+import { isLastPiece, type PieceListener } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
-import type { Visit, VisitPiece } from '../../model/visit.ts';
+import type { BridgeRequest, BridgeResponse } from '../../model/bridge.ts';
 import { Refusal } from './refusal.ts';
 
 /** Requests of which nothing has been heard yet: upstream's `--max-mutating-requests-inflight`. */
@@ -22,22 +22,22 @@ export interface Exchange {
 
 /** Connects the requests of all clients with the one cluster, wherever that runs. */
 export class Switchboard {
-  private cluster: ((visit: Visit) => void) | undefined;
-  private readonly listeners = new Map<number, Hear>();
+  private cluster: ((visit: BridgeRequest) => void) | undefined;
+  private readonly listeners = new Map<number, PieceListener>();
   private readonly waiting = new Map<number, NodeJS.Timeout>();
   private nextId = 1;
 
   /** From now on requests go there, or nowhere; what was open is over. */
-  plug(cluster: ((visit: Visit) => void) | undefined): void {
+  plug(cluster: ((visit: BridgeRequest) => void) | undefined): void {
     this.cluster = cluster;
     for (const id of [...this.listeners.keys()]) this.fail(id, new Refusal(503, NO_CLUSTER));
   }
 
   /** `hear` is never called before this has returned. */
-  open(request: RestRequest, hear: Hear): Exchange {
+  open(request: RestRequest, hear: PieceListener): Exchange {
     const id = this.nextId++;
     const refusal = this.refusal();
-    const send = (visit: Visit): void => {
+    const send = (visit: BridgeRequest): void => {
       if (refusal === undefined && this.listeners.has(id)) this.cluster?.(visit);
     };
     this.listeners.set(id, (piece) => queueMicrotask(() => hear(piece)));
@@ -59,7 +59,7 @@ export class Switchboard {
   }
 
   /** Takes what the cluster says. */
-  hear({ id, piece }: VisitPiece): void {
+  hear({ id, piece }: BridgeResponse): void {
     this.stopWaiting(id);
     this.listeners.get(id)?.(piece);
     if (isLastPiece(piece)) this.listeners.delete(id);

@@ -1,8 +1,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { ContainerdState } from '../../engine/components/runtime/state.ts';
-import type { Condition, Range } from '../../lessons/lesson.ts';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Condition, Range } from '../../model/lessons/lesson.ts';
 
 export function isWithin(value: number, range: Range = '1..'): boolean {
   if (typeof range === 'number') return value === range;

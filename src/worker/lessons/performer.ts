@@ -2,12 +2,12 @@ import {
   type Act,
   type Message,
   type Outcome,
+  type OutcomePoll,
   perform,
   type SimulatedCluster,
-  type Take,
 } from '../../engine/cluster.ts';
-import type { Conditions, Files, Step } from '../../lessons/lesson.ts';
-import { LessonError } from '../../lessons/results.ts';
+import { LessonError } from '../../model/lessons/calls.ts';
+import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
 import { refusalOf } from '../playhead.ts';
 import { TERMINAL, Watch } from './watch.ts';
 
@@ -20,15 +20,15 @@ const LOOK_EVERY_MS = 200;
 const QUIET_WITHIN_MS = 30_000;
 
 /** Where a lesson is played: the page's history, or a cluster by itself. */
-export interface Ground {
+export interface LessonHost {
   readonly cluster: SimulatedCluster;
   input(act: Act, reply: (outcome: Outcome) => void): void;
   advanceTo(target: number, stop?: (message: Message) => boolean): void;
 }
 
 /** A ground that keeps no past. */
-export function groundOf(cluster: SimulatedCluster): Ground {
-  const pending = new Map<Take, (outcome: Outcome) => void>();
+export function groundOf(cluster: SimulatedCluster): LessonHost {
+  const pending = new Map<OutcomePoll, (outcome: Outcome) => void>();
   return {
     cluster,
     input(act, reply) {
@@ -51,15 +51,15 @@ export class Performer {
   readonly watch: Watch;
   /** Called whenever conditions are looked at. */
   onLook: (() => void) | undefined;
-  private readonly ground: Ground;
+  private readonly lessonHost: LessonHost;
   private readonly files: Files;
   private underWay = 0;
   private refusal: LessonError | undefined;
 
-  constructor(ground: Ground, files: Files) {
-    this.ground = ground;
+  constructor(lessonHost: LessonHost, files: Files) {
+    this.lessonHost = lessonHost;
     this.files = files;
-    this.watch = new Watch(ground.cluster);
+    this.watch = new Watch(lessonHost.cluster);
   }
 
   /** Begins all acts at this moment. */
@@ -73,7 +73,7 @@ export class Performer {
       const at = `${path}[${i}]`;
       this.start(step, at);
       this.until(typeof step === 'object' && 'wait' in step ? step.wait : undefined, at);
-      if (isStrict && typeof step === 'string' && this.ground.cluster.terminal(TERMINAL).status !== 0)
+      if (isStrict && typeof step === 'string' && this.lessonHost.cluster.terminal(TERMINAL).status !== 0)
         throw new LessonError({ why: 'refused', path: at, what: this.watch.printed.at(-1)?.text ?? step });
     }
   }
@@ -90,13 +90,13 @@ export class Performer {
   }
 
   untilQuiet(): void {
-    this.pass(QUIET_WITHIN_MS, () => this.ground.cluster.settled);
+    this.pass(QUIET_WITHIN_MS, () => this.lessonHost.cluster.settled);
   }
 
   /** Lets so much time pass, or less when `isThere` says so; says whether it did. */
   pass(ms: number, isThere: () => boolean = () => false): boolean {
-    const { ground, watch } = this;
-    const { cluster } = ground;
+    const { lessonHost, watch } = this;
+    const { cluster } = lessonHost;
     let left = MOST_MESSAGES;
     let looked = { at: 0, revision: cluster.store()?.revision };
     const look = (): boolean => {
@@ -112,7 +112,7 @@ export class Performer {
     };
     const end = cluster.now + Math.ceil(ms * 1024) / 1024;
     for (let target = cluster.now; ; target = end) {
-      ground.advanceTo(target, stops);
+      lessonHost.advanceTo(target, stops);
       if (this.refusal !== undefined) throw this.refusal;
       if (look()) return true;
       if (cluster.now >= end || left <= 0) return false;
@@ -120,19 +120,19 @@ export class Performer {
   }
 
   private get haveCommandsEnded(): boolean {
-    const { watch, ground } = this;
+    const { watch, lessonHost } = this;
     if (watch.commands.length === 0) return true;
-    if (ground.cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).waitsFor !== 'command') return false;
-    return !ground.cluster.kernel.log.acts
+    if (lessonHost.cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).waitsFor !== 'command') return false;
+    return !lessonHost.cluster.kernel.log.acts
       .slice(-20)
-      .some(({ body, dueAt }) => body.type === 'typed' && dueAt >= ground.cluster.now);
+      .some(({ body, dueAt }) => body.type === 'typed' && dueAt >= lessonHost.cluster.now);
   }
 
   private start(step: Step, path: string): void {
     if (typeof step === 'string') this.watch.commands.push(step);
     for (const act of this.actsOf(step)) {
       this.underWay++;
-      this.ground.input(act, (outcome) => {
+      this.lessonHost.input(act, (outcome) => {
         this.underWay--;
         const what = refusalOf(outcome);
         if (what !== undefined) this.refusal ??= new LessonError({ why: 'refused', path, what });
@@ -142,7 +142,7 @@ export class Performer {
   }
 
   private actsOf(step: Step): Act[] {
-    const { files, ground } = this;
+    const { files, lessonHost } = this;
     if (typeof step === 'string')
       return [...filesFor(step, files), { act: 'type', terminal: TERMINAL, text: `${step.trim()}\n` }];
     if ('apply' in step)
@@ -154,7 +154,7 @@ export class Performer {
     if ('break' in step) return [{ act: 'inject', fault: step.break }];
     if ('users' in step) return [step.users === 'stop' ? { act: 'stopAsking' } : { act: 'ask', users: step.users }];
     if ('heal' in step)
-      return ground.cluster.faults
+      return lessonHost.cluster.faults
         .filter(({ fault, by }) => by === undefined && ['all', fault.kind].includes(step.heal))
         .map(({ id }) => ({ act: 'heal', id }));
     return 'act' in step ? [step.act] : [];

@@ -1,8 +1,16 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadTerminal } from '../../engine/terminal.ts';
-import { type Control, filled, type Goal, type Lesson, type Names, type Stop, startOf } from '../../lessons/lesson.ts';
-import { type Cue, type Leg, LessonError } from '../../lessons/results.ts';
-import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
+import { LessonError, type StopData, type StopRun } from '../../model/lessons/calls.ts';
+import {
+  type Control,
+  filled,
+  type Goal,
+  type Lesson,
+  type Names,
+  type Stop,
+  startOf,
+} from '../../model/lessons/lesson.ts';
+import { groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
 import { enter, play, streakOf } from './stops.ts';
 import { attempt } from './trial.ts';
 
@@ -10,7 +18,7 @@ import { attempt } from './trial.ts';
 const LEFT_ALONE_MS = 60_000;
 
 /** Hears what came of each stop, and of each value of a control. */
-export type Listener = (stop: Stop, leg: Leg, value?: number) => void;
+export type Listener = (stop: Stop, leg: StopRun, value?: number) => void;
 
 /** Lessons that begin alike begin with copies of one cluster. */
 const fresh = new Map<string, SimulatedCluster>();
@@ -23,14 +31,14 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   const first = fresh.get(JSON.stringify(options)) ?? createCluster(options);
   if (fresh.size >= KEPT_FRESH) fresh.clear();
   fresh.set(JSON.stringify(options), first);
-  const ground = groundOf(first.fork());
+  const lessonHost = groundOf(first.fork());
   const { files = {} } = lesson;
   const flaws: string[] = [];
   let names: Names = {};
   for (const stop of lesson.stops) {
     try {
-      names = enter(ground, { stop, files, names }).names;
-      flaws.push(...ofStop(ground, { stop, files, names }, hear).map((flaw) => `${stop.name}: ${flaw}`));
+      names = enter(lessonHost, { stop, files, names }).names;
+      flaws.push(...ofStop(lessonHost, { stop, files, names }, hear).map((flaw) => `${stop.name}: ${flaw}`));
     } catch (error) {
       if (error instanceof LessonError) return [...flaws, `${stop.name}: ${error.message}`];
       throw error;
@@ -39,12 +47,12 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   return flaws;
 }
 
-function ofStop(ground: Ground, cue: Cue, hear: Listener): string[] {
+function ofStop(lessonHost: LessonHost, cue: StopData, hear: Listener): string[] {
   const { stop } = cue;
   const { control, goal } = stop;
-  if (goal !== undefined) return ofGoal(ground, cue, goal);
+  if (goal !== undefined) return ofGoal(lessonHost, cue, goal);
   return (control === undefined ? [undefined] : valuesOf(control)).flatMap((value) => {
-    const leg = value === undefined ? play(ground, cue) : attempt(ground.cluster, cue, value);
+    const leg = value === undefined ? play(lessonHost, cue) : attempt(lessonHost.cluster, cue, value);
     hear(stop, leg, value);
     return value === control?.asked ? ofAnswers(stop, leg) : [];
   });
@@ -55,17 +63,17 @@ function valuesOf(control: Control): number[] {
   return slider === undefined ? [...choices.keys()] : [...new Set([slider.from, asked, slider.to])];
 }
 
-const ofAnswers = ({ question }: Stop, { happened }: Leg): string[] =>
+const ofAnswers = ({ question }: Stop, { happened }: StopRun): string[] =>
   (question?.answers ?? []).flatMap(({ text, right = false }, i) => {
     if (happened[i] === right) return [];
     return right ? `the right answer "${text}" does not happen` : `the wrong answer "${text}" happens`;
   });
 
-function ofGoal(ground: Ground, cue: Cue, goal: Goal): string[] {
-  const performer = new Performer(ground, filled(cue.files, cue.names));
+function ofGoal(lessonHost: LessonHost, cue: StopData, goal: Goal): string[] {
+  const performer = new Performer(lessonHost, filled(cue.files, cue.names));
   const isMetWithin = (ms: number): boolean => {
-    for (const end = ground.cluster.now + ms; ground.cluster.now < end; performer.pass(1_000))
-      if (streakOf(ground.cluster, cue).seconds >= goal.seconds) return true;
+    for (const end = lessonHost.cluster.now + ms; lessonHost.cluster.now < end; performer.pass(1_000))
+      if (streakOf(lessonHost.cluster, cue).seconds >= goal.seconds) return true;
     return false;
   };
   if (isMetWithin(LEFT_ALONE_MS)) return ['the goal is met without a move'];

@@ -1,5 +1,5 @@
-import { type Conditions, filled } from '../../lessons/lesson.ts';
-import { type LessonCall, type LessonCalls, LessonError, type LessonReply } from '../../lessons/results.ts';
+import { type LessonCall, type LessonCalls, LessonError, type LessonReply } from '../../model/lessons/calls.ts';
+import { type Conditions, filled } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { Performer } from './performer.ts';

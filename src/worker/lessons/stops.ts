@@ -1,8 +1,8 @@
-import { Look, type SimulatedCluster } from '../../engine/cluster.ts';
-import { type Finding, filled, type Names, type Stop } from '../../lessons/lesson.ts';
-import { type Cue, type Entry, type Leg, LessonError, type Streak } from '../../lessons/results.ts';
+import { Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
+import { type Entry, LessonError, type StopData, type StopRun, type Streak } from '../../model/lessons/calls.ts';
+import { type Finding, filled, type Names, type Stop } from '../../model/lessons/lesson.ts';
 import { fieldAt, objectsOf, podsOf } from './counting.ts';
-import { type Ground, groundOf, PATIENCE_MS, Performer } from './performer.ts';
+import { groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
 /** Acts come a moment after what was shown last, so that going back there finds them undone. */
@@ -13,19 +13,19 @@ const BEAT_ENDS_WITHIN_MS = 1_500;
 const LOOK_BEYOND_MS = 7_000;
 
 /** Prepares a stop, and finds what it has names for. */
-export function enter(ground: Ground, { stop, files, names }: Cue): Entry {
+export function enter(lessonHost: LessonHost, { stop, files, names }: StopData): Entry {
   if (stop.prepare !== undefined) {
-    const performer = new Performer(ground, filled(files, names));
+    const performer = new Performer(lessonHost, filled(files, names));
     performer.pass(APART_MS);
     performer.inTurn(filled(stop.prepare, names), 'prepare', true);
     const last = stop.prepare.at(-1);
     if (!(typeof last === 'object' && 'wait' in last)) performer.untilQuiet();
   }
-  return { at: ground.cluster.now, names: namesOf(ground.cluster, { stop, names }) };
+  return { at: lessonHost.cluster.now, names: namesOf(lessonHost.cluster, { stop, names }) };
 }
 
 /** The names that were known, and those of a stop. */
-export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<Cue, 'stop' | 'names'>): Names {
+export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<StopData, 'stop' | 'names'>): Names {
   const found = { ...names };
   for (const [name, finding] of Object.entries(stop.let ?? {}))
     found[name] = find(cluster, name, filled(finding, found));
@@ -48,10 +48,10 @@ function find(cluster: SimulatedCluster, name: string, finding: Finding): string
 }
 
 /** Plays a stop to its end. */
-export function play(ground: Ground, cue: Cue): Leg {
+export function play(lessonHost: LessonHost, cue: StopData): StopRun {
   const stop = filled(cue.stop, cue.names);
-  const { cluster } = ground;
-  const performer = begun(ground, cue);
+  const { cluster } = lessonHost;
+  const performer = begun(lessonHost, cue);
   if (stop.do === undefined && stop.until === undefined) return legOf(performer.watch, stop);
   const copy = cluster.fork();
   // Writes are counted from the first look on.
@@ -59,7 +59,7 @@ export function play(ground: Ground, cue: Cue): Leg {
     performer.watch.holds(stop.question?.answers.flatMap(({ happens }) => happens).filter(({ writes }) => writes));
   performer.until(stop.until, stop.until === undefined ? 'do' : 'until');
   const limit = cluster.now + (stop.until === undefined ? PATIENCE_MS : LOOK_BEYOND_MS);
-  const look = new Look(copy, 'gist', limit);
+  const look = new Lookahead(copy, 'gist', limit);
   while (!look.goOn(() => false));
   const beat = look.beats.findLast(({ from, to }) => from < cluster.now && to < cluster.now + BEAT_ENDS_WITHIN_MS);
   const end = stop.until === undefined || (beat && beat === look.beats.at(-1)) ? look.endsAt : beat?.to;
@@ -68,27 +68,27 @@ export function play(ground: Ground, cue: Cue): Leg {
 }
 
 /** Plays a stop in a copy; only if it ends there are its acts begun in the cluster itself. */
-export function begin(ground: Ground, cue: Cue): Leg {
-  const leg = play(groundOf(ground.cluster.fork()), cue);
-  begun(ground, cue);
+export function begin(lessonHost: LessonHost, cue: StopData): StopRun {
+  const leg = play(groundOf(lessonHost.cluster.fork()), cue);
+  begun(lessonHost, cue);
   return leg;
 }
 
-function begun(ground: Ground, { stop, files, names }: Cue): Performer {
-  if (stop.do !== undefined) ground.advanceTo(ground.cluster.now + APART_MS);
-  const performer = new Performer(ground, filled(files, names));
+function begun(lessonHost: LessonHost, { stop, files, names }: StopData): Performer {
+  if (stop.do !== undefined) lessonHost.advanceTo(lessonHost.cluster.now + APART_MS);
+  const performer = new Performer(lessonHost, filled(files, names));
   performer.together(filled(stop.do ?? [], names), 'do');
   return performer;
 }
 
 /** What has come of a stop by now. */
-export function legOf(watch: Watch, { question }: Stop): Leg {
+export function legOf(watch: Watch, { question }: Stop): StopRun {
   const happened = question?.answers.map(({ happens }) => watch.holds(happens)) ?? [];
   return { since: watch.since, end: watch.cluster.now, printed: watch.printed, happened };
 }
 
 /** For how many whole seconds up to now every request was answered; 0 while the rest of the goal does not hold. */
-export function streakOf(cluster: SimulatedCluster, { stop, names }: Cue): Streak {
+export function streakOf(cluster: SimulatedCluster, { stop, names }: StopData): Streak {
   const groups = cluster.users();
   const streaks = groups.map(({ seconds }) => {
     const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);

@@ -1,13 +1,13 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { EtcdState } from '../../engine/components/etcd/state.ts';
-import { type Control, filled, type Reading } from '../../lessons/lesson.ts';
-import type { Cue, Sample, Trial } from '../../lessons/results.ts';
+import type { Sample, StopData, Trial } from '../../model/lessons/calls.ts';
+import { type Control, filled, type Reading } from '../../model/lessons/lesson.ts';
 import { endpointsOf, hostsOf, isWithin, podsOf, rulesOf } from './counting.ts';
 import { groundOf, Performer } from './performer.ts';
 import { legOf } from './stops.ts';
 
 /** Tries a value of a stop's control in a copy of the cluster. */
-export function attempt(original: SimulatedCluster, cue: Cue, value: number): Trial {
+export function attempt(original: SimulatedCluster, cue: StopData, value: number): Trial {
   const names = { ...cue.names, value, valueMs: Math.round(value * 1000) };
   const stop = filled(cue.stop, names);
   const control = stop.control as Control;

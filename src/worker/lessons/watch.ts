@@ -1,6 +1,6 @@
 import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
-import { type Condition, type Conditions, MEASURES, type Measure } from '../../lessons/lesson.ts';
-import type { PrintedLine } from '../../lessons/results.ts';
+import type { PrintedLine } from '../../model/lessons/calls.ts';
+import { type Condition, type Conditions, MEASURES, type Measure } from '../../model/lessons/lesson.ts';
 import { containersOf, endpointsOf, hostsOf, isWithin, objectsOf, podsOf, rulesOf } from './counting.ts';
 
 /** Lessons type at a terminal of their own: the reader's stays free. */

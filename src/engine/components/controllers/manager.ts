@@ -1,7 +1,7 @@
 import type { ControllerManagerView, ControllerView } from '../../../model/views/controller-manager.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import type { Controller, ControllerManagerConfig } from './controller.ts';
-import { Crew } from './crew.ts';
+import { ControllerRegistry } from './registry.ts';
 import { type ControllerManagerState, createControllerManager } from './state.ts';
 import { stepOf } from './step.ts';
 
@@ -20,22 +20,22 @@ export function controllerManager(
   { component, name }: ManagerNames,
   controllers: readonly Controller[],
 ): ComponentDefinition<ControllerManagerState, never, ControllerManagerConfig> {
-  const crew = new Crew(controllers);
+  const registry = new ControllerRegistry(controllers);
   return {
     component,
-    create: (config) => createControllerManager(name, crew, config),
-    step: stepOf(crew),
+    create: (config) => createControllerManager(name, registry, config),
+    step: stepOf(registry),
     peers: ({ manager }) => [manager.client.server],
-    view: (state) => view(crew, state),
+    view: (state) => view(registry, state),
   };
 }
 
 /** For the inspector: who leads, and per controller the queue, what it works on and its last look at a key. */
-function view(crew: Crew, { manager }: ControllerManagerState): ControllerManagerView {
+function view(registry: ControllerRegistry, { manager }: ControllerManagerState): ControllerManagerView {
   return {
     leading: manager.election.leading,
     running: manager.running,
-    controllers: crew.controllers.flatMap((controller): ControllerView | [] => {
+    controllers: registry.controllers.flatMap((controller): ControllerView | [] => {
       const own = manager.controllers[controller.name];
       if (manager.config.disabled?.includes(controller.name)) return [];
       if (own === undefined) return { name: controller.name };

@@ -8,7 +8,7 @@ import { newWorkqueue, type Workqueue } from '../../api/client/workqueue.ts';
 import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
-import type { Crew } from './crew.ts';
+import type { ControllerRegistry } from './registry.ts';
 
 /** A sync whose calls are under way. */
 export interface Round {
@@ -70,17 +70,17 @@ const BURST = 30;
 
 export function createControllerManager(
   name: string,
-  crew: Crew,
+  registry: ControllerRegistry,
   config: ControllerManagerConfig,
 ): ControllerManagerState {
   const states: Record<string, ControllerState> = {};
-  for (const controller of crew.controllers) {
+  for (const controller of registry.controllers) {
     if (controller.wakesOn || config.disabled?.includes(controller.name)) continue;
     states[controller.name] = newControllerState(controller);
   }
   const manager = new ControllerManager({
     config,
-    client: newClient(config.server, config.account ?? `system:${name}`, name, crew.informers),
+    client: newClient(config.server, config.account ?? `system:${name}`, name, registry.informers),
     election: newElection(name, config.identity),
     controllers: states,
     running: false,

@@ -22,8 +22,8 @@ import {
 import type { Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
-import type { Crew } from './crew.ts';
 import { followDefinition, isCustomInformer } from './custom-informers.ts';
+import type { ControllerRegistry } from './registry.ts';
 import {
   type ControllerManager,
   type ControllerManagerState,
@@ -33,7 +33,7 @@ import {
 } from './state.ts';
 
 /** What a manager with this crew does with a message. */
-export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
+export function stepOf(registry: ControllerRegistry): Step<ControllerManagerState, Body> {
   return ({ manager: state }, message, env) => {
     const { body } = message;
     if (body.type === 'start' && state.config.account) {
@@ -43,7 +43,7 @@ export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
     if (body.type === 'start') return startElection(state.election, state.client, env);
     const received = receive(state.client, message, env);
     if (received) {
-      const turn = new Turn(crew, state, env, received.effects);
+      const turn = new Turn(registry, state, env, received.effects);
       for (const delta of received.deltas) turn.observe(delta);
       turn.wake();
       for (const answer of received.answers) turn.takeAnswer(answer);
@@ -52,7 +52,7 @@ export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
       return turn.effects;
     }
     if (body.type !== 'timer') return [];
-    const turn = new Turn(crew, state, env, []);
+    const turn = new Turn(registry, state, env, []);
     turn.fire(body.key, message);
     return turn.effects;
   };
@@ -61,13 +61,13 @@ export function stepOf(crew: Crew): Step<ControllerManagerState, Body> {
 /** The work that one message brings. */
 class Turn {
   readonly effects: Effect[];
-  private readonly crew: Crew;
+  private readonly registry: ControllerRegistry;
   private readonly state: ControllerManager;
   private readonly env: Env;
   private waking: Set<Controller> | undefined;
 
-  constructor(crew: Crew, state: ControllerManager, env: Env, effects: Effect[]) {
-    this.crew = crew;
+  constructor(registry: ControllerRegistry, state: ControllerManager, env: Env, effects: Effect[]) {
+    this.registry = registry;
     this.state = state;
     this.env = env;
     this.effects = effects;
@@ -83,7 +83,7 @@ class Turn {
       return;
     }
     const [kind, name = '', ...rest] = key.split('/');
-    const controller = this.crew.named(name);
+    const controller = this.registry.named(name);
     const own = state.controllers[name];
     if (!controller || !own) return;
     if (kind === 'workqueue') add(own.queue, rest.join('/'), { cause: message.id, periodic: message.periodic });
@@ -93,7 +93,7 @@ class Turn {
 
   run(): void {
     this.state.running = true;
-    for (const controller of this.crew.controllers) {
+    for (const controller of this.registry.controllers) {
       const own = this.state.controllers[controller.name];
       if (own) controller.start?.(own.own, this.context(controller, own));
     }
@@ -104,7 +104,7 @@ class Turn {
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
     // Who watches definitions watches their objects too.
     const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
-    for (const controller of this.crew.observersOf(watched)) {
+    for (const controller of this.registry.observersOf(watched)) {
       const own = this.state.controllers[controller.name];
       if (own) controller.observe(own.own, delta, this.context(controller, own));
       else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
@@ -136,7 +136,7 @@ class Turn {
       return;
     }
     const tag = answer.tag as Tag;
-    const controller = this.crew.named(tag.c) as Controller;
+    const controller = this.registry.named(tag.c) as Controller;
     const own = state.controllers[tag.c] as ControllerState;
     if ('own' in tag) {
       controller.answered?.(own.own, tag.own, answer, this.context(controller, own));
@@ -157,7 +157,7 @@ class Turn {
   /** Lets every controller with free workers take keys from its queue. */
   pump(): void {
     if (!this.state.running) return;
-    for (const controller of this.crew.controllers) {
+    for (const controller of this.registry.controllers) {
       const own = this.state.controllers[controller.name];
       if (!own) continue;
       while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {

@@ -1,5 +1,5 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { dnsAddress, LAPTOP, type Plan } from '../../inputs/setup/machines.ts';
+import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import type { Definitions } from '../../kernel/types.ts';
@@ -12,7 +12,7 @@ const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (
  * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
  * lives through this before now = 0. With `ready: false` the power comes on at 0.
  */
-export function bootstrap(definitions: Definitions, plan: Plan, options: ClusterOptions): Kernel {
+export function bootstrap(definitions: Definitions, plan: MachineLayout, options: ClusterOptions): Kernel {
   const ready = options.ready ?? true;
   const withAddons = options.addons ?? true;
   const start = ready ? -lead(plan.machines.length, withAddons) : 0;

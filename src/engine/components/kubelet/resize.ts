@@ -21,8 +21,8 @@ function withResources(pod: Pod, from: readonly Pick<Container, 'name' | 'resour
   return { ...pod, spec: { ...spec, containers: spec.containers.map(kept) } };
 }
 
-/** What a worker keeps of a changed pod: other resources are a wish until the node grants them. */
-export function wishOf({ pod: granted, resize }: PodWorker, pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
+/** What a worker keeps of a changed pod: new resources are only desired until the node grants them. */
+export function desiredResources({ pod: granted, resize }: PodWorker, pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
   if (!resize && pod.metadata.generation === granted.metadata.generation) return { pod };
   if (allOf(pod).some((container) => differs(container, granted)))
     return { pod: withResources(pod, allOf(granted)), resize: { ...resize, wanted: pod } };
@@ -31,7 +31,7 @@ export function wishOf({ pod: granted, resize }: PodWorker, pod: Pod): Pick<PodW
 }
 
 /** The same for a kubelet that has just started: the pod's status says what was granted before. */
-export function wishAtStart(pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
+export function desiredResourcesAtStart(pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
   const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
   if ((pod.metadata.generation ?? 1) === 1) return { pod };
   const granted = withResources(pod, [...initContainerStatuses, ...containerStatuses]);

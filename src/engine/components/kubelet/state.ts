@@ -75,7 +75,7 @@ export type Task =
     };
 
 /** What is left to do in the sync that runs. */
-export interface Plan {
+export interface SyncPlan {
   readonly createSandbox: boolean;
   readonly attempt: number;
   /** Names of containers to start, init containers first. */
@@ -130,7 +130,7 @@ export interface PodWorker {
   readonly finished: boolean;
   readonly verdict: Verdict | null;
   readonly task: Task | null;
-  readonly plan: Plan | null;
+  readonly plan: SyncPlan | null;
   /** Wants another sync when this one has ended. */
   readonly again: boolean;
   readonly observedAt: number;

@@ -1,5 +1,5 @@
 import { after, type Kubelet, relistAfter, syncAtRelist, update } from './kubelet.ts';
-import type { Plan, PodWorker } from './state.ts';
+import type { PodWorker, SyncPlan } from './state.ts';
 
 /** A failed sync is tried again after this. Source: pkg/kubelet/kubelet.go (backOffPeriod) */
 export const RETRY_MS = 10_000;
@@ -14,7 +14,7 @@ const MAX_WAIT_MS = 60_000;
 const BACK_OFF_JITTER = 1.25;
 const RETRY_JITTER = 1.15;
 
-export const NO_PLAN: Plan = {
+export const NO_PLAN: SyncPlan = {
   createSandbox: false,
   attempt: 0,
   start: [],

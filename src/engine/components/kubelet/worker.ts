@@ -5,7 +5,7 @@ import { reserve } from './admission.ts';
 import { after, EMPTY_STATUS, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
 import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
-import { wishAtStart, wishOf } from './resize.ts';
+import { desiredResources, desiredResourcesAtStart } from './resize.ts';
 import { qosClass } from './resources.ts';
 import { EVICTED, type Found, objectNames, type PodWorker, type Verdict } from './state.ts';
 import { observeStored, publish, setStatus } from './status-manager.ts';
@@ -17,7 +17,7 @@ const NOTHING_FOUND: Found = { sandbox: null, oldSandboxes: [], runs: {}, before
 
 /** A pod shows up on this node: admit it and give it a worker. Source: pkg/kubelet/kubelet.go (HandlePodAdditions) */
 export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
-  const { pod, resize } = wishAtStart(stored);
+  const { pod, resize } = desiredResourcesAtStart(stored);
   const { state, env } = k;
   const uid = pod.metadata.uid as string;
   const known = state.found.delete(uid);
@@ -91,7 +91,7 @@ function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): vo
 /** The API server's object has changed. A change of the status alone is no work for the worker. */
 export function updatePod(k: Kubelet, worker: PodWorker, pod: Pod): void {
   const old = worker.pod;
-  const next = observeStored(k, update(k, worker, wishOf(worker, pod)), pod);
+  const next = observeStored(k, update(k, worker, desiredResources(worker, pod)), pod);
   const { deletionTimestamp, deletionGracePeriodSeconds, generation, labels, annotations } = pod.metadata;
   if (deletionTimestamp !== undefined && worker.stage !== 'terminated') {
     const isNew = old.metadata.deletionTimestamp === undefined;

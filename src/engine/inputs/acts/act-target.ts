@@ -10,7 +10,7 @@ import type { YamlDocument } from '../../api/yaml.ts';
 import type { RawOutcome } from '../../components/kubectl/state.ts';
 
 /** What acts need of a cluster: to start what they do, and to ask, once, for what came of it. */
-export interface Stage {
+export interface ActTarget {
   readonly calls: {
     open(request: RestRequest): number;
     type(id: number, text?: string): void;
@@ -21,8 +21,8 @@ export interface Stage {
   applied(id: number): ApplyResult[] | undefined;
   lineOf(result: ApplyResult, source: YamlDocument | undefined): number;
   pathOf(ref: ObjectRef): string | undefined;
-  /** `act`: the command that a mark on the timeline names; without it there is none. */
-  submitRequest(call: Call, act: string | undefined): number;
+  /** `command` is shown as a mark on the timeline. Without it the request leaves no mark. */
+  submitRequest(call: Call, command: string | undefined): number;
   answered(id: number): RawOutcome | undefined;
   submitGroupChange(command: EtcdCommand): number;
   groupChanged(id: number): string | undefined;
@@ -36,4 +36,4 @@ export interface Stage {
 }
 
 /** Asks a cluster in which the act is under way for its outcome, once; undefined as long as there is none. */
-export type Take = (stage: Stage) => Outcome | undefined;
+export type OutcomePoll = (cluster: ActTarget) => Outcome | undefined;

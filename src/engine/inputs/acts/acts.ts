@@ -3,14 +3,14 @@ import type { Status } from '../../../model/api/generated/types.ts';
 import type { EtcdCommand, ObjectRef } from '../../../model/cluster.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { withRemarks } from '../../api/manifests.ts';
-import type { Stage, Take } from './act-target.ts';
+import type { ActTarget, OutcomePoll } from './act-target.ts';
 
 /** One kind of act: what a user would type for it, and how it is done. */
 interface ActKind<A extends Act> {
   /** Undefined for what is done to the machines and not to the cluster. */
   line(act: A): string | undefined;
   /** Starts it. Throws a `Refusal`, or gives what came of it at once, when nothing has been started. */
-  start(stage: Stage, act: A): Outcome | Take;
+  start(cluster: ActTarget, act: A): Outcome | OutcomePoll;
 }
 
 type Acts = { readonly [Name in Act['act']]: ActKind<Extract<Act, { readonly act: Name }>> };
@@ -18,10 +18,10 @@ type Acts = { readonly [Name in Act['act']]: ActKind<Extract<Act, { readonly act
 const ACTS: Acts = {
   apply: {
     line: ({ title, namespace }) => `kubectl apply -f ${title ?? '-'}${namespace ? ` -n ${namespace}` : ''}`,
-    start: (stage, { text, namespace = 'default' }) => {
-      const read = stage.parse(text);
+    start: (cluster, { text, namespace = 'default' }) => {
+      const read = cluster.parse(text);
       if ('error' in read) return { error: read.error };
-      const command = stage.submitApply(read.objects, namespace);
+      const command = cluster.submitApply(read.objects, namespace);
       return (asked) => {
         const applied = asked.applied(command);
         if (applied === undefined) return undefined;
@@ -37,46 +37,46 @@ const ACTS: Acts = {
   },
   delete: {
     line: ({ ref }) => `kubectl delete ${nameOf(ref)}`,
-    start: (stage, act) => {
+    start: (cluster, act) => {
       const { ref, gracePeriodSeconds } = act;
       const options = gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds };
-      return ask(stage, act, deletionOf(pathOf(stage, ref), options));
+      return ask(cluster, act, deletionOf(pathOf(cluster, ref), options));
     },
   },
   scale: {
     line: ({ ref, replicas }) => `kubectl scale ${nameOf(ref)} --replicas=${replicas}`,
-    start: (stage, act) => {
+    start: (cluster, act) => {
       const { ref, replicas } = act;
-      return ask(stage, act, patchOf(`${pathOf(stage, ref)}/scale`, { spec: { replicas } }));
+      return ask(cluster, act, patchOf(`${pathOf(cluster, ref)}/scale`, { spec: { replicas } }));
     },
   },
   patch: {
     line: ({ line }) => line,
-    start: (stage, act) => {
+    start: (cluster, act) => {
       const contentType = PATCH_TYPES[act.type];
       if (contentType === undefined) throw new Refusal(`there is no patch of type ${act.type}`);
-      return ask(stage, act, { method: 'PATCH', path: pathOf(stage, act.ref), contentType, body: act.patch });
+      return ask(cluster, act, { method: 'PATCH', path: pathOf(cluster, act.ref), contentType, body: act.patch });
     },
   },
   evict: {
     line: () => undefined,
-    start: (stage, act) => {
+    start: (cluster, act) => {
       const { name, namespace } = act.ref;
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-      return ask(stage, act, { method: 'POST', path: `${pathOf(stage, act.ref)}/eviction`, body });
+      return ask(cluster, act, { method: 'POST', path: `${pathOf(cluster, act.ref)}/eviction`, body });
     },
   },
   cordon: {
     line: ({ node, unschedulable }) => `kubectl ${unschedulable ? 'cordon' : 'uncordon'} ${node}`,
-    start: (stage, act) => {
-      const path = pathOf(stage, { kind: 'Node', name: act.node });
-      return ask(stage, act, patchOf(path, { spec: { unschedulable: act.unschedulable || null } }));
+    start: (cluster, act) => {
+      const path = pathOf(cluster, { kind: 'Node', name: act.node });
+      return ask(cluster, act, patchOf(path, { spec: { unschedulable: act.unschedulable || null } }));
     },
   },
   etcd: {
     line: ({ command }) => etcdctlLine(command),
-    start: (stage, { command }) => {
-      const id = stage.submitGroupChange(command);
+    start: (cluster, { command }) => {
+      const id = cluster.submitGroupChange(command);
       return (asked) => {
         const error = asked.groupChanged(id);
         return error === undefined ? undefined : error === '' ? {} : refused(error);
@@ -85,22 +85,22 @@ const ACTS: Acts = {
   },
   type: {
     line: ({ text }) => text.split('\n')[0],
-    start: (stage, { terminal, text, size }) => {
-      stage.submitTyped(terminal, text, size);
+    start: (cluster, { terminal, text, size }) => {
+      cluster.submitTyped(terminal, text, size);
       return () => ({});
     },
   },
   download: {
     line: () => undefined,
-    start: (stage, { terminal, status, text }) => {
-      stage.submitDownload(terminal, status, text);
+    start: (cluster, { terminal, status, text }) => {
+      cluster.submitDownload(terminal, status, text);
       return () => ({});
     },
   },
   leaveEditor: {
     line: () => undefined,
-    start: (stage, { terminal, text }) => {
-      stage.submitEdited(terminal, text);
+    start: (cluster, { terminal, text }) => {
+      cluster.submitEdited(terminal, text);
       return () => ({});
     },
   },
@@ -121,29 +121,29 @@ const ACTS: Acts = {
   },
   inject: {
     line: () => undefined,
-    start: (stage, { fault }) => {
-      const done = { fault: stage.startFault(fault) };
+    start: (cluster, { fault }) => {
+      const done = { fault: cluster.startFault(fault) };
       return () => done;
     },
   },
   heal: {
     line: () => undefined,
-    start: (stage, { id }) => {
-      stage.heal(id);
+    start: (cluster, { id }) => {
+      cluster.heal(id);
       return () => ({});
     },
   },
   ask: {
     line: () => undefined,
-    start: (stage, { users }) => {
-      stage.ask(users);
+    start: (cluster, { users }) => {
+      cluster.ask(users);
       return () => ({});
     },
   },
   stopAsking: {
     line: () => undefined,
-    start: (stage, { name }) => {
-      stage.stopAsking(name);
+    start: (cluster, { name }) => {
+      cluster.stopAsking(name);
       return () => ({});
     },
   },
@@ -158,9 +158,9 @@ const PATCH_TYPES: Readonly<Record<string, string | undefined>> = {
 const kindOf = (act: Act): ActKind<Act> => ACTS[act.act] as ActKind<Act>;
 
 /** Starts an act. It was refused, and nothing has happened, when what comes back is the outcome itself. */
-export function perform(stage: Stage, act: Act): Outcome | Take {
+export function perform(cluster: ActTarget, act: Act): Outcome | OutcomePoll {
   try {
-    return kindOf(act).start(stage, act);
+    return kindOf(act).start(cluster, act);
   } catch (error) {
     if (error instanceof Refusal) return refused(error.message);
     throw error;
@@ -189,15 +189,15 @@ const refused = (message: string): Outcome => ({ error: { message } });
 
 const nameOf = ({ kind, name }: ObjectRef): string => `${kind.toLowerCase()}/${name}`;
 
-function pathOf(stage: Stage, ref: ObjectRef): string {
-  const path = stage.pathOf(ref);
+function pathOf(cluster: ActTarget, ref: ObjectRef): string {
+  const path = cluster.pathOf(ref);
   if (path === undefined) throw new Refusal(`there is no kind named ${ref.kind}`);
   return path;
 }
 
 /** An act that is one request. */
-function ask(stage: Stage, act: Act, call: Call): Take {
-  const command = stage.submitRequest(call, commandLineOf(act));
+function ask(cluster: ActTarget, act: Act, call: Call): OutcomePoll {
+  const command = cluster.submitRequest(call, commandLineOf(act));
   return (asked) => {
     const answer = asked.answered(command);
     if (answer === undefined) return undefined;

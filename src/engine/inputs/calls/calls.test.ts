@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Aside, createCluster, type Piece, type RestResponse, type SimulatedCluster } from '../../index.ts';
+import { createCluster, type Piece, ReadOnlyCall, type RestResponse, type SimulatedCluster } from '../../index.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -7,10 +7,10 @@ const map = (name: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: 
 const POD = `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {restartPolicy: Never, containers:
   [{name: c, image: busybox, command: [sh, -c, 'for i in 1 2 3 4; do echo $i; sleep 5; done']}]}}`;
 
-function listen(cluster: SimulatedCluster, aside: Aside, ms: number): Piece[] {
+function listen(cluster: SimulatedCluster, readOnlyCall: ReadOnlyCall, ms: number): Piece[] {
   return Array.from({ length: ms / 250 }, () => {
     cluster.advance(250);
-    return aside.take(cluster);
+    return readOnlyCall.take(cluster);
   }).flat();
 }
 
@@ -54,9 +54,9 @@ describe.each(['kind', 'ha'] as const)('in a cluster of profile %s', (profile) =
     const inside: unknown[] = [];
     cluster.watch({ method: 'GET', path: PODS }, (event) => inside.push(event));
     const unread = cluster.fork();
-    const aside = new Aside(cluster, { method: 'GET', path: `${PODS}?watch=true` });
+    const readOnlyCall = new ReadOnlyCall(cluster, { method: 'GET', path: `${PODS}?watch=true` });
     for (const one of [cluster, unread]) one.apply(POD);
-    expect(eventsOf(listen(cluster, aside, 10_000))).toEqual(inside);
+    expect(eventsOf(listen(cluster, readOnlyCall, 10_000))).toEqual(inside);
     expect(inside.length).toBeGreaterThan(3);
     unread.advance(10_000);
     expect(cluster.digest()).toBe(unread.digest());
@@ -66,24 +66,31 @@ describe.each(['kind', 'ha'] as const)('in a cluster of profile %s', (profile) =
     const cluster = fresh.fork();
     cluster.submit({ method: 'POST', path: MAPS, body: map('a') }, () => {});
     cluster.advance(10);
-    const aside = new Aside(cluster, { method: 'GET', path: `${MAPS}?fieldSelector=metadata.name=a` });
-    expect(listen(cluster, aside, 500)).toMatchObject([{ response: { status: 200, body: { items: [] } } }]);
-    expect(aside.way.map(({ traffic }) => traffic)).toContain('etcd');
+    const readOnlyCall = new ReadOnlyCall(cluster, { method: 'GET', path: `${MAPS}?fieldSelector=metadata.name=a` });
+    expect(listen(cluster, readOnlyCall, 500)).toMatchObject([{ response: { status: 200, body: { items: [] } } }]);
+    expect(readOnlyCall.way.map(({ traffic }) => traffic)).toContain('etcd');
   });
 
   it('a watch aside sees the first object of a kind that nobody had asked for', () => {
     const cluster = fresh.fork();
-    const aside = new Aside(cluster, { method: 'GET', path: '/apis/node.k8s.io/v1/runtimeclasses?watch=true' });
-    listen(cluster, aside, 12_000);
+    const readOnlyCall = new ReadOnlyCall(cluster, {
+      method: 'GET',
+      path: '/apis/node.k8s.io/v1/runtimeclasses?watch=true',
+    });
+    listen(cluster, readOnlyCall, 12_000);
     cluster.apply('{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: a}, handler: a}');
-    expect(eventsOf(listen(cluster, aside, 500))).toMatchObject([{ type: 'ADDED' }]);
+    expect(eventsOf(listen(cluster, readOnlyCall, 500))).toMatchObject([{ type: 'ADDED' }]);
   });
 
   it('a log that is followed aside has every line once, and ends with the container', () => {
     const cluster = fresh.fork();
     cluster.apply(POD);
     cluster.advance(8000);
-    const pieces = listen(cluster, new Aside(cluster, { method: 'GET', path: `${PODS}/a/log?follow=true` }), 20_000);
+    const pieces = listen(
+      cluster,
+      new ReadOnlyCall(cluster, { method: 'GET', path: `${PODS}/a/log?follow=true` }),
+      20_000,
+    );
     expect(pieces.map((piece) => (piece.is === 'data' ? piece.text : '')).join('')).toBe('1\n2\n3\n4\n');
     expect(pieces.at(-1)).toEqual({ is: 'end' });
   });

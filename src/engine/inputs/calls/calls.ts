@@ -10,7 +10,7 @@ import type { Body, Message } from '../../kernel/types.ts';
 import { viewMessage } from '../../observe/labels.ts';
 import { callOf, responseOf } from '../acts/rest.ts';
 import { LAPTOP } from '../setup/machines.ts';
-import { type Hear, isLastPiece, type Piece } from './pieces.ts';
+import { isLastPiece, type Piece, type PieceListener } from './pieces.ts';
 
 const KUBECTL = `kubectl@${LAPTOP}`;
 /** Above every id that the laptop's own kubectl gives out, and below what a load balancer adds. */
@@ -21,7 +21,7 @@ const OPEN_AFTER_MS = 150;
 export const GIVE_UP_MS = 65_000;
 
 interface Listener {
-  readonly hear: Hear;
+  readonly hear: PieceListener;
   readonly lasts: boolean;
   dueAt: number;
   /** The newest message that carried the request or its answer. */
@@ -43,7 +43,7 @@ export class Calls {
   }
 
   /** Sends a request without moving time, and gives the id of the call. */
-  open(request: RestRequest, hear?: Hear): number {
+  open(request: RestRequest, hear?: PieceListener): number {
     const id = this.nextId;
     const call = callOf(request);
     if ('kind' in call) {
@@ -60,7 +60,7 @@ export class Calls {
   }
 
   /** Listens to the call that is opened next, and gives its id. */
-  expect(request: RestRequest, hear: Hear): number {
+  expect(request: RestRequest, hear: PieceListener): number {
     const { query = {} } = callOf(request) as Partial<Call>;
     const lasts = [query.watch, query.follow, query.stdout].some(isFlagSet);
     this.listeners.set(this.nextId, { hear, lasts, dueAt: this.kernel.now + (lasts ? OPEN_AFTER_MS : GIVE_UP_MS) });

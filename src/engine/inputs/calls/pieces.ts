@@ -1,8 +1,8 @@
-import type { Piece } from '../../../model/visit.ts';
+import type { Piece } from '../../../model/bridge.ts';
 
 export type { Piece };
 
-export type Hear = (piece: Piece) => void;
+export type PieceListener = (piece: Piece) => void;
 
 /** Whether nothing follows it. */
 export const isLastPiece = ({ is }: Piece): boolean => is === 'answer' || is === 'end';

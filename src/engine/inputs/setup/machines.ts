@@ -25,7 +25,7 @@ const SERVICE_SUBNET = '10.96.0.0/16';
 const DEFAULT_SIZE = { cpu: '4', memory: '8Gi', ephemeralStorage: '100Gi', pods: '110' };
 
 /** A whole cluster's computers, from the options: the names, addresses and sizes that `kind` would give. */
-export interface Plan {
+export interface MachineLayout {
   readonly machines: readonly MachineConfig[];
   /** Where kubectl and the nodes find the API server. */
   readonly server: string;
@@ -38,7 +38,7 @@ export interface Plan {
 }
 
 /** Plans the machines. Throws an `OptionsError` that says which option makes no sense. */
-export function planMachines(options: ClusterOptions): Plan {
+export function planMachines(options: ClusterOptions): MachineLayout {
   checkOptions(options);
   const serviceSubnet = options.serviceSubnet ?? SERVICE_SUBNET;
   const specs = options.machines ?? defaultSpecs(options);

@@ -17,11 +17,11 @@ export const ACTS: MessageTypes = {
     light: whole,
   },
   errandDone: { traffic: 'user', label: () => 'output' },
-  plan: deed('plan'),
-  fault: deed('fault'),
-  heal: deed('heal'),
-  usersAsk: deed('users ask'),
-  usersStop: deed('users stop'),
+  plan: intervention('plan'),
+  fault: intervention('fault'),
+  heal: intervention('heal'),
+  usersAsk: intervention('users ask'),
+  usersStop: intervention('users stop'),
 };
 
 function command(label: string): MessageType<BodyOf<'apply' | 'raw'>> {
@@ -33,6 +33,6 @@ function command(label: string): MessageType<BodyOf<'apply' | 'raw'>> {
   };
 }
 
-function deed(label: string): MessageType {
+function intervention(label: string): MessageType {
   return { traffic: 'user', label: () => label, light: whole };
 }

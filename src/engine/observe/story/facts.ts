@@ -32,19 +32,19 @@ export function factOf(group: Group<Topic>, scene: Scene): BeatFact | undefined 
 }
 
 const FACTS: Readonly<Record<CommonTopic, Say>> = {
-  // --- wishes ---
-  wish: ({ list }, scene) => wished(list, scene),
+  // --- desired state ---
+  'workload-applied': ({ list }, scene) => workloadsApplied(list, scene),
   service: ({ list }) => {
-    const wishes = of(list, 'wish-kept');
-    const made = wishes.filter(({ before }) => before === undefined);
-    if (made.length < wishes.length) return kept(wishes);
+    const writes = of(list, 'desired-state-stored');
+    const made = writes.filter(({ before }) => before === undefined);
+    if (made.length < writes.length) return kept(writes);
     const ip = made.length === 1 ? addressOf(made[0]?.object as Service) : undefined;
     const ready = list.reduce((most, happening) => Math.max(most, happening.ready ?? 0), 0);
     return { say: 'services-wanted', services: made.map(nameIn), ready, ...(ip && { ip }) };
   },
   objects: ({ list }, scene) => closedOrOpened(list, scene) ?? kept(list),
 
-  // --- from a wish to a pod that answers ---
+  // --- from the desired state to a pod that answers ---
   made: ({ list }, scene) => podsMade(list, scene),
   placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
   unplaced: ({ list }) => {
@@ -199,7 +199,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   started: ({ list }) => ({ say: 'parts-started', who: distinct(list, ({ by }) => by) }),
   'cut-off': ({ list }) => {
     const clients = distinct(list, ({ by }) => by).length;
-    // One that finds the door closed and knocks again is no story.
+    // A single client that is refused and retries is not worth a step.
     return clients < 2 ? undefined : { say: 'cut-off', whom: distinct(list, ({ detail }) => detail), clients };
   },
   outside: ({ list }, scene) => {
@@ -251,9 +251,9 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 const whyFetched = (asked: readonly Happening[], scene: Scene): 'again' | undefined =>
   asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : undefined;
 
-// --- wishes ----------------------------------------------------------------------------------------------------------
+// --- desired state ---------------------------------------------------------------------------------------------------
 
-function wished(list: readonly Happening[], scene: Scene): BeatFact {
+function workloadsApplied(list: readonly Happening[], scene: Scene): BeatFact {
   const [first] = list as [Happening];
   const { before, object, key = '' } = first;
   if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);

@@ -18,7 +18,7 @@ interface Open<Topic> extends Group<Topic> {
 }
 
 /** Puts together what happens alike at about the same time. */
-export class Gathering<Topic> {
+export class Grouper<Topic> {
   private open: Open<Topic>[] = [];
 
   /** Whether something of that topic has just happened. */

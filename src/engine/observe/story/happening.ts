@@ -5,7 +5,7 @@ import type { Address, Message } from '../../kernel/types.ts';
 /** What a story is made of: committed writes, calls on nodes, and what went wrong. */
 export type What =
   /** A person's own write has been kept. */
-  | 'wish-kept'
+  | 'desired-state-stored'
   // Pods.
   | 'pod-made'
   | 'pod-placed'

@@ -79,7 +79,8 @@ export class Outline {
 
   note(happening: Happening): void {
     const { what, object } = happening;
-    const isWrite = what === 'wish-kept' && object !== undefined && object.metadata.deletionTimestamp === undefined;
+    const isWrite =
+      what === 'desired-state-stored' && object !== undefined && object.metadata.deletionTimestamp === undefined;
     if (isWrite && !this.hasBegun) this.writes.push(happening);
   }
 

@@ -1,10 +1,10 @@
-import { gistTopic } from './gist.ts';
-import type { Gathering } from './group.ts';
+import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
+import { mainTopic } from './main-steps.ts';
 import type { Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
 
-/** What the gist tells with something else, or leaves out. */
+/** What the main steps tell with something else, or leave out. */
 const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
   'set-made': 'sets',
   'set-scaled': 'sets',
@@ -22,10 +22,10 @@ const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
 };
 
 /** What something belongs to when every part is told: each that acts has a beat of its own. */
-export function partsTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
+export function partsTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
   const { what, key = '' } = happening;
   const topic = TOPICS[what];
-  if (topic === undefined) return gistTopic(happening, scene, gathering);
+  if (topic === undefined) return mainTopic(happening, scene, grouper);
   // The API server's own address is no app's.
   if (topic === 'listed' && happening.actor === undefined) return undefined;
   if (key === 'Service/default/kubernetes') return undefined;

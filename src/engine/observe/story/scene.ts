@@ -161,10 +161,10 @@ export class Scene {
 
   /** Takes note of what later sentences depend on. */
   note({ what, key = '', at, before, by, host, object, detail = '' }: Happening): void {
-    if (what === 'wish-kept' && isWorkload(key)) this.applied.add(key);
+    if (what === 'desired-state-stored' && isWorkload(key)) this.applied.add(key);
     const asked = `${host} ${detail}`;
     if (what === 'image-asked' && !this.askedAt.has(asked)) this.askedAt.set(asked, at);
-    if (what === 'wish-kept' && key.startsWith('Service/') && before === undefined) this.services.add(key);
+    if (what === 'desired-state-stored' && key.startsWith('Service/') && before === undefined) this.services.add(key);
     if (what === 'fault') this.hit.add(by);
     if (what === 'probe-fails' && /^(Liveness|Startup)/.test(detail)) {
       const { namespace, name } = (object as Event).involvedObject;

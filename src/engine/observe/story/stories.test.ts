@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Beat, Telling } from '../../../model/story.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, textOf, wordsOf } from '../../testing/stories.ts';
 import { disagreements } from '../../testing/story-agreement.ts';
-import { Look } from './look.ts';
+import { Lookahead } from './lookahead.ts';
 
 const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
   apply: { gist: 9, parts: 30 },
@@ -122,7 +122,7 @@ it('is the same however it is looked at: at once, or a little at a time', () => 
   const cluster = begin(STORIES['rolling-update'] as StoryToTell);
   const whole = lookAhead(cluster, 'gist').beats;
   expect(lookAhead(cluster, 'gist').beats).toEqual(whole);
-  const look = new Look(cluster.fork(), 'gist');
+  const look = new Lookahead(cluster.fork(), 'gist');
   let count = 0;
   while (!look.goOn(() => ++count % 50 === 0));
   expect(look.beats).toEqual(whole);
@@ -134,7 +134,7 @@ it('tells each of two faults, and ends although kubelets dial a dead machine for
     title: '',
     act: (it) => void targets.map((target) => it.startFault({ kind: 'node-power-off', target })),
   });
-  const look = new Look(cluster, 'gist');
+  const look = new Lookahead(cluster, 'gist');
   expect(look.goOn(() => cluster.now > 400_000)).toBe(true);
   expect(look.beats.slice(0, 2)).toMatchObject(targets.map((target) => ({ fact: { fault: { target } } })));
 });

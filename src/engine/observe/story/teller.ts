@@ -106,7 +106,7 @@ export class Teller {
     if (say === 'eviction-refused') this.refusedEvictions.push(group);
     const starts = group.list.filter(
       ({ what, key = '', object }) =>
-        what === 'pod-made' || (what === 'wish-kept' && object !== undefined && isWorkload(key)),
+        what === 'pod-made' || (what === 'desired-state-stored' && object !== undefined && isWorkload(key)),
     );
     for (const app of appsOf(starts, this.scene)) this.started.set(app.key, app);
   }

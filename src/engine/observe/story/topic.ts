@@ -7,7 +7,7 @@ export type Topic = CommonTopic | Thread;
 
 /** What any cluster has to tell. */
 export type CommonTopic =
-  | 'wish'
+  | 'workload-applied'
   | 'service'
   | 'objects'
   | 'made'

@@ -135,9 +135,9 @@ export class Witness {
       (splitPath(path)?.kind ?? object.kind) === object.kind ||
       kindOf(object) === undefined;
     const by = (isAskedFor && request?.from) || message.to;
-    const isWish = componentOf(by) === 'kubectl';
-    const what = isWish ? 'wish-kept' : news.what;
-    const isEviction = isWish && path.endsWith('/eviction');
+    const isByUser = componentOf(by) === 'kubectl';
+    const what = isByUser ? 'desired-state-stored' : news.what;
+    const isEviction = isByUser && path.endsWith('/eviction');
     const counts = what === 'endpoints-listed' && { ready: readyIn(after), wasReady: readyIn(before) };
     const about = { at: message.dueAt, message, by, actor: actorOf(user), key: keyOf(object), object: after, before };
     yield { ...news, ...about, ...counts, ...(isEviction && { detail: 'eviction' }), what };

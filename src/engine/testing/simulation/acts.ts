@@ -7,7 +7,7 @@ import type { Body } from '../../kernel/types.ts';
 import { canLoseDisk, changeGroup, nextCure } from './members.ts';
 
 /** One thing that a user or an accident does, as plain data. */
-export type Act =
+export type RandomAction =
   | { readonly do: 'submit'; readonly objects: readonly KubernetesObject[] }
   | { readonly do: 'request'; readonly call: Pick<Call, 'method' | 'path' | 'contentType' | 'body'> }
   /** Cordons a node and evicts what runs on it. */
@@ -27,7 +27,7 @@ export type Act =
   | { readonly do: 'wait'; readonly ms: number };
 
 /** What an act came to when it was carried out: the same, with names of pods that live; nothing when it was refused. */
-export function perform(cluster: SimulatedCluster, act: Act): readonly Act[] {
+export function perform(cluster: SimulatedCluster, act: RandomAction): readonly RandomAction[] {
   switch (act.do) {
     case 'submit':
       cluster.submitApply(act.objects, 'default');
@@ -78,7 +78,7 @@ export function perform(cluster: SimulatedCluster, act: Act): readonly Act[] {
   }
 }
 
-export function cordonAct(node: string, unschedulable: boolean): Act {
+export function cordonAct(node: string, unschedulable: boolean): RandomAction {
   return {
     do: 'request',
     call: {
@@ -90,8 +90,8 @@ export function cordonAct(node: string, unschedulable: boolean): Act {
   };
 }
 
-function evictions(cluster: SimulatedCluster, node: string): Act[] {
-  const acts: Act[] = [];
+function evictions(cluster: SimulatedCluster, node: string): RandomAction[] {
+  const acts: RandomAction[] = [];
   for (const object of cluster.list('Pod')) {
     const { spec, metadata } = object as Pod;
     const owner = metadata.ownerReferences?.[0]?.kind;

@@ -1,5 +1,5 @@
 import type { SimulatedCluster } from '../../index.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import { wrongInCloud } from './cloud.ts';
 import { wrongMembers } from './members.ts';
 import { deleteForgotten } from './orphans.ts';
@@ -24,7 +24,7 @@ const CALM_MS = 15_000;
 export function converge(
   cluster: SimulatedCluster,
   wait: (ms: number) => void,
-  perform: (act: Act) => void,
+  perform: (act: RandomAction) => void,
 ): string | undefined {
   const healedAt = cluster.now;
   wait(NOTICED_MS);
@@ -33,7 +33,7 @@ export function converge(
     if (wrong === undefined && isCalm) return undefined;
     if (wrong !== undefined && cluster.now - healedAt >= CONVERGES_WITHIN_MS) return wrong;
     isCalm = wrong === undefined;
-    const help: Act[] = isCalm
+    const help: RandomAction[] = isCalm
       ? []
       : [
           ...uncordonAll(cluster),

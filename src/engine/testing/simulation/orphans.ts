@@ -7,7 +7,7 @@ import { garbageCollector } from '../../components/controllers/garbage-collector
 import type { GarbageCollectorState } from '../../components/controllers/garbage-collector/state.ts';
 import type { ControllerManagerState } from '../../components/controllers/state.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import { remove } from './workload.ts';
 
 /** An object, and an owner of it that is gone. */
@@ -35,7 +35,7 @@ export function* orphans(cluster: SimulatedCluster): Generator<Orphan> {
  * between two lists. To an informer that is one update, so nobody tells of the old owner's end. Source:
  * pkg/controller/garbagecollector/graph_builder.go (processGraphChanges)
  */
-export function deleteForgotten(cluster: SimulatedCluster): Act[] {
+export function deleteForgotten(cluster: SimulatedCluster): RandomAction[] {
   const forgotten = [...orphans(cluster)].filter(({ owner }) => !isKnownToBeGone(cluster, owner.uid));
   return forgotten.map(({ object: { kind, metadata } }) => {
     const collection = collectionPath(kindNamed(kind) as Resource, metadata.namespace);

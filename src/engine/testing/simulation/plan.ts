@@ -2,7 +2,7 @@ import type { ClusterOptions } from '../../../model/cluster.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../inputs/faults/catalogue.ts';
 import { planMachines } from '../../inputs/setup/machines.ts';
 import { hostOf } from '../../kernel/types.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
 import { randomBalancing, randomUsers } from './requests.ts';
@@ -13,10 +13,10 @@ import { withWorkloads } from './workload-acts.ts';
 export type Profile = 'kind' | 'ha' | 'cloud';
 
 /** A whole run: the cluster, and what is done to it. The seed decides everything. */
-export interface Plan {
+export interface RandomRun {
   readonly seed: number;
   readonly options: ClusterOptions;
-  readonly acts: readonly Act[];
+  readonly acts: readonly RandomAction[];
 }
 
 /** Clusters of few shapes, so that bootstrapping need not be lived through for every seed. */
@@ -57,7 +57,7 @@ const SHORTEST_WAIT_MS = 20;
 const LONGEST_WAITS_MS = [5_000, 30_000, 120_000];
 
 /** What happens for so many virtual minutes, until all is healed. */
-export function planOf(seed: number, profile: Profile, minutes: number): Plan {
+export function planOf(seed: number, profile: Profile, minutes: number): RandomRun {
   const dice = new Dice(seed, 'plan');
   const shapes = SHAPES[profile];
   const options = (dice.chance(FIRST_SHAPE) ? shapes[0] : dice.pick(shapes)) as ClusterOptions;
@@ -66,7 +66,7 @@ export function planOf(seed: number, profile: Profile, minutes: number): Plan {
   const parts = partsOf(options, isChanging ? [NEW_MEMBER] : []);
   // With dice of their own: what else is done does not depend on them.
   const users = randomUsers(new Dice(seed, 'users'), parts.asking, isCloud);
-  const acts: Act[] = [...users, ...randomUse(dice, parts.workers)];
+  const acts: RandomAction[] = [...users, ...randomUse(dice, parts.workers)];
   const endsAt = minutes * 60_000;
   const longest = dice.pick(LONGEST_WAITS_MS);
   for (let at = 0; ; ) {

@@ -2,12 +2,12 @@ import type { EndpointSlice, Pod, Service } from '../../../model/api/generated/t
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import type { SimulatedCluster, UsersSpec, UsersView } from '../../index.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import type { Dice } from './dice.ts';
 import { neverReady, remove } from './workload.ts';
 
 /** While everything breaks, somebody asks: from outside or a machine, over new connections or one that is kept. */
-export function randomUsers(dice: Dice, machines: readonly string[], isCloud: boolean): Act[] {
+export function randomUsers(dice: Dice, machines: readonly string[], isCloud: boolean): RandomAction[] {
   const name = dice.pick(['web', 'api', 'db']);
   const service = serviceOf(name, isCloud ? 'LoadBalancer' : 'NodePort');
   const users: UsersSpec = {
@@ -28,7 +28,7 @@ function serviceOf(name: string, type: string, port = 80): KubernetesObject {
 }
 
 /** A load balancer is asked for, gets another port, or is not needed any more. */
-export function randomBalancing(dice: Dice): Act {
+export function randomBalancing(dice: Dice): RandomAction {
   const name = dice.pick(['web', 'api', 'db']);
   if (dice.chance(0.3)) return remove(`/api/v1/namespaces/default/services/${name}`, 'Background');
   return { do: 'submit', objects: [serviceOf(name, 'LoadBalancer', dice.pick([80, 8080]))] };
@@ -48,7 +48,7 @@ interface Asked {
 }
 
 /** Asks every Service that has ready pods: all requests have to be answered, by each pod alike. Gives what is wrong. */
-export function unanswered(cluster: SimulatedCluster, perform: (act: Act) => void): string | undefined {
+export function unanswered(cluster: SimulatedCluster, perform: (act: RandomAction) => void): string | undefined {
   const [machine] = cluster.list('Node');
   if (machine === undefined) return undefined;
   const asked: Asked[] = [];

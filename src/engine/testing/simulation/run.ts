@@ -1,10 +1,10 @@
 import type { SimulatedCluster } from '../../index.ts';
 import type { Definitions } from '../../kernel/types.ts';
-import { type Act, perform } from './acts.ts';
+import { perform, type RandomAction } from './acts.ts';
 import { Checker } from './checker.ts';
 import { converge } from './converge.ts';
 import { Dice } from './dice.ts';
-import type { Plan } from './plan.ts';
+import type { RandomRun } from './plan.ts';
 import { unanswered } from './requests.ts';
 import { continueWith, restoreWith, startCluster } from './start.ts';
 import { fail, Violation, withoutNames } from './violation.ts';
@@ -13,7 +13,7 @@ export interface Outcome {
   /** What failed; absent when all held. */
   readonly failure?: { readonly rule: string; readonly message: string; readonly at: number };
   /** What was done, with the names that living pods had. */
-  readonly done: readonly Act[];
+  readonly done: readonly RandomAction[];
   readonly virtualMs: number;
   readonly messages: number;
   /** Virtual time from healing to what the specs ask. */
@@ -30,7 +30,7 @@ interface Options {
 }
 
 /** Carries out a plan, watching everything that must hold; then heals, and waits for the cluster to come to rest. */
-export function runPlan(plan: Plan, options: Options = {}): Outcome {
+export function runPlan(plan: RandomRun, options: Options = {}): Outcome {
   const cluster = startCluster(plan.options, plan.seed, options.definitions);
   const run = new Run(cluster, plan, options);
   let failure: Outcome['failure'];
@@ -47,18 +47,18 @@ export function runPlan(plan: Plan, options: Options = {}): Outcome {
 }
 
 class Run {
-  readonly done: Act[] = [];
+  readonly done: RandomAction[] = [];
   readonly kinds: Record<string, number> = {};
   readonly pairs: Record<string, number> = {};
   convergedMs: number | undefined;
   private readonly cluster: SimulatedCluster;
-  private readonly plan: Plan;
+  private readonly plan: RandomRun;
   private readonly options: Options;
   private copy: SimulatedCluster | undefined;
   /** What heals the cluster afterwards is not part of the plan. */
   private isPlanned = true;
 
-  constructor(cluster: SimulatedCluster, plan: Plan, options: Options) {
+  constructor(cluster: SimulatedCluster, plan: RandomRun, options: Options) {
     this.cluster = cluster;
     this.plan = plan;
     this.options = options;
@@ -77,7 +77,7 @@ class Run {
     this.converge();
   }
 
-  private perform(act: Act): void {
+  private perform(act: RandomAction): void {
     const before = this.cluster.faults.length;
     // A wait may be what fails.
     if (act.do === 'wait' && this.isPlanned) this.done.push(act);

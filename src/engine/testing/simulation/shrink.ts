@@ -1,18 +1,18 @@
-import type { Act } from './acts.ts';
-import type { Plan } from './plan.ts';
+import type { RandomAction } from './acts.ts';
+import type { RandomRun } from './plan.ts';
 import { type Outcome, runPlan } from './run.ts';
 
 /** So many runs at most go into making one failure small. */
 const MAX_TRIALS = 150;
 
-type Runs = (plan: Plan) => Outcome;
+type Runs = (plan: RandomRun) => Outcome;
 
 /** The smallest plan found that breaks the same rule: without its end, without acts, faults and time that it can spare. */
-export function shrink(plan: Plan, rule: string, runs: Runs = runPlan, most = MAX_TRIALS): Plan {
+export function shrink(plan: RandomRun, rule: string, runs: Runs = runPlan, most = MAX_TRIALS): RandomRun {
   const maxTrials = Math.min(most, MAX_TRIALS);
   let trials = 0;
   let acts = plan.acts;
-  const attempt = (shorter: readonly Act[]): boolean => {
+  const attempt = (shorter: readonly RandomAction[]): boolean => {
     if (trials >= maxTrials) return false;
     trials++;
     if (runs({ ...plan, acts: shorter }).failure?.rule !== rule) return false;
@@ -29,7 +29,7 @@ export function shrink(plan: Plan, rule: string, runs: Runs = runPlan, most = MA
   }
   attempt(merged(acts));
   for (let i = 0; i < acts.length; i++) {
-    for (const simpler of simplerThan(acts[i] as Act)) {
+    for (const simpler of simplerThan(acts[i] as RandomAction)) {
       if (attempt([...acts.slice(0, i), simpler, ...acts.slice(i + 1)])) break;
     }
   }
@@ -37,8 +37,8 @@ export function shrink(plan: Plan, rule: string, runs: Runs = runPlan, most = MA
 }
 
 /** With neighbouring waits as one. */
-function merged(acts: readonly Act[]): Act[] {
-  const out: Act[] = [];
+function merged(acts: readonly RandomAction[]): RandomAction[] {
+  const out: RandomAction[] = [];
   for (const act of acts) {
     const last = out.at(-1);
     if (act.do === 'wait' && last?.do === 'wait') out[out.length - 1] = { do: 'wait', ms: last.ms + act.ms };
@@ -47,7 +47,7 @@ function merged(acts: readonly Act[]): Act[] {
   return out;
 }
 
-function simplerThan(act: Act): Act[] {
+function simplerThan(act: RandomAction): RandomAction[] {
   if (act.do === 'wait') return [60_000, 10_000, 1_000, 100].filter((ms) => ms < act.ms).map((ms) => ({ ...act, ms }));
   if (act.do !== 'fault' || act.fault.forMs === undefined) return [];
   const { forMs: _, ...lasting } = act.fault;

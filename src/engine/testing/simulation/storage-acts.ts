@@ -4,7 +4,7 @@ import { deleting } from '../../api/client/writes.ts';
 import { claimKeysOf } from '../../api/volume-matching.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import { claim, on, user, volume } from '../storage.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import { Dice } from './dice.ts';
 
 /** In so many runs people also use volumes, priorities and custom resources. */
@@ -13,17 +13,21 @@ const HOME = '/api/v1/namespaces/default';
 const RIVAL = 'rival';
 const NOTES = 'notes.example.com';
 
-const submit = (...objects: object[]): Act => ({ do: 'submit', objects: objects as KubernetesObject[] });
-const remove = (path: string): Act => ({ do: 'request', call: { method: 'DELETE', path } });
+const submit = (...objects: object[]): RandomAction => ({ do: 'submit', objects: objects as KubernetesObject[] });
+const remove = (path: string): RandomAction => ({ do: 'request', call: { method: 'DELETE', path } });
 
 /** The acts of a plan with those of storage, preemption and custom resources between them, by dice of their own. */
-export function withStorage(acts: readonly Act[], seed: number, workers: readonly string[]): readonly Act[] {
+export function withStorage(
+  acts: readonly RandomAction[],
+  seed: number,
+  workers: readonly string[],
+): readonly RandomAction[] {
   const dice = new Dice(seed, 'storage');
   if (!dice.chance(SHARE)) return acts;
   return acts.flatMap((act, i) => (act.do === 'wait' ? [dice.pick(USES)(dice, i, workers), act] : act));
 }
 
-type Use = (dice: Dice, serial: number, workers: readonly string[]) => Act;
+type Use = (dice: Dice, serial: number, workers: readonly string[]) => RandomAction;
 
 const keeper: Use = (dice, serial) => {
   const name = `data-${dice.int(0, 1)}`;
@@ -75,7 +79,7 @@ const USES: readonly Use[] = [
 ];
 
 /** Deletes the pods that rightly wait for ever, or keep a deleted claim: a person has to. */
-export function giveUpHopeless(cluster: SimulatedCluster): Act[] {
+export function giveUpHopeless(cluster: SimulatedCluster): RandomAction[] {
   const pods = (cluster.list('Pod', 'default') as Pod[]).filter(({ metadata }) => !metadata.deletionTimestamp);
   const rivals = pods.filter(({ metadata }) => metadata.name.startsWith(RIVAL));
   const isOutranked = ({ spec }: Pod): boolean =>

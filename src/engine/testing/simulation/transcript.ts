@@ -1,15 +1,15 @@
-import type { Act } from './acts.ts';
-import type { Plan } from './plan.ts';
+import type { RandomAction } from './acts.ts';
+import type { RandomRun } from './plan.ts';
 
 /** A plan as a transcript for src/engine/testdata/transcripts: the runner fills in what the cluster says. */
-export function transcriptOf({ seed, options }: Plan, done: readonly Act[], rule: string): string {
+export function transcriptOf({ seed, options }: RandomRun, done: readonly RandomAction[], rule: string): string {
   const words = Object.entries({ ...options, chances: seed }).map(([name, value]) => `${name}=${value}`);
   const commands = [`cluster ${words.join(' ')} check=true`, ...done.map(commandOf), 'converge'];
   const story = `# Found by simulation, seed ${seed}: it did not hold that ${rule}.\n`;
   return `${story}${commands.map((command) => `${command}\n----\n`).join('\n')}`;
 }
 
-function commandOf(act: Act): string {
+function commandOf(act: RandomAction): string {
   switch (act.do) {
     case 'submit':
       return `submit\n${act.objects.map((object) => JSON.stringify(object)).join('\n---\n')}`;

@@ -12,7 +12,7 @@ import {
   servers,
   statefulSet,
 } from '../workloads.ts';
-import type { Act } from './acts.ts';
+import type { RandomAction } from './acts.ts';
 import type { Dice } from './dice.ts';
 import { merge, quickTolerations, remove, submit } from './workload.ts';
 
@@ -23,7 +23,7 @@ const APPS = '/apis/apps/v1/namespaces/default';
 const BATCH = '/apis/batch/v1/namespaces/default';
 
 /** In some runs, StatefulSets, Jobs, CronJobs and autoscalers come and go between the other acts. */
-export function withWorkloads(acts: readonly Act[], dice: Dice, isCloud: boolean): readonly Act[] {
+export function withWorkloads(acts: readonly RandomAction[], dice: Dice, isCloud: boolean): readonly RandomAction[] {
   if (!dice.chance(SHARE)) return acts;
   const fixed = {
     podManagementPolicy: dice.pick(['OrderedReady', 'Parallel']),
@@ -37,7 +37,7 @@ export function withWorkloads(acts: readonly Act[], dice: Dice, isCloud: boolean
   ];
 }
 
-function randomAct(dice: Dice, fixed: object): Act {
+function randomAct(dice: Dice, fixed: object): RandomAction {
   const name = `work-${dice.int(1, 3)}`;
   const roll = dice.next();
   if (roll < 0.28) return submit(randomSet(dice, fixed));
@@ -88,7 +88,7 @@ function randomJob(dice: Dice, name: string): KubernetesObject {
 }
 
 /** Resumes the Jobs that keep a deleted pod: with a limit per index it stays until another takes its place. */
-export function resumeHolding(cluster: SimulatedCluster): Act[] {
+export function resumeHolding(cluster: SimulatedCluster): RandomAction[] {
   const holders = cluster
     .list('Pod', 'default')
     .filter(isBeingDeleted)
@@ -101,7 +101,7 @@ export function resumeHolding(cluster: SimulatedCluster): Act[] {
 }
 
 /** Applies the rest of metrics-server when a fault has let only a part of it through. */
-export function completeAddon(cluster: SimulatedCluster): Act[] {
+export function completeAddon(cluster: SimulatedCluster): RandomAction[] {
   const missing = ADDON.filter(({ kind, metadata }) => !cluster.get(kind, metadata.namespace ?? null, metadata.name));
   return missing.length > 0 && missing.length < ADDON.length ? [submit(...missing)] : [];
 }

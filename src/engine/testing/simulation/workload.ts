@@ -3,7 +3,7 @@ import { isControlledBy, type KubernetesObject } from '../../../model/api/object
 import { DESIRED_REPLICAS, numberIn } from '../../components/controllers/deployment/arithmetic.ts';
 import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { type Act, cordonAct } from './acts.ts';
+import { cordonAct, type RandomAction } from './acts.ts';
 import type { Dice } from './dice.ts';
 
 const APPS = ['web', 'api', 'db'];
@@ -18,7 +18,7 @@ const GOOD_IMAGES = ['nginx:1.26', 'nginx:1.27', 'httpd:2.4'];
 const BAD_IMAGES = ['nginx:1.161', 'busybox:1.36'];
 
 /** What a user might do next to a cluster with these nodes. */
-export function randomUse(dice: Dice, workers: readonly string[]): Act[] {
+export function randomUse(dice: Dice, workers: readonly string[]): RandomAction[] {
   const namespace = dice.chance(0.8) ? 'default' : 'shop';
   const app = dice.pick(APPS);
   const deployments = `/apis/apps/v1/namespaces/${namespace}/deployments`;
@@ -37,7 +37,7 @@ export function randomUse(dice: Dice, workers: readonly string[]): Act[] {
 }
 
 /** What a user might do next to etcd's group: mostly what makes it whole again. */
-export function randomChange(dice: Dice, members: readonly string[]): Act {
+export function randomChange(dice: Dice, members: readonly string[]): RandomAction {
   const roll = dice.next();
   if (roll < 0.4) return { do: 'tend' };
   if (roll < 0.65) return { do: 'members', command: { do: 'add', learner: dice.chance(0.7) } };
@@ -46,7 +46,7 @@ export function randomChange(dice: Dice, members: readonly string[]): Act {
 }
 
 /** Makes everything that was asked for possible again: no node is closed. */
-export function uncordonAll(cluster: SimulatedCluster): Act[] {
+export function uncordonAll(cluster: SimulatedCluster): RandomAction[] {
   const closed = cluster.list('Node').filter((node) => (node as Node).spec?.unschedulable);
   return closed.map(({ metadata }) => cordonAct(metadata.name, false));
 }
@@ -58,7 +58,7 @@ export function uncordonAll(cluster: SimulatedCluster): Act[] {
  * number of replicas, and has by chance as many as are wanted now, is never marked as scaled: its Deployment waits for
  * that for ever. Source: pkg/controller/deployment/sync.go (isScalingEvent, scale)
  */
-export function freeStopped(cluster: SimulatedCluster): Act[] {
+export function freeStopped(cluster: SimulatedCluster): RandomAction[] {
   const sets = cluster.list('ReplicaSet') as ReplicaSet[];
   return (cluster.list('Deployment') as Deployment[]).flatMap((deployment) => {
     const own = sets.filter((set) => (set.spec.replicas ?? 1) > 0 && isControlledBy(set, deployment));
@@ -86,7 +86,7 @@ function isStopped({ spec }: Deployment, active: readonly ReplicaSet[]): boolean
   );
 }
 
-function scaled(plural: string, { metadata }: KubernetesObject, replicas: number): Act {
+function scaled(plural: string, { metadata }: KubernetesObject, replicas: number): RandomAction {
   const path = `/apis/apps/v1/namespaces/${metadata.namespace}/${plural}/${metadata.name}`;
   return merge('PATCH', path, { spec: { replicas } });
 }
@@ -94,18 +94,18 @@ function scaled(plural: string, { metadata }: KubernetesObject, replicas: number
 /** Images that never become ready: what uses them is not waited for. */
 export const neverReady = (image: string | undefined): boolean => BAD_IMAGES.includes(image ?? '');
 
-export const submit = (...objects: KubernetesObject[]): Act => ({ do: 'submit', objects });
+export const submit = (...objects: KubernetesObject[]): RandomAction => ({ do: 'submit', objects });
 
-function home(namespace: string): Act[] {
+function home(namespace: string): RandomAction[] {
   if (namespace === NAMESPACES[0]) return [];
   return [submit({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } } as KubernetesObject)];
 }
 
-export function merge(method: 'PATCH', path: string, body: object): Act {
+export function merge(method: 'PATCH', path: string, body: object): RandomAction {
   return { do: 'request', call: { method, path, contentType: 'application/merge-patch+json', body } };
 }
 
-export function remove(path: string, propagationPolicy: string): Act {
+export function remove(path: string, propagationPolicy: string): RandomAction {
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy };
   return { do: 'request', call: { method: 'DELETE', path, body } };
 }

@@ -5,7 +5,7 @@ import { networkOf } from '../packets/machine-network.ts';
 import { isServing } from '../packets/servers.ts';
 import { machineOf } from '../packets/way.ts';
 import { isOn } from '../packets/wires.ts';
-import type { Connection } from './book.ts';
+import type { Connection } from './state.ts';
 
 /** How often the machines of a way have been started: one that boots has forgotten the connections that it tracked. */
 export const bootsOn = ({ machines }: Kernel, { hops }: Way): number =>

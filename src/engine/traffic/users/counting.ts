@@ -1,7 +1,7 @@
 import type { Endpoint } from '../../../model/packet.ts';
 import type { RequestEnd } from '../../../model/views/users.ts';
-import { type Count, newCount, type Request, type Second, type Users } from './book.ts';
 import { countTime } from './latency.ts';
+import { type Count, newCount, type Request, type Second, type Users } from './state.ts';
 
 /** So many seconds are told one by one. */
 const SECONDS_KEPT = 60;

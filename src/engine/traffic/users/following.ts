@@ -5,20 +5,20 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import type { Site } from '../packets/site.ts';
 import { OUTSIDE } from '../packets/wires.ts';
-import type { Request, UsersBook } from './book.ts';
 import { placesOf } from './request.ts';
+import type { Request, UsersState } from './state.ts';
 import { stopsOf } from './times.ts';
 
 /** A request with its whole way; without an id the newest that is over. Undefined when it is not kept any more. */
 export function followRequest(
-  book: UsersBook,
+  usersState: UsersState,
   site: Site,
   faults: readonly ActiveFault[],
   id: number | RequestLike = {},
 ): FollowedRequest | undefined {
-  const { over, underWay, users } = book;
+  const { over, underWay, users } = usersState;
   const key = String(id);
-  const found = typeof id === 'object' ? newestLike(book, id) : (over.get(key) ?? underWay.get(key));
+  const found = typeof id === 'object' ? newestLike(usersState, id) : (over.get(key) ?? underWay.get(key));
   if (found === undefined) return undefined;
   const { sentAt, target, tries, endpoint, endsAt, end, status, isLost, isKept } = found;
   // What has stopped the request of an Ingress controller has stopped the one that it was sent for.
@@ -45,7 +45,7 @@ export function followRequest(
   };
 }
 
-function newestLike({ over, underWay, users }: UsersBook, like: RequestLike): Request | undefined {
+function newestLike({ over, underWay, users }: UsersState, like: RequestLike): Request | undefined {
   const senders = users.find(({ name }) => name === like.users)?.id;
   const isLike = (request: Request): boolean =>
     request.outer === undefined &&

@@ -1,20 +1,20 @@
 import type { Hop, Packet } from '../../../model/packet.ts';
 import type { Asked } from '../packets/servers.ts';
-import { FIRST_PORT, type Request, type Users, type UsersBook } from './book.ts';
+import { FIRST_PORT, type Request, type Users, type UsersState } from './state.ts';
 import type { Target } from './target.ts';
 
 const LAST_PORT = 60_999;
 
 /** A request before its first packet is sent. Without `users` nobody counts it. */
 export function newRequest(
-  book: UsersBook,
+  usersState: UsersState,
   users: Users | undefined,
   target: Target,
   now: number,
   patienceMs: number,
 ): Request {
   const { source, destination, port, question } = target;
-  const id = book.nextId++;
+  const id = usersState.nextId++;
   const sourcePort = users ? nextPort(users) : FIRST_PORT + (id % (LAST_PORT - FIRST_PORT));
   return {
     id,

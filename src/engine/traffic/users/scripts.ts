@@ -3,7 +3,7 @@ import type { Connect, ConnectAnswer } from '../../components/network/messages.t
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../packets/machine-network.ts';
-import { newUsers, type Request, type Users, type UsersBook } from './book.ts';
+import { newUsers, type Request, type Users, type UsersState } from './state.ts';
 import { DNS_PORT, type Target } from './target.ts';
 
 /** So many pods are counted at a time; requests of further ones go their way uncounted. */
@@ -28,21 +28,21 @@ export function targetOfScript({ to, body }: Message<Connect>): Target {
 }
 
 /** The pod among the users, under its key; undefined for a mere look-up, and when too many pods ask. */
-export function usersOfScript(book: UsersBook, { pod, http }: Connect, now: number): Users | undefined {
+export function usersOfScript(usersState: UsersState, { pod, http }: Connect, now: number): Users | undefined {
   if (http === undefined) return undefined;
   const spec = { name: pod, from: pod, to: `http://${http.host.split(':')[0]}:${http.port}${http.path}` };
-  let users = book.users.find(({ name, script }) => name === pod && script !== undefined);
+  let users = usersState.users.find(({ name, script }) => name === pod && script !== undefined);
   if (users === undefined) {
-    if (!makeRoom(book, now)) return undefined;
-    users = { ...newUsers(book, pod, spec, now), isAsking: false };
-    book.users.push(users);
+    if (!makeRoom(usersState, now)) return undefined;
+    users = { ...newUsers(usersState, pod, spec, now), isAsking: false };
+    usersState.users.push(users);
   }
   if (users.spec.to !== spec.to) users.spec = spec;
   users.script = { ...users.script, lastAt: now };
   return users;
 }
 
-function makeRoom({ users }: UsersBook, now: number): boolean {
+function makeRoom({ users }: UsersState, now: number): boolean {
   if (users.filter(({ script }) => script !== undefined).length < MAX_PODS) return true;
   const quiet = users.findIndex(({ script }) => script !== undefined && now - script.lastAt >= LATELY_MS);
   if (quiet >= 0) users.splice(quiet, 1);

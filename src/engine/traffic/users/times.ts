@@ -1,6 +1,6 @@
 import type { Packet } from '../../../model/packet.ts';
 import type { Stop } from '../../../model/views/users.ts';
-import type { Request } from './book.ts';
+import type { Request } from './state.ts';
 
 /**
  * There within the time until a process works on it, and back until its end. The connection is made first, which takes

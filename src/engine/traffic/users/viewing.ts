@@ -1,9 +1,9 @@
 import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../packets/site.ts';
-import type { Count, Request, Users, UsersBook } from './book.ts';
 import { sumOf } from './counting.ts';
 import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
+import type { Count, Request, Users, UsersState } from './state.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from './target.ts';
 import { stopsOf } from './times.ts';
 
@@ -13,11 +13,11 @@ const LATELY_MS = 10_000;
 const MAX_FLIGHTS = 40;
 
 /** All users as the page sees them; `since` is when it was told last. */
-export function viewUsers(book: UsersBook, site: Site, since: number): UsersView[] {
-  return book.users.map((users) => viewOf(users, book, site, since));
+export function viewUsers(usersState: UsersState, site: Site, since: number): UsersView[] {
+  return usersState.users.map((users) => viewOf(users, usersState, site, since));
 }
 
-function viewOf(of: Users, { underWay, over }: UsersBook, site: Site, since: number): UsersView {
+function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: number): UsersView {
   const { id, name, spec, script, total, seconds } = of;
   const { kernel } = site;
   const service = script ? script.service : wantedBy(spec).service?.join('/');

@@ -1,4 +1,4 @@
-import type { ToPage, Visit, VisitPiece } from '../../../worker/protocol.ts';
+import type { BridgeRequest, BridgeResponse, ToPage } from '../../../worker/protocol.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
@@ -78,20 +78,20 @@ function hangUp(session: Session, state: Bridge['state']): void {
   bridgeStore(session).setState({ state, clients: [], present: [] });
 }
 
-function pass(session: Session, visit: Visit): void {
+function pass(session: Session, visit: BridgeRequest): void {
   if (visit.do === 'open') begin(session, visit);
   if (visit.do === 'close') end(session, visit.id);
   session.source.visit(visit);
 }
 
 /** Sends a piece of the cluster's answer back to the program that asked. */
-function answer(session: Session, { id, piece }: VisitPiece): void {
+function answer(session: Session, { id, piece }: BridgeResponse): void {
   const { socket } = connectionOf(session);
   if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ id, piece }));
   if (piece.is === 'answer' || piece.is === 'end') end(session, id);
 }
 
-function begin(session: Session, { id, request: { method, path, headers } }: Visit & { do: 'open' }): void {
+function begin(session: Session, { id, request: { method, path, headers } }: BridgeRequest & { do: 'open' }): void {
   const name = headers?.['user-agent']?.match(/^kubectl|^[^/ ]{1,24}/)?.[0] || TEXT.unnamed;
   connectionOf(session).owners.set(id, name);
   const { clients, present } = bridgeStore(session).getState();

@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect, useId, useRef, useState } from 'react';
-import { type Control as Described, type Figure, type Slider, startOf } from '../../../lessons/lesson.ts';
-import type { Trial } from '../../../lessons/results.ts';
+import type { Trial } from '../../../model/lessons/calls.ts';
+import { type Control as Described, type Figure, type Slider, startOf } from '../../../model/lessons/lesson.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { Printed } from '../lesson/Printed.tsx';

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
-import { filled, type Question, type Stop } from '../../../lessons/lesson.ts';
 import { translated } from '../../../lessons/overlay.ts';
+import { filled, type Question, type Stop } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';

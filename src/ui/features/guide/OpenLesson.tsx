@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Stop } from '../../../lessons/lesson.ts';
+import type { Stop } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { useSession } from '../../session/context.ts';

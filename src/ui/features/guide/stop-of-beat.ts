@@ -1,4 +1,4 @@
-import type { Stop } from '../../../lessons/lesson.ts';
+import type { Stop } from '../../../model/lessons/lesson.ts';
 import type { ToldBeat } from '../../session/story.ts';
 
 /** A beat belongs to the stop at which its story began, or to a later one without acts that the story has gone on into. */

@@ -1,6 +1,6 @@
 import { useId } from 'react';
-import { DONT_KNOW, type Question } from '../../../lessons/lesson.ts';
 import { MISCONCEPTIONS } from '../../../lessons/misconceptions.ts';
+import { DONT_KNOW, type Question } from '../../../model/lessons/lesson.ts';
 import { Icon } from '../../kit/icons.tsx';
 import styles from './lesson.module.css';
 import { Prose } from './Prose.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Goal as Wanted } from '../../../lessons/lesson.ts';
+import type { Goal as Wanted } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';

@@ -1,5 +1,5 @@
 import { createElement } from 'react';
-import type { PrintedLine } from '../../../lessons/results.ts';
+import type { PrintedLine } from '../../../model/lessons/calls.ts';
 import styles from './lesson.module.css';
 import { TEXT } from './text.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import type { Lesson, Names, Stop } from '../../../lessons/lesson.ts';
-import { LessonError } from '../../../lessons/results.ts';
+import { LessonError } from '../../../model/lessons/calls.ts';
+import type { Lesson, Names, Stop } from '../../../model/lessons/lesson.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';

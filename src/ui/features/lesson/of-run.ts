@@ -1,5 +1,5 @@
-import type { Finding, Lesson, Step, Stop } from '../../../lessons/lesson.ts';
 import type { Mark } from '../../../model/cluster.ts';
+import type { Finding, Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
 import type { BeatText } from '../../../words/language.ts';
 import type { Input, Run } from '../../../worker/protocol.ts';
 import { TEXT } from './text.ts';

@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
+import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { flawsOf } from '../../../worker/lessons/proof.ts';
-import type { LineListeners } from '../../../worker/line.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
 import type { Session } from '../../session/session.ts';
@@ -17,7 +17,7 @@ import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
 vi.stubGlobal('document', { addEventListener: () => {} });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
 vi.mock('../../../worker/recorded.ts', () => ({ isRecorded: () => false }));
-vi.mock('../../../worker/line.ts', () => ({
+vi.mock('../../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };

@@ -1,7 +1,7 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
-import { type Lesson, type Stop, shownAt } from '../../../lessons/lesson.ts';
-import { LessonError } from '../../../lessons/results.ts';
+import { LessonError } from '../../../model/lessons/calls.ts';
+import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { direct } from '../../session/direction.ts';

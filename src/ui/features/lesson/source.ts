@@ -1,7 +1,8 @@
 /** Where lessons come from: Orrery itself, a server, a link. */
-import { type Lesson, MAX_LESSON_BYTES } from '../../../lessons/lesson.ts';
+
 import { translated } from '../../../lessons/overlay.ts';
 import { TEXT as MISTAKES } from '../../../lessons/text.ts';
+import { type Lesson, MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { fromPayload } from '../../../worker/payload.ts';
 import { TEXT } from './text.ts';
 

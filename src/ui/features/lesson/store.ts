@@ -1,12 +1,12 @@
-import { filled, type Lesson, type Stop } from '../../../lessons/lesson.ts';
 import {
-  type Cue,
   type Entry,
-  type Leg,
   type LessonCall,
   type LessonCalls,
   LessonError,
-} from '../../../lessons/results.ts';
+  type StopData,
+  type StopRun,
+} from '../../../model/lessons/calls.ts';
+import { filled, type Lesson, type Stop } from '../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../model/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -18,7 +18,7 @@ export type Phase = 'before' | 'playing' | 'reached';
 
 /** What is known of a stop that was come to. */
 export interface Visit extends Entry {
-  readonly leg?: Leg;
+  readonly leg?: StopRun;
 }
 
 /** Where in a lesson the reader is, as plain JSON; its times are those of the run. */
@@ -94,7 +94,7 @@ export const placeOf = ({ index, phase, answers, visits, value }: LessonState): 
 });
 
 /** A stop of a lesson as the engine needs it. */
-export function cueOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>, index: number): Cue {
+export function cueOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>, index: number): StopData {
   const names = (visits[index] ?? visits[index - 1])?.names ?? {};
   return { stop: lesson?.stops[index] as Stop, files: lesson?.files ?? {}, names };
 }

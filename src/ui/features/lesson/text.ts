@@ -1,12 +1,12 @@
 import english from '../../../languages/en/lesson.json';
-import type { Setback } from '../../../lessons/results.ts';
+import type { LessonFailure } from '../../../model/lessons/calls.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 
 const MESSAGES = catalogue('lesson', english);
 
 export const TEXT = {
   ...MESSAGES,
-  setback(step: string, line: number | undefined, { why, what, found }: Setback): string {
+  setback(step: string, line: number | undefined, { why, what, found }: LessonFailure): string {
     const { setbacks } = MESSAGES;
     if (why === 'refused' || why === 'not-found') return setbacks[why](step, line, what);
     return found === undefined ? setbacks.endless(step, line, what) : setbacks.timeout(step, line, what, found);

@@ -1,12 +1,12 @@
 import type { News } from '../../../classroom/wire.ts';
-import { type Lead, SAMPLE_MS } from '../../../model/lead.ts';
+import { type LeaderPosition, SAMPLE_MS } from '../../../model/lead.ts';
 import type { Session } from '../../session/session.ts';
 import { type Scene, sceneNow } from './scene.ts';
 
 /** While only time moves, so many of its samples travel together. */
 const SAMPLES = 5;
 
-function toldNow(session: Session): Lead['told'] {
+function toldNow(session: Session): LeaderPosition['told'] {
   const { story: present, told } = session.story.getState();
   return present && told && { since: present.since, telling: present.telling, beat: told.beat, isShown: told.isShown };
 }

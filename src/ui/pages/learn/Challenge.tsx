@@ -1,5 +1,5 @@
 import { lazy, Suspense, useCallback, useEffect, useState } from 'react';
-import type { Goal as Wanted } from '../../../lessons/lesson.ts';
+import type { Goal as Wanted } from '../../../model/lessons/lesson.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Goal, Hints } from '../../features/lesson/Goal.tsx';
 import { Onward } from '../../features/lesson/Onward.tsx';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Control } from '../../features/experiment/Control.tsx';
 import { Onward } from '../../features/lesson/Onward.tsx';

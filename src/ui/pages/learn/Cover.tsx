@@ -1,4 +1,4 @@
-import type { Lesson, Stop } from '../../../lessons/lesson.ts';
+import type { Lesson, Stop } from '../../../model/lessons/lesson.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Bar } from './Bar.tsx';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { type LessonState, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';

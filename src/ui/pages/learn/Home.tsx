@@ -1,6 +1,6 @@
 import { createElement, useState } from 'react';
 import { useStore } from 'zustand';
-import { MAX_LESSON_BYTES } from '../../../lessons/lesson.ts';
+import { MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { chooseFile, saveFile } from '../../kit/files.ts';
 import { Bar } from './Bar.tsx';

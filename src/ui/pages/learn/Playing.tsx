@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
 import { closeLesson, goTo, openLesson } from '../../features/lesson/runner.ts';

@@ -1,11 +1,11 @@
-import type { Shelf } from '../../../lessons/course.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { LessonGroup } from '../../../lessons/course.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { TEXT } from './text.ts';
 
 /** What lists say of a lesson of the course. */
 export interface Listing extends Pick<Lesson, 'title' | 'tagline' | 'description' | 'minutes' | 'parts'> {
   readonly id: string;
-  readonly shelf: Shelf;
+  readonly shelf: LessonGroup;
 }
 
 export type Catalogue = readonly Listing[];
@@ -20,7 +20,7 @@ export interface PageData {
 export const titleOf = ({ lesson }: PageData): string =>
   TEXT.pageTitle(lesson ? [lesson.title, lesson.tagline].filter(Boolean).join(': ') : TEXT.title);
 
-export const onShelf = (catalogue: Catalogue, shelf: Shelf): Catalogue =>
+export const onShelf = (catalogue: Catalogue, shelf: LessonGroup): Catalogue =>
   catalogue.filter((one) => one.shelf === shelf);
 
 /** The address that plays a lesson from a stop on. */

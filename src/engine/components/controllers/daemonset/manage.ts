@@ -10,7 +10,7 @@ const FIRST_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 900_000;
 
 /** Nodes that get a pod, and names of pods to delete. */
-export interface Plan {
+export interface PodChanges {
   readonly create: readonly string[];
   readonly remove: readonly string[];
   /** When a failed pod that has to wait for its back-off can be deleted, in ms of the wall clock. */
@@ -24,7 +24,7 @@ export function planManage(
   set: DaemonSet,
   hash: string,
   context: ControllerContext,
-): Plan {
+): PodChanges {
   const create: string[] = [];
   const remove: string[] = [];
   const nodes = context.store<Node>('nodes');
@@ -72,7 +72,12 @@ function backOff(state: DaemonSetState, key: string, set: DaemonSet, node: strin
  * The next pods of a rolling update, within maxUnavailable or maxSurge. Which nodes come first is no promise of
  * upstream's; here it is the order in which they became candidates. Source: pkg/controller/daemon/update.go
  */
-export function planRollout(state: DaemonSetState, key: string, set: DaemonSet, context: ControllerContext): Plan {
+export function planRollout(
+  state: DaemonSetState,
+  key: string,
+  set: DaemonSet,
+  context: ControllerContext,
+): PodChanges {
   if (set.spec.updateStrategy?.type === 'OnDelete') return { create: [], remove: [] };
   const totals = totalsOf(state, key);
   const { maxSurge, maxUnavailable } = limitsOf(set, totals.desired);

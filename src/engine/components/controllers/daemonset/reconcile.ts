@@ -22,7 +22,7 @@ import {
   podFromTemplate,
   SLOW_START_BATCH,
 } from '../pod-control.ts';
-import { type Plan, planManage, planRollout } from './manage.ts';
+import { type PodChanges, planManage, planRollout } from './manage.ts';
 import { affinityTo } from './placement.ts';
 import { expiredRevisions, newRevision, podTemplate } from './revisions.ts';
 import type { Spot } from './spot.ts';
@@ -41,7 +41,7 @@ interface Seen {
 interface Writing {
   readonly seen: Seen;
   readonly phase: 'manage' | 'rollout';
-  readonly plan: Plan;
+  readonly plan: PodChanges;
 }
 
 /** Where a round stands while its calls are under way. */

@@ -200,7 +200,7 @@ test('manual slices and Services without selector are left alone', () => {
   expect(world.run()).toEqual([]);
 });
 
-test('hints follow the wish for nearness', () => {
+test('hints follow the traffic distribution', () => {
   const world = worldWith(1);
   world.put(web({ trafficDistribution: 'PreferSameNode' }));
   world.run();

@@ -6,7 +6,7 @@ import { parseYaml } from '../../../api/yaml.ts';
 // Source: rancher/local-path-provisioner, provisioner.go
 
 /** A folder that is to be made or removed on a node. */
-export interface Errand {
+export interface HelperTask {
   readonly action: 'create' | 'delete';
   readonly volume: string;
   readonly node: string;
@@ -30,7 +30,7 @@ export function rootOn(node: string, { data }: ConfigMap): string | undefined {
 }
 
 /** The pod that runs the ConfigMap's script on the node: the provisioner cannot reach the disks of other nodes. */
-export function helperPod({ action, volume, node, folder }: Errand, { data = {} }: ConfigMap): Pod {
+export function helperPod({ action, volume, node, folder }: HelperTask, { data = {} }: ConfigMap): Pod {
   const template = (parseYaml(data['helperPod.yaml'] ?? '').documents[0]?.value as Partial<Pod> | null | undefined)
     ?.spec;
   const root = folder.slice(0, folder.lastIndexOf('/'));

@@ -9,14 +9,14 @@ import { type Claims, newClaims, observeOwner, observePod } from '../claims.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { asking, deleteCall, pathOf, statusCall } from '../object-calls.ts';
 import { errorOf, readySince, SLOW_START_BATCH } from '../pod-control.ts';
-import { type Deed, type Plan, planFor, statusOf, type World } from './plan.ts';
+import { type ActionBatches, type PodAction, planFor, statusOf, type World } from './plan.ts';
 import { expiredRevisions, revisionsOf } from './revisions.ts';
 
-/** The first deed of each of the first `size` pods of the plan is under way. */
+/** The first action of each of the first `size` pods of the plan is under way. */
 interface Deeds {
   readonly stage: 'deeds';
   readonly set: StatefulSet;
-  readonly plan: Plan;
+  readonly plan: ActionBatches;
   readonly size: number;
   /** What is written afterwards, of the pods as they were before. */
   readonly books: readonly Call[];
@@ -63,7 +63,7 @@ export const statefulSetController: Controller<{ readonly claims: Claims }> = {
   resume({ claims }, key, progress, answers, context) {
     const round = progress as unknown as Round;
     if (round.stage === 'failed') return { retry: round.error };
-    if (round.stage === 'deeds') return afterDeeds(round, answers, context);
+    if (round.stage === 'deeds') return afterActions(round, answers, context);
     const mayBelong = round.stage === 'recheck' ? isNamedFor(round.owner as StatefulSet) : undefined;
     return proceedClaims(claims, key, round, answers, context.store('pods'), mayBelong);
   },
@@ -93,25 +93,27 @@ function worldOf(set: StatefulSet, context: ControllerContext): World | Call[] {
 
 function carryOut(round: Deeds, context: ControllerContext): Outcome {
   const calls: Call[] = [];
-  for (const [deed] of round.plan.slice(0, round.size) as [Deed][]) {
-    if (typeof deed.call === 'string') {
-      tell(round.set, deed, deed.call, context);
-      return conclude(round, deed.call);
+  for (const [action] of round.plan.slice(0, round.size) as [PodAction][]) {
+    if (typeof action.call === 'string') {
+      tell(round.set, action, action.call, context);
+      return conclude(round, action.call);
     }
-    calls.push(deed.call);
+    calls.push(action.call);
   }
   return asking(calls, round);
 }
 
-function afterDeeds(round: Deeds, answers: readonly Answer[], context: ControllerContext): Outcome {
+function afterActions(round: Deeds, answers: readonly Answer[], context: ControllerContext): Outcome {
   const { set, size } = round;
   const errors = answers.flatMap((answer, i) => {
     const error = isSuccess(answer) ? undefined : errorOf(answer);
     // What exists already was only not in the cache yet.
-    if (answer.status !== 409) tell(set, round.plan[i]?.[0] as Deed, error, context);
+    if (answer.status !== 409) tell(set, round.plan[i]?.[0] as PodAction, error, context);
     return error ?? [];
   });
-  const plan = round.plan.map((deeds, i) => (i < size ? deeds.slice(1) : deeds)).filter((deeds) => deeds.length > 0);
+  const plan = round.plan
+    .map((actions, i) => (i < size ? actions.slice(1) : actions))
+    .filter((actions) => actions.length > 0);
   if (errors.length > 0 || plan.length === 0) return conclude(round, errors[0]);
   return carryOut({ ...round, plan, size: plan.length < round.plan.length ? size * 2 : size }, context);
 }
@@ -119,7 +121,7 @@ function afterDeeds(round: Deeds, answers: readonly Answer[], context: Controlle
 /** Source: pkg/controller/statefulset/stateful_pod_control.go (recordPodEvent, recordClaimEvent) */
 function tell(
   set: StatefulSet,
-  { verb, pod, claim }: Deed,
+  { verb, pod, claim }: PodAction,
   error: string | undefined,
   context: ControllerContext,
 ): void {
@@ -144,7 +146,7 @@ function tell(
   );
 }
 
-/** The status is written also when a deed has failed. A write of a claim alone is no news that would bring the key back. */
+/** The status is written also when an action has failed. A write of a claim alone is no news that would bring the key back. */
 function conclude({ books: calls }: Deeds, error: string | undefined): Outcome {
   if (error === undefined) return { calls, requeueAfterMs: LOOK_AGAIN_MS };
   return calls.length > 0 ? asking<Round>(calls, { stage: 'failed', error }) : { retry: error };

@@ -26,7 +26,7 @@ export interface World {
 }
 
 /** One write for the sake of a pod. With a verb an event tells of it; without a call it fails for the reason given. */
-export interface Deed {
+export interface PodAction {
   readonly pod: string;
   readonly claim?: string;
   readonly verb?: 'Create' | 'Update' | 'Delete';
@@ -34,7 +34,7 @@ export interface Deed {
 }
 
 /** For each pod, what is done one after the other. */
-export type Plan = readonly (readonly Deed[])[];
+export type ActionBatches = readonly (readonly PodAction[])[];
 
 export const revisionOfPod = ({ metadata }: Pod): string | undefined => metadata.labels?.[HASH_LABEL];
 const isUp = (pod: Pod, seconds: number, now: number): boolean =>
@@ -47,15 +47,15 @@ const isOrdered = ({ set }: World): boolean => set.spec.podManagementPolicy !== 
  * What to do next: first the pods that are wanted, from the lowest up; then those that are not, from the highest down; then
  * the update. In order, a pod that is not well ends it all. Source: pkg/controller/statefulset/stateful_set_control.go
  */
-export function planFor(world: World): Plan {
+export function planFor(world: World): ActionBatches {
   const { set, pods } = world;
   if (isBeingDeleted(set)) return [];
-  const plan: Deed[][] = [];
+  const plan: PodAction[][] = [];
   let isWhole = true;
   for (let ordinal = firstOrdinal(set); isWanted(set, ordinal) && plan.length < BURST_REPLICAS; ordinal++) {
     const pod = pods.get(ordinal);
-    const deeds = pod === undefined ? create(world, ordinal) : mend(world, pod, ordinal);
-    if (deeds.length > 0) plan.push(deeds);
+    const actions = pod === undefined ? create(world, ordinal) : repair(world, pod, ordinal);
+    if (actions.length > 0) plan.push(actions);
     if (isOrdered(world) && (pod === undefined || !isWell(world, pod))) return plan;
     isWhole &&= pod !== undefined && !isFinished(pod);
   }
@@ -65,7 +65,7 @@ export function planFor(world: World): Plan {
   return outdated(world).map((pod) => [deletion(set, pod)]);
 }
 
-function create(world: World, ordinal: number): Deed[] {
+function create(world: World, ordinal: number): PodAction[] {
   const { set } = world;
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
   const kept = type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? countOf(world, world.current));
@@ -74,17 +74,17 @@ function create(world: World, ordinal: number): Deed[] {
   return [...missingClaims(world, pod), { pod: pod.metadata.name, verb: 'Create', call: createCall(pod) }];
 }
 
-function mend(world: World, pod: Pod, ordinal: number): Deed[] {
+function repair(world: World, pod: Pod, ordinal: number): PodAction[] {
   const { name, labels } = pod.metadata;
   if (isBeingDeleted(pod)) return [];
   if (isFinished(pod)) return [deletion(world.set, pod)];
-  const deeds = [
+  const actions = [
     ...(pod.status?.phase === 'Pending' ? missingClaims(world, pod) : []),
     ...retention(world, pod, ordinal),
   ];
   if (labels?.[POD_NAME] !== name)
-    deeds.push({ pod: name, verb: 'Update', call: updateCall(withIdentity(pod, ordinal)) });
-  return deeds;
+    actions.push({ pod: name, verb: 'Update', call: updateCall(withIdentity(pod, ordinal)) });
+  return actions;
 }
 
 function claimsOf(
@@ -97,34 +97,34 @@ function claimsOf(
   });
 }
 
-function missingClaims(world: World, member: Pod): Deed[] {
+function missingClaims(world: World, member: Pod): PodAction[] {
   const pod = member.metadata.name;
-  return claimsOf(world, member).flatMap(({ template, name, claim }): Deed[] => {
+  return claimsOf(world, member).flatMap(({ template, name, claim }): PodAction[] => {
     if (claim === undefined)
       return [{ pod, claim: name, verb: 'Create', call: createCall(newClaim(world.set, template, name)) }];
     return isBeingDeleted(claim) ? [{ pod, verb: 'Create', call: `pvc ${name} is being deleted` }] : [];
   });
 }
 
-function retention(world: World, pod: Pod, ordinal: number): Deed[] {
+function retention(world: World, pod: Pod, ordinal: number): PodAction[] {
   return claimsOf(world, pod).flatMap(({ claim }) => {
     const owned = claim && withRetention(claim, world.set, pod, ordinal);
     return owned ? [{ pod: pod.metadata.name, call: updateCall(owned) }] : [];
   });
 }
 
-function deletion(set: StatefulSet, { metadata: { name } }: Pod): Deed {
+function deletion(set: StatefulSet, { metadata: { name } }: Pod): PodAction {
   return { pod: name, verb: 'Delete', call: deletePodCall(set, name) };
 }
 
 /** In order only the highest goes, and one that is not well only if all below it are. */
-function scaleDown(world: World, condemned: readonly (readonly [number, Pod])[]): Deed[][] {
+function scaleDown(world: World, condemned: readonly (readonly [number, Pod])[]): PodAction[][] {
   const lowestUnwell = condemned.findLast(([, pod]) => !isWell(world, pod))?.[1];
   const plan = condemned.map(([ordinal, pod], place) => {
     const mayGo = !isOrdered(world) || (place === 0 && (isWell(world, pod) || pod === lowestUnwell));
     return [...retention(world, pod, ordinal), ...(mayGo && !isBeingDeleted(pod) ? [deletion(world.set, pod)] : [])];
   });
-  return plan.filter((deeds) => deeds.length > 0);
+  return plan.filter((actions) => actions.length > 0);
 }
 
 /** The pods to replace now, from the highest down to the partition. */

@@ -3,7 +3,7 @@ import type { Deployment, HorizontalPodAutoscaler } from '../../../../model/api/
 import { quantityNanos } from '../../../../model/api/quantity.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import type { Happening } from '../happening.ts';
-import { isChangeOf, isNewWish } from './taking.ts';
+import { isChangeOf, isNewlyApplied } from './taking.ts';
 import type { Thread } from './thread.ts';
 
 const KIND = 'HorizontalPodAutoscaler';
@@ -11,7 +11,7 @@ const KIND = 'HorizontalPodAutoscaler';
 /** What an autoscaler has to say: its figures when it acts, and why when it does not. */
 export const AUTOSCALERS: readonly Thread[] = [
   {
-    takes: (happening) => isNewWish(happening, KIND),
+    takes: (happening) => isNewlyApplied(happening, KIND),
     fact([{ object }]) {
       const { scaleTargetRef, minReplicas = 1, maxReplicas } = (object as HorizontalPodAutoscaler).spec;
       return { say: 'autoscaler-wanted', app: scaleTargetRef.name, min: minReplicas, max: maxReplicas };

@@ -68,7 +68,7 @@ function checked(list: readonly [Happening, ...Happening[]]): BeatFact {
 export const CLOUD: readonly Thread[] = [
   {
     takes: ({ what, object, before }) =>
-      what === 'wish-kept' && object?.kind === 'Service' && isBalanced(object) && !isBalanced(before),
+      what === 'desired-state-stored' && object?.kind === 'Service' && isBalanced(object) && !isBalanced(before),
     fact: ([first], scene) => ({ say: 'address-wanted', service: nameIn(first), hasCloud: scene.hasCloud }),
   },
   {

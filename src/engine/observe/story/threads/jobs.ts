@@ -4,7 +4,7 @@ import { endOf, trueCondition } from '../../../api/jobs.ts';
 import type { Happening, What } from '../happening.ts';
 import type { Scene } from '../scene.ts';
 import { statusesOf } from '../written.ts';
-import { isChangeOf, isNewWish, ownerKey } from './taking.ts';
+import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 
 /** A long Job tells of its progress, and of its failures, about so many times. */
@@ -14,7 +14,7 @@ const LIFE: ReadonlySet<What> = new Set(['pod-runs', 'pod-ready', 'pod-done', 'p
 /** What Jobs and CronJobs have to say. A Job of a CronJob goes by that one's name, so that its next run is no news. */
 export const JOBS: readonly Thread[] = [
   {
-    takes: (happening) => isNewWish(happening, 'Job'),
+    takes: (happening) => isNewlyApplied(happening, 'Job'),
     fact([{ object }]) {
       const {
         metadata,
@@ -24,7 +24,7 @@ export const JOBS: readonly Thread[] = [
     },
   },
   {
-    takes: (happening) => isNewWish(happening, 'CronJob'),
+    takes: (happening) => isNewlyApplied(happening, 'CronJob'),
     fact([{ object }]) {
       const {
         metadata,

@@ -5,7 +5,7 @@ import type { Happening } from '../happening.ts';
 import type { Scene } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
-/** Each pod of a StatefulSet goes through these: the gist tells them of the first. */
+/** Each pod of a StatefulSet goes through these: the main steps tell them of the first. */
 const ROUTINE: readonly Milestone['say'][] = [
   'claim-node-chosen',
   'volume-made',
@@ -39,7 +39,7 @@ const firstTimes = new WeakMap<Scene, Map<string, number>>();
 
 function milestoneIn(happening: Happening): Milestone | undefined {
   const { what, before, object } = happening;
-  if (what === 'wish-kept' && !before && object?.kind === 'PersistentVolumeClaim')
+  if (what === 'desired-state-stored' && !before && object?.kind === 'PersistentVolumeClaim')
     return { say: 'claim-wanted', claim: object.metadata.name, size: requestOf(object as PersistentVolumeClaim) ?? '' };
   if (!known.has(happening)) known.set(happening, milestoneOf(before, object));
   return known.get(happening);

@@ -4,7 +4,7 @@ import { firstOrdinal, isWanted, ordinalOf } from '../../../api/ordinals.ts';
 import type { Happening } from '../happening.ts';
 import type { Scene } from '../scene.ts';
 import { condition } from '../written.ts';
-import { isChangeOf, isNewWish, ownerKey } from './taking.ts';
+import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 
 /** Larger sets are told as any app is: the first pod, and then all others in one beat. */
@@ -36,7 +36,7 @@ function isWhole({ metadata, spec, status }: StatefulSet): boolean {
 /** What only a StatefulSet has to say: names, and their order. */
 export const STATEFUL_SETS: readonly Thread[] = [
   {
-    takes: (happening) => isNewWish(happening, 'StatefulSet'),
+    takes: (happening) => isNewlyApplied(happening, 'StatefulSet'),
     fact([{ object }]) {
       const set = object as StatefulSet;
       return {

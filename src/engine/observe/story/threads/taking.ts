@@ -2,8 +2,8 @@ import { controllerOf } from '../../../../model/api/object.ts';
 import type { Happening } from '../happening.ts';
 
 /** Whether a person has created an object of a kind. */
-export const isNewWish = ({ what, before, object }: Happening, kind: string): boolean =>
-  what === 'wish-kept' && before === undefined && object?.kind === kind;
+export const isNewlyApplied = ({ what, before, object }: Happening, kind: string): boolean =>
+  what === 'desired-state-stored' && before === undefined && object?.kind === kind;
 
 /** Whether a controller has changed an object of a kind. */
 export const isChangeOf = ({ what, object }: Happening, kind: string): boolean =>

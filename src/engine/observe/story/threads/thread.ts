@@ -6,7 +6,7 @@ import type { Scene } from '../scene.ts';
 export interface Thread {
   /** Whether this belongs to it; what it takes is told by nothing else. Threads are asked before the common topics. */
   takes(happening: Happening, scene: Scene): boolean;
-  /** What is said of all that it took at about the same time; undefined for nothing. The gist says no fact twice. */
+  /** What is said of all that it took at about the same time; undefined for nothing. The main steps say no fact twice. */
   fact(list: readonly [Happening, ...Happening[]], scene: Scene): BeatFact | undefined;
   /** So long after the last one something still belongs to the same beat; at most 1,100 ms. */
   readonly gapMs?: number;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Control } from '../../../../lessons/lesson.ts';
-import type { Trial } from '../../../../lessons/results.ts';
+import type { Trial } from '../../../../model/lessons/calls.ts';
+import type { Control } from '../../../../model/lessons/lesson.ts';
 import styles from './figures.module.css';
 
 /** A figure draws a trial, and decides nothing. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import { translationOf } from '../../../../../scripts/translations.ts';
-import { createCluster, Look } from '../../../../engine/cluster.ts';
-import { filled } from '../../../../lessons/lesson.ts';
+import { createCluster, Lookahead } from '../../../../engine/cluster.ts';
+import { filled } from '../../../../model/lessons/lesson.ts';
 import { ENGLISH } from '../../../../words/en/index.ts';
 import type { Language } from '../../../../words/language.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
@@ -23,7 +23,7 @@ function firstBeatOf(name: string) {
   const ground = groundOf(fresh.fork());
   const { names } = enter(ground, { stop, files, names: {} });
   new Performer(ground, files).together(filled(stop.do ?? [], names), 'do');
-  const look = new Look(ground.cluster.fork(), 'gist', ground.cluster.now + 10_000);
+  const look = new Lookahead(ground.cluster.fork(), 'gist', ground.cluster.now + 10_000);
   while (!look.goOn(() => false));
   const beat = stop.do && look.beats[0];
   if (beat) ground.advanceTo(beat.to);

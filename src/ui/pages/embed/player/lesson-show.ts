@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../model/lessons/lesson.ts';
 import * as runner from '../../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../../features/lesson/source.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { COURSE, type Shelf } from '../../../../lessons/course.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import { COURSE, type LessonGroup } from '../../../../lessons/course.ts';
+import type { Lesson } from '../../../../model/lessons/lesson.ts';
 import { closeLesson, openLesson } from '../../../features/lesson/runner.ts';
 import { lessonNamed } from '../../../features/lesson/source.ts';
 import { Button } from '../../../kit/Button.tsx';
@@ -27,7 +27,7 @@ export function LessonsDialog() {
     <Dialog title={TEXT.lessons.title} closeLabel={TEXT.lessons.close} onClose={() => close(session)}>
       {Object.entries(COURSE).map(([shelf, ids]) => (
         <section key={shelf} className={form.section}>
-          <h3 className={form.heading}>{TEXT.lessons.shelves[shelf as Shelf]}</h3>
+          <h3 className={form.heading}>{TEXT.lessons.shelves[shelf as LessonGroup]}</h3>
           <div className={styles.shelf}>
             {ids.map((id) => (
               <Offer key={id} id={id} />

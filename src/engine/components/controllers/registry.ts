@@ -3,7 +3,7 @@ import type { Controller } from './controller.ts';
 import { type InformerName, informersFor } from './informers.ts';
 
 /** The controllers of one process, and what follows from who they are. */
-export class Crew {
+export class ControllerRegistry {
   /** In the order in which each sees a change. */
   readonly controllers: readonly Controller[];
   readonly informers: Partial<Record<InformerName, InformerSpec>>;

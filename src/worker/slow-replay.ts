@@ -2,17 +2,17 @@ import type { Frame, MessageView } from '../model/cluster.ts';
 
 /** Real time of one hop: at 1× the hop itself is over within a single frame. */
 const HOP_MS = 450;
-const MOST_ECHOES = 48;
+const MAX_FLIGHTS = 48;
 
 /** The ways that requests of real programs took, shown once more slowly enough to be followed. */
-export class Echoes {
+export class SlowReplay {
   private flights: MessageView[] = [];
   /** Below zero, where no message of the run is. */
   private nextId = -1;
 
   /** `rate`: virtual per real time. */
   add(way: readonly MessageView[], now: number, rate: number): void {
-    this.flights = this.flights.filter(({ dueAt }) => dueAt > now).slice(-MOST_ECHOES);
+    this.flights = this.flights.filter(({ dueAt }) => dueAt > now).slice(-MAX_FLIGHTS);
     for (const [hop, message] of way.entries()) {
       const sentAt = now + hop * HOP_MS * rate;
       this.flights.push({ ...message, id: this.nextId--, cause: 0, sentAt, dueAt: sentAt + HOP_MS * rate });

@@ -18,7 +18,7 @@ import type { Container, ContainerdState } from '../components/runtime/state.ts'
 import { schedulingDecision } from '../components/scheduler/index.ts';
 import type { SchedulerState } from '../components/scheduler/state.ts';
 import { FaultError } from '../inputs/faults/catalogue.ts';
-import type { Plan } from '../inputs/setup/machines.ts';
+import type { MachineLayout } from '../inputs/setup/machines.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import { cniChains } from '../traffic/packets/cni-rules.ts';
@@ -30,16 +30,16 @@ import { traceOf } from './trace.ts';
 import { causesOf, consequencesOf, factFor, lastWriteOf, writesOf } from './why.ts';
 
 /** Looks into the parts of a cluster: costs no virtual time, and nobody notices. */
-export class Reading {
+export class ClusterReader {
   private readonly kernel: Kernel;
-  private readonly plan: Plan;
+  private readonly plan: MachineLayout;
   /** Where etcd's members are, as the membership had it that this was taken from. */
   private etcdHosts: readonly string[] = [];
   private etcdMembers: object | undefined;
   /** Lists as last asked for: whoever asks after each message finds most of them unchanged. */
   private readonly listed = new Map<string, { store: Store; revision: number; objects: KubernetesObject[] }>();
 
-  constructor(kernel: Kernel, plan: Plan) {
+  constructor(kernel: Kernel, plan: MachineLayout) {
     this.kernel = kernel;
     this.plan = plan;
   }

@@ -3,13 +3,13 @@ import type { Fact } from '../../../words/facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { nearestTick } from '../../kernel/time.ts';
 import type { Message } from '../../kernel/types.ts';
-import { type FaultBegun, type FaultHealed, type FaultPlanned, factOfAct } from '../faults/acts.ts';
-import { FaultError } from '../faults/catalogue.ts';
-import { beginChaos, type Chaos, strike } from '../faults/chaos.ts';
-import { examine, healFault, placeOf, startFault } from '../faults/faults.ts';
+import { type FaultBegun, type FaultHealed, type FaultPlanned, factOfAct } from './acts.ts';
+import { FaultError } from './catalogue.ts';
+import { beginChaos, type Chaos, strike } from './chaos.ts';
+import { examine, healFault, placeOf, startFault } from './faults.ts';
 
 /** What is broken, and what is going to be: part of a cluster's snapshot. */
-export interface FaultBook {
+export interface FaultState {
   nextFault: number;
   faults: ActiveFault[];
   /** Faults that were asked for with `inMs`, until their time comes. */
@@ -18,106 +18,106 @@ export interface FaultBook {
 }
 
 /** Who hears of what was done. */
-export interface Herald {
+export interface FaultListener {
   mark(mark: Mark): void;
   /** A caption that no message brings, and the act that it tells of. */
-  tell(fact: Fact, act: number): void;
+  tell(fact: Fact, messageId: number): void;
 }
 
 /** What happens to the cluster from outside at a known time: a planned fault starts, or one with an end heals. */
-export interface Deed {
+export interface ScheduledEvent {
   readonly at: number;
   /** What it is in the log; undefined when it could not be done. */
   run(): Message | undefined;
 }
 
 /** Faults as they begin, end, wait for their time, and follow from chaos. */
-export class Deeds {
+export class FaultScheduler {
   private readonly kernel: Kernel;
-  private readonly book: FaultBook;
-  private readonly herald: Herald;
+  private readonly state: FaultState;
+  private readonly listener: FaultListener;
 
-  constructor(kernel: Kernel, book: FaultBook, herald: Herald) {
+  constructor(kernel: Kernel, state: FaultState, listener: FaultListener) {
     this.kernel = kernel;
-    this.book = book;
-    this.herald = herald;
+    this.state = state;
+    this.listener = listener;
   }
 
   /** Starts a fault, now or after `inMs`. Throws a `FaultError` that says what is wrong with it; nothing has happened then. */
   start(asked: Fault): ActiveFault {
-    const id = `fault-${this.book.nextFault}`;
+    const id = `fault-${this.state.nextFault}`;
     const { inMs, ...rest } = examine(this.kernel, asked);
     const fault = rest as Fault;
     if (!inMs) {
       const { started } = this.begin(id, fault);
-      this.book.nextFault++;
+      this.state.nextFault++;
       return started;
     }
     const body: FaultPlanned = { type: 'plan', planned: fault, inMs };
     const { id: messageId } = this.kernel.act(placeOf(this.kernel, fault), body, () => {});
     const planned = { id, fault, since: nearestTick(this.kernel.now + inMs), planId: messageId };
     const fact = factOfAct(body);
-    this.book.nextFault++;
-    this.book.planned = [...this.book.planned, planned];
-    this.herald.mark({ at: this.kernel.now, kind: 'act', fact, messageId });
-    this.herald.tell(fact, messageId);
+    this.state.nextFault++;
+    this.state.planned = [...this.state.planned, planned];
+    this.listener.mark({ at: this.kernel.now, kind: 'act', fact, messageId });
+    this.listener.tell(fact, messageId);
     return planned;
   }
 
-  private begin(id: string, asked: Fault, by?: string, planId?: number): { act: Message; started: ActiveFault } {
+  private begin(id: string, asked: Fault, by?: string, planId?: number): { message: Message; started: ActiveFault } {
     const fault = examine(this.kernel, asked);
     let active: ActiveFault | undefined;
     const body: FaultBegun = { type: 'fault', fault };
     const start = (): void => {
       active = startFault(this.kernel, id, fault, by);
     };
-    const act = this.kernel.act(placeOf(this.kernel, fault), body, start, planId);
+    const message = this.kernel.act(placeOf(this.kernel, fault), body, start, planId);
     if (active !== undefined) {
-      this.book.faults = [...this.book.faults, active];
-      if (active.fault.kind === 'chaos') this.book.chaos = [...this.book.chaos, beginChaos(active, this.kernel)];
+      this.state.faults = [...this.state.faults, active];
+      if (active.fault.kind === 'chaos') this.state.chaos = [...this.state.chaos, beginChaos(active, this.kernel)];
     }
-    this.herald.mark({ at: this.kernel.now, kind: 'fault', fact: factOfAct(body), messageId: act.id, fault: id });
-    this.herald.tell({ say: 'fault-explained', fault }, act.id);
-    return { act, started: active ?? { id, fault, since: this.kernel.now } };
+    this.listener.mark({ at: this.kernel.now, kind: 'fault', fact: factOfAct(body), messageId: message.id, fault: id });
+    this.listener.tell({ say: 'fault-explained', fault }, message.id);
+    return { message, started: active ?? { id, fault, since: this.kernel.now } };
   }
 
   /** Heals one fault, or all; what a chaos has broken heals with it. Throws a `FaultError` for an id that is not active. */
   heal(id?: string): Message | undefined {
     let last: Message | undefined;
     const isMeant = (one: ActiveFault): boolean => id === undefined || one.id === id || one.by === id;
-    const healed = this.book.faults.filter(isMeant);
-    const unplanned = this.book.planned.filter(isMeant);
+    const healed = this.state.faults.filter(isMeant);
+    const unplanned = this.state.planned.filter(isMeant);
     if (id !== undefined && healed.length + unplanned.length === 0)
       throw new FaultError(`there is no active fault ${id}`);
-    this.book.planned = this.book.planned.filter((planned) => !unplanned.includes(planned));
-    this.book.chaos = this.book.chaos.filter((chaos) => !healed.some((active) => active.id === chaos.id));
+    this.state.planned = this.state.planned.filter((planned) => !unplanned.includes(planned));
+    this.state.chaos = this.state.chaos.filter((chaos) => !healed.some((active) => active.id === chaos.id));
     for (const { fault, planId: messageId } of unplanned)
-      this.herald.mark({ at: this.kernel.now, kind: 'heal', fact: { say: 'fault-called-off', fault }, messageId });
+      this.listener.mark({ at: this.kernel.now, kind: 'heal', fact: { say: 'fault-called-off', fault }, messageId });
     for (const active of healed) {
       const { fault } = active;
-      this.book.faults = this.book.faults.filter((one) => one !== active);
+      this.state.faults = this.state.faults.filter((one) => one !== active);
       const body: FaultHealed = { type: 'heal', fault };
       // What comes back is known when it is done, and belongs to what the log keeps of it.
-      const heal = (): void => void Object.assign(body, healFault(this.kernel, active, this.book.faults));
+      const heal = (): void => void Object.assign(body, healFault(this.kernel, active, this.state.faults));
       last = this.kernel.act(placeOf(this.kernel, fault), body, heal);
       const fact = factOfAct(body);
-      this.herald.mark({ at: this.kernel.now, kind: 'heal', fact, messageId: last.id, fault: active.id });
-      this.herald.tell(fact, last.id);
+      this.listener.mark({ at: this.kernel.now, kind: 'heal', fact, messageId: last.id, fault: active.id });
+      this.listener.tell(fact, last.id);
     }
     return last;
   }
 
   /** What happens next from outside, and when; undefined when nothing is planned. */
-  next(): Deed | undefined {
-    let next: Deed | undefined;
-    for (const { since, id, fault, planId } of this.book.planned) {
+  next(): ScheduledEvent | undefined {
+    let next: ScheduledEvent | undefined;
+    for (const { since, id, fault, planId } of this.state.planned) {
       if (next === undefined || since < next.at)
         next = { at: since, run: () => this.carryOut(id, fault, undefined, planId) };
     }
-    for (const chaos of this.book.chaos) {
+    for (const chaos of this.state.chaos) {
       if (next === undefined || chaos.at < next.at) next = { at: chaos.at, run: () => this.strike(chaos) };
     }
-    for (const { until, id } of this.book.faults) {
+    for (const { until, id } of this.state.faults) {
       if (until !== undefined && (next === undefined || until < next.at))
         next = { at: until, run: () => this.heal(id) };
     }
@@ -126,18 +126,18 @@ export class Deeds {
 
   private strike(chaos: Chaos): Message | undefined {
     const { fault, chaos: next } = strike(chaos, this.kernel);
-    this.book.chaos = this.book.chaos.map((one) => (one === chaos ? next : one));
-    return fault && this.carryOut(`fault-${this.book.nextFault++}`, fault, chaos.id);
+    this.state.chaos = this.state.chaos.map((one) => (one === chaos ? next : one));
+    return fault && this.carryOut(`fault-${this.state.nextFault++}`, fault, chaos.id);
   }
 
   private carryOut(id: string, fault: Fault, by?: string, planId?: number): Message | undefined {
-    this.book.planned = this.book.planned.filter((planned) => planned.id !== id);
+    this.state.planned = this.state.planned.filter((planned) => planned.id !== id);
     try {
-      return this.begin(id, fault, by, planId).act;
+      return this.begin(id, fault, by, planId).message;
     } catch (error) {
       // What it was to break may be broken or gone by now.
       if (!(error instanceof FaultError)) throw error;
-      this.herald.mark({
+      this.listener.mark({
         at: this.kernel.now,
         kind: 'act',
         fact: { say: 'fault-impossible', why: error.message },

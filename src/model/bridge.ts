@@ -3,7 +3,7 @@
 import type { RestRequest, RestResponse } from './api/rest.ts';
 import type { WatchEvent } from './api/watch.ts';
 
-export type Visit = { readonly id: number } & (
+export type BridgeRequest = { readonly id: number } & (
   | { readonly do: 'open'; readonly request: RestRequest }
   /** A line for a session; without text, the end of its input. */
   | { readonly do: 'type'; readonly text?: string }
@@ -22,7 +22,7 @@ export type Piece =
   /** A watch or a log is over. */
   | { readonly is: 'end' };
 
-export interface VisitPiece {
+export interface BridgeResponse {
   readonly id: number;
   readonly piece: Piece;
 }
@@ -30,4 +30,4 @@ export interface VisitPiece {
 /** What the bridge says to a page. */
 export type ToPage =
   /** `isYours`: no other page is the cluster. */
-  { readonly do: 'greet'; readonly isYours: boolean; readonly exportLine: string } | Visit;
+  { readonly do: 'greet'; readonly isYours: boolean; readonly exportLine: string } | BridgeRequest;

@@ -20,7 +20,7 @@ const DRAIN_MS = 60;
  * A read that leaves the run as it was: it is made in a copy of the cluster, where it takes its whole way and meets
  * what is broken, and is answered when the original has come to the same time.
  */
-export class Aside {
+export class ReadOnlyCall {
   /** The messages that carried it in the copy. */
   way: readonly MessageView[] = [];
   private readonly heard: { readonly at: number; readonly piece: Piece }[] = [];

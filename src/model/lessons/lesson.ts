@@ -1,6 +1,6 @@
 /** A lesson as its file says it. What each field means stands in schema.ts and in docs/lessons.md. */
-import type { Act } from '../model/act.ts';
-import type { ClusterOptions, Fault, UsersSpec } from '../model/cluster.ts';
+import type { Act } from '../act.ts';
+import type { ClusterOptions, Fault, UsersSpec } from '../cluster.ts';
 
 export const MAX_LESSON_BYTES = 1_000_000;
 

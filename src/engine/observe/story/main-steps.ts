@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { componentOf } from '../../kernel/types.ts';
-import type { Gathering } from './group.ts';
+import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { isWorkload, type Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
@@ -43,16 +43,16 @@ const ON_THE_WAY: ReadonlySet<What> = new Set(['image-asked', 'address-given', '
 /** Parts whose end everybody feels. */
 const LEADING: ReadonlySet<string> = new Set(['apiserver', 'etcd', 'scheduler', 'controller-manager']);
 
-/** What of the gist something belongs to; undefined when it is not worth a word there. */
-export function gistTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
+/** What of the main steps something belongs to; undefined when it is not worth a word there. */
+export function mainTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
   const { what, key = '', actor, by } = happening;
   if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   switch (what) {
-    case 'wish-kept':
-      return key.startsWith('Service/') ? 'service' : isWorkload(key) ? 'wish' : 'objects';
+    case 'desired-state-stored':
+      return key.startsWith('Service/') ? 'service' : isWorkload(key) ? 'workload-applied' : 'objects';
     case 'endpoints-listed':
     case 'rules-written':
-      return listTopic(happening, scene, gathering);
+      return listTopic(happening, scene, grouper);
     case 'leader-chosen':
       return 'leader';
     case 'process-ended':
@@ -66,11 +66,11 @@ export function gistTopic(happening: Happening, scene: Scene, gathering: Gatheri
   if (scene.isClustersOwn(key, happening.object ?? happening.before)) return undefined;
   switch (what) {
     case 'pod-made':
-      return gathering.isOpen('given-up') ? 'given-up' : 'made';
+      return grouper.isOpen('given-up') ? 'given-up' : 'made';
     case 'pod-ending':
       return actor === 'node-controller' ? 'given-up' : 'leaving';
     case 'pod-gone':
-      return gathering.isOpen('leaving') ? 'leaving' : 'gone';
+      return grouper.isOpen('leaving') ? 'leaving' : 'gone';
     case 'pod-unready':
       // What was told to end is ready no more: that is no news.
       if (happening.object?.metadata.deletionTimestamp !== undefined) return 'leaving';
@@ -90,15 +90,15 @@ const hasEnded = ({ object }: Happening): boolean =>
 const FEWER: readonly Topic[] = ['leaving', 'unready', 'crashed'];
 
 /** Lists and rules follow from what becomes of pods, and are told with that; but a new address is a thing of its own. */
-function listTopic(happening: Happening, scene: Scene, gathering: Gathering<Topic>): Topic | undefined {
+function listTopic(happening: Happening, scene: Scene, grouper: Grouper<Topic>): Topic | undefined {
   const { what, ready = 0, wasReady = 0 } = happening;
   const isNew = scene.isNewService(happening);
-  if (isNew && what === 'endpoints-listed' && happening.before === undefined && gathering.isOpen('service'))
+  if (isNew && what === 'endpoints-listed' && happening.before === undefined && grouper.isOpen('service'))
     return 'service';
   // That a rule turns everybody away until then follows from a list with nobody on it.
   if (isNew && ready === 0 && wasReady === 0) return undefined;
   if (isNew && what === 'rules-written' && ready > 0) return 'rules';
   const isMore = ready > wasReady;
-  if (what === 'rules-written' && happening.wasReady === undefined) return gathering.latestOf(['ready', ...FEWER]);
-  return isMore ? 'ready' : (gathering.latestOf(FEWER) ?? 'unready');
+  if (what === 'rules-written' && happening.wasReady === undefined) return grouper.latestOf(['ready', ...FEWER]);
+  return isMore ? 'ready' : (grouper.latestOf(FEWER) ?? 'unready');
 }

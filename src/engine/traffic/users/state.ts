@@ -100,7 +100,7 @@ export interface Due {
 }
 
 /** All users of a cluster: part of its value. */
-export interface UsersBook {
+export interface UsersState {
   nextId: number;
   readonly users: Users[];
   /** A heap by time. */
@@ -114,7 +114,7 @@ export interface UsersBook {
 const newUnderWay = defineTable<Request>('users/under-way');
 const newOver = defineTable<Request>('users/over');
 
-export const newUsersBook = (): UsersBook => ({
+export const newUsersState = (): UsersState => ({
   nextId: 1,
   users: [],
   queue: [],
@@ -126,8 +126,8 @@ export const newUsersBook = (): UsersBook => ({
 export const FIRST_PORT = 32_768;
 
 /** Users who have asked for nothing yet. */
-export const newUsers = (book: UsersBook, name: string, spec: UsersSpec, now: number): Users => ({
-  id: book.nextId++,
+export const newUsers = (usersState: UsersState, name: string, spec: UsersSpec, now: number): Users => ({
+  id: usersState.nextId++,
   name,
   spec,
   since: now,

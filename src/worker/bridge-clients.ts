@@ -1,18 +1,18 @@
 import {
-  Aside,
   isLastPiece,
   type Piece,
+  ReadOnlyCall,
   type RestRequest,
   type SimulatedCluster,
   unanswered,
 } from '../engine/cluster.ts';
-import type { Visit, VisitPiece } from '../model/visit.ts';
-import { Echoes } from './echoes.ts';
+import type { BridgeRequest, BridgeResponse } from '../model/bridge.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { Input } from './protocol.ts';
-import { type Clock, Pulse } from './real-time.ts';
+import { type Clock, Ticker } from './real-time.ts';
 import { MAX_FILE_CHARS, MAX_INPUTS } from './run-file.ts';
+import { SlowReplay } from './slow-replay.ts';
 
 /** What visitors need of whoever runs the cluster. */
 interface House {
@@ -22,12 +22,12 @@ interface House {
   returnToNewest(): void;
   /** Runs what may make the engine fail; `stop` says when the processor has had enough. */
   work(run: (stop: () => boolean) => void): void;
-  tell(piece: VisitPiece): void;
+  tell(piece: BridgeResponse): void;
 }
 
 /** A read that is made aside, or a call in the cluster itself. */
 type Exchange = { isWaiting: boolean } & (
-  | { readonly aside: Aside }
+  | { readonly readOnlyCall: ReadOnlyCall }
   | { readonly call: number; readonly cluster: SimulatedCluster; readonly isSession: boolean }
 );
 
@@ -54,10 +54,10 @@ const isRead = ({ method, path, query }: RestRequest): boolean =>
     /^\/apis\/auth(entic|oriz)ation\.k8s\.io\/|\/pods\/[^/]+\/portforward$/.test(path));
 
 /** Real programs that talk to the page's cluster: their writes are acts of the run, their reads are not, and time goes on for them. */
-export class Visitors {
-  readonly echoes = new Echoes();
+export class BridgeClients {
+  readonly slowReplay = new SlowReplay();
   private readonly house: House;
-  private readonly pulse: Pulse;
+  private readonly ticker: Ticker;
   private readonly exchanges = new Map<number, Exchange>();
   private heardAt = Number.NEGATIVE_INFINITY;
   /** The run and branch that they talk to. */
@@ -66,13 +66,13 @@ export class Visitors {
 
   constructor(house: House) {
     this.house = house;
-    this.pulse = new Pulse(house.clock, (realMs) => this.beat(realMs));
+    this.ticker = new Ticker(house.clock, (realMs) => this.beat(realMs));
   }
 
   /** Whether time is theirs just now. The past can be looked at in peace, and a pause counts once all have hung up. */
   get haveTime(): boolean {
     if (!this.areThere || this.house.history()?.isPast !== false) return false;
-    return this.exchanges.size > 0 || this.house.player.playing || this.echoes.isFlying(this.now);
+    return this.exchanges.size > 0 || this.house.player.playing || this.slowReplay.isFlying(this.now);
   }
 
   private get areThere(): boolean {
@@ -84,21 +84,21 @@ export class Visitors {
   }
 
   /** Null: nobody may visit any more. */
-  receive(visit: Visit | null): void {
-    this.pulse.catchUp(2 * BUSY_MS);
+  receive(visit: BridgeRequest | null): void {
+    this.ticker.catchUp(2 * BUSY_MS);
     this.dropStale();
     this.heardAt = visit === null ? Number.NEGATIVE_INFINITY : this.house.clock.now();
-    this.pulse.wake(BUSY_MS);
+    this.ticker.wake(BUSY_MS);
     if (visit === null) for (const id of [...this.exchanges.keys()]) this.take({ do: 'close', id });
     else this.take(visit);
   }
 
   /** The user has done something, which is not to wait for the end of a rest. */
   wake(): void {
-    if (this.areThere) this.pulse.wake(BUSY_MS);
+    if (this.areThere) this.ticker.wake(BUSY_MS);
   }
 
-  private take(visit: Visit): void {
+  private take(visit: BridgeRequest): void {
     const { id } = visit;
     const history = this.house.history();
     if (history === undefined) this.tell(id, unanswered('refused'));
@@ -109,7 +109,7 @@ export class Visitors {
     } else {
       const exchange = this.exchanges.get(id);
       if (visit.do === 'close') this.exchanges.delete(id);
-      if (exchange === undefined || 'aside' in exchange || !exchange.isSession) return;
+      if (exchange === undefined || 'readOnlyCall' in exchange || !exchange.isSession) return;
       const said = visit.do === 'close' ? { isOver: true } : { text: visit.text };
       this.act(history, id, { act: 'stream', call: exchange.call, ...said });
     }
@@ -117,9 +117,9 @@ export class Visitors {
 
   private read({ cluster }: History, id: number, request: RestRequest): void {
     try {
-      const aside = new Aside(cluster, request);
-      this.exchanges.set(id, { aside, isWaiting: true });
-      this.echoes.add(aside.way, cluster.now, this.house.player.visitedRate);
+      const readOnlyCall = new ReadOnlyCall(cluster, request);
+      this.exchanges.set(id, { readOnlyCall, isWaiting: true });
+      this.slowReplay.add(readOnlyCall.way, cluster.now, this.house.player.visitedRate);
     } catch {
       // Only the copy has failed.
       this.tell(id, unanswered('lost'));
@@ -131,7 +131,8 @@ export class Visitors {
     this.act(history, id, { act: 'request', request }, () => {
       const call = cluster.calls.expect(request, (piece) => {
         const exchange = this.exchanges.get(id);
-        if (exchange?.isWaiting) this.echoes.add(cluster.calls.wayOf(call), cluster.now, this.house.player.visitedRate);
+        if (exchange?.isWaiting)
+          this.slowReplay.add(cluster.calls.wayOf(call), cluster.now, this.house.player.visitedRate);
         if (exchange !== undefined) this.tell(id, piece);
       });
       this.exchanges.set(id, { call, cluster, isWaiting: true, isSession: request.query?.stdout !== undefined });
@@ -162,12 +163,12 @@ export class Visitors {
     const isOther = history?.script !== this.script;
     this.script = history?.script;
     if (isOther) {
-      this.echoes.clear();
+      this.slowReplay.clear();
       this.writtenChars = JSON.stringify(history?.script.inputs ?? []).length;
     }
     for (const [id, exchange] of this.exchanges) {
       const isLeft =
-        'aside' in exchange ? exchange.isWaiting && history?.isPast : exchange.cluster !== history?.cluster;
+        'readOnlyCall' in exchange ? exchange.isWaiting && history?.isPast : exchange.cluster !== history?.cluster;
       if (isOther || isLeft) this.tell(id, unanswered('lost'));
     }
   }
@@ -182,10 +183,12 @@ export class Visitors {
       if (!this.haveTime) return;
       this.house.player.advanceVisited(history, realMs, stop);
       for (const [id, exchange] of this.exchanges)
-        if ('aside' in exchange) for (const piece of exchange.aside.take(cluster)) this.tell(id, piece);
+        if ('readOnlyCall' in exchange) for (const piece of exchange.readOnlyCall.take(cluster)) this.tell(id, piece);
     });
     if (!this.areThere) return undefined;
     const isWaitedFor = [...this.exchanges.values()].some(({ isWaiting }) => isWaiting);
-    return isWaitedFor || !cluster.settled || cluster.isAsked || this.echoes.isFlying(cluster.now) ? BUSY_MS : REST_MS;
+    return isWaitedFor || !cluster.settled || cluster.isAsked || this.slowReplay.isFlying(cluster.now)
+      ? BUSY_MS
+      : REST_MS;
   }
 }

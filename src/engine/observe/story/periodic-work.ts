@@ -10,7 +10,7 @@ const MEASURED_MS = 60_000;
 const LONGEST_WAIT_MS = 370_000;
 
 /** CronJobs and autoscalers act by the clock, for ever: how long a story waits for them, and when it leaves them to it. */
-export class Clockwork {
+export class PeriodicWork {
   private readonly scene: Scene;
   private hasDeeds = false;
   /** The next run of a CronJob that this story's person has written, if that is soon. */
@@ -21,8 +21,8 @@ export class Clockwork {
   }
 
   note({ what, object, at }: Happening): void {
-    this.hasDeeds ||= what === 'wish-kept' || what === 'users';
-    if (what !== 'wish-kept' || object?.kind !== 'CronJob') return;
+    this.hasDeeds ||= what === 'desired-state-stored' || what === 'users';
+    if (what !== 'desired-state-stored' || object?.kind !== 'CronJob') return;
     const { schedule, timeZone, suspend } = (object as CronJob).spec;
     const next = suspend ? undefined : nextTime(parseSchedule(schedule) as Schedule, at, timeZone);
     if (next !== undefined && next - at < LONGEST_WAIT_MS) this.runAt = next;

@@ -14,11 +14,11 @@ import { answerOf, routeAt, serverAt } from '../packets/servers.ts';
 import type { Site } from '../packets/site.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../packets/way.ts';
 import { isOn } from '../packets/wires.ts';
-import type { Due, Request, Users, UsersBook } from './book.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
 import { answeredWith, arrivedAs, askedBy, newRequest, placesOf } from './request.ts';
 import { answerScript, targetOfScript, usersOfScript } from './scripts.ts';
+import type { Due, Request, Users, UsersState } from './state.ts';
 import { type Target, targetOf } from './target.ts';
 import { isOpenFor } from './waiting.ts';
 
@@ -41,24 +41,24 @@ const LOOK_AGAIN_MS = 100;
 const OVER_KEPT = 1_000;
 
 /** Users at work: sends what is to be sent, and takes each request to its end, in virtual time. */
-export class Asking {
+export class RequestRunner {
   private readonly kernel: Kernel;
-  readonly book: UsersBook;
+  readonly usersState: UsersState;
   private readonly site: Site;
   private readonly queue = new DueHeap<Due>();
 
-  constructor(book: UsersBook, site: Site) {
+  constructor(usersState: UsersState, site: Site) {
     this.kernel = site.kernel;
-    this.book = book;
+    this.usersState = usersState;
     this.site = site;
-    this.queue.items.push(...book.queue);
-    book.queue = this.queue.items;
+    this.queue.items.push(...usersState.queue);
+    usersState.queue = this.queue.items;
   }
 
   /** When something happens next; undefined when nobody asks and nothing is on its way. */
   get nextAt(): number | undefined {
     let next = this.queue.peek()?.dueAt;
-    for (const { isAsking, nextAt } of this.book.users)
+    for (const { isAsking, nextAt } of this.usersState.users)
       if (isAsking && (next === undefined || nextAt < next)) next = nextAt;
     return next;
   }
@@ -66,7 +66,7 @@ export class Asking {
   /** Does all that is due by now. */
   run(): void {
     const { now } = this.kernel;
-    for (const users of this.book.users) while (users.isAsking && users.nextAt <= now) this.ask(users);
+    for (const users of this.usersState.users) while (users.isAsking && users.nextAt <= now) this.ask(users);
     for (let due = this.queue.peek(); due !== undefined && due.dueAt <= now; due = this.queue.peek()) {
       this.queue.pop();
       this.goOn(due);
@@ -86,7 +86,13 @@ export class Asking {
     if (spec.times !== undefined && total.sent >= spec.times) users.isAsking = false;
     const target = targetOf(spec, this.site);
     const isUnsent = 'because' in target;
-    const request = newRequest(this.book, users, isUnsent ? NOWHERE : target, now, spec.patienceMs ?? PATIENCE_MS);
+    const request = newRequest(
+      this.usersState,
+      users,
+      isUnsent ? NOWHERE : target,
+      now,
+      spec.patienceMs ?? PATIENCE_MS,
+    );
     if (users.connection !== null && !isTracked(this.kernel, users.connection)) users.connection = null;
     const { connection, known } = users;
     if (isUnsent) this.refuse(request, target, GIVEN_UP_MS / 2);
@@ -103,9 +109,9 @@ export class Asking {
   take(message: Message<Connect>): void {
     const { now } = this.kernel;
     const { id: cause, periodic, body } = message;
-    const users = usersOfScript(this.book, body, now);
+    const users = usersOfScript(this.usersState, body, now);
     if (users) countSent(users, now);
-    const request = newRequest(this.book, users, targetOfScript(message), now, body.patienceMs);
+    const request = newRequest(this.usersState, users, targetOfScript(message), now, body.patienceMs);
     this.begin({ ...request, script: { requestId: body.requestId, cause, periodic } });
   }
 
@@ -116,7 +122,7 @@ export class Asking {
   }
 
   private goOn({ what, id }: Due): void {
-    const request = this.book.underWay.delete(String(id)) as Request;
+    const request = this.usersState.underWay.delete(String(id)) as Request;
     if (what === 'try') this.send({ ...request, tries: request.tries + 1 });
     else if (what === 'named') this.goOnByName(request);
     else if (what === 'serve') this.serve(request);
@@ -129,7 +135,7 @@ export class Asking {
       this.giveUp(request);
       return;
     }
-    this.book.underWay.set(String(id), request);
+    this.usersState.underWay.set(String(id), request);
     this.queue.push({ dueAt: nearestTick(this.kernel.now + afterMs), id, what });
   }
 
@@ -264,7 +270,7 @@ export class Asking {
     const target = { sender, host, path, from: machine, first: machine, source, destination, port: Number(port) };
     const patienceMs = Math.min(request.until - kernel.now, RELAY_PATIENCE_MS);
     this.send({
-      ...newRequest(this.book, undefined, target, kernel.now, patienceMs),
+      ...newRequest(this.usersState, undefined, target, kernel.now, patienceMs),
       users: request.users,
       outer: request,
     });
@@ -347,14 +353,14 @@ export class Asking {
     }
     answerScript(this.kernel, request, users);
     if (request.users === 0) return;
-    const { over } = this.book;
+    const { over } = this.usersState;
     over.set(String(request.id), { ...request, endsAt: now });
     if (over.size > OVER_KEPT) over.delete(over.firstKey() as string);
   }
 
   /** Undefined for what an Ingress controller asks, and when they have begun anew since. */
   private usersOf({ users, outer }: Request): Users | undefined {
-    return outer !== undefined ? undefined : this.book.users.find(({ id }) => id === users);
+    return outer !== undefined ? undefined : this.usersState.users.find(({ id }) => id === users);
   }
 }
 

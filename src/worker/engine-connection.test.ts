@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { openLine } from './line.ts';
+import { openLine } from './engine-connection.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 
 /** A worker that does what a test tells it to. */

@@ -3,13 +3,13 @@ import type { EngineScope } from './open.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 
 /** What carries messages to an engine. */
-export interface Line {
+export interface EngineConnection {
   post(message: ToWorker): void;
   close(): void;
 }
 
 type Hear = (message: FromWorker) => void;
-type Way = (hear: Hear, fail: (reason: string) => void) => Line;
+type Way = (hear: Hear, fail: (reason: string) => void) => EngineConnection;
 
 /**
  * The build makes one classic script of the engine, which a sandboxed frame may load from any server; the development
@@ -35,10 +35,10 @@ const WAYS: readonly Way[] = [
 ];
 
 /** Opens the line to an engine: in a worker if one can start, however long that takes; else in this thread. */
-export function openLine({ hear, fallback, missing }: LineListeners, wantsPage = false): Line {
+export function openLine({ hear, fallback, missing }: LineListeners, wantsPage = false): EngineConnection {
   /** What was said to an engine that is not known to live: the next one has to hear it too. */
   let said: ToWorker[] | undefined = [];
-  let line: Line | undefined;
+  let line: EngineConnection | undefined;
 
   const attempt = ([way, ...others]: readonly Way[], reason: string): void => {
     if (way === undefined) {
@@ -86,7 +86,7 @@ function inWorker(addressOf: () => string): Way {
   };
 }
 
-function inPage(hear: Hear, fail: (reason: string) => void): Line {
+function inPage(hear: Hear, fail: (reason: string) => void): EngineConnection {
   const script = document.createElement('script');
   const unsent: ToWorker[] = [];
   let tell = (message: ToWorker): void => void unsent.push(message);

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Pod } from '../../../model/api/generated/types.ts';
-import type { WatchEvents } from '../../api/client/messages.ts';
-import { type Crash, createCluster, type SimulatedCluster } from '../../cluster.ts';
-import type { TxnRequest } from '../../components/etcd/messages.ts';
-import { definitions } from '../../components/index.ts';
-import { type Body, type Message, timer } from '../../kernel/types.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import type { WatchEvents } from '../api/client/messages.ts';
+import { type Crash, createCluster, type SimulatedCluster } from '../cluster.ts';
+import type { TxnRequest } from '../components/etcd/messages.ts';
+import { definitions } from '../components/index.ts';
+import { type Body, type Message, timer } from '../kernel/types.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,7 +1,7 @@
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { Moment } from '../../kernel/moment.ts';
-import { type Address, ComponentError, type Message } from '../../kernel/types.ts';
-import type { Course } from './course.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Moment } from '../kernel/moment.ts';
+import { type Address, ComponentError, type Message } from '../kernel/types.ts';
+import type { EventLoop } from './event-loop.ts';
 
 /** So many messages after a moment another one is kept; it must stay a small part of the work ... */
 const KEPT_EVERY = 3_000;
@@ -17,12 +17,12 @@ export interface Crash {
 }
 
 /** What can go back to where it was. */
-interface Traveller {
+interface Rewindable {
   readonly kernel: Kernel;
-  readonly course: Course;
+  readonly loop: EventLoop;
   moment(): Moment;
   /** Nobody is told of what happens again. */
-  relive(from: Moment, again: () => void): void;
+  replay(from: Moment, again: () => void): void;
 }
 
 /**
@@ -30,14 +30,14 @@ interface Traveller {
  * cluster goes back to the last moment that was kept, comes the same way again, and there the component crashes instead
  * of taking the message.
  */
-export class SafetyNet {
-  private readonly cluster: Traveller;
+export class CrashRecovery {
+  private readonly cluster: Rewindable;
   private readonly tell: (crash: Crash) => void;
   private kept: { readonly moment: Moment; readonly delivered: number } | undefined;
   /** Who has sent a message since, or done anything else, has acted from outside. */
   private nextMessageId = -1;
 
-  constructor(cluster: Traveller, tell: (crash: Crash) => void) {
+  constructor(cluster: Rewindable, tell: (crash: Crash) => void) {
     this.cluster = cluster;
     this.tell = tell;
   }
@@ -51,7 +51,7 @@ export class SafetyNet {
 
   /** As the course does, which it takes over. */
   advanceTo(target: number, stop?: (message: Message) => boolean): boolean {
-    const { kernel, course } = this.cluster;
+    const { kernel, loop } = this.cluster;
     if (kernel.nextMessageId !== this.nextMessageId) this.kept = undefined;
     for (;;) {
       const { moment, delivered } = this.kept ?? this.begin();
@@ -63,7 +63,7 @@ export class SafetyNet {
       };
       let isThere = false;
       try {
-        isThere = course.advanceTo(target, stops);
+        isThere = loop.advanceTo(target, stops);
       } catch (error) {
         if (!(error instanceof ComponentError) || error.at.id === kernel.fatal) throw error;
         this.outlive(error, moment);
@@ -82,11 +82,11 @@ export class SafetyNet {
   }
 
   private outlive({ at: message, message: error }: ComponentError, from: Moment): void {
-    const { kernel, course } = this.cluster;
+    const { kernel, loop } = this.cluster;
     const { id, dueAt, to } = message;
-    this.cluster.relive(from, () => {
+    this.cluster.replay(from, () => {
       kernel.fatal = id;
-      course.advanceTo(dueAt, (again) => again.id === id);
+      loop.advanceTo(dueAt, (again) => again.id === id);
     });
     this.tell({ at: dueAt, address: to, error });
   }

@@ -3,13 +3,13 @@ import type { Beat, Telling } from '../../../model/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
-import { Clockwork } from './clockwork.ts';
 import { isFlight } from './flights.ts';
-import { gistTopic } from './gist.ts';
-import { Gathering } from './group.ts';
+import { Grouper } from './group.ts';
 import type { Happening } from './happening.ts';
+import { mainTopic } from './main-steps.ts';
 import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
+import { PeriodicWork } from './periodic-work.ts';
 import { type Asked, RequestWatch } from './requests.ts';
 import { Scene, type Store } from './scene.ts';
 import { Teller } from './teller.ts';
@@ -47,13 +47,13 @@ interface Cluster extends Store, Asked {
 }
 
 /** Goes ahead in a copy of a cluster, and makes a story of what will happen. */
-export class Look {
+export class Lookahead {
   private readonly cluster: Cluster;
   private readonly telling: Telling;
   private readonly witness: Witness;
-  private readonly gathering = new Gathering<Topic>();
+  private readonly grouper = new Grouper<Topic>();
   private readonly scene: Scene;
-  private readonly clockwork: Clockwork;
+  private readonly periodicWork: PeriodicWork;
   private readonly outline: Outline | undefined;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
@@ -82,7 +82,7 @@ export class Look {
     this.outline = telling === 'gist' ? new Outline(this.scene) : undefined;
     this.requests = new RequestWatch(copy);
     this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline);
-    this.clockwork = new Clockwork(this.scene);
+    this.periodicWork = new PeriodicWork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
   }
 
@@ -119,7 +119,7 @@ export class Look {
     const { now } = this.cluster;
     const fact = this.requests.see();
     if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
-    if (now >= this.gathering.nextAt && !this.outline?.isWaiting(now)) this.tellComplete(now);
+    if (now >= this.grouper.nextAt && !this.outline?.isWaiting(now)) this.tellComplete(now);
     if (!this.cluster.settled) this.settledAt = undefined;
     else this.settledAt ??= now;
     const end = this.endAt(now);
@@ -133,18 +133,18 @@ export class Look {
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
-    this.clockwork.note(happening);
+    this.periodicWork.note(happening);
     this.outline?.note(happening);
     if (this.telling === 'messages') return;
-    const topicOf = this.telling === 'gist' ? gistTopic : partsTopic;
+    const topicOf = this.telling === 'gist' ? mainTopic : partsTopic;
     const thread = THREADS.find((one) => one.takes(happening, this.scene));
     if (thread?.isDetail && this.telling === 'gist') return;
-    const topic = thread ?? topicOf(happening, this.scene, this.gathering);
-    if (topic !== undefined) this.gathering.add(topic, happening, gapMsOf(happening, topic));
+    const topic = thread ?? topicOf(happening, this.scene, this.grouper);
+    if (topic !== undefined) this.grouper.add(topic, happening, gapMsOf(happening, topic));
   }
 
   private tellComplete(now: number): void {
-    const groups = this.gathering.complete(now);
+    const groups = this.grouper.complete(now);
     for (const group of this.outline?.arrange(groups) ?? groups) if (this.teller.tell(group)) this.hasNews();
   }
 
@@ -159,8 +159,8 @@ export class Look {
     if (now < this.askAgainAt) return undefined;
     const quietMs = now - this.newsAt;
     if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
-    if (this.clockwork.isAllThatIsLeft(quietMs)) return 'settled';
-    if (this.clockwork.isAwaited(now, quietMs)) {
+    if (this.periodicWork.isAllThatIsLeft(quietMs)) return 'settled';
+    if (this.periodicWork.isAwaited(now, quietMs)) {
       this.askAgainAt = now + ASK_AGAIN_MS;
       return undefined;
     }

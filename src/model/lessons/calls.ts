@@ -1,12 +1,12 @@
 /** What the runner asks of the engine about a lesson, and what it is answered. */
 
-import type { KubernetesObject } from '../model/api/object.ts';
-import type { SecondTally } from '../model/cluster.ts';
-import type { SchedulingDecision } from '../model/views/scheduler.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import type { SecondTally } from '../cluster.ts';
+import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { Conditions, Files, Names, Stop } from './lesson.ts';
 
 /** A stop with all that it refers to. */
-export interface Cue {
+export interface StopData {
   readonly stop: Stop;
   readonly files: Files;
   readonly names: Names;
@@ -24,7 +24,7 @@ export interface Entry {
 }
 
 /** From the acts of a stop to the moment at which it is reached, in virtual time. */
-export interface Leg {
+export interface StopRun {
   readonly since: number;
   readonly end: number;
   readonly printed: readonly PrintedLine[];
@@ -33,7 +33,7 @@ export interface Leg {
 }
 
 /** A copy of the cluster after a control's value was tried in it. */
-export interface Trial extends Leg {
+export interface Trial extends StopRun {
   readonly nodes: readonly KubernetesObject[];
   readonly pods: readonly KubernetesObject[];
   /** Names of those that were made. */
@@ -61,7 +61,7 @@ export interface Sample {
 }
 
 /** Why a lesson cannot go on. */
-export interface Setback {
+export interface LessonFailure {
   readonly why: 'never' | 'refused' | 'not-found';
   /** The field of the stop: `until`, `prepare[2]`. */
   readonly path: string;
@@ -73,19 +73,19 @@ export interface Setback {
 
 export interface LessonCalls {
   /** Prepares a stop. */
-  enter(cue: Cue): Entry;
+  enter(cue: StopData): Entry;
   /** Only finds its names. */
-  find(cue: Cue): Names;
+  find(cue: StopData): Names;
   /** Does its acts, and looks ahead for the moment at which it is reached. */
-  begin(cue: Cue): Leg;
+  begin(cue: StopData): StopRun;
   /** Only does its acts. */
-  act(what: { readonly cue: Cue; readonly isStill: boolean }): null;
+  act(what: { readonly cue: StopData; readonly isStill: boolean }): null;
   /** Lets time pass up to then. */
   pass(to: number): null;
   /** Tries a value of its control. */
-  attempt(what: { readonly cue: Cue; readonly value: number }): Trial;
+  attempt(what: { readonly cue: StopData; readonly value: number }): Trial;
   /** For how many seconds its goal has been met. */
-  streak(cue: Cue): Streak;
+  streak(cue: StopData): Streak;
   /** Since when something holds that did not at `after`; null when it does not. */
   since(what: { readonly conditions: Conditions; readonly after: number }): number | null;
 }
@@ -94,14 +94,14 @@ export type LessonCall = {
   [Name in keyof LessonCalls]: { readonly call: Name; readonly with: Parameters<LessonCalls[Name]>[0] };
 }[keyof LessonCalls];
 
-export type LessonReply = { readonly result: unknown } | { readonly setback: Setback };
+export type LessonReply = { readonly result: unknown } | { readonly setback: LessonFailure };
 
 /** A lesson cannot go on. */
 export class LessonError extends Error {
   override name = 'LessonError';
-  readonly setback: Setback;
+  readonly setback: LessonFailure;
 
-  constructor(setback: Setback) {
+  constructor(setback: LessonFailure) {
     super(
       `${setback.path}: ${setback.why}: ${setback.what}${setback.found === undefined ? '' : ` (found ${setback.found})`}`,
     );

@@ -1,9 +1,9 @@
-import type { Kernel } from '../../kernel/kernel.ts';
-import { nearestTick } from '../../kernel/time.ts';
-import type { Message } from '../../kernel/types.ts';
-import type { Reading } from '../../observe/reading.ts';
-import type { Asking } from '../../traffic/users/asking.ts';
-import type { Deed, Deeds } from './deeds.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { nearestTick } from '../kernel/time.ts';
+import type { Message } from '../kernel/types.ts';
+import type { ClusterReader } from '../observe/cluster-reader.ts';
+import type { RequestRunner } from '../traffic/users/request-runner.ts';
+import type { FaultScheduler, ScheduledEvent } from './faults/fault-scheduler.ts';
 
 /** Up to so many stored objects `until` asks its question after every message; above, when an object has changed ... */
 const SMALL_CLUSTER_KEYS = 2_000;
@@ -23,30 +23,30 @@ export interface Position {
  * A cluster's way through virtual time: messages, and what no message brings once all is delivered that was due by its
  * time: deeds, and the requests of users.
  */
-export class Course {
+export class EventLoop {
   private readonly kernel: Kernel;
-  private readonly deeds: Deeds;
-  private readonly reading: Reading;
+  private readonly faultScheduler: FaultScheduler;
+  private readonly reader: ClusterReader;
   /** Undefined as long as there are no users. */
-  asking: Asking | undefined;
+  requestRunner: RequestRunner | undefined;
 
-  constructor(kernel: Kernel, deeds: Deeds, reading: Reading) {
+  constructor(kernel: Kernel, faultScheduler: FaultScheduler, reader: ClusterReader) {
     this.kernel = kernel;
-    this.deeds = deeds;
-    this.reading = reading;
+    this.faultScheduler = faultScheduler;
+    this.reader = reader;
   }
 
-  private next(): Deed | undefined {
-    const deed = this.deeds.next();
-    const askedAt = this.asking?.nextAt;
-    if (askedAt === undefined || (deed !== undefined && deed.at <= askedAt)) return deed;
+  private next(): ScheduledEvent | undefined {
+    const event = this.faultScheduler.next();
+    const askedAt = this.requestRunner?.nextAt;
+    if (askedAt === undefined || (event !== undefined && event.at <= askedAt)) return event;
     return { at: askedAt, run: this.ask };
   }
 
   /** Requests are no messages, but whoever wants to stop is asked after them too. */
   private readonly ask = (): Message => {
     const { now } = this.kernel;
-    this.asking?.run();
+    this.requestRunner?.run();
     return { id: 0, from: USERS, to: USERS, sentAt: now, dueAt: now, cause: 0, periodic: true, body: REQUESTS };
   };
 
@@ -61,17 +61,17 @@ export class Course {
       return isStopped || message.body.type === 'connect';
     };
     for (;;) {
-      const deed = this.next();
-      const until = deed === undefined || deed.at > target ? target : deed.at;
+      const event = this.next();
+      const until = event === undefined || event.at > target ? target : event.at;
       let goesOn = kernel.advanceTo(until, pauses);
       if (!goesOn && !isStopped) continue;
       if (goesOn) {
-        if (deed === undefined || deed.at > target) return true;
-        const done = deed.run();
+        if (event === undefined || event.at > target) return true;
+        const done = event.run();
         goesOn = done === undefined || stop?.(done) !== true;
       }
       if (!goesOn) {
-        this.runDeeds(kernel.now);
+        this.runEvents(kernel.now);
         return false;
       }
     }
@@ -80,19 +80,19 @@ export class Course {
   /** The last message before that time has been delivered: what is left is what no message brings. */
   arrive(asked: number): void {
     const at = nearestTick(asked);
-    this.runDeeds(at);
+    this.runEvents(at);
     this.kernel.passTo(at);
   }
 
   /** Deeds follow the last message that is due by their time, wherever the advance stopped. */
-  private runDeeds(until: number): void {
+  private runEvents(until: number): void {
     const { kernel } = this;
     for (;;) {
-      const deed = this.next();
-      if (deed === undefined || deed.at > until) return;
-      if ((kernel.agenda.next()?.dueAt ?? Number.POSITIVE_INFINITY) <= deed.at) return;
-      kernel.passTo(deed.at);
-      deed.run();
+      const event = this.next();
+      if (event === undefined || event.at > until) return;
+      if ((kernel.agenda.next()?.dueAt ?? Number.POSITIVE_INFINITY) <= event.at) return;
+      kernel.passTo(event.at);
+      event.run();
     }
   }
 
@@ -102,27 +102,27 @@ export class Course {
     for (;;) {
       // A deed may take back what was next.
       const due = kernel.agenda.next()?.dueAt;
-      const deed = this.next();
-      if (deed === undefined || deed.at > end || (due !== undefined && deed.at >= due))
+      const event = this.next();
+      if (event === undefined || event.at > end || (due !== undefined && event.at >= due))
         return (due ?? end) > end ? undefined : kernel.deliverNext();
-      kernel.advanceTo(deed.at);
-      deed.run();
+      kernel.advanceTo(event.at);
+      event.run();
       if (due === undefined) return undefined;
     }
   }
 
   /** Delivers messages until the answer is yes, for at most so long; false if it never was, and all the time has passed. */
   until(isThere: () => boolean, maxMs: number): boolean {
-    const { kernel, reading } = this;
+    const { kernel, reader } = this;
     const end = nearestTick(kernel.now + maxMs);
     let done = isThere();
-    let asked = { at: kernel.now, revision: reading.store()?.revision };
+    let asked = { at: kernel.now, revision: reader.store()?.revision };
     while (!done) {
       const due = kernel.agenda.next()?.dueAt;
-      const deedAt = this.next()?.at;
-      if ((due === undefined || due > end) && (deedAt === undefined || deedAt > end)) break;
+      const eventAt = this.next()?.at;
+      if ((due === undefined || due > end) && (eventAt === undefined || eventAt > end)) break;
       this.deliverNext(end);
-      const store = reading.store();
+      const store = reader.store();
       // In a large cluster the question costs more than the message: there it is asked when an object has changed.
       const isSmall = (store?.keys.size ?? 0) < SMALL_CLUSTER_KEYS;
       if (!isSmall && asked.revision === store?.revision && kernel.now - asked.at < ASK_AGAIN_MS) continue;
@@ -145,7 +145,7 @@ export class Course {
   }
 }
 
-declare module '../../kernel/types.ts' {
+declare module '../kernel/types.ts' {
   interface Bodies {
     /** Stands for a step of the users' requests, which are not messages themselves. */
     requests: BaseBody & typeof REQUESTS;
