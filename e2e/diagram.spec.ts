@@ -38,7 +38,7 @@ test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
 
 test('Tab still comes to the diagram when the part that it came to is gone', async ({ page }) => {
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   const service = page.getByRole('button', { name: /^Service web,/ });
   await service.focus();
   await expect(service).toHaveAttribute('tabindex', '0');

@@ -96,7 +96,7 @@ test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) 
   await expect(frame.getByText(/loses its power/)).toBeVisible();
   await frame.getByRole('button', { name: 'Play' }).click();
   await expect(frame.getByRole('application').first()).toContainText('loses its power');
-  await expect(frame.getByRole('button', { name: 'The one before' })).toBeDisabled();
+  await expect(frame.getByRole('button', { name: 'Previous' })).toBeDisabled();
 });
 
 test('what cannot be shown is said in the frame', async ({ page }) => {

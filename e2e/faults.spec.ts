@@ -98,14 +98,14 @@ test('of many machines the dialog shows some, and finds the others by name', asy
   await expect(page.getByRole('button', { name: /^Node kind-worker50, Ready/ })).toBeVisible();
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Break something' });
-  await dialog.getByLabel('Find one of 51').fill('worker47');
+  await dialog.getByLabel('Search 51 by name').fill('worker47');
   await expect(dialog.getByLabel('Node')).toHaveValue('kind-worker47');
   await dialog.getByLabel('What happens').selectOption({ label: 'Cut the network' });
   await expect(dialog.getByRole('radiogroup')).toHaveCount(12);
-  await dialog.getByLabel('Find one of 52').fill('worker42');
+  await dialog.getByLabel('Search 52 by name').fill('worker42');
   await dialog.getByRole('radiogroup', { name: 'kind-worker42' }).getByRole('radio', { name: 'Side A' }).press('Space');
   await dialog.getByLabel('Single components too').check();
-  await dialog.getByLabel(/^Find one of/).fill('scheduler');
+  await dialog.getByLabel(/^Search \d+ by name/).fill('scheduler');
   // What was chosen stays to be seen.
   await expect(dialog.getByRole('radiogroup')).toHaveCount(2);
   await dialog

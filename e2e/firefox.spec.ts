@@ -30,7 +30,7 @@ function journeys(): void {
   test('first visit: a web app, and a node without power', async () => {
     await page.goto(`${host.url}index.html?seed=1`);
     await (await button(page, /^Deploy a web app/)).click();
-    await (await button(page, /^Skip to where all is quiet/)).click();
+    await (await button(page, /^Skip to the result/)).click();
     await button(page, /^Service web, .*3 of 3/);
     await (await button(page, /^Cut its power/)).click();
     await button(page, /^Node kind-worker\d?, No power/);

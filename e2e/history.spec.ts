@@ -10,7 +10,7 @@ const service = (page: Page) => page.getByRole('button', { name: /^Service web/ 
 async function open(page: Page): Promise<void> {
   await page.goto('index.html?seed=1');
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
   await page.getByRole('button', { name: /^Pause/ }).click();
 }

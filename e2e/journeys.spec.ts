@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
 
-const skip = (page: Page) => page.getByRole('button', { name: 'Skip to where all is quiet' });
+const skip = (page: Page) => page.getByRole('button', { name: 'Skip to the result' });
 
 async function open(page: Page, query = 'seed=1'): Promise<void> {
   await page.goto(`index.html?${query}`);
@@ -14,7 +14,7 @@ test('first visit, by mouse: a web app, a node without power, and healing', asyn
   await skip(page).click();
   const service = page.getByRole('button', { name: /^Service web, .*3 of 3/ });
   await expect(service).toBeVisible();
-  const node = /^\S+/.exec((await page.getByText(/runs one of your three copies/).textContent()) ?? '')?.[0];
+  const node = /^\S+/.exec((await page.getByText(/runs one of your three replicas/).textContent()) ?? '')?.[0];
   await page.getByRole('button', { name: 'Cut its power' }).click();
   await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, No power, API: Ready`) })).toBeVisible();
   // The silence is noticed, the pods are replaced: Story pace goes there by itself.

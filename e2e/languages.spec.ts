@@ -11,7 +11,7 @@ test('the chosen language tells the story, and is remembered by Learn', async ({
   await page.goto('learn/index.html');
   await expect(page.getByText('maschinell übersetzt')).toBeVisible();
   await page.getByRole('link', { name: /Teil 1 starten/ }).click();
-  await expect(page.getByRole('status').last()).toContainText('Schritt 1 von 5: Du und eine Tür');
+  await expect(page.getByRole('status').last()).toContainText('Schritt 1 von 5: Du und der API-Server');
 });
 
 test('an embed speaks its language before Play', async ({ page }) => {

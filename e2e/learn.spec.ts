@@ -86,7 +86,7 @@ test('a run becomes a lesson, which is completed, checked, played and handed on'
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('index.html');
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   await page.getByRole('button', { name: 'Orrery' }).click();
   await page.getByRole('menuitem', { name: 'Make a lesson of this run' }).click();
   const play = page.getByRole('button', { name: 'Play the lesson' });

@@ -8,7 +8,7 @@ test('with its server gone the page opens again, and a reload brings cluster and
   const host = await someHost('/sub/');
   await page.goto(host.url);
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   const service = page.getByRole('button', { name: /^Service web, .*3 of 3/ });
   await service.press('Enter');
   await expect.poll(() => page.evaluate(() => sessionStorage['orrery.moment'])).toContain('"selection"');

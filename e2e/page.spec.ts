@@ -80,13 +80,13 @@ test('one controller tells about itself, and leads to all of them', async ({ pag
 test('what a button does can be read as a command', async ({ page }) => {
   await open(page);
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
   await page.keyboard.press('o');
   await page.getByRole('button', { name: 'Deployment (2)' }).click();
   await page.getByRole('button', { name: 'web', exact: true }).click();
   const details = page.getByRole('complementary', { name: 'Details' });
-  await details.getByRole('spinbutton', { name: 'Copies' }).fill('2');
+  await details.getByRole('spinbutton', { name: 'Replicas' }).fill('2');
   await expect(details.getByText('kubectl scale deployment/web --replicas=2')).toBeVisible();
   await details.getByRole('button', { name: 'Scale', exact: true }).click();
   await details.getByRole('textbox', { name: 'Image of nginx' }).fill('nginx:1.28');

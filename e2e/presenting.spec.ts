@@ -37,7 +37,7 @@ test('at the end of a story the keys say so, and time stands still', async ({ pa
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
   const before = await clock(page).textContent();
   await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status').filter({ hasText: 'That is all.' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'That was the last step.' })).toBeVisible();
   await expect(clock(page)).toHaveText(before ?? '');
 });
 

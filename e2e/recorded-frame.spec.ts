@@ -20,7 +20,7 @@ test('the default cluster is shown before the engine is there, and acts wait for
   await asked;
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
   release();
-  await page.getByRole('button', { name: 'Skip to where all is quiet' }).click();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
 });
 

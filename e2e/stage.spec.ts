@@ -10,7 +10,7 @@ const stage = (page: Page): Locator => page.locator('[data-stage]');
 async function deploy(page: Page, query = ''): Promise<void> {
   await page.goto(`index.html?${query}`);
   await button(page, 'Deploy a web app').click();
-  await button(page, 'Skip to where all is quiet').click();
+  await button(page, 'Skip to the result').click();
   await expect(stage(page)).toContainText('100 % answered');
 }
 

@@ -36,7 +36,7 @@ function journeys(path: string): void {
   test('first visit: a web app, a node without power, and a reload', async () => {
     await open('index.html?seed=1');
     await browser.click(/^Deploy a web app/);
-    await browser.click(/^Skip to where all is quiet/);
+    await browser.click(/^Skip to the result/);
     await browser.control(/^Service web, .*3 of 3/);
     await browser.click(/^Cut its power/);
     await browser.control(/^Node kind-worker\d?, No power/);

@@ -1,13 +1,13 @@
 lesson: 1
 title: When a node dies
-description: Put a small web app on a cluster, pull a plug, and see who notices.
+description: Put a small web app on a cluster, cut the power to a node, and see who notices.
 minutes: 3
 stops:
   - name: A cluster is running
     say: A few computers, the nodes, work as one. The control plane decides, the workers run programs, and all talk through the API server.
 
   - name: Deploy a web app
-    intro: You ask for three copies of a web server. You do not say where.
+    intro: You ask for three replicas of a web server. You do not say where.
     button: Deploy a web app
     do:
       - apply: web.yaml
@@ -21,7 +21,7 @@ stops:
   - name: Cut a node’s power
     let:
       node: { pods: app=web, are: placed, take: spec.nodeName }
-    intro: $node runs one of your three copies. A computer that loses its power says no goodbye.
+    intro: $node runs one of your three replicas. A machine that loses power cannot tell anyone.
     question:
       ask: When will the cluster notice?
       answers:
@@ -45,4 +45,4 @@ stops:
     until: [{ pods: app=web, are: leaving }, { pods: app=web, are: ready, count: 3.. }]
 
   - name: Healed
-    say: You asked for three copies once. All since then happened because some part compared that with what is there.
+    say: You asked for three replicas once. Everything since then happened because a component compared that desired state with the actual state.

@@ -1,5 +1,10 @@
 import type { Lesson } from '../model/lessons/lesson.ts';
-import { phrase } from '../words/spoken.ts';
+import { PAGE_TRANSLATION } from '../words/catalogue.ts';
+
+const { phrases } = PAGE_TRANSLATION;
+
+/** A sentence of a lesson in the page's language. */
+export const phrase = (english: string): string => (Object.hasOwn(phrases, english) && phrases[english]) || english;
 
 /** Fields with words for the reader, and those that lead to such fields; all others are the engine's. */
 const WORDS = new Set([

@@ -25,7 +25,7 @@ it.each([
 
 it('what is no lesson, or too large for one, is called so', () => {
   for (const text of ['', 'kind: Pod', '<!doctype html>', '[1]'])
-    expect(() => lessonOf(text)).toThrow('This is no lesson');
+    expect(() => lessonOf(text)).toThrow('This is not a lesson');
   expect(() => lessonOf(EXAMPLE + '#'.repeat(1e7))).toThrow('1 MB at most');
 });
 

@@ -249,7 +249,7 @@ const CONTROL: Schema = {
 };
 
 const GOAL = fields(
-  'The reader has to mend the cluster.',
+  'The reader has to fix the cluster.',
   {
     text: sentence('The goal in a few words.', 100),
     seconds: whole('For how long all requests have to be answered.', 1, 30),

@@ -20,14 +20,11 @@ export interface TranslationScope {
   translation?: Translation;
 }
 
-const { tables = {}, phrases = {} } = (globalThis as TranslationScope).translation ?? {};
+const { tables = {} } = (globalThis as TranslationScope).translation ?? {};
 
 /** A table of words in the page's language; src/languages/tables.ts lists their names. */
 export const spoken = <Words>(name: string, english: Words): Words =>
   merged(english, Reflect.get(tables, name)) as Words;
-
-/** A sentence that stands in a row of data, or in a lesson, in the page's language. */
-export const phrase = (english: string): string => (Object.hasOwn(phrases, english) && phrases[english]) || english;
 
 function merged(english: unknown, other: unknown): unknown {
   if (other === undefined || typeof english !== 'object' || english === null || Array.isArray(english))

@@ -27,4 +27,4 @@ stops:
         - text: Say what the pods need.
       solution:
         - kubectl set resources deployment shop --requests=cpu=100m
-    say: The pods were refused at the door, so there was no pod to describe. When something is missing, ask its owner.
+    say: The API server rejected the pods, so there was no pod to describe. When something is missing, describe its owner.

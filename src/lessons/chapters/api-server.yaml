@@ -1,6 +1,6 @@
 lesson: 1
 title: API server
-tagline: Why does everything go through one door?
+tagline: Why does everything go through the API server?
 description: The parts of Kubernetes do not give each other orders. They read and write at the API server, which checks every request and tells everyone who watches.
 minutes: 5
 parts: [apiserver]
@@ -14,11 +14,11 @@ stops:
       - kubectl get configmap greeting
     say: Create, read, change, delete. Pods, nodes and settings are all handled with these same few requests.
 
-  - name: Three checks at the door
+  - name: Three checks for every request
     prepare:
       - kubectl create namespace strict
       - kubectl label namespace strict pod-security.kubernetes.io/enforce=baseline
-    intro: 'The API server knows who is calling. Before it keeps anything it asks: may they, is it well formed, and do the house rules allow it?'
+    intro: 'The API server knows who is calling. Before it stores anything it asks: is the caller authorized, is the object valid, and does admission allow it?'
     control:
       label: Who wants what
       choices:
@@ -28,7 +28,7 @@ stops:
         - label: A stranger does
           do:
             - kubectl label node kind-worker2 disk=fast --as=mallory
-        - label: Minus one copies
+        - label: Minus one replicas
           do:
             - kubectl create deployment web --image=nginx:1.27 --replicas=-1
         - label: A pod with all privileges
@@ -54,7 +54,7 @@ stops:
         - text: No, it is refused
           right: true
           happens: { output: forbidden }
-    say: The cluster’s own parts pass the same checks as you. With one door, there is one place to guard.
+    say: The cluster’s own components pass the same checks as you. With a single entry point, there is only one place to secure.
     notes: The names are authentication, authorization, validation and admission. Mutating admission runs before validation, validating admission after it.
 
   - name: News travels by itself

@@ -58,7 +58,7 @@ stops:
       ask: The cloud’s API is down for half a minute just as you ask for a load balancer. What do you have to do?
       answers:
         - text: Create the Service again
-          misconception: A wish is carried out once, like a script.
+          misconception: A manifest is carried out once, like a script.
           happens: { objects: Service/second, where: { status.loadBalancer.ingress: '*' }, count: 0 }
         - text: Only wait
           right: true

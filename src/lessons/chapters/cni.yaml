@@ -86,7 +86,7 @@ stops:
     until: { requests: ended, count: 15.. }
     say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
 
-  - name: Walls are a wish too
+  - name: Isolation has to be declared
     intro: If you want a wall, ask for one. This NetworkPolicy lets in only pods of your own namespace.
     button: Apply the policy
     do:

@@ -1,6 +1,6 @@
 lesson: 1
 title: Controller manager
-tagline: Who keeps three copies three?
+tagline: Who keeps three replicas running?
 description: A controller compares what you asked for with what is there, and closes the gap, for ever. Take pods away and watch it count.
 minutes: 5
 parts: [controller-manager]
@@ -21,13 +21,13 @@ stops:
           happens: { pods: all, count: 0 }
     do:
       - kubectl delete pod lonely
-    say: Nowhere is it written that there should be such a pod, so nobody misses it. For that you need a wish that outlives its pods.
+    say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
     show: [kubectl, apiserver, controller-manager, workers]
-    intro: 'A Deployment is such a wish: “keep three copies of this running”. The controller manager reads it.'
+    intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     question:
-      ask: You create a Deployment with three copies. Who owns the pods?
+      ask: You create a Deployment with three replicas. Who owns the pods?
       answers:
         - text: Another object, in between
           right: true
@@ -42,10 +42,10 @@ stops:
     say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
 
   - name: Compare, and close the gap
-    intro: Three pods run. Drag the number that you wish for.
+    intro: Three pods run. Drag the slider to the number that you want.
     control:
-      label: You wish for
-      slider: { from: 0, to: 9, unit: copies }
+      label: You ask for
+      slider: { from: 0, to: 9, unit: replicas }
       start: 3
       do:
         - kubectl scale deployment web --replicas=$value
@@ -55,7 +55,7 @@ stops:
   - name: Take one away
     let:
       pod: { pods: app=web, take: metadata.name }
-    intro: The wish says three. This time change what is there.
+    intro: The desired state says three. This time, change the actual state.
     question:
       ask: You delete one of a Deployment’s three pods. What happens?
       answers:
@@ -63,7 +63,7 @@ stops:
           misconception: pods-move
           happens: { pods: $pod }
         - text: Two are left until you apply again
-          misconception: A wish is carried out once, like a script.
+          misconception: A manifest is carried out once, like a script.
           happens: { pods: app=web, count: 2 }
         - text: A new pod with a new name appears
           right: true

@@ -1,16 +1,16 @@
 lesson: 1
 title: kubectl
 tagline: You ask. Who acts?
-description: kubectl starts nothing. It hands your wish to the cluster and leaves. See what “created” and “deleted” really promise.
+description: kubectl starts nothing. It sends your desired state to the cluster and exits. See what “created” and “deleted” really promise.
 minutes: 4
 parts: [kubectl]
 files:
   empty.yaml: |
     apiVersion: v1
     kind: Pod
-    metadata: { name: wish }
+    metadata: { name: trial }
 stops:
-  - name: You, and one door
+  - name: You and the API server
     show: [kubectl, apiserver, workers]
     intro: A cluster is a few computers that run programs for you. You talk to it with kubectl, a small program on your own laptop.
     button: Ask what is there
@@ -19,7 +19,7 @@ stops:
     say: kubectl asked the API server, and printed four computers, called nodes. One runs the API server. The three below it work for you.
     notes: kubectl is an HTTP client. Anything that it does, curl can do.
 
-  - name: A wish, not an order
+  - name: Desired state, not a command
     intro: Programs run in pods. Ask for one with a web server in it.
     question:
       ask: kubectl answers “pod/hello created”. What is true at that moment?
@@ -27,7 +27,7 @@ stops:
         - text: The web server is running
           misconception: applied-runs
           happens: { containers: hello }
-        - text: The wish is written down, but nothing runs
+        - text: The pod is stored, but nothing runs
           right: true
           happens: [{ pods: hello }, { containers: hello, count: 0 }]
         - text: kubectl is setting it up on a node
@@ -36,50 +36,50 @@ stops:
     do:
       - kubectl run hello --image=nginx:1.27
     until: { pods: hello }
-    say: “Created” only means that your wish is written down. A node is picked in the blink of an eye, but nothing runs there yet.
+    say: “Created” only means that your Pod object is stored. A node is picked almost at once, but nothing runs there yet.
 
   - name: Others do the work
-    intro: You could close your laptop now. Other parts of the cluster read the wish and carry it out.
+    intro: You could close your laptop now. Other components of the cluster read the desired state and carry it out.
     button: Let them work
     until: { pods: hello, are: ready }
     look: [workers]
     say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce those who did it.
 
-  - name: Wish for anything
-    intro: Try other wishes, and see how far each one gets.
+  - name: Ask for anything
+    intro: Try other pods, and see how far each one gets.
     control:
       label: You ask for
       choices:
         - label: A web server
           do:
-            - kubectl run wish --image=nginx:1.27
+            - kubectl run trial --image=nginx:1.27
         - label: A pod without containers
           do:
             - kubectl apply -f empty.yaml
         - label: A version that does not exist
           do:
-            - kubectl run wish --image=nginx:99
+            - kubectl run trial --image=nginx:99
       asked: 2
       seconds: 15
       figures: [chain, terminal]
       readings:
         - { label: Sent, messages: kubectl to apiserver }
-        - { label: Written down, pods: wish }
-        - { label: Given a node, pods: wish, are: placed }
-        - { label: Running, pods: wish, are: ready }
+        - { label: Written down, pods: trial }
+        - { label: Given a node, pods: trial, are: placed }
+        - { label: Running, pods: trial, are: ready }
     question:
       ask: You ask for nginx:99, which does not exist. What does kubectl say?
       answers:
         - text: “Created”, as always
           right: true
-          happens: [{ output: created }, { containers: wish, count: 0 }]
+          happens: [{ output: created }, { containers: trial, count: 0 }]
         - text: 'An error: no such version'
           misconception: applied-runs
           happens: { output: created, count: 0 }
-    say: The wish is well formed, so it is accepted. It fails later, on a node. To learn what became of a wish, ask again with `kubectl get`.
+    say: The pod is valid, so it is accepted. It fails later, on a node. To learn what became of an object, check with `kubectl get`.
     notes: This is why a pipeline needs kubectl rollout status or kubectl wait after an apply.
 
-  - name: Taking a wish back
+  - name: Deleting a pod
     prepare:
       - kubectl run slow --image=busybox:1.36 -- sleep 3600
       - wait: { pods: slow, are: ready }
@@ -100,4 +100,4 @@ stops:
       - kubectl delete pod slow --wait=false
       - kubectl get pods
     until: { objects: Pod/slow, count: 0 }
-    say: Deleting is a wish too. The pod is marked “Terminating” and gets 30 seconds to finish its work. Only then is it killed.
+    say: Deleting is only a request too. The pod is marked “Terminating” and gets 30 seconds to finish its work. Only then is it killed.

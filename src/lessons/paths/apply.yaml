@@ -4,9 +4,9 @@ description: Follow one kubectl apply through every part of the cluster, from a 
 minutes: 4
 parts: [kubectl, apiserver, etcd, controller-manager, scheduler, kubelet, kube-proxy]
 stops:
-  - name: The wish is kept
+  - name: The desired state is stored
     show: [kubectl, apiserver, etcd]
-    intro: Your file asks for three copies of a web server, and one address for them.
+    intro: Your file asks for three replicas of a web server, and one address for them.
     question:
       ask: The API server has accepted your Deployment. How many of its containers run?
       answers:
@@ -19,7 +19,7 @@ stops:
     do:
       - apply: web.yaml
     until: { objects: Deployment/web }
-    say: The API server checked the wish, and etcd keeps it. Your part is over. From here on it is a relay race.
+    say: The API server checked the desired state, and etcd stores it. Your part is over. From here on, each component reacts to the one before it.
 
   - name: Pods on paper
     show: [kubectl, apiserver, etcd, controller-manager]

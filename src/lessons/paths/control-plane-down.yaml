@@ -65,4 +65,4 @@ stops:
     do:
       - heal: all
     until: [{ containers: app=web, count: 3 }, { writes: Lease/kube-controller-manager, namespace: kube-system, count: 10.. }, { rules: web, count: 3 }]
-    say: etcd had every wish on its disk. Each part read what should be, and went on from there.
+    say: etcd had the desired state on its disk. Each component read it and carried on from there.

@@ -12,7 +12,7 @@ stops:
       - users: { to: Service/default/web, perSecond: 5 }
       - wait: { requests: answered, count: 40.. }
     show: [apiserver, controller-manager, scheduler, workers, kubelet, services, users]
-    intro: kind-worker runs one of three copies of a web app, and a pod that was made by hand. Its network cable is about to be pulled.
+    intro: kind-worker runs one of three replicas of a web app, and a pod that was made by hand. Its network cable is about to be pulled.
     question:
       ask: A node drops off the network. For how long are users still sent to it?
       answers:

@@ -61,8 +61,8 @@ stops:
     say: There cannot be two majorities, whatever the size. An even group is just as safe. It only stands still more often.
 
   - name: Together again
-    intro: Mend the network, and try once more.
-    button: Mend it
+    intro: Fix the network, and try once more.
+    button: Fix the network
     do:
       - heal: all
       - sleep 30; kubectl create configmap fourth

@@ -4,7 +4,7 @@ description: Follow requests from a user into a node, through its rules and acro
 minutes: 3
 parts: [services, kube-proxy, cni, containerd]
 stops:
-  - name: In by any door
+  - name: In through any node
     prepare:
       - kubectl cordon kind-worker2 kind-worker3
       - kubectl create deployment web --image=nginx:1.27

@@ -43,7 +43,7 @@ stops:
     do:
       - kubectl set image deployment/web nginx=nginx:1.28
     until: [{ pods: app=web, are: old, count: 0 }, { pods: app=web, are: leaving, count: 0 }]
-    say: The kubelet stops the pod before kube-proxy hears of it. For a moment the rules lead to a closed door.
+    say: The kubelet stops the pod before kube-proxy hears of it. For a moment the rules lead to a pod that no longer listens.
 
   - name: Stay a little longer
     prepare:

@@ -4,4 +4,4 @@ stops:
   - name: A Deployment and its Service
     do:
       - apply: web.yaml
-    say: Three copies run behind one address. Every part did its share by watching the API server.
+    say: Three replicas run behind one address. Every component did its share by watching the API server.

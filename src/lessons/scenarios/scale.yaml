@@ -1,7 +1,7 @@
 lesson: 1
-title: From three copies to six
+title: From three replicas to six
 stops:
-  - name: From three copies to six
+  - name: From three replicas to six
     prepare:
       - apply: web.yaml
     do:
@@ -9,4 +9,4 @@ stops:
           act: scale
           ref: { apiVersion: apps/v1, kind: Deployment, namespace: default, name: web }
           replicas: 6
-    say: Six copies run. You changed one number, and the address is the same.
+    say: Six replicas run. You changed one number, and the address is the same.

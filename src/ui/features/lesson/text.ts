@@ -6,10 +6,10 @@ const MESSAGES = catalogue('lesson', english);
 
 export const TEXT = {
   ...MESSAGES,
-  setback(step: string, line: number | undefined, { why, what, found }: LessonFailure): string {
+  setback(stop: string, line: number | undefined, { why, what, found }: LessonFailure): string {
     const { setbacks } = MESSAGES;
-    if (why === 'refused' || why === 'not-found') return setbacks[why](step, line, what);
-    return found === undefined ? setbacks.endless(step, line, what) : setbacks.timeout(step, line, what, found);
+    if (why === 'refused' || why === 'not-found') return setbacks[why](stop, line, what);
+    return found === undefined ? setbacks.endless(stop, line, what) : setbacks.timeout(stop, line, what, found);
   },
   members: {
     ...MESSAGES.members,

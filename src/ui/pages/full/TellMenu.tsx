@@ -32,7 +32,7 @@ function items(session: Session): readonly MenuItem[] {
     ...TELLINGS.map((option) => ({
       id: option,
       group: TEXT.howMuch,
-      label: TEXT.tellings[option],
+      label: TEXT.tells[option],
       hint: TEXT.tellingHints[option],
       checked: isStory && option === telling,
       disabled,

@@ -1,3 +1,4 @@
+import { indexOfStop } from '../../../../lessons/stop-names.ts';
 import type { Lesson } from '../../../../model/lessons/lesson.ts';
 import * as runner from '../../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../../features/lesson/source.ts';
@@ -32,13 +33,13 @@ export async function openLessonShow(
 }
 
 /** The index of a stop that is named, or counted from 1. */
-function stopIn({ stops }: Lesson, wanted: string | number): number {
-  const index = stops.findIndex(({ name }, i) => name === wanted || i + 1 === Number(wanted));
+function stopIn(lesson: Lesson, wanted: string | number): number {
+  const index = indexOfStop(lesson, wanted);
   if (index < 0)
     throw new Error(
       TEXT.noStop(
         `${wanted}`,
-        stops.map(({ name }) => name),
+        lesson.stops.map(({ name }) => name),
       ),
     );
   return index;
