@@ -14,13 +14,13 @@ if (!Number.isInteger(seeds) || seeds < 1) {
   process.exit(2);
 }
 
-const tell: Listener = ({ name, control }, leg, value) => {
+const tell: Listener = ({ name, control }, stopRun, value) => {
   const readings =
-    control?.readings?.map(({ label }, i) => `, ${label}: ${(leg as Trial).readings[i]?.at(-1)?.value}`) ?? [];
+    control?.readings?.map(({ label }, i) => `, ${label}: ${(stopRun as Trial).readings[i]?.at(-1)?.value}`) ?? [];
   console.log(
-    `${name}${value === undefined ? '' : ` [${value}]`}: ${((leg.end - leg.since) / 1000).toFixed(1)} s${readings.join('')}`,
+    `${name}${value === undefined ? '' : ` [${value}]`}: ${((stopRun.end - stopRun.since) / 1000).toFixed(1)} s${readings.join('')}`,
   );
-  for (const { text, isCommand } of leg.printed) console.log(`  ${isCommand ? '$ ' : ''}${text}`);
+  for (const { text, isCommand } of stopRun.printed) console.log(`  ${isCommand ? '$ ' : ''}${text}`);
 };
 
 let flaws = 0;

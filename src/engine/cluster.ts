@@ -1,7 +1,4 @@
-/**
- * A cluster, and all that can be asked of it: what the worker knows of the engine. No DOM, no timers, no promises. For
- * programs in Node it is index.ts.
- */
+/** The engine's interface to the worker: no DOM, no timers, no promises. Programs in Node use index.ts. */
 
 import { Refusal } from '../model/act.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
@@ -107,7 +104,7 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
 
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
 
-/** A cluster: acts, time, and what can be read of it. What it says, it says in facts. */
+/** A cluster: it takes acts, moves virtual time and answers queries. It reports facts, not sentences. */
 export class SimulatedCluster implements ActTarget {
   readonly kernel: Kernel;
   readonly calls: Calls;
@@ -116,16 +113,16 @@ export class SimulatedCluster implements ActTarget {
   private readonly faultScheduler: FaultScheduler;
   private readonly loop: EventLoop;
   private recovery: CrashRecovery | undefined;
-  /** What happens just now has happened before, and was told. */
+  /** True during a replay after a crash, whose messages the observers have seen already. */
   private isReplaying = false;
   private readonly site: Site;
   private readonly observers = new Set<{ builder: FrameBuilder; listener: (frame: Frame) => void; marks: Mark[] }>();
 
-  constructor(kernel: Kernel, plan: MachineLayout, inputs: InputState) {
+  constructor(kernel: Kernel, layout: MachineLayout, inputs: InputState) {
     this.kernel = kernel;
     this.inputs = inputs;
     this.calls = new Calls(kernel, (mark) => this.mark(mark));
-    this.reader = new ClusterReader(kernel, plan);
+    this.reader = new ClusterReader(kernel, layout);
     this.faultScheduler = new FaultScheduler(kernel, inputs, {
       mark: (mark) => this.mark(mark),
       tell: (fact, messageId) => this.tell(fact, messageId),
@@ -184,7 +181,7 @@ export class SimulatedCluster implements ActTarget {
     return id;
   }
 
-  /** Results of an apply; undefined while it is under way. They are handed out once. */
+  /** The results of an apply, which can be taken once; undefined while it is under way. */
   applied(id: number): ApplyResult[] | undefined {
     const outcomes = this.kubectl().applied.delete(String(id)) as readonly Applied[] | undefined;
     return outcomes?.map((outcome) => ({ ...outcome, status: outcome.status as Status | undefined }));
@@ -204,7 +201,7 @@ export class SimulatedCluster implements ActTarget {
     return id;
   }
 
-  /** Types at a terminal, which is opened by that; `terminal` tells what comes of it. */
+  /** Types into a terminal, and opens it if necessary. Read the output with `terminal`. */
   submitTyped(terminal: string, text: string, size?: TerminalSize): void {
     if (!hasLaptop()) throw new Refusal('the terminal has not been loaded');
     const isCommand = this.terminal(terminal).waitsFor === 'command';
@@ -233,7 +230,7 @@ export class SimulatedCluster implements ActTarget {
     return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site);
   }
 
-  /** A terminal, with what it has shown since so many characters. */
+  /** A terminal, with its output from the character at `since` on. */
   terminal(id: string, since = 0): TerminalView {
     return viewTerminal(this.kubectl().laptop, id, since);
   }
@@ -242,7 +239,7 @@ export class SimulatedCluster implements ActTarget {
     return this.kubectl().answered.delete(String(id));
   }
 
-  /** Changes who is in etcd's group, without waiting; ask `groupChanged`. Throws a `GroupError` for what makes no sense. */
+  /** Changes etcd's membership without waiting; poll `groupChanged`. Throws a `GroupError` for an invalid command. */
   submitGroupChange(command: EtcdCommand): number {
     const id = this.inputs.nextCommand;
     const { text, messageId } = submitGroupChange(this.kernel, id, command);
@@ -251,7 +248,7 @@ export class SimulatedCluster implements ActTarget {
     return id;
   }
 
-  /** What etcd said, once: an empty text when it is done; undefined while it is under way. */
+  /** etcd's answer, which can be taken once: empty on success, undefined while the change is under way. */
   groupChanged(id: number): string | undefined {
     return takeGroupAnswer(this.kernel, id);
   }
@@ -268,7 +265,7 @@ export class SimulatedCluster implements ActTarget {
     this.calls.open(request, (piece) => piece.is === 'answer' && onAnswer(piece.response));
   }
 
-  /** Opens a watch without moving time; events come while time moves, until it ends or what comes back is called. */
+  /** Opens a watch without moving time. Events arrive as time moves. Returns a function that stops the watch. */
   watch(request: RestRequest, onEvent: (event: WatchEvent) => void, onEnd?: () => void): () => void {
     return this.calls.watch(request, onEvent, onEnd);
   }
@@ -293,12 +290,15 @@ export class SimulatedCluster implements ActTarget {
     return this.inputs.planned;
   }
 
-  /** Heals one fault, or all; what a chaos has broken heals with it. Throws a `FaultError` for an id that is not active. */
+  /**
+   * Heals one fault, or all. Healing a chaos fault also heals the faults that it started. Throws a `FaultError` for an
+   * id that is not active.
+   */
   heal(id?: string): void {
     this.faultScheduler.heal(id);
   }
 
-  /** Users begin to ask. Throws a `Refusal` that says what makes no sense. */
+  /** Starts users that send requests to an app. Throws a `Refusal` if the specification is invalid. */
   ask(users: UsersSpec): void {
     checkUsers(users, this.kernel);
     this.actOfUsers({ type: 'usersAsk', users }, () => beginUsers(this.requestRunner().usersState, users, this.now));
@@ -310,7 +310,7 @@ export class SimulatedCluster implements ActTarget {
     return this.loop.requestRunner;
   }
 
-  /** Users stop asking: those of that name, or all. What is on its way comes to its end. */
+  /** Stops the users of that name, or all users. Requests that were already sent still complete. */
   stopAsking(name?: string): void {
     const body = { type: 'usersStop', ...(name !== undefined && { name }) } as const;
     this.actOfUsers(body, () => endUsers(this.inputs.users ?? newUsersState(), name));
@@ -334,7 +334,7 @@ export class SimulatedCluster implements ActTarget {
     return laptop !== undefined && isAtWork(laptop);
   }
 
-  /** What users have seen, and what of theirs is on its way; what is over since that time is in it too. */
+  /** The users' counts and their requests in flight, including requests that have ended since `since`. */
   users(since = this.now): UsersView[] {
     return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, since);
   }
@@ -344,7 +344,10 @@ export class SimulatedCluster implements ActTarget {
     return sumOf(this.inputs.users?.users.map(({ total }) => total) ?? []);
   }
 
-  /** A request with its whole way, the rules that it met included: the newest that is over, or one of the newest thousand. */
+  /**
+   * A request with its whole path and the rules that it matched: the latest to have ended, or one of the latest
+   * thousand by id.
+   */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
     return this.inputs.users && followRequest(this.inputs.users, this.site, this.faults, id);
   }
@@ -355,12 +358,15 @@ export class SimulatedCluster implements ActTarget {
     this.advanceTo(this.now + ms);
   }
 
-  /** When something happens next from outside: a planned fault, the end of one, a stroke of chaos. */
+  /** When a planned fault starts, a fault ends or chaos strikes next. */
   get nextDeedAt(): number | undefined {
     return this.faultScheduler.next()?.at;
   }
 
-  /** Moves time to the target, or less far when `stop` says so after a message or a deed; true when it got there. */
+  /**
+   * Moves time to the target, or until `stop` returns true after a message or a scheduled event. Returns whether it
+   * reached the target.
+   */
   advanceTo(target: number, stop?: (message: KernelMessage) => boolean): boolean {
     const arrived = (this.recovery ?? this.loop).advanceTo(target, stop);
     this.publish();
@@ -368,8 +374,8 @@ export class SimulatedCluster implements ActTarget {
   }
 
   /**
-   * From now on a component that fails while time moves is started again, and `tell` hears of it. Otherwise it throws,
-   * which is what tests want.
+   * From now on, a component that throws is restarted, and `tell` is called. By default the error is thrown, which is
+   * what tests want.
    */
   outlive(tell: (crash: Crash) => void = () => {}): this {
     const { kernel, loop } = this;
@@ -392,12 +398,14 @@ export class SimulatedCluster implements ActTarget {
     this.loop.requestRunner = users && new RequestRunner(users, this.site);
   }
 
-  /** Where in the run this is: at that time, after so many messages. */
+  /** The current position in the run: the time, and how many messages have been delivered. */
   get position(): Position {
     return { at: this.now, after: this.kernel.delivered };
   }
 
-  /** Moves on to a position of this same run, so that what is done there finds the cluster as it was done the first time. */
+  /**
+   * Advances to a position of the same run, so that a replayed act finds the cluster exactly as it was the first time.
+   */
   advanceToPosition({ at, after }: Position): void {
     const { kernel } = this;
     if (kernel.delivered < after) this.advanceTo(at, () => kernel.delivered >= after);
@@ -486,17 +494,17 @@ export class SimulatedCluster implements ActTarget {
     return this.reader.why(target);
   }
 
-  /** What a message, an act, or the writes of an object led to, oldest first. */
+  /** What a message, an act or the writes of an object caused, oldest first. */
   effects(target: ObjectRef | number): Consequences {
     return this.reader.effects(target);
   }
 
-  /** Who spent how long on what, from the beginning of a chain of causes on; undefined when nothing is known of it. */
+  /** A trace of everything that followed from the root cause of the target; undefined when the log no longer has it. */
   trace(target: ObjectRef | number): Trace | undefined {
     return this.reader.trace(target);
   }
 
-  /** A message of the kept past or on its way. */
+  /** A message that is in flight or still in the log. */
   message(id: number): ReturnType<ClusterReader['message']> {
     return this.reader.message(id);
   }
@@ -516,16 +524,13 @@ export class SimulatedCluster implements ActTarget {
     return moment;
   }
 
-  /** A second cluster like this one; neither knows of the other. */
+  /** An independent copy of the cluster. */
   fork(): SimulatedCluster {
     const copy = continueFrom(this.moment());
     return this.recovery === undefined ? copy : copy.outlive();
   }
 
-  /**
-   * Equal for equal clusters. Of each fault it counts in what is broken, in the English words that the first saved runs
-   * had in them.
-   */
+  /** Equal for equal clusters. It includes each fault's English sentence, because the digests of released runs do. */
   digest(sentenceOf: (fault: Fault) => string): string {
     const told = (active: ActiveFault) => {
       const { id, fault, ...rest } = active;
@@ -554,7 +559,7 @@ export class SimulatedCluster implements ActTarget {
     this.calls.delivered(message);
   }
 
-  /** A caption that no message brings: what a user did to the machines themselves. */
+  /** Adds a caption for something that a user did to the machines, for which there is no message. */
   private tell(fact: Fact, messageId: number): void {
     if (this.isReplaying) return;
     const caption = { at: this.now, messageId, component: 'machine', fact, objects: [] };

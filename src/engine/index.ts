@@ -1,6 +1,6 @@
 /**
- * The door into the engine for programs in Node, tests and tools: what cluster.ts has, with an English sentence beside
- * each fact.
+ * The package's entry, for programs in Node, tests and tools. It offers what cluster.ts does, and adds an English
+ * sentence to each fact.
  */
 
 import type { KubernetesObject } from '../model/api/object.ts';
@@ -117,7 +117,7 @@ export class SimulatedCluster extends Wordless implements Cluster {
     return found && withSentence(found);
   }
 
-  /** Types a line at a terminal and waits until it takes the next one: what it showed, and how the command ended. */
+  /** Runs a command in a terminal and waits for the next prompt. Returns the output and the exit status. */
   run(command: string, { terminal = '1', maxMs = 600_000 } = {}): { text: string; status: number } {
     const before = this.terminal(terminal, Number.MAX_SAFE_INTEGER).from;
     this.submitTyped(terminal, `${command}\n`);
@@ -156,10 +156,10 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
 /** Continues a snapshot exactly as the original would. Throws an `EngineError` for a snapshot it cannot read. */
 export const restore = (snapshot: PackedSnapshot): SimulatedCluster => new SimulatedCluster(...snapshotParts(snapshot));
 
-/** A cluster that goes on from a moment exactly as the one did of which it was taken. */
+/** Continues from a moment exactly as the original cluster would. */
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
 
-/** What can be broken, by name. */
+/** The kinds of fault, by name. */
 export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = Object.fromEntries(
   Object.entries(WORDLESS_KINDS).map(([name, kind]) => [name, faultKind(name, kind)]),
 );

@@ -6,8 +6,8 @@ import type { TerminalSize } from './terminal.ts';
 import type { UsersSpec } from './views/users.ts';
 
 /**
- * What a user does to a cluster: buttons, the editor, embeds, links and saved runs all say it like this. It is written
- * into saved runs, so fields may be added, and none may change its meaning.
+ * Something that a user does to a cluster, as data. Buttons, the editor, embeds, links and saved runs all use this
+ * form. It is stored in saved runs, so fields may be added, but none may change its meaning.
  */
 export type Act =
   | { readonly act: 'apply'; readonly text: string; readonly namespace?: string; readonly title?: string }
@@ -21,28 +21,28 @@ export type Act =
       readonly patch: object;
       readonly line: string;
     }
-  /** Asks a pod to leave its node; who protects it may refuse. Part of a drain. */
+  /** Evicts a pod, as a drain does. A PodDisruptionBudget may refuse. */
   | { readonly act: 'evict'; readonly ref: ObjectRef }
   | { readonly act: 'cordon'; readonly node: string; readonly unschedulable: boolean }
   | { readonly act: 'etcd'; readonly command: EtcdCommand }
-  /** At a terminal of the user's computer; Ctrl-C is `\x03`, and a line counts when its end is typed. */
+  /** Keys typed into a terminal. Ctrl-C is `\x03`, and a line runs when its newline is typed. */
   | { readonly act: 'type'; readonly terminal: string; readonly text: string; readonly size?: TerminalSize }
-  /** What the address answered that a terminal waits for; status 0: it could not be fetched. */
+  /** The response to the download that a terminal waits for. Status 0 means that it could not be fetched. */
   | { readonly act: 'download'; readonly terminal: string; readonly status: number; readonly text: string }
-  /** Leaves the editor that is open at a terminal, with what is saved; without text nothing is. */
+  /** Closes the editor that is open in a terminal and saves `text`; without it, nothing is saved. */
   | { readonly act: 'leaveEditor'; readonly terminal: string; readonly text?: string }
   /** A write of a real program, through the bridge. */
   | { readonly act: 'request'; readonly request: RestRequest }
-  /** What it says in a session with a container: a line, without text the end of its input, or that it hangs up. */
+  /** A real program's input to an exec or attach session: a line, the end of input (no `text`), or a disconnect. */
   | { readonly act: 'stream'; readonly call: number; readonly text?: string; readonly isOver?: boolean }
   | { readonly act: 'inject'; readonly fault: Fault }
   | { readonly act: 'heal'; readonly id?: string }
-  /** Users begin to ask; who has their name already does this instead. */
+  /** Starts users that send requests. They replace any users of the same name. */
   | { readonly act: 'ask'; readonly users: UsersSpec }
-  /** They stop; without a name, all. What is on its way comes to its end. */
+  /** Stops the users of that name, or all. Requests that were already sent still complete. */
   | { readonly act: 'stopAsking'; readonly name?: string };
 
-/** A change of who is in etcd's group, as with etcdctl. Without a name, `add` takes a new machine. */
+/** A change of etcd's membership, as with etcdctl. Without a member, `add` creates a new machine. */
 export interface EtcdCommand {
   readonly do: 'add' | 'promote' | 'remove' | 'lead';
   readonly member?: string;
@@ -56,17 +56,17 @@ export interface ApplyResult {
   readonly warnings?: readonly string[];
 }
 
-/** What came of an act: results of an apply, the fault, or a sentence that says what was wrong. */
+/** The result of an act: what was applied, the fault that was started, or an error. */
 export interface Outcome {
   readonly results?: readonly ApplyResult[];
   /** For each result, the line of the text (from 1) that it is about. */
   readonly lines?: readonly number[];
   readonly fault?: ActiveFault;
-  /** Where in the text it is wrong (from 1), when it is. */
+  /** `line` and `column` count from 1, and are present for an error in a manifest. */
   readonly error?: { readonly message: string; readonly line?: number; readonly column?: number };
 }
 
-/** An act made no sense: a plain sentence says why, and nothing has happened. */
+/** An act was invalid, and nothing has happened. The message says why. */
 export class Refusal extends Error {
   override name = 'Refusal';
 }

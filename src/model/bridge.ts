@@ -1,4 +1,4 @@
-/** What the bridge and a cluster say to each other about the requests of real programs. */
+/** The messages between the bridge and a cluster that carry the requests of real programs. */
 
 import type { RestRequest, RestResponse } from './api/rest.ts';
 import type { WatchEvent } from './api/watch.ts';
@@ -10,9 +10,9 @@ export type BridgeRequest = { readonly id: number } & (
   | { readonly do: 'close' }
 );
 
-/** What a program outside the cluster hears of its request, piece by piece. */
+/** One piece of the response to a real program's request. */
 export type Piece =
-  /** A request that lasts has not been refused. */
+  /** A streaming request was accepted. */
   | { readonly is: 'open' }
   | { readonly is: 'events'; readonly events: readonly WatchEvent[] }
   /** Of a log that is followed, or of a session in a container. */

@@ -16,40 +16,40 @@ export interface Cause {
   readonly label: string;
   /** What it means. */
   readonly fact: Fact;
-  /** Whether that is worth reading by itself: a caption, an act, a fault. */
+  /** Whether it is worth showing by itself: it has a caption, or is an act or a fault. */
   readonly told: boolean;
   /** Keys (`Kind/namespace/name`) of the objects that it is about. */
   readonly objects?: readonly string[];
-  /** Messages that asked for the same before this one was acted upon, at most three. */
+  /** Up to three earlier messages that requested the same work. */
   readonly also?: readonly number[];
   /** On the last link only: why the chain ends with it. */
   readonly end?: CauseEnd;
-  /** Of a timer that repeats itself: after how long. */
+  /** The interval of a repeating timer. */
   readonly everyMs?: number;
 }
 
 /**
- * Where chains end: with what the user did, a fault, a machine that was switched on or a process that it was made with,
- * a timer that repeats itself, or what is older than the kept history.
+ * The root of a chain of causes: a user's act, a fault, a machine or process that started, a repeating timer, or a
+ * message older than the log.
  */
 export type CauseEnd = 'act' | 'fault' | 'boot' | 'timer' | 'forgotten';
 
 /** Something that a message, an object's changes or an act led to. */
 export interface Consequence extends Cause {
-  /** How many told ones lie between it and the beginning. */
+  /** How many `told` consequences lie between it and the root. */
   readonly depth: number;
-  /** Place in the list of the one that it follows from; -1 for the beginning. */
+  /** The index of its parent in the list; -1 for the root. */
   readonly parent: number;
 }
 
-/** What followed, in the order of time; the oldest when there is too much. */
+/** Consequences in the order of time. When there are too many, the list has the oldest. */
 export interface Consequences {
   readonly list: readonly Consequence[];
   /** How many more there are than the list holds. */
   readonly more: number;
 }
 
-/** Who spent how long on what: a piece of time of one process. */
+/** A span of a trace: an interval in which one process did one thing. */
 export interface Span {
   readonly id: number;
   /** 0 for the beginning. */
@@ -66,9 +66,9 @@ export interface Span {
   readonly end: number;
   readonly failed?: boolean;
   readonly objects?: readonly string[];
-  /** Whether it lies on the way from the beginning to what was asked about. */
+  /** Whether it is on the path from the root to the traced object or message. */
   readonly onPath: boolean;
-  /** Spans that asked for the same. */
+  /** Other spans that requested the same work. */
   readonly links?: readonly number[];
 }
 

@@ -9,7 +9,7 @@ import type { UsersView } from './views/users.ts';
 /** Everything that changed since the last frame; applying all frames in order rebuilds the cluster's visible state. */
 export interface Frame {
   readonly now: number;
-  /** True: forget what you have, this is all there is. */
+  /** True when the frame is the whole state, and replaces all earlier frames. */
   readonly full: boolean;
   /** Objects as the API server's store has them, by `Kind/namespace/name`; null: deleted. Each key once. */
   readonly objects: readonly (readonly [key: string, object: KubernetesObject | null])[];
@@ -29,9 +29,9 @@ export interface Frame {
   /** Virtual time of the next thing that matters (not periodic), when known. */
   readonly nextAt?: number;
   readonly etcdRevision: number;
-  /** What works now; absent: as in the last frame. */
+  /** The cluster's health; absent when it has not changed. */
   readonly health?: readonly HealthLine[];
-  /** Everybody who asks or has asked; absent: nobody ever did. */
+  /** All users that send or have sent requests; absent when there never were any. */
   readonly users?: readonly UsersView[];
 }
 
@@ -44,7 +44,7 @@ export interface MachineView {
   readonly zone?: string;
   /** Components that have a running process on it. */
   readonly running: readonly string[];
-  /** Millicores and bytes; used = requested by bound pods is computed by the page, this is the machine's size. */
+  /** The machine's capacity, in millicores and bytes. */
   readonly cpuMillis: number;
   readonly memoryBytes: number;
 }
@@ -70,7 +70,7 @@ export interface MessageView {
   readonly actor?: string;
   /** Keys (`Kind/namespace/name`) of the objects that it is about. */
   readonly objects?: readonly string[];
-  /** True for an answer that says no. */
+  /** True for an error response. */
   readonly failed?: boolean;
 }
 
@@ -95,7 +95,7 @@ export interface Mark {
   readonly fault?: string;
 }
 
-/** One thing that a cluster does for its users: does it, now? Derived from what the parts have seen. */
+/** Whether one function of the cluster works now, derived from the state of its components. */
 export interface HealthLine {
   readonly id: HealthName;
   readonly state: 'works' | 'degraded' | 'stopped';

@@ -3,11 +3,11 @@ import type { Telling } from './story.ts';
 /** Real time between two of the virtual times of a `LeaderPosition`. */
 export const SAMPLE_MS = 50;
 
-/** Where a stage is that others follow. */
+/** The position of a page that other pages follow, such as a teacher's. */
 export interface LeaderPosition {
-  /** Its virtual times since it last said so, the present one last: who replays them moves as it did. */
+  /** Samples of its virtual time since its last report, ending with the present. Followers replay them. */
   readonly times: readonly number[];
-  /** The beat that it tells, of the story that began `since`. */
+  /** The step that it shows, of the story that began at `since`. */
   readonly told?: {
     readonly since: number;
     readonly telling: Telling;

@@ -10,7 +10,7 @@ export interface Playback {
   readonly rate: number;
   /** Virtual time that was skipped just now, by a story or a step; for "42 s skipped". */
   readonly skipped?: { readonly from: number; readonly to: number };
-  /** Where in the newest story that was sent the cluster is; absent when this time is told by none. */
+  /** The current step of the latest story; absent when no story covers this time. */
   readonly told?: Told;
   /** It follows another page; `roughly` when that runs another version of the engine. */
   readonly led?: 'exactly' | 'roughly';
@@ -23,11 +23,11 @@ export interface Place {
   readonly branch: number;
   /** The newest moment of the branch; later than the frame's time when that is in the past. */
   readonly newest: number;
-  /** What this frame tells of happened for the first time: it is no replay. */
+  /** True when the frame's events happen for the first time, not in a replay. */
   readonly fresh: boolean;
 }
 
-/** One of the futures of a run. */
+/** A branch of a run, made by acting in its past. */
 export interface BranchView {
   readonly id: number;
   readonly name: string;
@@ -35,7 +35,7 @@ export interface BranchView {
   readonly parent?: number;
   readonly forkedAt: number;
   readonly end: number;
-  /** Inputs of its own. */
+  /** How many acts were done on this branch since it forked. */
   readonly acts: number;
 }
 

@@ -2,18 +2,21 @@ import type { BeatFact, Counted } from '../words/beat-facts.ts';
 import type { Address } from './address.ts';
 import type { MessageView } from './frame.ts';
 
-/** How much of a story is told: the gist of it, what every part does, or every message. */
+/**
+ * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every
+ * message.
+ */
 export type Telling = 'gist' | 'parts' | 'messages';
 
-/** One thing that happened, told with one sentence. */
+/** One step of a story: something that happened, told in one sentence. */
 export interface Beat {
   readonly fact: BeatFact;
   /** Virtual time at which it begins, and at which all of it has happened. */
   readonly from: number;
   readonly to: number;
-  /** Who does what the sentence says, the first before all. */
+  /** The processes that do what the sentence says, the main one first. */
   readonly actors: readonly Address[];
-  /** They, and whoever they talk with. */
+  /** The actors, and the processes that they exchange messages with. */
   readonly parts: readonly Address[];
   /** Which controllers act inside those processes, by their service accounts: `replicaset-controller`. */
   readonly controllers?: readonly string[];
@@ -28,17 +31,17 @@ export interface Beat {
   readonly laterMs?: number;
   /** What became of the requests of that time. */
   readonly meanwhile?: Counted;
-  /** It tells of users, and no part of the control plane acts. */
+  /** The step is about users' requests, and the control plane has no part in it. */
   readonly isOfRequests?: true;
 }
 
-/** What follows from an act, cut into beats before it is shown. */
+/** The consequences of an act, divided into steps before they are shown. */
 export interface Story {
   /** Grows with every look ahead. */
   readonly id: number;
   readonly telling: Telling;
   readonly beats: readonly Beat[];
-  /** False while the rest of it is still being looked at. */
+  /** False while the engine is still computing later steps. */
   readonly isWhole: boolean;
 }
 

@@ -43,7 +43,9 @@ describe('what a released version saved', () => {
     const linked = await fromPayload(payloadIn(released('dcb86e3/cloud-shop.lesson.link.txt')), 'lesson');
     expect(lessonOf(linked)).toEqual(lesson);
     const printed: string[] = [];
-    expect(flawsOf(lesson, undefined, (_, leg) => printed.push(...leg.printed.map(({ text }) => text)))).toEqual([]);
+    expect(
+      flawsOf(lesson, undefined, (_, stopRun) => printed.push(...stopRun.printed.map(({ text }) => text))),
+    ).toEqual([]);
     expect(printed.join('\n')).toMatch(/pod\/shop-75fd566b55-\w{5} labeled.*pod "shop-75fd566b55-\w{5}" deleted/s);
   });
 });

@@ -4,7 +4,7 @@ import type { Frame, MessageView } from '../model/cluster.ts';
 const HOP_MS = 450;
 const MAX_FLIGHTS = 48;
 
-/** The ways that requests of real programs took, shown once more slowly enough to be followed. */
+/** Replays the paths of real programs' requests slowly enough to be followed on the diagram. */
 export class SlowReplay {
   private flights: MessageView[] = [];
   /** Below zero, where no message of the run is. */
@@ -27,7 +27,7 @@ export class SlowReplay {
     return this.flights.some(({ dueAt }) => dueAt > now);
   }
 
-  /** The frame with those that are on their way. */
+  /** Adds the replayed messages that are in flight to a frame. */
   over(frame: Frame): Frame {
     const flying = this.flights.filter(({ sentAt, dueAt }) => sentAt <= frame.now && frame.now < dueAt);
     return flying.length === 0 ? frame : { ...frame, inFlight: [...flying, ...frame.inFlight] };

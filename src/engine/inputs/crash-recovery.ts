@@ -3,38 +3,39 @@ import type { Moment } from '../kernel/moment.ts';
 import { type Address, ComponentError, type Message } from '../kernel/types.ts';
 import type { EventLoop } from './event-loop.ts';
 
-/** So many messages after a moment another one is kept; it must stay a small part of the work ... */
+/** A new moment is kept after this many messages, which keeps its cost a small part of the work. */
 const KEPT_EVERY = 3_000;
-/** ... also in a large cluster, of which keeping a moment takes long. */
+/**
+ * A large cluster's moments cost more, so the interval grows by one message for this many bytes of a moment.
+ */
 const BYTES_PER_MESSAGE = 100;
 
-/** A component has failed and is started again: that was no fault of the user, nor one of Kubernetes. */
+/** A component threw and was restarted. That is a bug in the model, not something the user or Kubernetes did. */
 export interface Crash {
   readonly at: number;
   readonly address: Address;
-  /** What went wrong, for whoever mends the model. */
+  /** The error's message, for a bug report. */
   readonly error: string;
 }
 
-/** What can go back to where it was. */
+/** A cluster that can return to an earlier moment. */
 interface Rewindable {
   readonly kernel: Kernel;
   readonly loop: EventLoop;
   moment(): Moment;
-  /** Nobody is told of what happens again. */
+  /** Returns to the moment and calls `again`, without notifying observers. */
   replay(from: Moment, again: () => void): void;
 }
 
 /**
- * Lets a cluster go on when a component fails. Steps change states in place, so a failed one leaves them half done: the
- * cluster goes back to the last moment that was kept, comes the same way again, and there the component crashes instead
- * of taking the message.
+ * Keeps a cluster running when a component throws. A failed step may leave its state half changed, so the cluster
+ * returns to the last kept moment, replays up to the same message, and crashes the process instead of delivering it.
  */
 export class CrashRecovery {
   private readonly cluster: Rewindable;
   private readonly tell: (crash: Crash) => void;
   private kept: { readonly moment: Moment; readonly delivered: number } | undefined;
-  /** Who has sent a message since, or done anything else, has acted from outside. */
+  /** If the kernel's next id differs from this, an act has happened since, and the kept moment cannot be replayed. */
   private nextMessageId = -1;
 
   constructor(cluster: Rewindable, tell: (crash: Crash) => void) {
@@ -42,14 +43,14 @@ export class CrashRecovery {
     this.tell = tell;
   }
 
-  /** Whoever takes a moment for another reason hands it over. */
+  /** Reuses a moment that was taken for another purpose. */
   keep(moment: Moment): void {
     const { kernel } = this.cluster;
     this.kept = { moment, delivered: kernel.delivered };
     this.nextMessageId = kernel.nextMessageId;
   }
 
-  /** As the course does, which it takes over. */
+  /** Like `EventLoop.advanceTo`, but it recovers from a component's error. */
   advanceTo(target: number, stop?: (message: Message) => boolean): boolean {
     const { kernel, loop } = this.cluster;
     if (kernel.nextMessageId !== this.nextMessageId) this.kept = undefined;

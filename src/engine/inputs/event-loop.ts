@@ -5,23 +5,23 @@ import type { ClusterReader } from '../observe/cluster-reader.ts';
 import type { RequestRunner } from '../traffic/users/request-runner.ts';
 import type { FaultScheduler, ScheduledEvent } from './faults/fault-scheduler.ts';
 
-/** Up to so many stored objects `until` asks its question after every message; above, when an object has changed ... */
+/** In a cluster with fewer stored objects, `until` checks its condition after every message. */
 const SMALL_CLUSTER_KEYS = 2_000;
-/** ... or so much virtual time has passed. */
+/** In a larger one it checks when an object has changed, or when this much virtual time has passed. */
 const ASK_AGAIN_MS = 100;
 
 const USERS = 'users@outside';
 const REQUESTS = { type: 'requests' } as const;
 
-/** A place in a run: at that time, after so many messages. */
+/** A position in a run: the time, and how many messages have been delivered. */
 export interface Position {
   readonly at: number;
   readonly after: number;
 }
 
 /**
- * A cluster's way through virtual time: messages, and what no message brings once all is delivered that was due by its
- * time: deeds, and the requests of users.
+ * Moves a cluster through virtual time. Besides the kernel's messages it runs scheduled events: faults that start or
+ * end, and the steps of users' requests. An event runs after all messages that are due by its time.
  */
 export class EventLoop {
   private readonly kernel: Kernel;
@@ -43,19 +43,19 @@ export class EventLoop {
     return { at: askedAt, run: this.ask };
   }
 
-  /** Requests are no messages, but whoever wants to stop is asked after them too. */
+  /** Requests are not messages, so `stop` is called with a placeholder after each of their steps. */
   private readonly ask = (): Message => {
     const { now } = this.kernel;
     this.requestRunner?.run();
     return { id: 0, from: USERS, to: USERS, sentAt: now, dueAt: now, cause: 0, periodic: true, body: REQUESTS };
   };
 
-  /** Moves on to the target, or less far when `stop` says so after a message or a deed; true when it got there. */
+  /** Advances to the target, or until `stop` returns true after a message or an event. Returns whether it got there. */
   advanceTo(asked: number, stop?: (message: Message) => boolean): boolean {
     const { kernel } = this;
     const target = nearestTick(asked);
     let isStopped = false;
-    // After the request of a script something is due that was not before.
+    // A script's connection schedules a new event, so the next event has to be looked up again.
     const pauses = (message: Message): boolean => {
       isStopped = stop?.(message) === true;
       return isStopped || message.body.type === 'connect';
@@ -77,14 +77,14 @@ export class EventLoop {
     }
   }
 
-  /** The last message before that time has been delivered: what is left is what no message brings. */
+  /** Completes an advance after its last message: runs the remaining events and sets the clock. */
   arrive(asked: number): void {
     const at = nearestTick(asked);
     this.runEvents(at);
     this.kernel.passTo(at);
   }
 
-  /** Deeds follow the last message that is due by their time, wherever the advance stopped. */
+  /** Runs the events that are due by then and have no message before them. */
   private runEvents(until: number): void {
     const { kernel } = this;
     for (;;) {
@@ -96,11 +96,11 @@ export class EventLoop {
     }
   }
 
-  /** Delivers exactly one message, after what comes before it; none after the end. */
+  /** Delivers the next message, after any events that come before it. Delivers nothing that is due after `end`. */
   deliverNext(end = Number.POSITIVE_INFINITY): Message | undefined {
     const { kernel } = this;
     for (;;) {
-      // A deed may take back what was next.
+      // An event may cancel the message that was next.
       const due = kernel.agenda.next()?.dueAt;
       const event = this.next();
       if (event === undefined || event.at > end || (due !== undefined && event.at >= due))
@@ -111,7 +111,7 @@ export class EventLoop {
     }
   }
 
-  /** Delivers messages until the answer is yes, for at most so long; false if it never was, and all the time has passed. */
+  /** Delivers messages until the condition holds. Returns false if it never did, and then all of `maxMs` has passed. */
   until(isThere: () => boolean, maxMs: number): boolean {
     const { kernel, reader } = this;
     const end = nearestTick(kernel.now + maxMs);
@@ -133,7 +133,7 @@ export class EventLoop {
     return done;
   }
 
-  /** Delivers messages until there is something to take; undefined if nothing came within so long. */
+  /** Delivers messages until `take` returns a value; undefined if it did not within `maxMs`. */
   waitFor<T>(take: () => T | undefined, maxMs: number): T | undefined {
     const end = nearestTick(this.kernel.now + maxMs);
     let result = take();

@@ -24,21 +24,21 @@ export class Agenda {
     }
   }
 
-  /** Takes off what `next` gave. */
+  /** Removes the message that `next` returned. */
   take(message: Message): void {
     this.queue.pop();
     if (message.body.type === 'timer') this.timers.get(message.to)?.delete(message.body.key);
     if (!message.periodic) this.pending--;
   }
 
-  /** Takes back what is on its way, to be sent again. */
+  /** Removes messages in flight, so that they can be sent again. */
   takeBack(test: (message: Message) => boolean): Message[] {
     const taken = this.queue.takeOut(test);
     for (const { periodic } of taken) if (!periodic) this.pending--;
     return taken;
   }
 
-  /** A timer that has been pushed is that of its key now. */
+  /** Makes a queued timer the current one for its key, replacing any earlier one. */
   set(timer: MessageOf<'timer'>): void {
     this.timers.get(timer.to)?.set(timer.body.key, timer);
   }
@@ -89,7 +89,7 @@ export class Agenda {
     return this.queue.all().filter((message) => message.from !== message.to && message.sentAt <= now);
   }
 
-  /** To whom answers of that process are on their way. */
+  /** The receivers of this process's answers that are still in flight. */
   answeredBy(address: Address): Address[] {
     const answers = this.queue.all().filter(({ from, body }) => from === address && body.reply === true);
     return answers.map(({ to }) => to);

@@ -18,14 +18,14 @@ import {
  */
 export class Kernel extends Machines {
   delivered = 0;
-  /** How many of them since time moved last. */
+  /** How many messages were delivered since time last moved. */
   atOnce = 0;
   /** The message that is known to make its receiver fail: it crashes instead of taking it. */
   fatal: number | undefined;
   /** Called for every message when it has been delivered; set by whoever observes the run. */
   tap: ((message: Message) => void) | undefined;
 
-  /** How much that is no heartbeat is still to happen: nothing means settled. */
+  /** How many non-periodic messages and timers are pending. The cluster is settled at zero. */
   get pending(): number {
     return this.agenda.pending;
   }
@@ -52,7 +52,7 @@ export class Kernel extends Machines {
     return message;
   }
 
-  /** Time goes by, in which no message is due. */
+  /** Moves the clock over an interval in which no message is due. */
   passTo(at: number): void {
     if (at <= this.now) return;
     this.now = at;

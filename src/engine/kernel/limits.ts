@@ -6,7 +6,10 @@ export const MAX_CAUSES = 400_000;
 export const MAX_HEARTBEATS = 16_384;
 /** Acts and faults that are kept. */
 export const MAX_ACTS = 2_000;
-/** Messages delivered while time stands still (3,000 pods need 45): whoever gets one more goes in circles, and has failed. */
+/**
+ * The most messages at one instant (3,000 pods need 45). A process that gets more is in an endless loop, and is treated
+ * as failed.
+ */
 export const MAX_MESSAGES_AT_ONCE = 10_000;
 /** Connections whose host stops answering are given up after this: HTTP/2 ping after 30 s idle, 15 s to answer. */
 export const CONNECTION_LOST_AFTER_MS = 45_000;
@@ -15,5 +18,5 @@ export const DIAL_TIMEOUT_MS = 30_000;
 /** Messages of one frame, as `Frame` documents. */
 export const MAX_FRAME_IN_FLIGHT = 600;
 export const MAX_FRAME_HAPPENED = 400;
-/** A message that leaves later than this is not in line with the others of its connection until it leaves. */
+/** A message that is delayed by more than this does not hold up later messages on its connection. */
 export const WAITS_ASIDE_MS = 20;

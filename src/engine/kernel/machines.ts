@@ -13,7 +13,7 @@ import {
   type ProcessExitedBody,
 } from './types.ts';
 
-/** Computers and what runs on them: power, processes that start and end, and who learns of it. */
+/** The middle layer of the kernel: the machines' power, and the processes that start and end on them. */
 export class Machines extends Traffic {
   readonly machines = new Map<string, Machine>();
   readonly connections = new Connections(this);
@@ -135,13 +135,13 @@ export class Machines extends Traffic {
       if (kept.parent === parent) this.post(kept.exit.address, parent, kept.exit, this.now, this.current, false);
   }
 
-  /** With the power it ends silently: its peers notice later. */
+  /** A process that loses its power ends silently, and its peers notice later. */
   endProcess(process: Process, isSilent = false): void {
     const { address, component, host, state } = process;
     const definition = this.definition(component);
     if (definition.save) this.machine(host).disks[component] = definition.save(state);
     this.processes.delete(address);
-    // Who has been answered, but has not got it yet, has a connection too.
+    // A client whose answer is still in flight has a connection too.
     const peers = [...new Set([...(definition.peers?.(state) ?? []), ...this.agenda.answeredBy(address)])];
     this.cutWires?.processEnded(address, peers);
     this.connections.forget(address);
@@ -165,14 +165,14 @@ export class Machines extends Traffic {
     this.cutWires?.end(id);
   }
 
-  /** What is disturbed, from the first time on that something is. */
+  /** The disturbances, created on first use. */
   disturbed(): CutWires {
     this.disturbances ??= new Disturbances(this.definitions, this.machines);
     this.cutWires ??= new CutWires(this, this.connections, this.disturbances);
     return this.cutWires;
   }
 
-  /** Tells a process something from outside, or all that run of a component. */
+  /** Sends a message from outside to one process, or to all running processes of a component. */
   order(to: Address, body: Body): void {
     for (const { address, component } of this.processes.values())
       if (address === to || component === to) this.submit(address, body);

@@ -1,7 +1,10 @@
 import { MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
 import type { Body, Message, MessageOf } from './types.ts';
 
-/** News in the order of their ids; `light` once the bodies are small. Chunks are shared by a log and its copies. */
+/**
+ * Non-periodic messages in the order of their ids; `light` once their bodies have been shrunk. A log shares its chunks
+ * with its copies.
+ */
 interface Chunk {
   readonly news: Message[];
   light: boolean;
@@ -10,7 +13,7 @@ interface Chunk {
 const CHUNK = 1024;
 const WHOLE_CHUNKS = Math.ceil(MAX_HISTORY / CHUNK);
 const MAX_CHUNKS = Math.floor(MAX_CAUSES / CHUNK);
-/** So many heartbeats one behind the other are kept when they led to news: none that matters hangs together longer. */
+/** The longest chain of periodic messages that is kept as the cause of a non-periodic one. */
 const MAX_ROOTS_AT_ONCE = 40;
 
 /** The log as a moment keeps it: all that was sent before `newest`. */
@@ -20,17 +23,18 @@ export interface KeptLog {
 }
 
 /**
- * Messages of the past by id: all that was no heartbeat, the newest with their whole bodies, and of the heartbeats the
- * newest and those that led to news. So a chain of causes has no holes as far back as the log reaches.
+ * Past messages by id. It keeps non-periodic messages, the newest with their whole bodies. Of periodic messages it
+ * keeps the newest, and those that caused a non-periodic one. So a chain of causes has no gaps as far back as the log
+ * reaches.
  */
 export class MessageLog {
   /** Makes a body small, keeping what labels and sentences need of it. */
   lighten: (body: Body) => Body = ({ type, requestId, reply }) => ({ type, requestId, reply }) as Body;
   /** What the user did and which faults there were, oldest first. */
   acts: Message[] = [];
-  /** What else asked for a message. */
+  /** The further causes of a message. */
   readonly also = new Map<number, readonly number[]>();
-  /** What is delivered just now: it may have been on its way for longer than heartbeats are kept. */
+  /** The message that is being delivered, which may be older than the periodic messages that are kept. */
   atHand: Message | undefined;
   private chunks: Chunk[] = [];
   /** By id, in a ring. */
@@ -44,7 +48,7 @@ export class MessageLog {
     return found?.id === id ? found : this.heartbeat(id);
   }
 
-  /** A heartbeat: one of the newest, or one that led to news. */
+  /** A periodic message: one of the newest, or one that caused a non-periodic message. */
   heartbeat(id: number): Message | undefined {
     const beat = this.heartbeats[id % MAX_HEARTBEATS];
     return beat?.id === id ? beat : this.roots.get(id);
@@ -57,7 +61,7 @@ export class MessageLog {
     }
   }
 
-  /** The newest news first. */
+  /** Non-periodic messages, newest first. */
   *backwards(): Generator<Message> {
     for (let at = this.chunks.length - 1; at >= 0; at--) {
       const { news } = this.chunks[at] as Chunk;
@@ -97,7 +101,7 @@ export class MessageLog {
     return { log: this, newest };
   }
 
-  /** A log that goes on from there: what came later, perhaps otherwise, is not in it. */
+  /** A log that continues from an image, without the messages that were sent after it. */
   static of({ log, newest }: KeptLog): MessageLog {
     const copy = new MessageLog();
     const isBefore = ({ id }: Message): boolean => id < newest;
@@ -148,7 +152,7 @@ export class MessageLog {
     });
   }
 
-  /** Heartbeats that led to news stay, back to a timer that only repeats itself. */
+  /** Keeps the periodic messages that caused a non-periodic one, back to the repeating timer that began them. */
   private keepRoots(nearest: Message | undefined, nearestId = nearest?.id): void {
     let root = nearest;
     let id = nearestId as number;

@@ -36,7 +36,7 @@ export function continueMoment(definitions: Definitions, { dump, log }: Moment):
   return continued;
 }
 
-/** Takes a kernel itself back to a moment of its past; gives what the layer above had added. */
+/** Returns an existing kernel to an earlier moment, and gives back the state that was stored with it. */
 export function returnTo(kernel: Kernel, { dump, log }: Moment): unknown {
   kernel.clear();
   kernel.log = MessageLog.of(log);
@@ -60,7 +60,10 @@ const unchanging = new WeakSet<object>();
 /** API objects, values of etcd. */
 const isShared = (value: object): boolean => 'metadata' in value || 'modRevision' in value;
 
-/** Copies what may change and shares the rest; what is alive becomes what is kept, and the other way round. */
+/**
+ * Copies what is mutable and shares the rest. It converts live tables and class instances to their stored form, and
+ * back.
+ */
 class Copier {
   bytes = 0;
   private readonly done = new Map<object, unknown>();

@@ -16,7 +16,7 @@ import { arrivalOn, type Link, nextDraw, Wires } from './wires.ts';
 
 const USER = 'user@outside';
 
-/** The clock, who is there, and what is on its way between them. */
+/** The lowest layer of the kernel: the clock, the processes, and the messages in flight between them. */
 export class Traffic {
   now: number;
   readonly seed: number;
@@ -28,9 +28,9 @@ export class Traffic {
   /** Cut or bad wires, wrong clocks, slow processes; null until there is the first. */
   disturbances: Disturbances | null = null;
   nextMessageId = 1;
-  /** What was sent, for whoever asks why. */
+  /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();
-  /** What happens just now: the message that is delivered, or the user's act; 0 for nothing that anybody asked for. */
+  /** The id of the message or act that is being handled, and so the cause of what is sent now; 0 when there is none. */
   current = 0;
 
   constructor(definitions: Definitions, seed: number, now: number) {
@@ -65,14 +65,17 @@ export class Traffic {
     return message;
   }
 
-  /** Puts a message from outside (the user's hand) into the queue, due now. */
+  /** Queues a message from the user, due now. */
   submit(to: Address, body: Body): Message {
     const message = this.post(USER, to, body, this.now, this.current, false);
     if (this.current === 0) this.log.rememberAct(message);
     return message;
   }
 
-  /** What somebody does to the machines themselves: it has happened already, and is the cause of all that `run` does. */
+  /**
+   * Logs an act that changes the machines directly, such as a fault, as a delivered message. It is the cause of all
+   * that `run` does.
+   */
   act(to: Address, body: Body, run: () => void, cause = 0): Message {
     const { now } = this;
     const act: Message = {
@@ -101,24 +104,24 @@ export class Traffic {
     return act;
   }
 
-  /** Puts a message that was held on its way back on it, as it leaves again then. */
+  /** Queues a message that was held back, as if it were sent at the given time. */
   resend(message: Message, leaves: number): void {
     const { from, to, sentAt, dueAt } = message;
     const { now } = this;
-    // What has not left yet comes at its time, but behind what is on the way.
+    // A message that has not left yet keeps its time, but arrives after those already in flight.
     if (sentAt > now)
       this.agenda.push({ ...message, dueAt: Math.max(dueAt, this.wires.link(from, to, now).lastDueAt) });
     else this.agenda.push({ ...message, sentAt: now, dueAt: this.arrival(from, to, Math.max(leaves, now)) });
   }
 
-  /** Sends a message that leaves then, in line with nothing that is sent meanwhile. */
+  /** Sends a message later, without ordering it with the messages that are sent in the meantime. */
   sendAgain(message: Message, leaves: number): void {
     const { from, to, body } = message;
     const dueAt = this.arrivalOn(this.wires.link(from, to, leaves), from, leaves, false, body.type);
     this.agenda.push({ ...message, sentAt: leaves, dueAt });
   }
 
-  /** When something that leaves now arrives: never before what left earlier on the same way. */
+  /** When a message that is sent now arrives. It never overtakes an earlier one on the same link. */
   arrival(from: Address, to: Address, leaves: number): number {
     return this.arrivalOn(this.wires.link(from, to, leaves), from, leaves, true, '');
   }
@@ -128,7 +131,7 @@ export class Traffic {
     return arrivalOn(link, leaves + late, isInLine);
   }
 
-  /** What the clock on a host's wall says. */
+  /** The time on a host's own clock, which may be wrong. */
   wallNow(host: string): number {
     return this.disturbances === null ? this.now : this.now + this.disturbances.skew(host);
   }

@@ -1,6 +1,4 @@
-/**
- * What a component and the kernel say to each other. Components import only types from here.
- */
+/** The interface between the kernel and the components. */
 
 import type { Address } from '../../model/address.ts';
 
@@ -42,7 +40,7 @@ export interface Message<B extends BaseBody = Body> {
   /** Heartbeats, probes, resyncs and what they cause without changing anything a viewer can see. */
   readonly periodic: boolean;
   readonly body: B;
-  /** Nobody answered it at first: when it was first sent. */
+  /** When it was first sent, if the connection could not be made at once. */
   readonly dialledAt?: number;
 }
 
@@ -79,7 +77,7 @@ export interface ConnectionRefusedBody extends BaseBody {
 export interface ConnectionLostBody extends BaseBody {
   readonly type: 'connectionLost';
   readonly peer: Address;
-  /** When the wire was cut: this is void when it heals before. */
+  /** When the link was cut. The message is dropped if the link heals before it is due. */
   readonly since?: number;
   /** The peer's host lost its power: nobody sent this, the connection was given up when nothing answered. */
   readonly silent?: true;
@@ -105,7 +103,7 @@ export type Effect =
       readonly delayMs?: number;
       readonly periodic?: boolean;
       readonly cause?: number;
-      /** Further messages that asked for the same: they change nothing, but `why` tells of them. */
+      /** Further causes of this message. They change nothing, but `why` reports them. */
       readonly also?: readonly number[];
     }
   | {
@@ -147,7 +145,7 @@ export interface Env {
 
 export type Step<State, B extends Body = Body> = (state: State, message: Message<B>, env: Env) => Effect[];
 
-/** One row of `engine/components.ts`: everything that the kernel knows of a component. */
+/** One row of components/index.ts: everything that the kernel knows of a component. */
 export interface ComponentDefinition<State = unknown, B extends Body = Body, Config = object> {
   /** First part of its address. */
   readonly component: string;
@@ -164,8 +162,7 @@ export interface ComponentDefinition<State = unknown, B extends Body = Body, Con
   /** What survives on the machine's disk when the process ends, however it ends. */
   save?(state: State): unknown;
   /**
-   * Of a program on the user's own computer, which nobody starts again: what it does instead with a message at which it
-   * has failed.
+   * For a program on the user's computer, which nothing would restart: handles a message at which `step` has thrown.
    */
   readonly failed?: Step<State, B>;
   /** Peers with an open connection, who are told when this process ends. */

@@ -29,19 +29,19 @@ import { pendingAddress } from './pending-address.ts';
 import { traceOf } from './trace.ts';
 import { causesOf, consequencesOf, factFor, lastWriteOf, writesOf } from './why.ts';
 
-/** Looks into the parts of a cluster: costs no virtual time, and nobody notices. */
+/** Reads the state of a cluster's components directly. It takes no virtual time and changes nothing. */
 export class ClusterReader {
   private readonly kernel: Kernel;
-  private readonly plan: MachineLayout;
-  /** Where etcd's members are, as the membership had it that this was taken from. */
+  private readonly layout: MachineLayout;
+  /** The hosts of etcd's members, cached for one version of the membership. */
   private etcdHosts: readonly string[] = [];
   private etcdMembers: object | undefined;
-  /** Lists as last asked for: whoever asks after each message finds most of them unchanged. */
+  /** Cached lists, because a caller that lists after every message mostly finds no change. */
   private readonly listed = new Map<string, { store: Store; revision: number; objects: KubernetesObject[] }>();
 
-  constructor(kernel: Kernel, plan: MachineLayout) {
+  constructor(kernel: Kernel, layout: MachineLayout) {
     this.kernel = kernel;
-    this.plan = plan;
+    this.layout = layout;
   }
 
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
@@ -111,7 +111,7 @@ export class ClusterReader {
   schedulingDecision(namespace: string, pod: string): SchedulingDecision | undefined {
     let latest: SchedulingDecision | undefined;
     // A scheduler that leads no more still knows what it decided last.
-    for (const host of this.plan.controlPlaneHosts) {
+    for (const host of this.layout.controlPlaneHosts) {
       const state = this.kernel.state<SchedulerState>(`scheduler@${host}`);
       const decision = state && schedulingDecision(state, namespace, pod);
       if (decision !== undefined && decision.attemptedAt >= (latest?.attemptedAt ?? decision.attemptedAt))
@@ -206,7 +206,7 @@ export class ClusterReader {
     return key === undefined ? { id: 0 } : lastWriteOf(this.kernel, this.store(), key);
   }
 
-  /** A message of the kept past or on its way. */
+  /** A message that is in flight or still in the log. */
   message(id: number): { message: MessageView; body: unknown; fact: Fact } | undefined {
     const message = this.kernel.message(id);
     return message && { message: this.view(message), body: message.body, fact: factFor(this.kernel, message) };

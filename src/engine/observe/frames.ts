@@ -14,7 +14,7 @@ import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
 import { narrate } from './narrate/index.ts';
 
-/** Virtual time between two looks at what works; ten times as much in large clusters. */
+/** Virtual time between two health checks; ten times as much in large clusters. */
 const LOOK_MS = 250;
 const MANY_PROCESSES = 500;
 
@@ -33,9 +33,9 @@ export function objectOf(kv: KeyValue): KubernetesObject {
 const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
   `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
-/** The same fact within this time is about the same. */
+/** The same fact is not repeated as a caption within this time. */
 const SAME_MS = 500;
-/** That somebody still cannot be reached needs not be said so often. */
+/** The longer interval for captions about a peer that is still unreachable. */
 const SAME_OUTAGE_MS = 60_000;
 const OUTAGES: ReadonlySet<string> = new Set(['connectionRefused', 'connectionLost', 'etcdError']);
 const MAX_SAID = 500;
@@ -94,7 +94,7 @@ export class FrameBuilder {
     return false;
   }
 
-  /** Whether etcd has begun anew since: with one member, its data may be lost. */
+  /** Whether etcd has restarted with other data, which can happen with a single member. */
   private isBehind(revision: number): boolean {
     return (this.store()?.revision ?? revision) < revision;
   }
@@ -108,7 +108,7 @@ export class FrameBuilder {
     this.captions.push(caption);
   }
 
-  /** Not again what was just said: several schedulers hear of one pod. What a request goes through is told in full once. */
+  /** Skips a caption that was just shown, for example when several schedulers see the same pod. */
   private tell(caption: Caption, sameMs: number): void {
     const { fact, at } = caption;
     if (fact.say === 'request-checked') {
@@ -185,8 +185,8 @@ export class FrameBuilder {
   }
 
   /**
-   * The lines if one of them changed. One look takes a pass over all processes, so it waits for time to pass, or for a
-   * fault or its end, which change much at once.
+   * The health lines, if one has changed. Computing them visits every process, so it is done only after some time has
+   * passed, or when a fault starts or ends.
    */
   private health(full: boolean, isMarked: boolean): { health?: Frame['health'] } {
     const { now, processes } = this.kernel;

@@ -73,19 +73,19 @@ export interface LessonFailure {
 
 export interface LessonCalls {
   /** Prepares a stop. */
-  enter(cue: StopData): Entry;
+  enter(stopData: StopData): Entry;
   /** Only finds its names. */
-  find(cue: StopData): Names;
+  find(stopData: StopData): Names;
   /** Does its acts, and looks ahead for the moment at which it is reached. */
-  begin(cue: StopData): StopRun;
+  begin(stopData: StopData): StopRun;
   /** Only does its acts. */
-  act(what: { readonly cue: StopData; readonly isStill: boolean }): null;
+  act(what: { readonly stopData: StopData; readonly isStill: boolean }): null;
   /** Lets time pass up to then. */
   pass(to: number): null;
   /** Tries a value of its control. */
-  attempt(what: { readonly cue: StopData; readonly value: number }): Trial;
+  attempt(what: { readonly stopData: StopData; readonly value: number }): Trial;
   /** For how many seconds its goal has been met. */
-  streak(cue: StopData): Streak;
+  streak(stopData: StopData): Streak;
   /** Since when something holds that did not at `after`; null when it does not. */
   since(what: { readonly conditions: Conditions; readonly after: number }): number | null;
 }

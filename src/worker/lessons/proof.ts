@@ -18,7 +18,7 @@ import { attempt } from './trial.ts';
 const LEFT_ALONE_MS = 60_000;
 
 /** Hears what came of each stop, and of each value of a control. */
-export type Listener = (stop: Stop, leg: StopRun, value?: number) => void;
+export type Listener = (stop: Stop, stopRun: StopRun, value?: number) => void;
 
 /** Lessons that begin alike begin with copies of one cluster. */
 const fresh = new Map<string, SimulatedCluster>();
@@ -47,14 +47,14 @@ export function flawsOf(lesson: Lesson, seed = lesson.cluster?.seed ?? 1, hear: 
   return flaws;
 }
 
-function ofStop(lessonHost: LessonHost, cue: StopData, hear: Listener): string[] {
-  const { stop } = cue;
+function ofStop(lessonHost: LessonHost, stopData: StopData, hear: Listener): string[] {
+  const { stop } = stopData;
   const { control, goal } = stop;
-  if (goal !== undefined) return ofGoal(lessonHost, cue, goal);
+  if (goal !== undefined) return ofGoal(lessonHost, stopData, goal);
   return (control === undefined ? [undefined] : valuesOf(control)).flatMap((value) => {
-    const leg = value === undefined ? play(lessonHost, cue) : attempt(lessonHost.cluster, cue, value);
-    hear(stop, leg, value);
-    return value === control?.asked ? ofAnswers(stop, leg) : [];
+    const stopRun = value === undefined ? play(lessonHost, stopData) : attempt(lessonHost.cluster, stopData, value);
+    hear(stop, stopRun, value);
+    return value === control?.asked ? ofAnswers(stop, stopRun) : [];
   });
 }
 
@@ -69,14 +69,14 @@ const ofAnswers = ({ question }: Stop, { happened }: StopRun): string[] =>
     return right ? `the right answer "${text}" does not happen` : `the wrong answer "${text}" happens`;
   });
 
-function ofGoal(lessonHost: LessonHost, cue: StopData, goal: Goal): string[] {
-  const performer = new Performer(lessonHost, filled(cue.files, cue.names));
+function ofGoal(lessonHost: LessonHost, stopData: StopData, goal: Goal): string[] {
+  const performer = new Performer(lessonHost, filled(stopData.files, stopData.names));
   const isMetWithin = (ms: number): boolean => {
     for (const end = lessonHost.cluster.now + ms; lessonHost.cluster.now < end; performer.pass(1_000))
-      if (streakOf(lessonHost.cluster, cue).seconds >= goal.seconds) return true;
+      if (streakOf(lessonHost.cluster, stopData).seconds >= goal.seconds) return true;
     return false;
   };
   if (isMetWithin(LEFT_ALONE_MS)) return ['the goal is met without a move'];
-  performer.inTurn(filled(goal.solution, cue.names), 'goal.solution', true);
+  performer.inTurn(filled(goal.solution, stopData.names), 'goal.solution', true);
   return isMetWithin(PATIENCE_MS) ? [] : ['the solution does not meet the goal'];
 }

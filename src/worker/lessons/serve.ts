@@ -23,22 +23,25 @@ export function serveLesson(asked: LessonCall, history: History, player: Player)
 
 function callsOf(history: History, player: Player): LessonCalls {
   return {
-    enter(cue) {
+    enter(stopData) {
       // What was told last is not what this stop is about.
-      if (cue.stop.prepare ?? cue.stop.do) player.story.end(history);
-      const entry = enter(history, cue);
+      if (stopData.stop.prepare ?? stopData.stop.do) player.story.end(history);
+      const entry = enter(history, stopData);
       history.cluster.publish();
       return entry;
     },
-    find: (cue) => namesOf(history.cluster, cue),
-    begin(cue) {
-      const leg = begin(history, cue);
-      if (cue.stop.do !== undefined || (leg.end > leg.since && player.story.isTold)) player.begin(history);
+    find: (stopData) => namesOf(history.cluster, stopData),
+    begin(stopData) {
+      const stopRun = begin(history, stopData);
+      if (stopData.stop.do !== undefined || (stopRun.end > stopRun.since && player.story.isTold)) player.begin(history);
       history.cluster.publish();
-      return leg;
+      return stopRun;
     },
-    act({ cue, isStill }) {
-      new Performer(history, filled(cue.files, cue.names)).together(filled(cue.stop.do ?? [], cue.names), 'do');
+    act({ stopData, isStill }) {
+      new Performer(history, filled(stopData.files, stopData.names)).together(
+        filled(stopData.stop.do ?? [], stopData.names),
+        'do',
+      );
       player.begin(history, isStill);
       history.cluster.publish();
       return null;
@@ -49,8 +52,8 @@ function callsOf(history: History, player: Player): LessonCalls {
       history.cluster.publish();
       return null;
     },
-    attempt: ({ cue, value }) => attempt(history.cluster, cue, value),
-    streak: (cue) => streakOf(history.cluster, cue),
+    attempt: ({ stopData, value }) => attempt(history.cluster, stopData, value),
+    streak: (stopData) => streakOf(history.cluster, stopData),
     since: ({ conditions, after }) => holdsSince(history, conditions, after),
   };
 }

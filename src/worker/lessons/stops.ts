@@ -48,10 +48,10 @@ function find(cluster: SimulatedCluster, name: string, finding: Finding): string
 }
 
 /** Plays a stop to its end. */
-export function play(lessonHost: LessonHost, cue: StopData): StopRun {
-  const stop = filled(cue.stop, cue.names);
+export function play(lessonHost: LessonHost, stopData: StopData): StopRun {
+  const stop = filled(stopData.stop, stopData.names);
   const { cluster } = lessonHost;
-  const performer = begun(lessonHost, cue);
+  const performer = begun(lessonHost, stopData);
   if (stop.do === undefined && stop.until === undefined) return legOf(performer.watch, stop);
   const copy = cluster.fork();
   // Writes are counted from the first look on.
@@ -68,10 +68,10 @@ export function play(lessonHost: LessonHost, cue: StopData): StopRun {
 }
 
 /** Plays a stop in a copy; only if it ends there are its acts begun in the cluster itself. */
-export function begin(lessonHost: LessonHost, cue: StopData): StopRun {
-  const leg = play(groundOf(lessonHost.cluster.fork()), cue);
-  begun(lessonHost, cue);
-  return leg;
+export function begin(lessonHost: LessonHost, stopData: StopData): StopRun {
+  const stopRun = play(groundOf(lessonHost.cluster.fork()), stopData);
+  begun(lessonHost, stopData);
+  return stopRun;
 }
 
 function begun(lessonHost: LessonHost, { stop, files, names }: StopData): Performer {

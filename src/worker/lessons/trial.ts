@@ -7,23 +7,23 @@ import { groundOf, Performer } from './performer.ts';
 import { legOf } from './stops.ts';
 
 /** Tries a value of a stop's control in a copy of the cluster. */
-export function attempt(original: SimulatedCluster, cue: StopData, value: number): Trial {
-  const names = { ...cue.names, value, valueMs: Math.round(value * 1000) };
-  const stop = filled(cue.stop, names);
+export function attempt(original: SimulatedCluster, stopData: StopData, value: number): Trial {
+  const names = { ...stopData.names, value, valueMs: Math.round(value * 1000) };
+  const stop = filled(stopData.stop, names);
   const control = stop.control as Control;
   const choice = control.choices?.[value];
   const cluster = choice?.cluster ? createCluster({ ...original.options, ...choice.cluster }) : original.fork();
   const old = new Set(cluster.list('Pod').map(({ metadata }) => metadata.uid));
-  const performer = new Performer(groundOf(cluster), filled(cue.files, names));
+  const performer = new Performer(groundOf(cluster), filled(stopData.files, names));
   const readings = sampled(performer, control.readings ?? []);
   performer.inTurn(choice?.do ?? [], `control.choices[${value}].do`);
   performer.inTurn(control.do ?? [], 'control.do');
   if (control.seconds === undefined) performer.untilQuiet();
   else performer.pass(control.seconds * 1000);
   const made = podsOf(cluster, 'all', { are: 'new' }, old).map(({ metadata }) => metadata.name ?? '');
-  const leg = legOf(performer.watch, stop);
+  const stopRun = legOf(performer.watch, stop);
   return {
-    ...leg,
+    ...stopRun,
     ...sceneOf(cluster),
     made,
     decision: cluster.schedulingDecision('default', made[0] ?? ''),
@@ -31,7 +31,7 @@ export function attempt(original: SimulatedCluster, cue: StopData, value: number
       cluster
         .users()
         .at(-1)
-        ?.seconds.filter(({ at }) => at + 1000 > leg.since) ?? [],
+        ?.seconds.filter(({ at }) => at + 1000 > stopRun.since) ?? [],
     readings,
   };
 }

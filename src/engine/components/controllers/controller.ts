@@ -12,7 +12,7 @@ import type { InformerName } from './informers.ts';
 export interface ControllerManagerConfig {
   readonly server: Address;
   readonly identity: string;
-  /** Of an add-on that runs once: the user that it always asks as. It holds no election. */
+  /** For an add-on with a single replica: the user that it sends all requests as. It holds no leader election. */
   readonly account?: string;
   readonly clusterCIDR?: string;
   readonly serviceCIDR?: string;
@@ -33,9 +33,9 @@ export interface Outcome {
   readonly calls?: readonly Call[];
   readonly progress?: Progress;
   readonly requeueAfterMs?: number;
-  /** Give up this round and try again with back-off, for this reason. */
+  /** Gives up this sync for the given reason, and retries with back-off. */
   readonly retry?: string;
-  /** The calls come round again and again, as heartbeats do: a cluster is settled in spite of them. */
+  /** The calls repeat for ever, like heartbeats, and do not keep a cluster from being settled. */
   readonly isRoutine?: boolean;
 }
 
@@ -69,17 +69,17 @@ export interface ControllerContext {
 export interface Controller<State extends object = object> {
   /** Name of the controller and of its workqueue, for example `replicaset-controller`. */
   readonly name: string;
-  /** Service account that it asks as; `name` when absent. */
+  /** The service account of its requests; `name` when absent. */
   readonly serviceAccount?: string;
-  /** It asks as the process itself: it is the one that gives accounts their tokens. */
+  /** It sends requests as the process itself, because it issues the tokens of the service accounts. */
   readonly asksAsManager?: boolean;
   /** Client limits other than the process' 20 queries/s with a burst of 30. */
   readonly limits?: { readonly qps: number; readonly burst: number };
   /** `source.component` of its events; `name` when absent. */
   readonly eventSource?: string;
-  /** Whose changes it hears of. */
+  /** The informers whose changes it is notified of. */
   readonly watches: readonly InformerName[];
-  /** Whose stores it looks into without hearing of changes. */
+  /** The informers whose caches it reads without being notified. */
   readonly reads?: readonly InformerName[];
   readonly workers: number;
   /** Back-off other than from 5 ms to 1,000 s. */

@@ -2,7 +2,7 @@ import type { InformerSpec } from '../../api/client/state.ts';
 import type { Controller } from './controller.ts';
 import { type InformerName, informersFor } from './informers.ts';
 
-/** The controllers of one process, and what follows from who they are. */
+/** The controllers of one process, with the informers that they need. */
 export class ControllerRegistry {
   /** In the order in which each sees a change. */
   readonly controllers: readonly Controller[];

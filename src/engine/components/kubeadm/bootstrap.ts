@@ -12,19 +12,19 @@ const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (
  * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
  * lives through this before now = 0. With `ready: false` the power comes on at 0.
  */
-export function bootstrap(definitions: Definitions, plan: MachineLayout, options: ClusterOptions): Kernel {
+export function bootstrap(definitions: Definitions, layout: MachineLayout, options: ClusterOptions): Kernel {
   const ready = options.ready ?? true;
   const withAddons = options.addons ?? true;
-  const start = ready ? -lead(plan.machines.length, withAddons) : 0;
+  const start = ready ? -lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
-  const { server } = plan;
+  const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
-  const pods = withAddons ? addons(plan.podSubnet, dnsAddress(plan.serviceSubnet), proxyModeOf(options)) : [];
+  const pods = withAddons ? addons(layout.podSubnet, dnsAddress(layout.serviceSubnet), proxyModeOf(options)) : [];
   const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
   kernel.spawn('kubeadm', LAPTOP, { server, objects }, undefined, '');
-  for (const machine of plan.machines) kernel.addMachine(machine.name, machine);
-  for (const machine of plan.machines) kernel.powerOn(machine.name);
+  for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
+  for (const machine of layout.machines) kernel.powerOn(machine.name);
   if (ready) kernel.advanceTo(0);
   return kernel;
 }

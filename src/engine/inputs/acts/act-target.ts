@@ -9,7 +9,7 @@ import type { Manifests } from '../../api/manifests.ts';
 import type { YamlDocument } from '../../api/yaml.ts';
 import type { RawOutcome } from '../../components/kubectl/state.ts';
 
-/** What acts need of a cluster: to start what they do, and to ask, once, for what came of it. */
+/** What acts need of a cluster: methods that start an operation, and methods that take its result. */
 export interface ActTarget {
   readonly calls: {
     open(request: RestRequest): number;
@@ -35,5 +35,5 @@ export interface ActTarget {
   stopAsking(name?: string): void;
 }
 
-/** Asks a cluster in which the act is under way for its outcome, once; undefined as long as there is none. */
+/** Takes an act's outcome from the cluster that runs it; undefined while the act is under way. */
 export type OutcomePoll = (cluster: ActTarget) => Outcome | undefined;

@@ -5,11 +5,14 @@ import type { Call } from '../../api/client/messages.ts';
 import { withRemarks } from '../../api/manifests.ts';
 import type { ActTarget, OutcomePoll } from './act-target.ts';
 
-/** One kind of act: what a user would type for it, and how it is done. */
+/** One kind of act: its equivalent command line, and how to perform it. */
 interface ActKind<A extends Act> {
-  /** Undefined for what is done to the machines and not to the cluster. */
+  /** Undefined when no command does the same. */
   line(act: A): string | undefined;
-  /** Starts it. Throws a `Refusal`, or gives what came of it at once, when nothing has been started. */
+  /**
+   * Starts the act and returns a function that polls for its outcome. If nothing could be started, it returns the
+   * outcome itself or throws a `Refusal`.
+   */
   start(cluster: ActTarget, act: A): Outcome | OutcomePoll;
 }
 
@@ -25,7 +28,7 @@ const ACTS: Acts = {
       return (asked) => {
         const applied = asked.applied(command);
         if (applied === undefined) return undefined;
-        // A refusal need not name what it is about; the text does.
+        // A rejection need not name its object, so the object is taken from the manifest.
         const results = withRemarks(read, applied).map((result, i) => ({ object: read.objects[i], ...result }));
         const lines = results.map((result, i) => {
           const source = read.sources[i];
@@ -157,7 +160,10 @@ const PATCH_TYPES: Readonly<Record<string, string | undefined>> = {
 
 const kindOf = (act: Act): ActKind<Act> => ACTS[act.act] as ActKind<Act>;
 
-/** Starts an act. It was refused, and nothing has happened, when what comes back is the outcome itself. */
+/**
+ * Starts an act. Returns a function that polls for the outcome or, if the act was refused and nothing happened, the
+ * outcome itself.
+ */
 export function perform(cluster: ActTarget, act: Act): Outcome | OutcomePoll {
   try {
     return kindOf(act).start(cluster, act);

@@ -11,14 +11,14 @@ interface Cluster {
   fork(): Cluster;
 }
 
-/** Virtual time between two looks at how far the request has come. */
+/** How often, in virtual time, the request's progress is checked. */
 const LOOK_MS = 10;
-/** What was sent before a lasting call left the copy has arrived by then. */
+/** Time for data to arrive that was sent before a streaming call was detached from the copy. */
 const DRAIN_MS = 60;
 
 /**
- * A read that leaves the run as it was: it is made in a copy of the cluster, where it takes its whole way and meets
- * what is broken, and is answered when the original has come to the same time.
+ * A read that does not change the run. It is made in a copy of the cluster, where it takes its real path and meets any
+ * faults. Its answer is handed out when the original reaches the same time.
  */
 export class ReadOnlyCall {
   /** The messages that carried it in the copy. */
@@ -47,7 +47,7 @@ export class ReadOnlyCall {
     return this.heard.some(({ piece }) => isLastPiece(piece));
   }
 
-  /** What there is to tell now that the original has come so far. */
+  /** The pieces of the response that are due at the original's current time. */
   take({ kernel }: Pick<Cluster, 'kernel'>): Piece[] {
     if (this.heard.length === 0) return this.tail?.(kernel) ?? [];
     const due = this.heard.findLastIndex(({ at }) => at <= kernel.now) + 1;
@@ -55,7 +55,7 @@ export class ReadOnlyCall {
   }
 }
 
-/** No write reaches etcd in the copy: an answer must not tell of a revision that the original may fill otherwise. */
+/** Drops the copy's writes, because an answer must not name a revision that the original may use for something else. */
 function passWithoutWrites(kernel: Kernel, ms: number): void {
   const end = kernel.now + ms;
   for (let next = kernel.agenda.next(); next !== undefined && next.dueAt <= end; next = kernel.agenda.next()) {

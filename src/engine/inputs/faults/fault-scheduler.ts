@@ -8,7 +8,7 @@ import { FaultError } from './catalogue.ts';
 import { beginChaos, type Chaos, strike } from './chaos.ts';
 import { examine, healFault, placeOf, startFault } from './faults.ts';
 
-/** What is broken, and what is going to be: part of a cluster's snapshot. */
+/** The active and the planned faults. It is part of a cluster's snapshot. */
 export interface FaultState {
   nextFault: number;
   faults: ActiveFault[];
@@ -17,21 +17,21 @@ export interface FaultState {
   chaos: Chaos[];
 }
 
-/** Who hears of what was done. */
+/** Receives the marks and captions of faults. */
 export interface FaultListener {
   mark(mark: Mark): void;
-  /** A caption that no message brings, and the act that it tells of. */
+  /** Adds a caption for the log entry with this id. */
   tell(fact: Fact, messageId: number): void;
 }
 
-/** What happens to the cluster from outside at a known time: a planned fault starts, or one with an end heals. */
+/** Something that happens at a known time without a message, such as the start or the end of a fault. */
 export interface ScheduledEvent {
   readonly at: number;
-  /** What it is in the log; undefined when it could not be done. */
+  /** Returns its entry in the message log; undefined when it could not be carried out. */
   run(): Message | undefined;
 }
 
-/** Faults as they begin, end, wait for their time, and follow from chaos. */
+/** Starts and heals faults: now, at a planned time, or at random during chaos. */
 export class FaultScheduler {
   private readonly kernel: Kernel;
   private readonly state: FaultState;
@@ -81,7 +81,10 @@ export class FaultScheduler {
     return { message, started: active ?? { id, fault, since: this.kernel.now } };
   }
 
-  /** Heals one fault, or all; what a chaos has broken heals with it. Throws a `FaultError` for an id that is not active. */
+  /**
+   * Heals one fault, or all. Healing a chaos fault also heals the faults that it started. Throws a `FaultError` for an
+   * id that is not active.
+   */
   heal(id?: string): Message | undefined {
     let last: Message | undefined;
     const isMeant = (one: ActiveFault): boolean => id === undefined || one.id === id || one.by === id;
@@ -97,7 +100,7 @@ export class FaultScheduler {
       const { fault } = active;
       this.state.faults = this.state.faults.filter((one) => one !== active);
       const body: FaultHealed = { type: 'heal', fault };
-      // What comes back is known when it is done, and belongs to what the log keeps of it.
+      // What was restored is known only afterwards, so it is added to the logged body.
       const heal = (): void => void Object.assign(body, healFault(this.kernel, active, this.state.faults));
       last = this.kernel.act(placeOf(this.kernel, fault), body, heal);
       const fact = factOfAct(body);
@@ -107,7 +110,7 @@ export class FaultScheduler {
     return last;
   }
 
-  /** What happens next from outside, and when; undefined when nothing is planned. */
+  /** The next scheduled event; undefined when nothing is planned. */
   next(): ScheduledEvent | undefined {
     let next: ScheduledEvent | undefined;
     for (const { since, id, fault, planId } of this.state.planned) {
@@ -135,7 +138,7 @@ export class FaultScheduler {
     try {
       return this.begin(id, fault, by, planId).message;
     } catch (error) {
-      // What it was to break may be broken or gone by now.
+      // Its target may be broken or gone by now.
       if (!(error instanceof FaultError)) throw error;
       this.listener.mark({
         at: this.kernel.now,

@@ -9,7 +9,7 @@ import type { UsersState } from '../../traffic/users/state.ts';
 import type { FaultState } from '../faults/fault-scheduler.ts';
 import { type MachineLayout, planMachines } from './machines.ts';
 
-/** What the layer above the kernel keeps. */
+/** The state that is kept outside the kernel: options, faults and users. Snapshots store it under `more`. */
 export interface InputState extends FaultState {
   readonly options: ClusterOptions;
   nextCommand: number;
@@ -18,20 +18,20 @@ export interface InputState extends FaultState {
 }
 
 /** What a cluster is made of. */
-export type ClusterParts = [kernel: Kernel, plan: MachineLayout, more: InputState];
+export type ClusterParts = [kernel: Kernel, layout: MachineLayout, more: InputState];
 
-/** Of a new one. */
+/** The parts of a new cluster. */
 export function newParts(options: ClusterOptions): ClusterParts {
-  const plan = planMachines(options);
-  const kernel = bootstrap(definitions, plan, options);
-  return [kernel, plan, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
+  const layout = planMachines(options);
+  const kernel = bootstrap(definitions, layout, options);
+  return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
 }
 
-/** Of one that continues a snapshot exactly as the original would. Throws an `EngineError` for one it cannot read. */
+/** The parts of a cluster that continues a snapshot. Throws an `EngineError` for a snapshot that it cannot read. */
 export const snapshotParts = (snapshot: PackedSnapshot): ClusterParts =>
   continued(restoreSnapshot(definitions, unpack(snapshot)));
 
-/** Of one that goes on from a moment exactly as the one did of which it was taken. */
+/** The parts of a cluster that continues from a moment. */
 export const momentParts = (moment: Moment): ClusterParts => continued(continueMoment(definitions, moment));
 
 function continued({ kernel, more }: { kernel: Kernel; more: unknown }): ClusterParts {

@@ -46,7 +46,7 @@ interface Cluster extends Store, Asked {
   advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
 
-/** Goes ahead in a copy of a cluster, and makes a story of what will happen. */
+/** Runs a copy of a cluster ahead, and makes a story of what will happen. */
 export class Lookahead {
   private readonly cluster: Cluster;
   private readonly telling: Telling;

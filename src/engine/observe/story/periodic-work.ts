@@ -9,7 +9,7 @@ const MEASURED_MS = 60_000;
 /** A little more than the five minutes for which an autoscaler holds back, and a dead node keeps its pods. */
 const LONGEST_WAIT_MS = 370_000;
 
-/** CronJobs and autoscalers act by the clock, for ever: how long a story waits for them, and when it leaves them to it. */
+/** CronJobs and autoscalers never finish. This decides how long a story waits for them. */
 export class PeriodicWork {
   private readonly scene: Scene;
   private hasDeeds = false;

@@ -40,7 +40,7 @@ const LOOK_AGAIN_MS = 100;
 /** So many requests that are over can be looked at. */
 const OVER_KEPT = 1_000;
 
-/** Users at work: sends what is to be sent, and takes each request to its end, in virtual time. */
+/** Sends the users' requests when they are due, and runs each to its end in virtual time. */
 export class RequestRunner {
   private readonly kernel: Kernel;
   readonly usersState: UsersState;

@@ -64,7 +64,7 @@ export function OpenLesson() {
 function Content({ stop: { name, intro, control, goal, say } }: { readonly stop: Stop }) {
   const session = useSession();
   const isReached = useLesson(({ phase }) => phase === 'reached');
-  const printed = useLesson(({ visits, index }) => visits[index]?.leg?.printed);
+  const printed = useLesson(({ visits, index }) => visits[index]?.stopRun?.printed);
   const [isTrying, setIsTrying] = useState(false);
   return (
     <>

@@ -8,7 +8,7 @@ import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';
 import { report } from './runner.ts';
 import { Said } from './Said.tsx';
-import { call, cueOf, lessonStore } from './store.ts';
+import { call, lessonStore, stopDataOf } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 
@@ -31,7 +31,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore(session).getState();
-    call(session, 'streak', cueOf(asked, asked.index)).then(
+    call(session, 'streak', stopDataOf(asked, asked.index)).then(
       ({ seconds, lacksRest }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;

@@ -12,7 +12,7 @@ export function Question() {
   const question = useLesson(stopOf)?.question;
   const phase = useLesson((state) => state.phase);
   const choice = useLesson(({ answers, index }) => answers[index]);
-  const happened = useLesson(({ visits, index }) => visits[index]?.leg?.happened);
+  const happened = useLesson(({ visits, index }) => visits[index]?.stopRun?.happened);
   if (question === undefined) return null;
   if (phase === 'before') return <Asking question={question} onAnswer={(given) => void answer(session, given)} />;
   const given = question.answers[choice ?? -1];

@@ -68,7 +68,7 @@ export class Follower {
     this.askedAt = this.session.mirror.now;
     this.store.setState({ acts: 'asked', problem: undefined });
     const done = call(this.session, 'act', {
-      cue: { stop, names, files: this.lesson.files ?? {} },
+      stopData: { stop, names, files: this.lesson.files ?? {} },
       isStill: isStill(),
     });
     this.session.source.play();

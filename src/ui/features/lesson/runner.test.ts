@@ -45,10 +45,10 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
   await answer(session, 1);
   await skip(session);
   await until(() => isAtEnd(state()));
-  expect(state().visits[1]?.leg?.happened).toEqual([true, false]);
+  expect(state().visits[1]?.stopRun?.happened).toEqual([true, false]);
   const { digest } = await run(session);
   await previous(session);
-  expect((await run(session)).shown).toBe(state().visits[0]?.leg?.end);
+  expect((await run(session)).shown).toBe(state().visits[0]?.stopRun?.end);
   await goTo(session, 1, 'reached');
   expect([(await run(session)).digest, state().answers]).toEqual([digest, { 1: 1 }]);
   await openLesson(session, EXAMPLE);

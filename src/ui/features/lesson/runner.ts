@@ -11,13 +11,13 @@ import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
 import {
   call,
-  cueOf,
   isAtEnd,
   type LessonPlace,
   type LessonState,
   lessonStore,
   NO_LESSON,
   sentenceOf,
+  stopDataOf,
   stopOf,
   type Visit,
 } from './store.ts';
@@ -219,7 +219,7 @@ function forgetOtherFuture(session: Session): void {
   set(session, {
     visits: visits
       .slice(0, index + 1)
-      .map((visit, i) => (i === index && phase === 'before' ? { ...visit, leg: undefined } : visit)),
+      .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit)),
   });
 }
 
@@ -227,15 +227,15 @@ async function enter(session: Session, index: number): Promise<void> {
   forgetOtherFuture(session);
   session.source.pause();
   const known = state(session).visits[index];
-  const cue = cueOf(state(session), index);
+  const stopData = stopDataOf(state(session), index);
   try {
-    if (known === undefined) await learn(session, index, () => call(session, 'enter', cue));
+    if (known === undefined) await learn(session, index, () => call(session, 'enter', stopData));
     else await showMoment(session, known.at);
   } catch (error) {
     if (error !== DROPPED) set(session, { index, phase: 'before' });
     throw error;
   }
-  const { do: acts, until, question, goal, control } = cue.stop;
+  const { do: acts, until, question, goal, control } = stopData.stop;
   set(session, {
     index,
     phase: (acts ?? until ?? question ?? goal ?? control) ? 'before' : 'reached',
@@ -248,22 +248,22 @@ async function begin(session: Session, isTold = true): Promise<void> {
   const { index, visits } = state(session);
   const visit = visits[index];
   if (visit === undefined) return enter(session, index);
-  const cue = cueOf(state(session), index);
-  if (cue.stop.do === undefined && cue.stop.until === undefined)
-    return set(session, { phase: 'reached', value: cue.stop.control?.asked });
+  const stopData = stopDataOf(state(session), index);
+  if (stopData.stop.do === undefined && stopData.stop.until === undefined)
+    return set(session, { phase: 'reached', value: stopData.stop.control?.asked });
   session.source.pause();
-  if (visit.leg === undefined)
-    await learn(session, index, async () => ({ ...visit, leg: await call(session, 'begin', cue) }));
-  else if (isTold) await showMoment(session, visit.leg.since);
+  if (visit.stopRun === undefined)
+    await learn(session, index, async () => ({ ...visit, stopRun: await call(session, 'begin', stopData) }));
+  else if (isTold) await showMoment(session, visit.stopRun.since);
   if (isTold) return tell(session);
-  await showMoment(session, state(session).visits[index]?.leg?.end ?? visit.at);
+  await showMoment(session, state(session).visits[index]?.stopRun?.end ?? visit.at);
   set(session, { phase: 'reached' });
 }
 
 function tell(session: Session): void {
   const runner = runnerOf(session);
   const { lesson, index, visits } = state(session);
-  const mine = new Telling(session, visits[index]?.leg?.end ?? 0, shownAt(lesson as Lesson, index));
+  const mine = new Telling(session, visits[index]?.stopRun?.end ?? 0, shownAt(lesson as Lesson, index));
   runner.telling = mine;
   set(session, { phase: 'playing', beat: undefined });
   mine.run().then(

@@ -18,7 +18,7 @@ export type Phase = 'before' | 'playing' | 'reached';
 
 /** What is known of a stop that was come to. */
 export interface Visit extends Entry {
-  readonly leg?: StopRun;
+  readonly stopRun?: StopRun;
 }
 
 /** Where in a lesson the reader is, as plain JSON; its times are those of the run. */
@@ -94,7 +94,7 @@ export const placeOf = ({ index, phase, answers, visits, value }: LessonState): 
 });
 
 /** A stop of a lesson as the engine needs it. */
-export function cueOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>, index: number): StopData {
+export function stopDataOf({ lesson, visits }: Pick<LessonState, 'lesson' | 'visits'>, index: number): StopData {
   const names = (visits[index] ?? visits[index - 1])?.names ?? {};
   return { stop: lesson?.stops[index] as Stop, files: lesson?.files ?? {}, names };
 }

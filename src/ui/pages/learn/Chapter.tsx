@@ -30,7 +30,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
   const phase = isPreparing ? 'before' : state.phase;
   const stop = stopOf(state, index);
   const visit = isPreparing ? undefined : state.visits[index];
-  const printed = visit?.leg?.printed ?? [];
+  const printed = visit?.stopRun?.printed ?? [];
   useFocus(visit ? `${index} ${phase}` : '');
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   return (
@@ -48,7 +48,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
               }
             />
           )}
-          {phase !== 'before' && visit?.leg && <Passed since={visit.leg.since} />}
+          {phase !== 'before' && visit?.stopRun && <Passed since={visit.stopRun.since} />}
           <Problems />
         </div>
         <div className={styles.picture}>

@@ -45,6 +45,6 @@ function piecesOf(state: LessonState): readonly (string | undefined | false)[] {
     return [...opening, question?.ask, ...keys, question && LESSON.spoken.dontKnow, press];
   }
   if (goal) return [LESSON.goal.met(moves), say];
-  const wasOpened = control !== undefined || (intro !== undefined && visits[index].leg !== undefined);
+  const wasOpened = control !== undefined || (intro !== undefined && visits[index].stopRun !== undefined);
   return [...(question ? verdictOf(question, answers[index]) : wasOpened ? [] : opening), say, press];
 }

@@ -42,8 +42,8 @@ function isAside(session: Session): boolean {
   const { visits, index, phase, isBusy } = lessonStore(session).getState();
   const visit = visits[index];
   const since = session.story.getState().story?.since ?? -1;
-  if (visit === undefined || phase === 'playing' || isBusy || since === visit.leg?.since) return false;
-  const at = phase === 'reached' ? (visit.leg?.end ?? visit.at) : visit.at;
+  if (visit === undefined || phase === 'playing' || isBusy || since === visit.stopRun?.since) return false;
+  const at = phase === 'reached' ? (visit.stopRun?.end ?? visit.at) : visit.at;
   return since >= at && session.playback.getState().frameNow > at;
 }
 
