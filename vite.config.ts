@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
 import { compiledMessages } from './scripts/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
+import { firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
@@ -20,7 +21,7 @@ const CONTENT_SECURITY_POLICY = [
   // A lesson by its address, what is typed after `kubectl apply -f`, and a class's broker.
   "connect-src 'self' http: https: ws: wss:",
   "worker-src 'self' blob:",
-  // The second diagram of a comparison.
+  // The preview in the dialog that copies an embed.
   "frame-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
@@ -90,6 +91,7 @@ export default defineConfig(({ command }) => ({
         build: {
           rolldownOptions: {
             input: [page('index.html'), page('compare.html'), page('class.html'), page('learn/index.html')],
+            output: { codeSplitting: firstLoadChunks() },
           },
         },
       },

@@ -1,8 +1,9 @@
 import type { CompareWith, Difference } from '../../worker/protocol.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
+import { createSession } from './create-session.ts';
 import { perSession } from './per-session.ts';
 import { createReadOnlySource } from './read-only-source.ts';
-import { createSession, type Session } from './session.ts';
+import type { Session } from './session.ts';
 
 export interface Comparison {
   /** Null when nothing is compared. */

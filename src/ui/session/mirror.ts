@@ -12,9 +12,28 @@ import type {
   UsersView,
 } from '../../model/cluster.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
+import { createImmerStore } from '../kit/immer-store.ts';
 import { KeyIndex } from './key-index.ts';
 import { type BranchRecord, NO_RECORD, Records, upTo } from './records.ts';
 import { Topics } from './topics.ts';
+
+/** Which moment of which run the mirror shows. */
+export interface Position {
+  readonly now: number;
+  readonly epoch: number;
+  /** -1 before the first frame. */
+  readonly run: number;
+  readonly branch: number;
+  readonly settled: boolean;
+  readonly etcdRevision: number;
+  /** False until the first frame. */
+  readonly ready: boolean;
+}
+
+const NO_POSITION: Position = { now: 0, epoch: 0, run: -1, branch: 1, settled: true, etcdRevision: 0, ready: false };
+
+/** The place of a frame that belongs to no run. */
+const placeOf = ({ now }: Frame): Place => ({ run: 0, branch: 1, newest: now, fresh: true });
 
 /**
  * The cluster as the page knows it: frames in, objects and indexes out. Read-only for everybody else.
@@ -37,14 +56,8 @@ export class Mirror {
   #machineNames: readonly string[] = [];
   #addresses: readonly string[] = [];
 
-  now = 0;
-  epoch = 0;
-  /** Which run and which branch of it is shown; no run before the first frame. */
-  run = -1;
-  branch = 1;
-  settled = true;
-  nextAt: number | undefined;
-  etcdRevision = 0;
+  /** The small state, which a frame changes through a draft. The objects and the lists are too large for one. */
+  readonly store = createImmerStore(NO_POSITION);
   inFlight: readonly MessageView[] = [];
   faults: readonly ActiveFault[] = [];
   /** What works now. */
@@ -61,11 +74,37 @@ export class Mirror {
   record: BranchRecord = NO_RECORD;
   /** Pods that the last frame gave a node, and which: what flies. Topic `bound`. */
   bound: readonly { readonly key: string; readonly node: string }[] = [];
-  /** False until the first frame. */
-  ready = false;
 
   readonly #records = new Records();
   #bound: { readonly key: string; readonly node: string }[] = [];
+
+  get now(): number {
+    return this.store.getState().now;
+  }
+
+  get epoch(): number {
+    return this.store.getState().epoch;
+  }
+
+  get run(): number {
+    return this.store.getState().run;
+  }
+
+  get branch(): number {
+    return this.store.getState().branch;
+  }
+
+  get settled(): boolean {
+    return this.store.getState().settled;
+  }
+
+  get etcdRevision(): number {
+    return this.store.getState().etcdRevision;
+  }
+
+  get ready(): boolean {
+    return this.store.getState().ready;
+  }
 
   subscribe(topic: string, listener: () => void): () => void {
     return this.#topics.subscribe(topic, listener);
@@ -129,9 +168,8 @@ export class Mirror {
   }
 
   /** A frame of an older epoch came from before a seek: dropped. */
-  apply(frame: Frame, epoch = this.epoch, place?: Place, record?: RunRecord): void {
+  apply(frame: Frame, epoch = this.epoch, place = placeOf(frame), record?: RunRecord): void {
     if (epoch < this.epoch) return;
-    this.epoch = epoch;
     if (frame.full) this.#forget();
     this.#bound = [];
     for (const [key, object] of frame.objects) this.#put(key, object);
@@ -144,13 +182,6 @@ export class Mirror {
     this.#putComponents(frame.components);
     this.#putMachines(frame.machines);
     this.#putHistory(frame, place, record);
-    this.#set('now', this.now !== frame.now || frame.full);
-    this.now = frame.now;
-    this.nextAt = frame.nextAt;
-    this.#set('settled', this.settled !== frame.settled);
-    this.settled = frame.settled;
-    this.#set('revision', this.etcdRevision !== frame.etcdRevision);
-    this.etcdRevision = frame.etcdRevision;
     this.#set('in-flight', this.inFlight.length > 0 || frame.inFlight.length > 0);
     this.inFlight = frame.inFlight;
     // Another branch gives the same ids to other faults.
@@ -165,11 +196,19 @@ export class Mirror {
     }
     this.#set('users', this.users.length > 0 || frame.users !== undefined);
     this.users = frame.users ?? [];
-    if (!this.ready || frame.full) {
-      this.ready = true;
-      this.#topics.allChanged();
-    }
+    if (!this.ready || frame.full) this.#topics.allChanged();
+    this.#putPosition(frame, epoch, place);
     this.#topics.tell();
+  }
+
+  #putPosition({ now, settled, etcdRevision }: Frame, epoch: number, { run, branch }: Place): void {
+    this.#set('now', this.now !== now);
+    this.#set('settled', this.settled !== settled);
+    this.#set('revision', this.etcdRevision !== etcdRevision);
+    this.#set('place', this.run !== run || this.branch !== branch);
+    this.store.setState((draft) => {
+      Object.assign(draft, { now, epoch, run, branch, settled, etcdRevision, ready: true });
+    });
   }
 
   #set(topic: string, changed: boolean): void {
@@ -279,10 +318,7 @@ export class Mirror {
     this.#topics.changed('components');
   }
 
-  #putHistory(frame: Frame, place: Place = { run: 0, branch: 1, newest: frame.now, fresh: true }, loaded?: RunRecord) {
-    this.#set('place', place.run !== this.run || place.branch !== this.branch);
-    this.run = place.run;
-    this.branch = place.branch;
+  #putHistory(frame: Frame, place: Place, loaded?: RunRecord): void {
     const record = this.#records.add(frame, place, loaded);
     this.#set('record', record !== this.record);
     this.record = record;

@@ -77,39 +77,16 @@ export const useHealth = (): readonly HealthLine[] => {
   const { mirror } = useSession();
   return useMirror('health', () => mirror.health);
 };
-export const useRevision = (): number => {
-  const { mirror } = useSession();
-  return useMirror('revision', () => mirror.etcdRevision);
-};
-export const useIsReady = (): boolean => {
-  const { mirror } = useSession();
-  return useMirror('now', () => mirror.ready);
-};
+export const useRevision = (): number => useStore(useSession().mirror.store, ({ etcdRevision }) => etcdRevision);
+export const useIsReady = (): boolean => useStore(useSession().mirror.store, ({ ready }) => ready);
 
 /** Virtual time of the last frame, rounded down: renders at most once per `granularityMs` of virtual time. */
-export const useNow = (granularityMs = 1): number => {
-  const { mirror } = useSession();
-  return useMirror('now', () => Math.floor(mirror.now / granularityMs) * granularityMs);
-};
+export const useNow = (granularityMs = 1): number =>
+  useStore(useSession().mirror.store, ({ now }) => Math.floor(now / granularityMs) * granularityMs);
 
-export const usePlayback = <T>(read: (state: PlaybackState) => T): T => {
-  const session = useSession();
-  return useStore(session.playback, read);
-};
-export const useComparison = <T>(read: (state: Comparison) => T): T => {
-  const session = useSession();
-  return useStore(comparisonStore(session), read);
-};
-export const usePast = <T>(read: (state: Past) => T): T => {
-  const session = useSession();
-  return useStore(session.past, read);
-};
-export const useIsPast = (): boolean => {
-  const session = useSession();
-  return useStore(session.playback, isPast);
-};
-export const useView = <T>(read: (state: View) => T): T => {
-  const session = useSession();
-  return useStore(session.view, read);
-};
+export const usePlayback = <T>(read: (state: PlaybackState) => T): T => useStore(useSession().playback, read);
+export const useComparison = <T>(read: (state: Comparison) => T): T => useStore(comparisonStore(useSession()), read);
+export const usePast = <T>(read: (state: Past) => T): T => useStore(useSession().past, read);
+export const useIsPast = (): boolean => useStore(useSession().playback, isPast);
+export const useView = <T>(read: (state: View) => T): T => useStore(useSession().view, read);
 export const usePreferences = <T>(read: (state: Preferences) => T): T => useStore(preferences, read);

@@ -1,15 +1,11 @@
 import type { ClusterSource } from '../../model/source.ts';
-import { createImmerStore, type ImmerStore } from '../kit/immer-store.ts';
+import type { ImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
-import type { Direction } from './direction.ts';
-import { Mirror } from './mirror.ts';
-import { NO_PAST, type Past } from './past.ts';
-import { INITIAL_PLAYBACK, type PlaybackState } from './playback.ts';
-import { preferences } from './preferences.ts';
-import { receive } from './receive.ts';
-import { followStories, NO_STORY, type StoryState } from './story.ts';
-import type { Hop } from './trail.ts';
-import { INITIAL_VIEW, type View } from './view.ts';
+import type { Mirror } from './mirror.ts';
+import type { Past } from './past.ts';
+import type { PlaybackState } from './playback.ts';
+import type { StoryState } from './story-state.ts';
+import type { Direction, Hop, View } from './view-state.ts';
 
 /**
  * Everything that a page knows about one cluster. Components get it from `useSession`, and other code takes it as an
@@ -37,32 +33,4 @@ export interface Session {
   readonly closed: AbortSignal;
   /** Closes the source, and lets go of the document and the preferences. */
   close(): void;
-}
-
-/** Makes the stores for one cluster, and keeps them up to date with what the source reports. */
-export function createSession(source: ClusterSource): Session {
-  const closing = new AbortController();
-  const session: Session = {
-    source,
-    mirror: new Mirror(),
-    playback: createImmerStore(INITIAL_PLAYBACK),
-    view: createImmerStore(INITIAL_VIEW),
-    past: createImmerStore(NO_PAST),
-    story: createImmerStore(NO_STORY),
-    camera: createImmerStore<Cameras>({}),
-    trail: createImmerStore<{ readonly hops: readonly Hop[] }>({ hops: [] }),
-    direction: createImmerStore<Direction>({}),
-    said: createImmerStore<{ readonly text: string | undefined }>({ text: undefined }),
-    closed: closing.signal,
-    close() {
-      closing.abort();
-      source.close();
-    },
-  };
-  source.subscribe((event) => receive(session, event));
-  source.tell(preferences.getState().telling);
-  followStories(session);
-  const reportVisibility = (): void => source.visible(document.visibilityState === 'visible');
-  globalThis.document?.addEventListener('visibilitychange', reportVisibility, { signal: closing.signal });
-  return session;
 }

@@ -1,57 +1,29 @@
 import type { StoryEvent } from '../../model/source.ts';
 import type { Beat, Telling, Told } from '../../model/story.ts';
-import type { BeatFact } from '../../words/beat-facts.ts';
 import { beatText } from '../../words/index.ts';
+import { prefersReducedMotion } from '../../worker/client.ts';
 import { perSession } from './per-session.ts';
 import { type Pace, preferences } from './preferences.ts';
 import { seek } from './seek.ts';
 import type { Session } from './session.ts';
+import type { StoryState, ToldBeat } from './story-state.ts';
 import { type KnownStory, ToldStories } from './told-stories.ts';
 
-/** A line in the list of what was told; it leads back to its moment. */
-export interface ToldBeat {
-  readonly story: number;
-  /** Its place in that story. */
-  readonly beat: number;
-  readonly fact: BeatFact;
-  /** Virtual time at which all of it has happened. */
-  readonly at: number;
-  /** Virtual time at which its story begins: when something was done. */
-  readonly since: number;
-  readonly laterMs?: number;
-}
-
-export interface StoryState {
-  /** What is told just now; undefined as long as nothing has happened, and at fixed speeds. */
-  readonly story: KnownStory | undefined;
-  /** Where in it the cluster is; its `beat` is -1 before the first. */
-  readonly told: Told | undefined;
-  /** The beat that is told. */
-  readonly beat: Beat | undefined;
-  /** All that was told in this branch, several stories after each other, the newest last. */
-  readonly list: readonly ToldBeat[];
-  /** How long the present sentence stands, in real ms, before it goes by itself. */
-  readonly standsMs: number;
-}
-
-export const NO_STORY: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
+export type * from './story-state.ts';
 
 // --- what the reader asks for ----------------------------------------------------------------------------------------
 
-/** Motion that the reader's system asks to leave out. */
-export const isStill = (): boolean => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
-
-export const nextBeat = (session: Session): void => session.source.beat('next', isStill());
+export const nextBeat = (session: Session): void => session.source.beat('next', prefersReducedMotion());
 
 export function previousBeat(session: Session): void {
   const state = session.story.getState();
   const before = lastBefore(state);
   if (before !== undefined && before.story !== state.told?.story) goToTold(session, before);
-  else session.source.beat('previous', isStill());
+  else session.source.beat('previous', prefersReducedMotion());
 }
 
 /** To the beat at that place of the present story. */
-export const goToBeat = (session: Session, place: number): void => session.source.beat(place, isStill());
+export const goToBeat = (session: Session, place: number): void => session.source.beat(place, prefersReducedMotion());
 
 /** Back to the moment of something that was told, in whichever story. */
 export function goToTold(session: Session, { story: id, beat, at }: ToldBeat): void {

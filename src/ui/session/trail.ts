@@ -1,9 +1,7 @@
 import type { Session } from './session.ts';
-/** From one address to another: what a message travelled. */
-export interface Hop {
-  readonly from: string;
-  readonly to: string;
-}
+import type { Hop } from './view-state.ts';
+
+export type { Hop };
 
 const NOTHING: readonly Hop[] = [];
 

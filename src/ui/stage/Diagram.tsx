@@ -9,7 +9,7 @@ import { StrandLayer } from './requests/StrandLayer.tsx';
 import { showWhole, useShowsWhole } from './whole.ts';
 import { Wishes } from './wishes/Wishes.tsx';
 import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react';
 import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useIsReady, usePreferences } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
@@ -103,6 +103,8 @@ interface FlowProps extends Required<DiagramProps> {
 
 function Flow({ actions, renderFollowed, size, isEmbedded, hasWords, isPhone }: FlowProps) {
   const session = useSession();
+  // React Flow derives element ids from it, and a page may have two diagrams.
+  const id = useId();
   const scale = useScale();
   const picture = usePicture(useRoom(size, scale), isPhone, hasWords ? (isEmbedded ? 'story' : 'all') : 'nothing');
   const { layout, told, composition, words } = picture;
@@ -138,6 +140,7 @@ function Flow({ actions, renderFollowed, size, isEmbedded, hasWords, isPhone }: 
         {...events}
       >
         <ReactFlow
+          id={id}
           nodes={nodes}
           nodeTypes={nodeTypes}
           onMove={onMove}

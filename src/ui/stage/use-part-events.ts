@@ -42,10 +42,9 @@ export function usePartEvents(layout: Layout): PartEvents {
       ...wishPlaces(session.mirror, layout).places,
     ];
 
-    const show = (rect: Rect): void => {
+    const show = (element: Element, rect: Rect): void => {
       const { x, y } = flow.flowToScreenPosition(centre(rect));
-      const stage = document.querySelector('[data-stage]')?.getBoundingClientRect();
-      if (stage === undefined) return;
+      const stage = element.getBoundingClientRect();
       const isVisible = x > stage.left + 20 && x < stage.right - 20 && y > stage.top + 20 && y < stage.bottom - 20;
       if (!isVisible) void flow.setCenter(centre(rect).x, centre(rect).y, { zoom: flow.getZoom(), duration: 0 });
     };
@@ -82,8 +81,10 @@ export function usePartEvents(layout: Layout): PartEvents {
         if (next === undefined) return;
         focusStore(session).setState({ part: next });
         const part = parts.find(({ id }) => id === next);
-        if (part !== undefined) show(part.rect);
-        document.querySelector<HTMLElement>(`[data-part="${CSS.escape(next)}"]`)?.focus({ preventScroll: true });
+        if (part !== undefined) show(event.currentTarget, part.rect);
+        event.currentTarget
+          .querySelector<HTMLElement>(`[data-part="${CSS.escape(next)}"]`)
+          ?.focus({ preventScroll: true });
       },
       onFocus: (event) => {
         const part = partAt(event.target);

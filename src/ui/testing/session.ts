@@ -1,6 +1,7 @@
 import type { ClusterSource } from '../../model/source.ts';
+import { createSession } from '../session/create-session.ts';
 import { createReadOnlySource, type ReadOnlySource } from '../session/read-only-source.ts';
-import { createSession, type Session } from '../session/session.ts';
+import type { Session } from '../session/session.ts';
 
 /** A session without an engine. The test emits its events, and supplies the commands that it wants to observe. */
 export function createTestSession(

@@ -5,11 +5,13 @@
 
 import { createStore } from 'zustand/vanilla';
 import { LessonError } from '../../../model/lessons/calls.ts';
-import type { Lesson, Names, Stop } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Names } from '../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../model/lessons/lesson.ts';
+import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
-import { isStill } from '../../session/story.ts';
 import { call } from './store.ts';
 
 export interface Followed {
@@ -69,7 +71,7 @@ export class Follower {
     this.store.setState({ acts: 'asked', problem: undefined });
     const done = call(this.session, 'act', {
       stopData: { stop, names, files: this.lesson.files ?? {} },
-      isStill: isStill(),
+      isStill: prefersReducedMotion(),
     });
     this.session.source.play();
     await done.catch(({ setback }: LessonError) => this.store.setState({ acts: undefined, problem: setback.what }));

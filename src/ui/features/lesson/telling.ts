@@ -1,7 +1,8 @@
 import type { Beat } from '../../../model/story.ts';
+import { prefersReducedMotion } from '../../../worker/client.ts';
 import { componentOf } from '../../session/keys.ts';
 import type { Session } from '../../session/session.ts';
-import { goToBeat, isStill } from '../../session/story.ts';
+import { goToBeat } from '../../session/story.ts';
 import { call, lessonStore } from './store.ts';
 
 /** Time without beats passes in so many steps, so that requests and changes are seen. */
@@ -118,7 +119,7 @@ export class Telling {
   private async glide(): Promise<void> {
     if (this.request === 'next') this.request = undefined;
     const from = this.session.playback.getState().frameNow;
-    const isSeen = !isStill() && this.end - from > 1_000;
+    const isSeen = !prefersReducedMotion() && this.end - from > 1_000;
     for (let step = 1; isSeen && step < GLIDE.steps && this.request === undefined; step++) {
       await call(this.session, 'pass', from + ((this.end - from) * step) / GLIDE.steps);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));

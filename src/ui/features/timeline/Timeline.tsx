@@ -1,13 +1,14 @@
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
-import { Lanes } from './Lanes.tsx';
 import { PastNotice } from './PastNotice.tsx';
 import { Scrubber } from './Scrubber.tsx';
 import styles from './Timeline.module.css';
 import { TEXT } from './text.ts';
+
+const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: Lanes })));
 
 /** The run on one line; once something has happened, more of it for those who ask. */
 export function Timeline({ children }: { readonly children?: ReactNode }) {
@@ -18,7 +19,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
   const lanesOpen = usePreferences((state) => state.lanesOpen) && hasHappened && !isComparing;
   return (
     <>
-      {lanesOpen && <Lanes />}
+      <Suspense>{lanesOpen && <Lanes />}</Suspense>
       <section aria-label={TEXT.timeline} className={styles.line}>
         <PastNotice />
         {hasHappened && !isComparing ? (

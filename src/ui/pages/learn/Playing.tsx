@@ -8,9 +8,9 @@ import { isAtEnd, type LessonState, lessonStore, stopOf } from '../../features/l
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { SessionContext, useSession } from '../../session/context.ts';
+import { createSession } from '../../session/create-session.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { createSession } from '../../session/session.ts';
 import { Challenge } from './Challenge.tsx';
 import { Chapter } from './Chapter.tsx';
 import type { PageData } from './catalogue.ts';

@@ -1,11 +1,11 @@
 import { memo, useEffect, useId, useRef } from 'react';
+import { prefersReducedMotion } from '../../../worker/client.ts';
 import { hueOf } from '../../kit/hues.ts';
 import { CLOUD, CLOUD_HOST } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { type End, endsOf } from '../../session/request-ends.ts';
 import { useMachine, useMirror, useRevision } from '../../session/selectors.ts';
-import { isStill } from '../../session/story.ts';
 import { entryOf, mainUsers } from '../../session/users.ts';
 import { type Point, type Rect, svgPath } from '../geometry.ts';
 import type { Layout } from '../layout/types.ts';
@@ -81,7 +81,8 @@ function OneStrand({ strand: { points, ends, isBad }, clip }: { readonly strand:
     return session.mirror.subscribe('users', () => {
       if (light?.playState === 'running') return;
       const { ended = [] } = mainUsers(session.mirror.users) ?? {};
-      if (!ended.some(({ endpoint }) => ends.some((end) => end.endpoint === endpoint)) || isStill()) return;
+      if (!ended.some(({ endpoint }) => ends.some((end) => end.endpoint === endpoint)) || prefersReducedMotion())
+        return;
       light = glow.current?.animate({ opacity: [1, 0] }, { duration: GLOWS_MS, easing: 'steps(5)' });
     });
   }, [session, ends]);

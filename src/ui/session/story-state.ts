@@ -1,0 +1,31 @@
+import type { Beat, Told } from '../../model/story.ts';
+import type { BeatFact } from '../../words/beat-facts.ts';
+import type { KnownStory } from './told-stories.ts';
+
+/** A line in the list of what was told; it leads back to its moment. */
+export interface ToldBeat {
+  readonly story: number;
+  /** Its place in that story. */
+  readonly beat: number;
+  readonly fact: BeatFact;
+  /** Virtual time at which all of it has happened. */
+  readonly at: number;
+  /** Virtual time at which its story begins: when something was done. */
+  readonly since: number;
+  readonly laterMs?: number;
+}
+
+export interface StoryState {
+  /** What is told just now; undefined as long as nothing has happened, and at fixed speeds. */
+  readonly story: KnownStory | undefined;
+  /** Where in it the cluster is; its `beat` is -1 before the first. */
+  readonly told: Told | undefined;
+  /** The beat that is told. */
+  readonly beat: Beat | undefined;
+  /** All that was told in this branch, several stories after each other, the newest last. */
+  readonly list: readonly ToldBeat[];
+  /** How long the present sentence stands, in real ms, before it goes by itself. */
+  readonly standsMs: number;
+}
+
+export const NO_STORY: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
