@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { createWorkerSource } from '../../worker/client.ts';
-import type { LineListeners } from '../../worker/line.ts';
+import type { LineListeners } from '../../worker/engine-connection.ts';
 import { openEngine } from '../../worker/open.ts';
 import type { ToWorker } from '../../worker/protocol.ts';
 import { EMPTY_FRAME } from '../testing/fixture.ts';

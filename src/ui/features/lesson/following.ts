@@ -5,9 +5,7 @@
 
 import { createStore } from 'zustand/vanilla';
 import { LessonError } from '../../../model/lessons/calls.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import type { Names } from '../../../model/lessons/lesson.ts';
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { Lesson, Names, Stop } from '../../../model/lessons/lesson.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { isInPast } from '../../session/seek.ts';
