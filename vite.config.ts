@@ -9,6 +9,7 @@ import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
+import { patientImports } from './scripts/patient-imports.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
 
 /** What the pages may do; they ask for no more than the strictest server allows, but for what a sandboxed frame needs. */
@@ -73,6 +74,7 @@ export default defineConfig(({ command }) => ({
     lessonFiles(),
     learnPages(),
     recordedFrame(),
+    patientImports(),
     withoutCors(),
     offlineFiles(),
   ],

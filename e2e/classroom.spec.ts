@@ -44,6 +44,8 @@ test('a lesson on the wall, its notes in a second window, and a student who foll
   await student.goto(`${own.url}classroom`);
   await button(student, 'It names a node').click();
   await expect(wall.getByText('1 of 1 have answered')).toBeVisible();
+  await student.reload();
+  await expect(button(student, 'It names a node')).toHaveAttribute('aria-pressed', 'true');
   await expect(button(notes, 'It names a node')).toContainText('50 %');
   await expect(button(student, 'It names a node')).not.toContainText('%');
 

@@ -5,5 +5,18 @@ const { src, dataset } = document.currentScript as HTMLScriptElement;
 
 void loadLanguage(wantedLanguage(), new URL('.', src).href).then(() => {
   for (const main of dataset.main?.split(' ') ?? [])
-    document.head.append(Object.assign(document.createElement('script'), { type: 'module', src: main }));
+    document.head.append(Object.assign(document.createElement('script'), { type: 'module', src: main, onerror }));
 });
+
+/** In English: what translates the page is among the scripts that are missing. */
+function onerror(): void {
+  const retry = Object.assign(document.createElement('button'), { onclick: () => location.reload() });
+  retry.append('Try again');
+  const notice = Object.assign(document.createElement('p'), { id: 'not-started', role: 'alert' });
+  const isFile = location.protocol === 'file:';
+  if (isFile)
+    notice.append('Browsers do not run Orrery from a file. Serve its folder, for example with “npx kube-orrery”.');
+  else notice.append('Orrery could not be loaded; check your connection. ', retry);
+  document.getElementById('not-started')?.remove();
+  document.getElementById('root')?.prepend(notice);
+}

@@ -1,5 +1,6 @@
-import { StrictMode } from 'react';
+import { type ReactNode, use } from 'react';
 import { createRoot } from 'react-dom/client';
+import { Page } from './ui/kit/failures/Page.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { preferences } from './ui/session/preferences.ts';
@@ -21,7 +22,7 @@ async function pageOf(session: Session, link: URLSearchParams) {
     return <NotesPage />;
   }
   const { attend, StudentPage } = await import('./ui/pages/class/StudentPage.tsx');
-  attend(session, link);
+  void attend(session, link);
   return <StudentPage />;
 }
 
@@ -29,10 +30,12 @@ async function pageOf(session: Session, link: URLSearchParams) {
 preferences.setState({ leftOpen: false });
 const session = createSession(createWorkerSource());
 addEventListener('hashchange', () => location.reload());
-void pageOf(session, new URLSearchParams(location.hash.slice(1))).then((page) =>
-  createRoot(root).render(
-    <StrictMode>
-      <SessionContext value={session}>{page}</SessionContext>
-    </StrictMode>,
-  ),
+const page = pageOf(session, new URLSearchParams(location.hash.slice(1)));
+const Loaded = (): ReactNode => use(page);
+createRoot(root).render(
+  <Page>
+    <SessionContext value={session}>
+      <Loaded />
+    </SessionContext>
+  </Page>,
 );

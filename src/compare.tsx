@@ -1,6 +1,6 @@
-import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { NoComparison } from './ui/features/compare/NoComparison.tsx';
+import { Page } from './ui/kit/failures/Page.tsx';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
 import './ui/kit/styles/base.css';
@@ -9,7 +9,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
 
 createRoot(root).render(
-  <StrictMode>
+  <Page>
     <NoComparison />
-  </StrictMode>,
+  </Page>,
 );

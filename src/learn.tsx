@@ -1,6 +1,6 @@
-import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { translated } from './lessons/overlay.ts';
+import { Page } from './ui/kit/failures/Page.tsx';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
 import { Learn } from './ui/pages/learn/Learn.tsx';
@@ -28,7 +28,7 @@ keepProgress();
 addEventListener('pageshow', keepProgress);
 
 createRoot(root).render(
-  <StrictMode>
+  <Page>
     <Learn data={data} />
-  </StrictMode>,
+  </Page>,
 );

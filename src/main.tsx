@@ -1,9 +1,10 @@
-import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
-import { keepForReload, momentBeforeReload } from './ui/features/runs/reload.ts';
+import { workToResume } from './ui/features/runs/kept.ts';
+import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
 import { resumeClass } from './ui/features/teach/room.ts';
+import { Page } from './ui/kit/failures/Page.tsx';
 import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { startOptions } from './ui/kit/start.ts';
@@ -32,7 +33,7 @@ if (!isFixture) {
   session.source.create(start.options, { playing: start.playing, speed: start.speed });
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
-  const before = momentBeforeReload();
+  const before = workToResume();
   if (before === undefined) void loadRunOfAddress(session);
   void keepForReload(session, before);
   keepForOffline();
@@ -42,9 +43,9 @@ if (!isFixture) {
 }
 
 createRoot(root).render(
-  <StrictMode>
+  <Page>
     <SessionContext value={session}>
       <App addressProblems={start.problems} />
     </SessionContext>
-  </StrictMode>,
+  </Page>,
 );

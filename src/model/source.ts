@@ -48,6 +48,8 @@ export interface ClusterSource {
   follow(lead: LeaderPosition, run?: LedRun): void;
   /** Passes on a request of a real program, whose answers come as `visited` events; null ends all of them. */
   visit(visit: BridgeRequest | null): void;
+  /** Asks again for the script that was reported as missing. */
+  retryScript?(): void;
   /** Stops the engine. The source reports nothing after this. */
   close(): void;
 }
@@ -92,6 +94,8 @@ export type EngineEvent =
       readonly catchingUp?: number;
       readonly error?: string;
     }
+  /** A script of the engine has not arrived; whatever needs it waits for `retryScript`. */
+  | { readonly type: 'scriptMissing' }
   | ({ readonly type: 'visited' } & BridgeResponse)
   | { readonly type: 'history'; readonly history: HistoryView }
   /** How far a run is loaded (0 to 1), or what came of it. */

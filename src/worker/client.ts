@@ -93,6 +93,7 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
     compare: (what) => send({ type: 'compare', what }),
     follow: (lead, run) => send({ type: 'follow', lead, run }),
     visit: (visit) => send({ type: 'visit', visit }),
+    retryScript: () => send({ type: 'retryScript' }),
     close() {
       listeners.clear();
       line?.close();

@@ -9,6 +9,7 @@ export function openEngine(say: (message: FromWorker) => void): (message: ToWork
   return withTerminal(
     (message) => host.receive(message),
     async () => (await import('../engine/terminal.ts')).loadTerminal(),
+    () => say({ type: 'scriptMissing' }),
   );
 }
 

@@ -39,6 +39,8 @@ export type ToWorker =
    * itself when it is `still`.
    */
   | { readonly type: 'beat'; readonly to: 'next' | 'previous' | number; readonly still?: boolean }
+  /** Ask again for the script that was missing. */
+  | { readonly type: 'retryScript' }
   /** The page was hidden or shown: hidden stops the clock. */
   | { readonly type: 'visible'; readonly visible: boolean }
   /** Show another time of a branch (the shown one, when none is named); it goes on from there when it plays. */

@@ -1,6 +1,7 @@
 import type { Outcome as InputResult } from '../../model/act.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { Input, Run, Speed } from '../../worker/protocol.ts';
+import { markOwnFrom } from './authorship.ts';
 import type { Session } from './session.ts';
 
 /** What came of an input. */
@@ -8,10 +9,12 @@ export type { InputResult };
 
 /** Asks for a new cluster. If it replaces another one, a notice says so until it is there. */
 export function createCluster(
-  { source, playback }: Session,
+  session: Session,
   options: ClusterOptions,
   start: { readonly playing: boolean; readonly speed: Speed },
 ): void {
+  const { source, playback, mirror } = session;
+  markOwnFrom(session, mirror.run + 1);
   playback.setState({ making: source.isConnected() });
   source.create(options, start);
 }

@@ -1,5 +1,6 @@
 import type { MessageView } from '../../model/cluster.ts';
 import type { FrameEvent, SourceEvent } from '../../model/source.ts';
+import { waitForRetry } from '../kit/failures/missing-scripts.ts';
 import { KEPT_SKIPS } from './playback.ts';
 import type { Session } from './session.ts';
 import { hearStory } from './story.ts';
@@ -33,6 +34,9 @@ export function receive(session: Session, event: SourceEvent): void {
       break;
     case 'stopped':
       playback.setState({ stopped: event.message, stoppedRun: event.run, making: false, playing: false, rate: 0 });
+      break;
+    case 'scriptMissing':
+      void waitForRetry().then(() => session.source.retryScript?.());
       break;
     case 'fallback':
       playback.setState({ fallback: event.reason });

@@ -29,7 +29,16 @@ export class Topics {
     this.#changed.clear();
     for (const topic of topics) {
       const listeners = this.#listeners.get(topic);
-      if (listeners !== undefined) for (const listener of [...listeners]) listener();
+      for (const listener of [...(listeners ?? [])]) {
+        try {
+          listener();
+        } catch (error) {
+          // One part that throws must not keep the frame from all the others. It is still an uncaught error.
+          queueMicrotask(() => {
+            throw error;
+          });
+        }
+      }
     }
   }
 

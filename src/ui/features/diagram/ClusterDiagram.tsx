@@ -1,4 +1,5 @@
-import { lazy, Suspense, useMemo } from 'react';
+import { lazy, useMemo } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
 import { runAction } from '../actions/actions.ts';
@@ -6,9 +7,9 @@ import { runAction } from '../actions/actions.ts';
 const Followed = lazy(() => import('../requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })));
 
 const renderFollowed: DiagramProps['renderFollowed'] = (request, top) => (
-  <Suspense>
+  <Boundary isFloating>
     <Followed key={request.id} request={request} top={top} />
-  </Suspense>
+  </Boundary>
 );
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */

@@ -1,9 +1,10 @@
-import { lazy, Suspense, useEffect, useId, useState } from 'react';
+import { lazy, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { translated } from '../../../lessons/overlay.ts';
 import { filled, type Question, type Stop } from '../../../model/lessons/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
@@ -74,11 +75,11 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
           {TEXT.hurry}
         </button>
       )}
-      <Suspense>
+      <Boundary>
         {isOver && question && index in answers && <Verdict question={question} choice={answers[index]} />}
-      </Suspense>
+      </Boundary>
       {isOver && <Said text={say} />}
-      <Suspense>{index === lesson.stops.length - 1 && <Next />}</Suspense>
+      <Boundary>{index === lesson.stops.length - 1 && <Next />}</Boundary>
     </>
   );
 }

@@ -1,4 +1,5 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { FirstVisit } from './FirstVisit.tsx';
 import styles from './Guide.module.css';
@@ -10,7 +11,7 @@ export function Guide() {
   const isOpened = useLesson(({ lesson, problems }) => lesson !== undefined || problems.length > 0);
   return (
     <div className={styles.guide}>
-      <Suspense>{isOpened ? <OpenLesson /> : <FirstVisit />}</Suspense>
+      <Boundary>{isOpened ? <OpenLesson /> : <FirstVisit />}</Boundary>
     </div>
   );
 }

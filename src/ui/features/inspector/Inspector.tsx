@@ -1,4 +1,5 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useView } from '../../session/selectors.ts';
 import { type Selection, selectionId } from '../../session/view.ts';
 import { ComponentPanel } from '../components/ComponentPanel.tsx';
@@ -41,9 +42,9 @@ function Panel({ selection }: { readonly selection: Selection | null }) {
     case 'ghost':
       if (selection.component !== 'users') return <AbsentPanel component={selection.component} />;
       return (
-        <Suspense>
+        <Boundary>
           <UsersPanel />
-        </Suspense>
+        </Boundary>
       );
   }
 }

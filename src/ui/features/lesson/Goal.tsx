@@ -17,9 +17,11 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const session = useSession();
   const since = useLesson(({ visits, index, isBusy }) => (isBusy ? undefined : visits[index]?.at));
   const isMet = useLesson(({ phase }) => phase === 'reached');
-  const moves = useLesson((state) => state.moves ?? 0);
+  // Runs that earlier versions saved do not say how many moves were made.
+  const moves = useLesson((state) => state.moves) ?? (since === undefined ? 0 : movesOf(session.mirror.record, since));
   const now = useNow(500);
-  const [streak, setStreak] = useState(0);
+  const [measured, setMeasured] = useState(0);
+  const streak = isMet ? goal.seconds : measured;
   const [lacksRest, setLacksRest] = useState(false);
   useEffect(() => {
     if (since === undefined) return;
@@ -35,7 +37,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       ({ seconds, lacksRest }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;
-        setStreak(seconds);
+        setMeasured(seconds);
         setLacksRest(lacksRest);
         lessonStore(session).setState({
           moves: movesOf(session.mirror.record, since),

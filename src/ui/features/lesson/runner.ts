@@ -3,6 +3,7 @@
 import { LessonError } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
 import type { Speed } from '../../../worker/protocol.ts';
+import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -90,6 +91,7 @@ export async function openLesson(
   }
   const options = { ...lesson.cluster, seed: seed ?? lesson.cluster?.seed ?? 1 };
   createCluster(session, options, { playing: false, speed });
+  if (typeof source === 'string') markForeign(session);
   await inTurn(session, async () => {
     await enter(session, 0);
     tellSince(session, state(session).visits[0]?.at ?? 0);

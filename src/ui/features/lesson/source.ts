@@ -4,6 +4,8 @@ import { translated } from '../../../lessons/overlay.ts';
 import { TEXT as MISTAKES } from '../../../lessons/text.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { fromPayload } from '../../../worker/payload.ts';
+import { fetchFile } from '../../kit/hosts/fetch-file.ts';
+import { readTextFile } from '../../kit/read-file.ts';
 import { TEXT } from './text.ts';
 
 const OWN = import.meta.glob<Lesson>('../../../lessons/**/*.yaml', { query: '?lesson', import: 'default' });
@@ -16,14 +18,23 @@ export const lessonNamed = async (id: string): Promise<Lesson | undefined> =>
 /** What `openLesson` takes, or why there is none. */
 export type Found = { readonly source: Lesson | string; readonly id?: string } | { readonly problem: string };
 
-/** The lesson of `#lesson=PAYLOAD`, `?lesson=NAME` or `?lesson=URL`. */
-export async function lessonOfAddress(address: string): Promise<Found> {
+/**
+ * The lesson of `#lesson=PAYLOAD`, `?lesson=NAME` or `?lesson=URL`. The reader is asked before another server is
+ * contacted, unless `isAgreed`: the author of an embed has agreed by writing its address.
+ */
+export async function lessonOfAddress(address: string, { isAgreed = false } = {}): Promise<Found> {
   const { hash, searchParams } = new URL(address);
   const payload = new URLSearchParams(hash.slice(1)).get('lesson');
   const name = searchParams.get('lesson') ?? '';
   try {
     if (payload !== null) return { source: await fromPayload(payload, 'lesson') };
-    if (/[./]/.test(name)) return await fetched(new URL(name, address));
+    if (/[./]/.test(name)) {
+      const url = new URL(name, address);
+      const refusal = isAgreed
+        ? undefined
+        : await (await import('../../kit/hosts/consent.tsx')).askToContact(url, 'lesson');
+      return refusal === undefined ? await fetched(url) : { problem: refusal };
+    }
     const source = await lessonNamed(name);
     return source === undefined ? { problem: TEXT.noSuchLesson(name) } : { source, id: name };
   } catch (error) {
@@ -32,19 +43,13 @@ export async function lessonOfAddress(address: string): Promise<Found> {
 }
 
 async function fetched(url: URL): Promise<Found> {
-  try {
-    const response = await fetch(url, { credentials: 'omit', signal: AbortSignal.timeout(PATIENCE_MS) });
-    if (!response.ok) return { problem: TEXT.notServed(url.host, response.status) };
-    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-    let source = '';
-    for (let piece = await reader?.read(); piece?.done === false; piece = await reader?.read()) {
-      source += piece.value;
-      if (source.length <= MAX_LESSON_BYTES) continue;
-      await reader?.cancel();
-      return { problem: MISTAKES.tooLong(MAX_LESSON_BYTES) };
-    }
-    return { source };
-  } catch {
-    return { problem: TEXT.noAnswer(url.host || url.href) };
-  }
+  const limits = { mostBytes: 4 * MAX_LESSON_BYTES, patienceMs: PATIENCE_MS };
+  const answer = await fetchFile(url, limits).catch(() => undefined);
+  if (answer === undefined) return { problem: TEXT.noAnswer(url.host || url.href) };
+  if (answer.status >= 300) return { problem: TEXT.notServed(url.host, answer.status) };
+  const tooLong = { problem: MISTAKES.tooLong(MAX_LESSON_BYTES) };
+  if (answer.blob === undefined) return tooLong;
+  const read = await readTextFile(new File([answer.blob], url.pathname));
+  if ('problem' in read) return read;
+  return read.text.length > MAX_LESSON_BYTES ? tooLong : { source: read.text };
 }

@@ -30,6 +30,8 @@ export interface LessonPlace {
   readonly visits: readonly Visit[];
   /** Of the stop's control, once it was touched. */
   readonly value?: number;
+  /** Commands that have changed something, where there is a goal. */
+  readonly moves?: number;
 }
 
 export interface LessonState extends LessonPlace {
@@ -42,8 +44,6 @@ export interface LessonState extends LessonPlace {
   readonly saysOnStage?: boolean;
   /** The beat that it tells just now. */
   readonly beat?: Beat;
-  /** Commands that have changed something, where there is a goal. */
-  readonly moves?: number;
   /** The engine is at work for it. */
   readonly isBusy: boolean;
   /** The stop for which the cluster is being prepared: until then it fits no sentence. */
@@ -85,12 +85,13 @@ export function sentenceOf(state: LessonState): string | undefined {
 export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
   phase === 'reached' && index + 1 === lesson?.stops.length;
 
-export const placeOf = ({ index, phase, answers, visits, value }: LessonState): LessonPlace => ({
+export const placeOf = ({ index, phase, answers, visits, value, moves }: LessonState): LessonPlace => ({
   index,
   phase,
   answers,
   visits,
   value,
+  moves,
 });
 
 /** A stop of a lesson as the engine needs it. */

@@ -1,9 +1,10 @@
-import { lazy, Suspense, use, useEffect, useRef, useState } from 'react';
+import { lazy, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { CommandLine } from './command-line.ts';
-import { download } from './download.ts';
+import { DownloadBar } from './DownloadBar.tsx';
 import { plain } from './paint.ts';
 import { Screen } from './screen.ts';
 import styles from './Terminal.module.css';
@@ -30,14 +31,14 @@ export function Terminal({ marked }: TerminalProps) {
   return (
     <div className={styles.panel}>
       <div className={styles.main}>
-        <Suspense>
+        <Boundary>
           {editor ? (
             <FileEditor terminal={current} {...editor} />
           ) : (
             <Session key={current} id={current} marked={marked} />
           )}
-        </Suspense>
-        <Download />
+        </Boundary>
+        <DownloadBar />
       </div>
       <Bar />
     </div>
@@ -103,26 +104,6 @@ function Transcript() {
         <div key={from + skipped + line.index}>{plain(line[0])}</div>
       ))}
     </div>
-  );
-}
-
-/** What the reader has typed is fetched at once; what a link or a saved run waits for, only when they say so or type on. */
-function Download() {
-  const session = useSession();
-  const waiting = useStore(terminalsStore(session), ({ shown }) => (shown?.download === undefined ? undefined : shown));
-  const isOwn = useStore(terminalsStore(session), (state) => state.isOwn);
-  useEffect(() => {
-    if (isOwn && waiting?.download) void download(session, waiting.id, waiting.download);
-  }, [session, isOwn, waiting]);
-  if (isOwn || waiting?.download === undefined) return null;
-  const { id, download: url } = waiting;
-  return (
-    <p className={styles.toolbar}>
-      {TEXT.wantsDownload(url)}
-      <Button small onClick={() => void download(session, id, url)}>
-        {TEXT.download}
-      </Button>
-    </p>
   );
 }
 

@@ -1,8 +1,9 @@
+import { fetchFile } from '../../kit/hosts/fetch-file.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { act, terminalsStore } from './terminals.ts';
 
-const MOST_CHARACTERS = 4_000_000;
+const MOST_BYTES = 4_000_000;
 const PATIENCE_MS = 20_000;
 
 interface Downloads {
@@ -24,15 +25,6 @@ export async function download(session: Session, terminal: string, url: string):
 }
 
 async function fetched(url: string): Promise<{ status: number; text: string }> {
-  const signal = AbortSignal.timeout(PATIENCE_MS);
-  const { status, body } = await fetch(url, { credentials: 'omit', referrerPolicy: 'no-referrer', signal });
-  const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
-  let text = '';
-  for (let piece = await reader?.read(); piece?.done === false; piece = await reader?.read()) {
-    text += piece.value;
-    if (text.length <= MOST_CHARACTERS) continue;
-    await reader?.cancel();
-    return { status: 0, text: '' };
-  }
-  return { status, text };
+  const { status, blob } = await fetchFile(url, { mostBytes: MOST_BYTES, patienceMs: PATIENCE_MS });
+  return blob === undefined ? { status: 0, text: '' } : { status, text: await blob.text() };
 }

@@ -15,8 +15,12 @@ interface Terminals {
   readonly shown: TerminalView | undefined;
   /** Counts the times that it was replaced as a whole: by another terminal, or another moment. */
   readonly edition: number;
-  /** The reader has typed since time last jumped: what runs is theirs, and no replay. */
+  /** The reader has typed since time last jumped: what runs is no replay. */
   readonly isOwn: boolean;
+  /** The number of the run that `shown` belongs to. */
+  readonly run: number;
+  /** Hosts that the reader has allowed, each after the number of the run that may contact it. */
+  readonly allowed: readonly string[];
   readonly size?: TerminalSize;
 }
 
@@ -27,6 +31,8 @@ export const terminalsStore = perSession(() =>
     shown: undefined,
     edition: 0,
     isOwn: false,
+    run: 0,
+    allowed: [],
   }),
 );
 
@@ -103,6 +109,7 @@ function take(session: Session, answer: TerminalView, known: TerminalView | unde
     // A lesson's own would give away how a cluster was broken.
     ids: [...new Set([...ids, ...answer.all.filter((one) => !one.startsWith('lesson'))])],
     shown: { ...answer, text, from: answer.from + answer.text.length - text.length },
+    run: session.mirror.run,
     edition: known ? edition : edition + 1,
     isOwn: readerOf(session).ownEpoch === session.mirror.epoch,
   }));

@@ -1,9 +1,10 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Spotlight } from '../../features/teach/Spotlight.tsx';
 import type { Scene } from '../../features/teach/scene.ts';
 import { STUDENT } from '../../features/teach/text.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { usePlayback } from '../../session/selectors.ts';
 import styles from './pages.module.css';
 import { Typed } from './Typed.tsx';
@@ -27,11 +28,13 @@ export function FollowedStage({ scene }: { readonly scene: Scene }) {
     <>
       <div className={styles.diagram}>
         {isTried ? (
-          <Suspense>
+          <Boundary>
             <Experiment key={scene.experiment?.lesson?.stops[0]?.name} sentence={scene.direction.says?.lead} />
-          </Suspense>
+          </Boundary>
         ) : (
-          <ClusterDiagram isEmbedded />
+          <Boundary>
+            <ClusterDiagram isEmbedded />
+          </Boundary>
         )}
         {scene.spot !== undefined && <Spotlight part={scene.spot} />}
       </div>

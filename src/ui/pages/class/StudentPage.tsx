@@ -1,9 +1,10 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { Poll } from '../../features/teach/Poll.tsx';
 import type { Asked, Scene } from '../../features/teach/scene.ts';
 import { POLL, STUDENT } from '../../features/teach/text.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Logo } from '../../kit/Logo.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { useSession } from '../../session/context.ts';
@@ -94,9 +95,9 @@ function Details({ scene }: { readonly scene: Scene }) {
           onClick={() => select(session, null)}
         />
       )}
-      <Suspense>
+      <Boundary>
         <Inspector />
-      </Suspense>
+      </Boundary>
     </aside>
   );
 }
@@ -113,9 +114,9 @@ function Alone({ question }: { readonly question: Asked | undefined }) {
         </Button>
       </section>
       <div className={styles.whole}>
-        <Suspense>
+        <Boundary>
           <App addressProblems={[]} />
-        </Suspense>
+        </Boundary>
       </div>
     </div>
   );

@@ -3,6 +3,7 @@ import { Student, type StudentState } from '../../../classroom/student.ts';
 import { brokerProblem } from '../../features/teach/class-link.ts';
 import type { Scene } from '../../features/teach/scene.ts';
 import { STUDENT } from '../../features/teach/text.ts';
+import { askToContact } from '../../kit/hosts/consent.tsx';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
@@ -22,15 +23,17 @@ export const attendingStore = perSession(() => createImmerStore<Attending>({ sta
 
 /** Who reloads the page is still one student, with one answer. */
 const SEAT = 'orrery.seat';
+const votesKey = (room: string): string => `orrery.votes ${room}`;
 const ASK_AGAIN_MS = 3_000;
 interface Attendance {
   student?: Student<Scene>;
+  room?: string;
 }
 
 const attendanceOf = perSession((): Attendance => ({}));
 
 /** Joins the class of a link. */
-export function attend(session: Session, link: URLSearchParams): void {
+export async function attend(session: Session, link: URLSearchParams): Promise<void> {
   if (link.has('early')) {
     // The short address knows no class yet.
     attendingStore(session).setState({ state: 'waiting' });
@@ -39,7 +42,9 @@ export function attend(session: Session, link: URLSearchParams): void {
   }
   const room = link.get('room');
   const broker = link.get('broker') ?? socketOf('classroom');
-  const refusal = isKey(room) ? brokerProblem(broker) : STUDENT.badLink;
+  const refusal = isKey(room)
+    ? (brokerProblem(broker) ?? (await askToContact(new URL(broker), 'broker')))
+    : STUDENT.badLink;
   attendingStore(session).setState({ refusal });
   if (room === null || refusal !== undefined) return;
   const id = stored('sessionStorage', SEAT) ?? newSecret().slice(0, 16);
@@ -51,6 +56,10 @@ export function attend(session: Session, link: URLSearchParams): void {
     onNews: (news) => follow(session, news),
     onState: (state) => attendingStore(session).setState({ state }),
   });
+  attendanceOf(session).room = room;
+  // The teacher's page may have been reloaded too, so the newest vote is also sent again.
+  const votes: Record<string, number> = JSON.parse(stored('sessionStorage', votesKey(room)) ?? '{}');
+  for (const [question, answer] of Object.entries(votes)) vote(session, question, answer);
   // Whoever acts, or asks for something that only the whole page has, has begun to explore.
   session.playback.subscribe(({ led }, before) => led === undefined && before.led !== undefined && explore(session));
   session.view.subscribe(
@@ -62,5 +71,7 @@ export function attend(session: Session, link: URLSearchParams): void {
 /** Answers a question, or changes the answer. */
 export function vote(session: Session, question: string, answer: number): void {
   attendingStore(session).setState(({ answers }) => ({ answers: { ...answers, [question]: answer } }));
-  attendanceOf(session).student?.vote({ question, answer });
+  const { student, room = '' } = attendanceOf(session);
+  student?.vote({ question, answer });
+  store('sessionStorage', votesKey(room), JSON.stringify(attendingStore(session).getState().answers));
 }

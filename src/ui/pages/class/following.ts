@@ -4,6 +4,7 @@ import { readRun } from '../../../worker/run-file.ts';
 import { lessonStore, NO_LESSON } from '../../features/lesson/store.ts';
 import type { Scene } from '../../features/teach/scene.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -50,6 +51,7 @@ function show(session: Session, { acts, lead, scene }: News<Scene>): void {
   const received = receivedOf(session);
   const run = acts === received.shown?.acts ? undefined : checked(acts);
   if (!session.source.isConnected()) createCluster(session, acts.options, { playing: false, speed: 'story' });
+  markForeign(session);
   if (run !== undefined || !isSame(lead, received.shown?.lead)) session.source.follow(lead, run);
   if (!isSame(scene.experiment, received.shown?.scene.experiment))
     lessonStore(session).setState({ ...NO_LESSON, ...scene.experiment }, true);

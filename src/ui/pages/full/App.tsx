@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { lazy, type ReactNode, useEffect, useRef } from 'react';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
@@ -6,6 +6,7 @@ import { DropZone } from '../../features/editor/DropZone.tsx';
 import { Guide } from '../../features/guide/Guide.tsx';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Handle } from '../../kit/Handle.tsx';
 import { Sheet } from '../../kit/Sheet.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
@@ -44,7 +45,9 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const stage = (
     <div className={styles.stage}>
       <Stage />
-      <Notices addressProblems={addressProblems} />
+      <Boundary isFloating>
+        <Notices addressProblems={addressProblems} />
+      </Boundary>
     </div>
   );
   if (isPresenting) {
@@ -54,19 +57,31 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
           <Presenter stage={stage} caption={<Below />} details={<Details isOver />} />
         </Late>
         <Dialogs />
-        <ContextMenu />
-        <Explanation />
+        <Boundary isFloating>
+          <ContextMenu />
+        </Boundary>
+        <Boundary isFloating>
+          <Explanation />
+        </Boundary>
       </>
     );
   }
   return (
     <div className={showsGuide === 'column' ? `${styles.page} ${styles.withGuide}` : styles.page}>
-      <TopBar showsGuide={showsGuide !== undefined} />
+      <Boundary>
+        <TopBar showsGuide={showsGuide !== undefined} />
+      </Boundary>
       {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
       <Dialogs />
-      <ContextMenu />
-      <DropZone />
-      <Explanation />
+      <Boundary isFloating>
+        <ContextMenu />
+      </Boundary>
+      <Boundary isFloating>
+        <DropZone />
+      </Boundary>
+      <Boundary isFloating>
+        <Explanation />
+      </Boundary>
     </div>
   );
 }
@@ -94,7 +109,9 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
           className={showsGuide === 'column' ? styles.left : `${styles.left} ${styles.over}`}
           aria-label={TEXT.guide}
         >
-          <Guide />
+          <Boundary>
+            <Guide />
+          </Boundary>
         </aside>
       )}
       <div className={styles.rest}>
@@ -105,8 +122,12 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
           </main>
           <Details isOver={useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) === false} />
         </div>
-        <Dock />
-        <DockedTimeline />
+        <Boundary>
+          <Dock />
+        </Boundary>
+        <Boundary>
+          <DockedTimeline />
+        </Boundary>
       </div>
     </div>
   );
@@ -159,9 +180,7 @@ function Details({ isOver }: { readonly isOver: boolean }) {
         onClick={() => closeDetails(session)}
       />
       <div ref={scrolled} className={styles.scrolls}>
-        <Late>
-          <Inspector />
-        </Late>
+        <LateInspector />
       </div>
     </aside>
   );
@@ -172,23 +191,13 @@ const closeDetails = (session: Session): void => session.view.setState({ sheet: 
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
-  if (!isComparing) return <ClusterDiagram />;
-  return (
-    <Late>
-      <Compare />
-    </Late>
-  );
+  return <Late resetKey={isComparing}>{isComparing ? <Compare /> : <ClusterDiagram />}</Late>;
 }
 
 /** What just happened; while a cut is drawn, its sides. */
 function Below() {
   const isDrawing = useIsDrawing();
-  if (!isDrawing) return <CaptionStrip />;
-  return (
-    <Late>
-      <DrawingBar />
-    </Late>
-  );
+  return <Late resetKey={isDrawing}>{isDrawing ? <DrawingBar /> : <CaptionStrip />}</Late>;
 }
 
 function OnPhone({ stage }: ArrangementProps) {
@@ -205,21 +214,23 @@ function OnPhone({ stage }: ArrangementProps) {
           {stage}
           {shown === 'guide' && (
             <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
-              <Guide />
+              <Boundary>
+                <Guide />
+              </Boundary>
             </Sheet>
           )}
           {shown === 'inspector' && (
             <Sheet title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
-              <Late>
-                <Inspector />
-              </Late>
+              <LateInspector />
             </Sheet>
           )}
         </div>
         <Below />
         {shown === 'dock' && (
           <Sheet title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={() => closeDetails(session)}>
-            <Timeline />
+            <Boundary>
+              <Timeline />
+            </Boundary>
             <DockOnPhone />
           </Sheet>
         )}
@@ -248,6 +259,19 @@ const PHONE_TABS = [
   { sheet: 'inspector', icon: 'info', label: TEXT.inspector },
 ] as const;
 
-function Late({ children }: { readonly children: ReactNode }) {
-  return <Suspense fallback={<p className={styles.loading}>{TEXT.loading}</p>}>{children}</Suspense>;
+function LateInspector() {
+  const selection = useView((state) => state.selection);
+  return (
+    <Late resetKey={selection}>
+      <Inspector />
+    </Late>
+  );
+}
+
+function Late({ resetKey, children }: { readonly resetKey?: unknown; readonly children: ReactNode }) {
+  return (
+    <Boundary resetKey={resetKey} fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
+      {children}
+    </Boundary>
+  );
 }

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { brokenText } from '../../../words/index.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
@@ -6,6 +6,7 @@ import { actionById, runAction } from '../../features/actions/actions.ts';
 import { AppsHealth } from '../../features/health/Apps.tsx';
 import { Health } from '../../features/health/Health.tsx';
 import { ClassButton } from '../../features/teach/ClassButton.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { TEXT as FAULTS } from '../../kit/fault-text.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Logo } from '../../kit/Logo.tsx';
@@ -59,7 +60,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             {TEXT.guide}
           </button>
         )}
-        <Suspense>{!isPhone && offerOf('bridge') && <Connected />}</Suspense>
+        <Boundary isFloating>{!isPhone && offerOf('bridge') && <Connected />}</Boundary>
         {!isPhone && <ClassButton />}
       </div>
       <TimeControls />

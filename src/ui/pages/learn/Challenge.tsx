@@ -1,4 +1,4 @@
-import { lazy, Suspense, useCallback, useEffect, useState } from 'react';
+import { lazy, useCallback, useEffect, useState } from 'react';
 import type { Goal as Wanted } from '../../../model/lessons/lesson.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Goal, Hints } from '../../features/lesson/Goal.tsx';
@@ -8,6 +8,7 @@ import { Said } from '../../features/lesson/Said.tsx';
 import { isAtEnd, stopOf } from '../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Tabs } from '../../kit/Tabs.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
@@ -57,7 +58,13 @@ export function Challenge({ data, goal, onAgain }: ChallengeProps) {
           <Problems />
         </div>
         <div className={styles.picture}>
-          {isSet ? <ClusterDiagram isEmbedded hasWords={false} /> : <p className="starting">{TEXT.starting}</p>}
+          {isSet ? (
+            <Boundary>
+              <ClusterDiagram isEmbedded hasWords={false} />
+            </Boundary>
+          ) : (
+            <p className="starting">{TEXT.starting}</p>
+          )}
         </div>
       </main>
       <aside className={styles.tools} aria-label={TEXT.panels.label}>
@@ -98,7 +105,7 @@ function Tools({ data, goal, onAgain }: ChallengeProps) {
         selected={tab}
         onSelect={(id) => setTab(id)}
       >
-        <Suspense>
+        <Boundary resetKey={tab}>
           {tab === 'terminal' ? (
             <Terminal marked={mark?.replace(/[^\w :-]/g, '\\$&')} />
           ) : tab === 'yaml' ? (
@@ -106,7 +113,7 @@ function Tools({ data, goal, onAgain }: ChallengeProps) {
           ) : (
             <Events />
           )}
-        </Suspense>
+        </Boundary>
       </Tabs>
       {moves === undefined ? (
         <div className={styles.help}>

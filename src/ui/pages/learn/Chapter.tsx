@@ -11,6 +11,7 @@ import { Said } from '../../features/lesson/Said.tsx';
 import { isAtEnd, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
@@ -53,9 +54,13 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
         </div>
         <div className={styles.picture}>
           {visit && stop?.control ? (
-            <Control />
+            <Boundary resetKey={index}>
+              <Control />
+            </Boundary>
           ) : visit ? (
-            <ClusterDiagram isEmbedded hasWords={false} />
+            <Boundary resetKey={index}>
+              <ClusterDiagram isEmbedded hasWords={false} />
+            </Boundary>
           ) : (
             state.isBusy && <p className="starting">{isPreparing ? LESSON.preparing : TEXT.starting}</p>
           )}

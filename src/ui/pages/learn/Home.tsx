@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { chooseFile, saveFile } from '../../kit/files.ts';
+import { readTextFile } from '../../kit/read-file.ts';
 import { Bar } from './Bar.tsx';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
 import { Done, Parts } from './Parts.tsx';
@@ -101,15 +102,24 @@ function Challenges({ challenges, lessons }: { readonly challenges: Catalogue; r
   );
 }
 
-/** Enough of a file to tell that it is too large, whatever its letters. */
-const textOf = (file: File): Promise<string> => file.slice(0, 4 * MAX_LESSON_BYTES).text();
+/** More is neither a lesson nor progress, whatever its encoding. */
+const MOST_FILE_BYTES = 4 * MAX_LESSON_BYTES;
+
+async function readFile(file: File): Promise<{ readonly text: string } | { readonly problem: string }> {
+  if (file.size <= MOST_FILE_BYTES) return readTextFile(file);
+  return { problem: (await import('../../../lessons/text.ts')).TEXT.tooLong(MAX_LESSON_BYTES) };
+}
 
 /** The reader's own files: progress, and lessons. */
 function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
   const isKept = useStore(progress, (state) => state.isKept);
   const [said, setSaid] = useState('');
-  const load = async (file: File): Promise<void> => {
-    setSaid(takeIn(await textOf(file)) ? TEXT.own.loaded : TEXT.own.notProgress(file.name));
+  const choose = (types: string, take?: (text: string, file: File) => void): void =>
+    chooseFile(types, (file) =>
+      readFile(file).then((read) => ('problem' in read ? setSaid(read.problem) : take?.(read.text, file))),
+    );
+  const load = (text: string, file: File): void => {
+    setSaid(takeIn(text) ? TEXT.own.loaded : TEXT.own.notProgress(file.name));
     keepProgress();
   };
   return (
@@ -119,14 +129,14 @@ function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
         <button type="button" onClick={() => saveFile('orrery-progress.json', progressText())}>
           {TEXT.own.save}
         </button>
-        <button type="button" onClick={() => chooseFile('.json', (file) => void load(file))}>
+        <button type="button" onClick={() => choose('.json', load)}>
           {TEXT.own.load}
         </button>
         <b role="status">{said}</b>
       </p>
       <p>
         {TEXT.own.teachers}
-        <button type="button" onClick={() => chooseFile('.yaml,.yml', (file) => void textOf(file).then(onOpen))}>
+        <button type="button" onClick={() => choose('.yaml,.yml', onOpen)}>
           {TEXT.own.open}
         </button>
         <a href="../index.html?lesson=controller-manager#edit">{TEXT.own.write}</a>

@@ -1,14 +1,14 @@
-import { lazy, Suspense, useState, useSyncExternalStore } from 'react';
+import { lazy, useState, useSyncExternalStore } from 'react';
+import { toPayload } from '../../../worker/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Cover } from './Cover.tsx';
 import type { PageData } from './catalogue.ts';
 import { Home } from './Home.tsx';
-import { Sheet } from './Sheet.tsx';
 import { TEXT } from './text.ts';
 
-const notLoaded = () => ({ default: () => <Sheet title={TEXT.cannotPlay}>{TEXT.notLoaded}</Sheet> });
-const Playing = lazy(() => import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })).catch(notLoaded));
-const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })).catch(notLoaded));
+const Playing = lazy(() => import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })));
+const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })));
 
 function onHash(changed: () => void): () => void {
   addEventListener('hashchange', changed);
@@ -20,18 +20,24 @@ export function Learn({ data }: { readonly data: PageData }) {
   const hash = useSyncExternalStore(onHash, () => location.hash.replace(/^#\d+$/, '#stop'));
   const [text, setText] = useState<string>();
   const { lesson, id = '' } = data;
+  // In the address a lesson outlives a reload; one that is too long for an address is played all the same.
+  const open = (opened: string): void =>
+    void toPayload(opened, 'lesson').then(
+      (payload) => location.assign(`#lesson=${payload}`),
+      () => setText(opened),
+    );
   const isPlayed = lesson ? hash === '#stop' : text !== undefined || namesLesson();
   if (lesson && hash === '#review')
     return (
-      <Suspense>
+      <Boundary>
         <Review id={id} lesson={lesson} />
-      </Suspense>
+      </Boundary>
     );
   if (!isPlayed)
-    return lesson ? <Cover data={data} lesson={lesson} /> : <Home catalogue={data.catalogue} onOpen={setText} />;
+    return lesson ? <Cover data={data} lesson={lesson} /> : <Home catalogue={data.catalogue} onOpen={open} />;
   return (
-    <Suspense fallback={<p className="starting">{TEXT.starting}</p>}>
+    <Boundary fallback={<p className="starting">{TEXT.starting}</p>}>
       <Playing key={hash} data={data} source={lesson ?? text} />
-    </Suspense>
+    </Boundary>
   );
 }

@@ -6,6 +6,9 @@ import { closeLesson, goTo, openLesson } from '../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../features/lesson/source.ts';
 import { isAtEnd, type LessonState, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { keepWork } from '../../features/runs/keep.ts';
+import { addressNow } from '../../features/runs/kept.ts';
+import { Boundary, ReloadButton } from '../../kit/failures/Boundary.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { createSession } from '../../session/create-session.ts';
@@ -16,6 +19,7 @@ import { Chapter } from './Chapter.tsx';
 import type { PageData } from './catalogue.ts';
 import { End, missedOf } from './End.tsx';
 import { note, progress, schedule } from './progress.ts';
+import { resume } from './resume.ts';
 import { Sheet } from './Sheet.tsx';
 import { Spoken } from './Spoken.tsx';
 import { TEXT } from './text.ts';
@@ -49,8 +53,17 @@ function PlayedLesson({ data, source }: PlayingProps) {
     const leave = lessonStore(session).subscribe(keepPlace);
     const follow = (): void => void (/^#\d+$/.test(location.hash) && goTo(session, stopOfAddress()));
     addEventListener('hashchange', follow);
-    void start(session, source, data.id);
+    const address = addressNow();
+    const stopKeeping = keepWork(session, () => (needsKeeping(lessonStore(session).getState()) ? address : undefined));
+    const asked =
+      data.id !== undefined && typeof source === 'object'
+        ? { id: data.id, lesson: source, index: stopOfAddress() }
+        : undefined;
+    // A file that is too long for the address has nothing to do with what was kept under it.
+    const resumed = typeof source === 'string' ? Promise.resolve(false) : resume(session, asked);
+    void resumed.then((isResumed) => (isResumed ? undefined : start(session, source, data.id)));
     return () => {
+      stopKeeping();
       removeEventListener('hashchange', follow);
       leave();
       closeLesson(session);
@@ -58,7 +71,15 @@ function PlayedLesson({ data, source }: PlayingProps) {
   }, [session, source, data.id]);
   if (failure !== undefined || (lesson === undefined && hasProblems))
     return (
-      <Sheet title={TEXT.cannotPlay}>{failure === undefined ? <Problems /> : <p role="alert">{failure}</p>}</Sheet>
+      <Sheet title={TEXT.cannotPlay}>
+        {failure === undefined ? (
+          <Problems />
+        ) : (
+          <p role="alert">
+            {failure} <ReloadButton />
+          </p>
+        )}
+      </Sheet>
     );
   if (lesson === undefined) return <p className="starting">{TEXT.starting}</p>;
   const again = (): void => void start(session, source, data.id);
@@ -72,10 +93,16 @@ function PlayedLesson({ data, source }: PlayingProps) {
         <Chapter lesson={lesson} onFinish={finish} />
       )}
       <Spoken isOver={isOver} />
-      <Explanation />
+      <Boundary isFloating>
+        <Explanation />
+      </Boundary>
     </div>
   );
 }
+
+/** In a chapter of the course the address alone says where the reader is. */
+const needsKeeping = (state: LessonState): boolean =>
+  state.lesson !== undefined && !state.isBusy && (state.id === undefined || stopOf(state)?.goal !== undefined);
 
 const stopOfAddress = (): number => (Number(location.hash.slice(1)) || 1) - 1;
 
@@ -87,11 +114,13 @@ async function start(session: Session, source: Lesson | string | undefined, id: 
     await goTo(session, index);
 }
 
-/** The address and the reader's progress follow a lesson of the course. */
+/** The reader's progress follows any lesson, and the address a lesson of the course. */
 function keepPlace(now: LessonState, before: LessonState): void {
-  const { id, index, moves } = now;
-  if (id === undefined) return;
-  if (index !== before.index) {
+  const { lesson, index, moves } = now;
+  if (lesson === undefined) return;
+  // A teacher's lesson is known by its title, which stays when the teacher corrects something.
+  const id = now.id ?? `title:${lesson.title}`;
+  if (now.id !== undefined && index !== before.index) {
     history.replaceState(null, '', `#${index + 1}`);
     note(id, { stop: index });
   }

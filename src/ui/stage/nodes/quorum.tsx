@@ -34,7 +34,9 @@ export const QuorumNode = memo(function QuorumNode(_: NodeProps<FlowNode>) {
   const { cards, members, measures } = useDrawn().layout;
   const leader = useProcess('etcd');
   const lastUp = useMirror('any-machine', () => lastRunning(mirror, members));
-  const band = cards.quorum!;
+  const band = cards.quorum;
+  // React Flow still shows this node for one render after the layout has lost it.
+  if (band === undefined) return null;
   const { voters, needed, inTouch } = (fieldsOf(leader).quorum as Quorum | undefined) ?? {
     voters: members.length,
     needed: Math.floor(members.length / 2) + 1,

@@ -6,6 +6,7 @@ import { Control } from '../../../features/experiment/Control.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
@@ -42,22 +43,30 @@ export function Embed({ show, options }: EmbedProps) {
           {isLow ? (
             <Sketch title={show.title} options={options} />
           ) : (
-            <ClusterDiagram isEmbedded hasWords={options.caption} />
+            <Boundary>
+              <ClusterDiagram isEmbedded hasWords={options.caption} />
+            </Boundary>
           )}
         </div>
       ) : (
         <div className={styles.control}>
-          <Control />
+          <Boundary>
+            <Control />
+          </Boundary>
         </div>
       )}
       {options.caption && (
         <div className={isLow ? 'visually-hidden' : styles.caption}>
-          <CaptionStrip />
+          <Boundary>
+            <CaptionStrip />
+          </Boundary>
         </div>
       )}
       {stop?.question !== undefined && !isTold && (
         <div className={styles.question}>
-          <Question />
+          <Boundary>
+            <Question />
+          </Boundary>
         </div>
       )}
       {stop?.goal !== undefined && <p className={styles.question}>{TEXT.needsTerminal}</p>}
@@ -66,7 +75,9 @@ export function Embed({ show, options }: EmbedProps) {
           {problem}
         </p>
       )}
-      <Explanation />
+      <Boundary isFloating>
+        <Explanation />
+      </Boundary>
       <Controls show={show} options={options} />
       {isInPage && <p className="visually-hidden">{TEXT.inPage}</p>}
     </main>

@@ -20,7 +20,7 @@ export async function openLessonShow(
   bookmark: Bookmark | undefined,
 ): Promise<Show> {
   const { seed, speed } = options;
-  const found = await lessonOfAddress(new URL(linkOf(options), location.href).href);
+  const found = await lessonOfAddress(new URL(linkOf(options), location.href).href, { isAgreed: true });
   if ('problem' in found) throw new Error(found.problem);
   await runner.openLesson(session, found.source, { id: found.id, seed, speed, auto: 'nothing' });
   const { lesson, problems } = state(session);

@@ -1,7 +1,7 @@
-import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
+import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences } from '../../../session/preferences.ts';
@@ -21,18 +21,22 @@ export const openPlayer: OpenPlayer = async (opening) => {
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
-  const first = await Promise.race([openShow(session, opening), engineFails(session)]);
+  const first = await Promise.race([openShow(session, opening), engineFails(session)]).catch((error) => {
+    // The next press of Play starts another.
+    session.close();
+    throw error;
+  });
   const root = createRoot(document.getElementById('root') as HTMLElement);
   let show = first;
   const present = (next: Show): void => {
     if (next !== show) show.close();
     show = next;
     root.render(
-      <StrictMode>
+      <Page>
         <SessionContext value={session}>
           <Embed show={show} options={options} />
         </SessionContext>
-      </StrictMode>,
+      </Page>,
     );
   };
   present(first);

@@ -1,4 +1,6 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 
 const BreakDialog = lazy(() =>
@@ -26,10 +28,11 @@ const EmbedDialog = lazy(() =>
 
 /** At most one dialog is open; which one is in `view.dialog`. */
 export function Dialogs() {
+  const { view } = useSession();
   const dialog = useView((state) => state.dialog);
   if (dialog === null) return null;
   return (
-    <Suspense>
+    <Boundary isFloating resetKey={dialog} onClose={() => view.setState({ dialog: null })}>
       {dialog === 'break' && <BreakDialog />}
       {dialog === 'new-cluster' && <NewClusterDialog />}
       {dialog === 'history' && <HistoryDialog />}
@@ -38,6 +41,6 @@ export function Dialogs() {
       {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'embed' && <EmbedDialog />}
       {dialog === 'keys' && <KeysDialog />}
-    </Suspense>
+    </Boundary>
   );
 }

@@ -1,4 +1,5 @@
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Handle } from '../../../kit/Handle.tsx';
 import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
@@ -60,9 +61,9 @@ function Panel({ tab }: { readonly tab: DockTab }) {
   const Shown = PANELS[tab];
   return (
     <div id={PANEL_ID} className={styles.scrolls}>
-      <Suspense fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
+      <Boundary resetKey={tab} fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
         <Shown />
-      </Suspense>
+      </Boundary>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { say } from '../../../../words/index.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
 import { clockText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
@@ -139,7 +140,7 @@ function Fallback() {
   const [isShown, setShown] = useState(true);
   if (missing !== undefined) {
     return (
-      <Notice icon="warning" isBad>
+      <Notice icon="warning" isBad acts={<ReloadButton />}>
         {TEXT.missing} ({missing})
       </Notice>
     );

@@ -7,6 +7,7 @@ import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { chooseFile } from '../../../kit/files.ts';
+import { readTextFile } from '../../../kit/read-file.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
 import styles from './Presenter.module.css';
@@ -23,6 +24,11 @@ function present(session: Session, source?: Lesson | string, id?: string): void 
 /** Puts another lesson on the wall, without leaving the presentation or the class. */
 export function LessonsDialog() {
   const session = useSession();
+  const [problem, setProblem] = useState<string>();
+  const presentFile = (file: File): void =>
+    void readTextFile(file).then((read) =>
+      'problem' in read ? setProblem(read.problem) : present(session, read.text),
+    );
   return (
     <Dialog title={TEXT.lessons.title} closeLabel={TEXT.lessons.close} onClose={() => close(session)}>
       {Object.entries(COURSE).map(([shelf, ids]) => (
@@ -35,13 +41,14 @@ export function LessonsDialog() {
           </div>
         </section>
       ))}
+      {problem !== undefined && (
+        <p role="alert" className={form.error}>
+          {problem}
+        </p>
+      )}
       <div className={form.buttons}>
         <Button onClick={() => present(session)}>{TEXT.lessons.none}</Button>
-        <Button
-          onClick={() => chooseFile('.yaml,.yml', (file) => void file.text().then((text) => present(session, text)))}
-        >
-          {TEXT.lessons.file}
-        </Button>
+        <Button onClick={() => chooseFile('.yaml,.yml', presentFile)}>{TEXT.lessons.file}</Button>
       </div>
     </Dialog>
   );

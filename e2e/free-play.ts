@@ -1,0 +1,24 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
+
+/** The Service of the first visit's web app, with all of its pods ready. */
+export const webService = (page: Page): Locator => button(page, /^Service web, .*3 of 3/);
+
+/** Deploys that app, and waits until the tab has kept the run. */
+export async function deployWeb(page: Page): Promise<void> {
+  await button(page, 'Deploy a web app').click();
+  await button(page, 'Skip to where all is quiet').click();
+  await webService(page).press('Enter');
+  await kept(page, '"selection"');
+  await page.keyboard.press('Escape');
+}
+
+/** Waits until the tab's storage has that text. */
+export const kept = (page: Page, text: string): Promise<void> =>
+  expect.poll(() => page.evaluate((wanted) => Object.values(sessionStorage).join().includes(wanted), text)).toBe(true);
+
+export async function typeLine(page: Page, line: string): Promise<void> {
+  await page.getByLabel('Command line').fill(line);
+  await page.getByLabel('Command line').press('Enter');
+}

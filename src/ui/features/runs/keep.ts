@@ -1,0 +1,65 @@
+import { store, stored } from '../../kit/stored.ts';
+import { isOwnRun } from '../../session/authorship.ts';
+import { say } from '../../session/said.ts';
+import type { Session } from '../../session/session.ts';
+import { FREE_PLAY, keptUnder, keyOf } from './kept.ts';
+import { followMoment } from './moment.ts';
+import type { Moment } from './read.ts';
+import { TEXT } from './text.ts';
+
+/** Browsers give a tab room for about five million. */
+const MOST_CHARACTERS = 4_500_000;
+
+/** Keeps what is shown under the address, until the returned function is called; without an address nothing is kept. */
+export function keepWork(session: Session, addressOf: () => string | undefined): () => void {
+  let isWarned = false;
+  return followMoment(session, (moment) => {
+    const address = addressOf();
+    const place = moment.sight.lesson?.place;
+    const isUnderWay = session.past.getState().loading !== undefined || (place && !(place.index in place.visits));
+    if (address === undefined || isUnderWay) return;
+    // The address alone makes such a cluster again.
+    if (session.mirror.run === 1 && moment.inputs.length === 0 && place === undefined) forget(address);
+    else if (!keep(address, moment, isOwnRun(session)) && !isWarned) {
+      say(session, TEXT.tooLargeForReload);
+      isWarned = true;
+    }
+  });
+}
+
+function forget(address: string): void {
+  store('sessionStorage', keyOf(address));
+  if (keptUnder(FREE_PLAY)?.address === address) store('sessionStorage', FREE_PLAY);
+}
+
+/** False when there is no room for it. */
+function keep(address: string, moment: Moment, isOwn: boolean): boolean {
+  const place = moment.sight.lesson?.place;
+  const isUnsolved = place?.moves !== undefined && place.phase !== 'reached';
+  const text = [address, JSON.stringify(moment), JSON.stringify({ isOwn, isUnsolved })].join('\n');
+  if (text.length > MOST_CHARACTERS) return false;
+  if (place !== undefined) return write(keyOf(address), text);
+  const other = keptUnder(FREE_PLAY)?.address;
+  if (other !== undefined && other !== address) {
+    const moved = stored('sessionStorage', FREE_PLAY);
+    store('sessionStorage', FREE_PLAY);
+    store('sessionStorage', keyOf(other), moved);
+  }
+  store('sessionStorage', keyOf(address));
+  return write(FREE_PLAY, text);
+}
+
+/** When the storage is full, the work at other addresses makes room for what the reader is doing now. */
+function write(key: string, text: string): boolean {
+  try {
+    sessionStorage.setItem(key, text);
+    return true;
+  } catch (error) {
+    // Storage is forbidden, as in a sandbox: no size would help.
+    if ((error as Error).name === 'SecurityError') return true;
+    const other = Object.keys(sessionStorage).find((one) => one !== key && one.startsWith(keyOf('')));
+    if (other === undefined) return false;
+    sessionStorage.removeItem(other);
+    return write(key, text);
+  }
+}

@@ -1,0 +1,108 @@
+import { Component, type ReactNode, Suspense, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../Button.tsx';
+import styles from './Boundary.module.css';
+import { missingScripts, retryScripts } from './missing-scripts.ts';
+import { TEXT } from './text.ts';
+
+interface Placement {
+  /** The part has no room of its own, as a menu or a dialog: its failure is shown in a notice above the page. */
+  readonly isFloating?: boolean;
+  /** Called when that notice is closed. */
+  onClose?(): void;
+}
+
+interface BoundaryProps extends Placement {
+  /** Shown while the part's script is on its way. */
+  readonly fallback?: ReactNode;
+  /** A part that has thrown is tried again when this changes. */
+  readonly resetKey?: unknown;
+  readonly sentence?: string;
+  readonly children?: ReactNode;
+}
+
+interface BoundaryState {
+  readonly hasThrown: boolean;
+  readonly isClosed: boolean;
+}
+
+const WORKING: BoundaryState = { hasThrown: false, isClosed: false };
+
+/** Around a part of the page: if the part throws, or its script does not arrive, the rest of the page goes on. */
+export class Boundary extends Component<BoundaryProps, BoundaryState> {
+  override state = WORKING;
+
+  static getDerivedStateFromError(): Partial<BoundaryState> {
+    return { hasThrown: true };
+  }
+
+  override componentDidUpdate({ resetKey }: BoundaryProps, before: BoundaryState): void {
+    if (resetKey !== this.props.resetKey && (before.hasThrown || before.isClosed)) this.retry();
+  }
+
+  private readonly retry = (): void => this.setState(WORKING);
+
+  private readonly close = (): void => {
+    this.setState({ isClosed: true });
+    this.props.onClose?.();
+  };
+
+  override render(): ReactNode {
+    const { fallback, isFloating, sentence = TEXT.threw, children } = this.props;
+    const { hasThrown, isClosed } = this.state;
+    const placement = { isFloating, onClose: this.close };
+    if (hasThrown) return !isClosed && <Failure sentence={sentence} onRetry={this.retry} {...placement} />;
+    return <Suspense fallback={!isClosed && <Waiting {...placement}>{fallback}</Waiting>}>{children}</Suspense>;
+  }
+}
+
+const markTold = (): void => missingScripts.setState({ isTold: true });
+
+function Waiting({ children, ...placement }: Placement & { readonly children: ReactNode }) {
+  const retries = useStore(missingScripts, (state) => state.retries);
+  useLayoutEffect(() => {
+    if (retries.length > 0) markTold();
+  }, [retries]);
+  return retries.length === 0 ? children : <NotLoaded {...placement} />;
+}
+
+/** For a missing script that no visible part waits for, such as the one that saves a run. */
+export function MissingScriptNotice() {
+  const isShown = useStore(missingScripts, ({ retries, isTold }) => retries.length > 0 && !isTold);
+  return isShown && <NotLoaded isFloating onClose={markTold} />;
+}
+
+function NotLoaded(placement: Placement) {
+  return useStore(missingScripts, (state) => state.needsReload) ? (
+    <Failure sentence={TEXT.needsReload} label={TEXT.reload} onRetry={() => location.reload()} {...placement} />
+  ) : (
+    <Failure sentence={TEXT.notLoaded} onRetry={retryScripts} {...placement} />
+  );
+}
+
+/** For when the engine itself is missing or has stopped: only a reload starts another. */
+export function ReloadButton() {
+  return (
+    <Button small onClick={() => location.reload()}>
+      {TEXT.retry}
+    </Button>
+  );
+}
+
+interface FailureProps extends Placement {
+  readonly sentence: string;
+  readonly label?: string;
+  onRetry(): void;
+}
+
+function Failure({ sentence, label = TEXT.retry, onRetry, isFloating, onClose }: FailureProps) {
+  return (
+    <div role="alert" data-failure="" className={isFloating ? styles.floating : styles.inPlace}>
+      <p>{sentence}</p>
+      <Button small onClick={onRetry}>
+        {label}
+      </Button>
+      {isFloating && <Button small look="plain" icon="close" label={TEXT.close} onClick={onClose} />}
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+import { type ReactNode, StrictMode } from 'react';
+import { Boundary, MissingScriptNotice } from './Boundary.tsx';
+import { TEXT } from './text.ts';
+
+/** The outermost element of every page. It catches what no part has caught, so that the page is never blank. */
+export function Page({ children }: { readonly children: ReactNode }) {
+  return (
+    <StrictMode>
+      <Boundary sentence={TEXT.pageThrew}>{children}</Boundary>
+      <MissingScriptNotice />
+    </StrictMode>
+  );
+}
