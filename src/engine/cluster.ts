@@ -27,6 +27,7 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
+import type { SavedChoices } from '../model/run.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
@@ -86,6 +87,7 @@ export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
 export { randomFault } from './inputs/faults/chaos.ts';
 export { OptionsError } from './inputs/setup/options.ts';
+export { type Choice, choicesUpTo } from './kernel/choices.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { nearestTick } from './kernel/time.ts';
@@ -99,8 +101,9 @@ const USERS = 'users@outside';
 /** A request that is not answered by then never will be: every client gives up before. */
 const MAX_WAIT_MS = 120_000;
 
-export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
-  new SimulatedCluster(...newParts(options));
+/** With `choices` it generates the names and addresses that a saved run had. */
+export const createCluster = (options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster =>
+  new SimulatedCluster(...newParts(options, choices));
 
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
 

@@ -108,8 +108,8 @@ const COUNTED: Fields = {
   count: range('How many there have to be; at least one, if it is left out.'),
 };
 
-const counted = (more: Fields = {}): Schema => ({
-  ...fields('Something that is counted.', { ...COUNTED, ...more }, ...Object.keys(more)),
+const counted = (more: Fields = {}, optional: Fields = {}): Schema => ({
+  ...fields('Something that is counted.', { ...COUNTED, ...more, ...optional }, ...Object.keys(more)),
   ...oneOf(MEASURES),
 });
 const conditions = (description: string, one = counted()): Schema =>
@@ -301,7 +301,16 @@ const STOP = fields(
     prepare: steps('Done one after the other before the stop is shown.'),
     let: map(
       'Names for what only the run knows, to be used as $name from here on.',
-      counted({ take: text('The field of the first pod or object (spec.nodeName).') }),
+      counted(
+        { take: text('The field of the first pod or object (spec.nodeName).') },
+        {
+          nth: whole(
+            'Takes the first, second or a later one that was created with the metadata.generateName in where.',
+            1,
+            1_000_000,
+          ),
+        },
+      ),
     ),
     intro: sentence('What is said before anything happens.'),
     question: fields(

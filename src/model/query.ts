@@ -32,8 +32,8 @@ export type Query =
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
-  /** `isQuick`: without the digest of its end. */
-  | { readonly ask: 'run'; readonly isQuick?: boolean }
+  /** `isQuick`: without the digest of its end. `sight` is saved with the run, and may name objects too. */
+  | { readonly ask: 'run'; readonly isQuick?: boolean; readonly sight?: object }
   | { readonly ask: 'digest' };
 
 export interface MessageDetail {

@@ -10,6 +10,8 @@ export interface RunInput {
   readonly input: Act;
   /** The cluster did not do it, or not all of it. */
   readonly refused?: boolean;
+  /** The command that was typed ended with an error. */
+  readonly failed?: boolean;
 }
 
 export interface Run {
@@ -23,17 +25,46 @@ export interface Run {
   readonly shown?: number;
   /** Of the cluster at `until`; absent when the engine could not go there any more. */
   readonly digest?: string;
+  /** Generated names and addresses. A run without this field does not say which of its commands failed either. */
+  readonly choices?: SavedChoices;
+  /** How the page showed the run. The worker only looks for generated names in it. */
+  readonly sight?: object;
+}
+
+/**
+ * Random choices that a saved run wants made again. For each key, such as `name Pod/default/web-55f6bd99f5-`, it says what
+ * was chosen the first time (0), the second time (1), and so on.
+ */
+export type SavedChoices = Readonly<Record<string, Readonly<Record<number, string>>>>;
+
+/** What the key of a generated name is about. `name` is the prefix; only the pod of a DaemonSet has a `node`. */
+export function objectOfChoice(key: string): { kind: string; namespace: string; name: string; node?: string } {
+  const [, object = '', node] = key.split(' ');
+  const [kind = '', namespace = '', name = ''] = object.split('/');
+  return { kind, namespace, name, ...(node && { node }) };
 }
 
 export type RunActs = Acts<RunInput>;
 
 /** What a follower needs of a run. */
-export type LedRun = Pick<Run, 'options' | 'inputs'>;
+export type LedRun = Pick<Run, 'options' | 'inputs' | 'choices'>;
 
 /** An act of a saved run that cannot be done any more. */
 export interface Missed {
   readonly act: string;
   readonly why: string;
+}
+
+/** How a loaded run compares with the one that was saved. */
+export interface LoadReport {
+  /** From then on the run went another way than the one that was saved. */
+  readonly differsAt?: number;
+  /** What fails now and did not fail then. */
+  readonly missed?: readonly Missed[];
+  /** Commands that fail now, in a run that does not say whether they failed then. */
+  readonly failing?: readonly Missed[];
+  /** The run's `sight` with today's names, if the run was saved without its choices. */
+  readonly sight?: object;
 }
 
 /** What has happened so far in a run that was loaded. */
@@ -50,6 +81,8 @@ export interface Acts<Input> {
   /** Another one for another run or branch. */
   readonly branch: string;
   readonly options: ClusterOptions;
+  /** Comes with the first inputs, if the run was loaded with choices. */
+  readonly choices?: SavedChoices;
   readonly from: number;
   readonly inputs: readonly Input[];
 }

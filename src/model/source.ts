@@ -7,7 +7,7 @@ import type { LeaderPosition } from './lead.ts';
 import type { ClusterOptions } from './options.ts';
 import type { HistoryView, Place, Playback, Speed } from './playback.ts';
 import type { Query, QueryAnswers } from './query.ts';
-import type { LedRun, Missed, Run, RunRecord } from './run.ts';
+import type { LedRun, LoadReport, Run, RunRecord } from './run.ts';
 import type { Beat, Telling } from './story.ts';
 
 /**
@@ -100,14 +100,7 @@ export type EngineEvent =
   | { readonly type: 'history'; readonly history: HistoryView }
   /** How far a run is loaded (0 to 1), or what came of it. */
   | { readonly type: 'loading'; readonly done: number }
-  | {
-      readonly type: 'loaded';
-      readonly name: string;
-      /** From then on the run went another way than the one that was saved. */
-      readonly differsAt?: number;
-      readonly missed?: readonly Missed[];
-      readonly error?: string;
-    }
+  | ({ readonly type: 'loaded'; readonly name: string; readonly error?: string } & LoadReport)
   /** A component has failed, which was the model's fault, and is started again; `error` is for whoever fixes it. */
   | { readonly type: 'crashed'; readonly fact: Fact; readonly error: string }
   /** The engine failed an assertion and stopped; `run` reproduces it. */

@@ -6,7 +6,7 @@ import type { Query, QueryAnswers, Run } from './protocol.ts';
 export function answerOf(
   query: Exclude<Query, { ask: 'acts' | 'lesson' }>,
   cluster: SimulatedCluster,
-  run: (isQuick?: boolean) => Run,
+  run: (isQuick?: boolean, sight?: object) => Run,
 ): QueryAnswers[keyof QueryAnswers] {
   switch (query.ask) {
     case 'why':
@@ -36,14 +36,8 @@ export function answerOf(
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':
-      return run(query.isQuick);
+      return run(query.isQuick, query.sight);
     case 'digest':
       return digestOf(cluster);
   }
-}
-
-/** What of the present branch is news to somebody who knows so much. */
-export function actsOf(known: Query & { ask: 'acts' }, branch: string, { options, inputs }: Run): QueryAnswers['acts'] {
-  const from = known.branch === branch ? known.from : 0;
-  return { branch, options, from, inputs: inputs.slice(from) };
 }

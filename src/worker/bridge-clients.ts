@@ -11,7 +11,6 @@ import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { Input } from './protocol.ts';
 import { type Clock, Ticker } from './real-time.ts';
-import { MAX_FILE_CHARS, MAX_INPUTS } from './run-file.ts';
 import { SlowReplay } from './slow-replay.ts';
 
 /** What visitors need of whoever runs the cluster. */
@@ -62,7 +61,6 @@ export class BridgeClients {
   private heardAt = Number.NEGATIVE_INFINITY;
   /** The run and branch that they talk to. */
   private script: History['script'] | undefined;
-  private writtenChars = 0;
 
   constructor(house: House) {
     this.house = house;
@@ -140,8 +138,7 @@ export class BridgeClients {
   }
 
   private act(history: History, id: number, input: Input, listen?: () => void): void {
-    this.writtenChars += JSON.stringify(input, null, 1).length;
-    if (history.script.inputs.length >= MAX_INPUTS * SHARE || this.writtenChars > MAX_FILE_CHARS * SHARE) {
+    if (!history.hasRoomFor(input, SHARE)) {
       this.tell(id, { is: 'answer', response: { status: FULL.code, headers: {}, body: FULL } });
       return;
     }
@@ -164,7 +161,6 @@ export class BridgeClients {
     this.script = history?.script;
     if (isOther) {
       this.slowReplay.clear();
-      this.writtenChars = JSON.stringify(history?.script.inputs ?? []).length;
     }
     for (const [id, exchange] of this.exchanges) {
       const isLeft =

@@ -21,9 +21,11 @@ export function otherOf(
   what: CompareWith,
   realNow: () => number,
 ): ComparedCluster | undefined {
-  return what.with === 'branch'
-    ? otherBranch(history, what.branch)
-    : variant(history, new History(createCluster(optionsOf(options, what)), realNow, history.tellCrash), what);
+  if (what.with === 'branch') return otherBranch(history, what.branch);
+  // Another seed is meant to make other choices.
+  const choices = what.with === 'seed' ? undefined : history.cluster.kernel.choices.saved;
+  const other = createCluster(optionsOf(options, what), choices);
+  return variant(history, new History(other, realNow, history.tellCrash), what);
 }
 
 export const differences = (here: SimulatedCluster, { cluster }: ComparedCluster): Differences =>

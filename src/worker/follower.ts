@@ -1,5 +1,6 @@
 import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
 import { type LeaderPosition, SAMPLE_MS } from '../model/lead.ts';
+import type { SavedChoices } from '../model/run.ts';
 import type { History } from './history.ts';
 import { isBefore } from './playhead.ts';
 import type { LedRun, Playback, RunInput } from './protocol.ts';
@@ -8,7 +9,7 @@ import type { Storyteller } from './storyteller.ts';
 /** What a follower needs of whoever runs the cluster. */
 interface House {
   readonly story: Storyteller;
-  create(options: ClusterOptions): History;
+  create(options: ClusterOptions, choices?: SavedChoices): History;
   /** The history has come to another cluster. */
   show(): void;
 }
@@ -76,9 +77,11 @@ export class Follower {
   }
 
   /** Keeps what this run has in common with that one, and stands at the end of that. */
-  private join(history: History, { options, inputs }: LedRun): History {
+  private join(history: History, { options, inputs, choices }: LedRun): History {
     this.isJoined = true;
-    if (!isSame(options, history.cluster.options)) return this.house.create(options);
+    const { cluster } = history;
+    if (!isSame([options, choices], [cluster.options, cluster.kernel.choices.saved]))
+      return this.house.create(options, choices);
     const { inputs: own, end } = history.script;
     const isShared = (one: RunInput, i: number): boolean =>
       one.at === inputs[i]?.at && isSame(one.input, inputs[i].input);

@@ -1,4 +1,5 @@
 import {
+  type Choice,
   type Crash,
   continueFrom,
   type Message,
@@ -9,8 +10,9 @@ import {
   type SimulatedCluster,
 } from '../engine/cluster.ts';
 import { titleOf } from './act-title.ts';
-import { isBefore, type Pending, Playhead, type RecordedInput, type Script } from './playhead.ts';
-import type { BranchView, HistoryView, Input, Missed, RunInput } from './protocol.ts';
+import { isBefore, Playhead, type RecordedInput, type Script } from './playhead.ts';
+import type { BranchView, HistoryView, Input } from './protocol.ts';
+import { FULL, MAX_INPUT_CHARS, sizeOf, sizeUpTo } from './runs/room.ts';
 
 /** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
 export const HISTORY_BYTES = 96 * 2 ** 20;
@@ -29,7 +31,7 @@ interface Kept extends Position {
   readonly moment: Moment;
   /** How many inputs of the branch came before. */
   readonly entered: number;
-  readonly pending: readonly Pending[];
+  readonly pending: Playhead['pending'];
   /** Engine work since the beginning of the run, in ms. */
   readonly work: number;
   readonly bytes: number;
@@ -44,6 +46,8 @@ interface Branch extends Script {
   readonly inputs: RecordedInput[];
   kept: Kept[];
   end: Position;
+  /** The last random choice before its end. */
+  lastChoice: Choice | undefined;
 }
 
 /**
@@ -69,7 +73,15 @@ export class History {
     this.tellCrash = tellCrash;
     this.head = new Playhead(this.secured(cluster));
     this.now = realNow;
-    this.current = { id: 1, name: 'main', forkedAt: cluster.now, inputs: [], kept: [], end: cluster.position };
+    this.current = {
+      id: 1,
+      name: 'main',
+      forkedAt: cluster.now,
+      inputs: [],
+      kept: [],
+      end: cluster.position,
+      lastChoice: cluster.kernel.choices.last,
+    };
     this.all = [this.current];
     this.keep();
   }
@@ -95,7 +107,7 @@ export class History {
     return this.current.end.at;
   }
 
-  get script(): Script & { readonly name: string } {
+  get script(): Script & Readonly<Pick<Branch, 'name' | 'lastChoice'>> {
     return this.current;
   }
 
@@ -111,7 +123,7 @@ export class History {
     }
     const from = this.now();
     const arrived = this.cluster.advanceTo(target, stop);
-    this.current.end = this.cluster.position;
+    this.markEnd();
     this.head.settle();
     this.work += this.now() - from;
     if (this.isKeepingDue()) this.keep();
@@ -121,7 +133,7 @@ export class History {
   /** Does what the user asks for, in a new branch when this is the past; says whether it began one. Undefined: it was refused, and nothing has happened. */
   input(input: Input, reply: (outcome: Outcome) => void): boolean | undefined {
     const position = this.cluster.position;
-    const take = perform(this.cluster, input);
+    const take = this.hasRoomFor(input) ? perform(this.cluster, input) : FULL;
     if (typeof take !== 'function') {
       reply(take);
       return undefined;
@@ -132,9 +144,15 @@ export class History {
     this.current.inputs.push(entered);
     this.current.end = position;
     this.head.entered++;
-    this.head.pending = [...this.head.pending, { input: entered, take }];
+    this.head.follow(entered, take);
     this.head.settle();
     return isNew;
+  }
+
+  /** Whether the branch, with one more input, still fits into a file that can be opened. */
+  hasRoomFor(input: Input, share = 1): boolean {
+    const before = sizeUpTo(this.current.inputs, this.head.entered);
+    return before + sizeOf(input) <= share * MAX_INPUT_CHARS;
   }
 
   /** Goes through a run that was recorded elsewhere as if it happened now; false when it is at its end. */
@@ -144,7 +162,7 @@ export class History {
     head.onEnter = (entered) => current.inputs.push(entered);
     head.replayTo(script, script.end.at, stop);
     head.onEnter = undefined;
-    current.end = this.cluster.position;
+    this.markEnd();
     this.work += this.now() - from;
     if (this.isKeepingDue()) this.keep();
     return head.isIn(script);
@@ -153,13 +171,6 @@ export class History {
   /** Where a loaded run did not go as it was recorded. */
   get differs(): Position | undefined {
     return this.head.differs;
-  }
-
-  /** Acts of a loaded run that this cluster refused, and the one where they were recorded did not. */
-  missed(recorded: readonly RunInput[]): readonly Missed[] {
-    return this.current.inputs.flatMap(({ input, refusal }, i) =>
-      refusal === undefined || recorded[i]?.refused ? [] : { act: titleOf(input), why: refusal },
-    );
   }
 
   /** Shows another time of this branch, or of that one: the same cluster, built anew from the nearest kept moment. */
@@ -202,6 +213,7 @@ export class History {
     this.current.inputs.length = 0;
     this.current.kept = [first];
     this.current.end = first;
+    this.current.lastChoice = first.moment.choices.last;
     this.head = new Playhead(this.secured(continueFrom(first.moment)));
     this.work = 0;
   }
@@ -212,6 +224,11 @@ export class History {
     const head = new Playhead(this.secured(continueFrom(from.moment)), from.entered, from.pending);
     head.replayTo(branch, Math.min(at, branch.end.at));
     return head;
+  }
+
+  private markEnd(): void {
+    this.current.end = this.cluster.position;
+    this.current.lastChoice = this.cluster.kernel.choices.last;
   }
 
   private secured(cluster: SimulatedCluster): SimulatedCluster {
@@ -228,6 +245,7 @@ export class History {
   cut(entered: number, { at, after }: Position): void {
     this.fork({ at, after }, 'class', entered);
     this.head = this.at(this.current, at);
+    this.current.lastChoice = this.cluster.kernel.choices.last;
   }
 
   private fork(at: Position, title: string, entered = this.head.entered): void {
@@ -241,6 +259,7 @@ export class History {
       inputs: parent.inputs.slice(0, entered),
       kept: parent.kept.filter((kept) => !isBefore(at, kept) && kept.entered <= entered),
       end: at,
+      lastChoice: this.cluster.kernel.choices.last,
     };
     this.all.push(this.current);
     this.changes++;

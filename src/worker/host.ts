@@ -1,17 +1,17 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
-import { actsOf, answerOf } from './answers.ts';
+import type { SavedChoices } from '../model/run.ts';
+import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
-import { digestOf } from './digest.ts';
 import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
 import { Player, TICK_MS } from './player.ts';
-import { type Script, scriptOf } from './playhead.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
 import { type Recorder, recordOf } from './recorder.ts';
-import { runOf, wholeRunOf } from './run-of.ts';
+import { actsOf, runOf, wholeRunOf } from './run-of.ts';
+import { Loading } from './runs/loading.ts';
 import { SideBySide } from './side-by-side.ts';
 
 /** Real time of one tick that counts at most: a machine that was asleep does not catch up. */
@@ -38,9 +38,7 @@ export class Host {
   private readonly knownCrashes = new Set<string>();
   private history: History | undefined;
   private comparison: SideBySide | undefined;
-  private loading:
-    | { readonly run: Run; readonly script: Script; readonly history: History; readonly record: Recorder }
-    | undefined;
+  private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
   /** How often a cluster was made or loaded. */
   private run = 0;
   /** What of the history's changes the page knows. */
@@ -137,7 +135,7 @@ export class Host {
         this.player.pause();
         this.follower ??= new Follower({
           story: this.player.story,
-          create: (options) => this.create(options),
+          create: (options, choices) => this.create(options, choices),
           show: () => this.show(),
         });
         this.follower.hear(message.lead, message.run);
@@ -159,11 +157,11 @@ export class Host {
   private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
     const { history } = this;
     if (history === undefined) return null;
-    if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, runOf(this.history, this.options));
+    if (query.ask === 'acts') return actsOf(query, `${this.run}/${history.branch}`, history);
     if (query.ask !== 'lesson')
       return (
-        answerOf(query, history.cluster, (isQuick) =>
-          isQuick ? runOf(this.history, this.options) : wholeRunOf(history, this.options),
+        answerOf(query, history.cluster, (isQuick, sight) =>
+          (isQuick ? runOf : wholeRunOf)(history, this.options, sight),
         ) ?? null
       );
     const reply = serveLesson(query, history, this.player);
@@ -171,9 +169,9 @@ export class Host {
     return reply;
   }
 
-  private create(options: ClusterOptions): History {
+  private create(options: ClusterOptions, choices?: SavedChoices): History {
     const before = this.history;
-    this.history = this.historyOf(createCluster(options));
+    this.history = this.historyOf(createCluster(options, choices));
     this.options = options;
     this.loading = undefined;
     this.player.story.forget();
@@ -352,8 +350,8 @@ export class Host {
   private load(run: Run): void {
     this.loading = undefined;
     try {
-      const history = this.historyOf(createCluster(run.options));
-      this.loading = { run, script: scriptOf(run), history, record: recordOf(history.cluster) };
+      const history = this.historyOf(createCluster(run.options, run.choices));
+      this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
     } catch (error) {
       const message = `the cluster of this run cannot be made: ${sentenceOf(error)}`;
       this.post({ type: 'loaded', name: run.name, error: message });
@@ -364,11 +362,12 @@ export class Host {
   private loadOn(): void {
     const { loading } = this;
     if (loading === undefined) return;
-    const { run, script, history, record } = loading;
+    const { replay, record } = loading;
+    const { run, history } = replay;
     try {
-      if (history.load(script, this.budget())) {
-        const done = run.until.at > 0 ? history.cluster.now / run.until.at : 1;
-        this.post({ type: 'loading', done: Math.min(1, done) });
+      const done = replay.goOn(this.budget());
+      if (done !== undefined) {
+        this.post({ type: 'loading', done });
         return;
       }
     } catch (error) {
@@ -377,8 +376,7 @@ export class Host {
       return;
     }
     this.loading = undefined;
-    const isSame = run.digest === undefined || run.digest === digestOf(history.cluster);
-    const differsAt = history.differs?.at ?? (isSame ? undefined : run.until.at);
+    const report = replay.report();
     history.rename(history.branch, run.name);
     if (run.shown !== undefined) history.seek(run.shown);
     this.stopComparing();
@@ -390,13 +388,7 @@ export class Host {
     this.player.story.forget();
     this.show(record.take());
     before?.close();
-    const missed = history.missed(run.inputs);
-    this.post({
-      type: 'loaded',
-      name: run.name,
-      ...(differsAt !== undefined && { differsAt }),
-      ...(missed.length > 0 && { missed }),
-    });
+    this.post({ type: 'loaded', name: run.name, ...report });
   }
 
   /** We are wrong: an honest simulator stops, says where, and offers the run. */

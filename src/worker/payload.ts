@@ -11,6 +11,10 @@ class LinkError extends Error {
 /** A text as a part of an address: deflated, in the alphabet of base64url. Errors say `what` it is: a run, a lesson. */
 export async function toPayload(plain: string, what: string): Promise<string> {
   const bytes = new TextEncoder().encode(plain);
+  if (bytes.length > MAX_LINK_BYTES)
+    throw new LinkError(
+      `the ${what} is too long for a link (more than ${MAX_LINK_BYTES / MIB} MiB): save it to a file`,
+    );
   const deflated = await bytesOf(streamOf(bytes).pipeThrough(new CompressionStream('deflate-raw')), what);
   let text = '';
   for (let i = 0; i < deflated.length; i += 0x8000) text += String.fromCharCode(...deflated.subarray(i, i + 0x8000));

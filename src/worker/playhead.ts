@@ -1,6 +1,7 @@
 import type { Message, Position, SimulatedCluster } from '../engine/cluster.ts';
 import { nearestTick, type Outcome, type OutcomePoll, perform } from '../engine/cluster.ts';
-import type { Run, RunInput } from './protocol.ts';
+import type { Input, Run, RunInput } from './protocol.ts';
+import { endOfCommand, lengthShown } from './runs/command-failure.ts';
 
 /** An input of a run, as it was entered. */
 export interface RecordedInput extends RunInput {
@@ -8,6 +9,10 @@ export interface RecordedInput extends RunInput {
   reply?: ((outcome: Outcome) => void) | undefined;
   /** Why the cluster did not do it, or not all of it. */
   refusal?: string | undefined;
+  /** The error with which a typed command ended. */
+  failure?: string | undefined;
+  /** It was typed while this earlier command ran, and shares its result. */
+  during?: RecordedInput;
 }
 
 /** An act that is under way. */
@@ -16,12 +21,22 @@ export interface Pending {
   readonly take: OutcomePoll;
 }
 
+/** A typed command that has not ended yet. */
+export interface Running {
+  readonly input: RecordedInput;
+  readonly terminal: string;
+  /** How much the terminal had shown before. */
+  readonly from: number;
+}
+
 /** What has been done in a run, and how far it has come. */
 export interface Script {
   readonly inputs: readonly RecordedInput[];
   readonly end: Position;
   /** For another cluster than the one that it was done to: only the times of the inputs count. */
   readonly byTime?: boolean;
+  /** Changes an input just before it is entered into a history. */
+  readonly translate?: (cluster: SimulatedCluster, input: Input) => Input;
 }
 
 /** A run as it was saved. Older ones have times that no cluster has any more: the nearest is meant. */
@@ -37,13 +52,13 @@ export class Playhead {
   readonly cluster: SimulatedCluster;
   /** How many inputs have been entered. */
   entered: number;
-  pending: readonly Pending[];
+  pending: readonly (Pending | Running)[];
   /** Where the run did not go as it was recorded: it was made by another engine. */
   differs: Position | undefined;
   /** Told of every input that is entered, with the place where that really was. */
   onEnter: ((entered: RecordedInput) => void) | undefined;
 
-  constructor(cluster: SimulatedCluster, entered = 0, pending: readonly Pending[] = []) {
+  constructor(cluster: SimulatedCluster, entered = 0, pending: readonly (Pending | Running)[] = []) {
     this.cluster = cluster;
     this.entered = entered;
     this.pending = pending;
@@ -81,7 +96,7 @@ export class Playhead {
         break;
       }
       this.arrive(script, next);
-      if (input !== undefined) this.enter(input);
+      if (input !== undefined) this.enter(script, input);
       this.settle();
     }
     this.settle();
@@ -97,20 +112,42 @@ export class Playhead {
     } else cluster.advanceToPosition(next);
   }
 
-  private enter(input: RecordedInput): void {
-    const entered = this.onEnter === undefined ? input : { ...input, ...this.cluster.position };
-    this.onEnter?.(entered);
-    const take = perform(this.cluster, input.input);
+  private enter({ translate }: Script, recorded: RecordedInput): void {
+    const { cluster, onEnter } = this;
+    const input = translate?.(cluster, recorded.input) ?? recorded.input;
+    const entered = onEnter === undefined ? recorded : { ...recorded, ...cluster.position, input };
+    onEnter?.(entered);
+    const take = perform(cluster, input);
     this.entered++;
-    if (typeof take === 'function') this.pending = [...this.pending, { input: entered, take }];
+    if (typeof take === 'function') this.follow(entered, take);
     else entered.refusal = refusalOf(take);
+  }
+
+  /** Waits for the outcome of an act that has just been started. */
+  follow(entered: RecordedInput, take: OutcomePoll): void {
+    const { input } = entered;
+    if (input.act === 'type') {
+      this.settle();
+      const { terminal } = input;
+      const running = this.pending.find((one) => 'terminal' in one && one.terminal === terminal);
+      if (running !== undefined) entered.during = running.input;
+      else if (input.text.trim() !== '')
+        this.pending = [...this.pending, { input: entered, terminal, from: lengthShown(this.cluster, terminal) }];
+    }
+    this.pending = [...this.pending, { input: entered, take }];
   }
 
   /** Takes what outcomes there are: also in a replay, where nobody waits for them, so that it stays the same run. */
   settle(): void {
     if (this.pending.length === 0) return;
-    this.pending = this.pending.filter(({ input, take }) => {
-      const outcome = take(this.cluster);
+    this.pending = this.pending.filter((one) => {
+      const { input } = one;
+      if ('terminal' in one) {
+        const end = endOfCommand(this.cluster, one.terminal, one.from);
+        if (end !== undefined) input.failure = end.failure;
+        return end === undefined;
+      }
+      const outcome = one.take(this.cluster);
       if (outcome === undefined) return true;
       input.refusal = refusalOf(outcome);
       input.reply?.(outcome);

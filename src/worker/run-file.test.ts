@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { nearestTick } from '../engine/cluster.ts';
 import { createCluster } from '../engine/index.ts';
@@ -83,7 +84,8 @@ describe('a link', () => {
     const noise = Array.from({ length: 60_000 }, (_, i) => String.fromCharCode(33 + Math.floor(mix(i) * 89))).join('');
     const long: Run = { ...run, inputs: [{ at: 5, after: 12, input: { act: 'apply', text: noise } }] };
     const huge: Run = { ...run, inputs: [{ at: 5, after: 12, input: { act: 'apply', text: ' '.repeat(2 ** 25) } }] };
-    const bomb = await runToPayload(huge);
+    await expect(runToPayload(huge)).rejects.toThrow('too long for a link');
+    const bomb = deflateRawSync(JSON.stringify(huge)).toString('base64url');
     expect(bomb.length).toBeLessThan(MAX_LINK_CHARS);
     await expect(runFromPayload(bomb)).rejects.toThrow('larger than 16 MiB when it is inflated');
     await expect(runToPayload({ ...long, name: noise.repeat(12) })).rejects.toThrow('too long for a link');

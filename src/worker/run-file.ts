@@ -1,3 +1,4 @@
+import type { SavedChoices } from '../model/run.ts';
 import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 
@@ -6,9 +7,9 @@ const RUN_VERSION = 2;
 /** A file holds several of the longest manifests. */
 export const MAX_FILE_CHARS = 64 * 1024 * 1024;
 const MIB = 1024 * 1024;
+/** Beyond this the ticks of virtual time are no longer exact. At the highest speed the page gets there in 100 days. */
+const MAX_UNTIL_MS = 2 ** 43;
 /** What a run from a stranger may ask of this machine. */
-export const MAX_INPUTS = 5_000;
-const MAX_UNTIL_MS = 7 * 24 * 3_600_000;
 const MAX_MACHINES = 200;
 
 /** What is wrong with a run that somebody gave us, as a sentence. */
@@ -34,7 +35,6 @@ export function readRun(text: string): Run {
   const options = record(run.options, 'options');
   checkOptions(options);
   const inputs = list(run.inputs, 'inputs');
-  if (inputs.length > MAX_INPUTS) throw new RunError(`inputs: ${inputs.length} are more than ${MAX_INPUTS}`);
   const until = record(run.until, 'until');
   const read = inputs.map((input, i) => readInput(input, `inputs[${i}]`));
   const end = position(until, 'until');
@@ -52,7 +52,18 @@ export function readRun(text: string): Run {
     until: end,
     ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),
     ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
+    ...(run.choices !== undefined && { choices: readChoices(run.choices) }),
   };
+}
+
+function readChoices(value: unknown): SavedChoices {
+  for (const [key, values] of Object.entries(record(value, 'choices'))) {
+    const where = `choices[${JSON.stringify(key)}]`;
+    for (const [index, chosen] of Object.entries(record(values, where)))
+      if (!/^\d+$/.test(index) || typeof chosen !== 'string' || !/^[a-z0-9.-]{1,253}$/.test(chosen))
+        throw new RunError(`${where}[${index}]: not a generated name or address`);
+  }
+  return value as SavedChoices;
 }
 
 function checkOptions(options: Record<string, unknown>): void {
@@ -75,7 +86,13 @@ function checkOptions(options: Record<string, unknown>): void {
 function readInput(value: unknown, where: string): RunInput {
   const entered = record(value, where);
   const input = readAct(entered.input, `${where}.input`);
-  return { ...position(entered, where), input, ...(entered.refused === true && { refused: true }) };
+  const { refused, failed } = entered;
+  return {
+    ...position(entered, where),
+    input,
+    ...(refused === true && { refused }),
+    ...(failed === true && { failed }),
+  };
 }
 
 /** Checks an act that comes from outside; throws a `RunError` that says what is wrong below `where`. */
@@ -180,6 +197,12 @@ function record(value: unknown, where: string): Record<string, unknown> {
 function list(value: unknown, where: string): readonly unknown[] {
   if (!Array.isArray(value)) throw new RunError(`${where}: not a list`);
   return value;
+}
+
+/** A run as the text of a file: indented, unless only the compact form can be opened again. */
+export function writeRun(run: Run): string {
+  const indented = JSON.stringify(run, null, 1);
+  return indented.length > MAX_FILE_CHARS ? JSON.stringify(run) : indented;
 }
 
 /** The run as the payload of an address; throws when it is too long. */

@@ -1,30 +1,51 @@
 import type { ClusterOptions } from '../engine/cluster.ts';
 import { digestOf } from './digest.ts';
 import type { History } from './history.ts';
-import { isBefore } from './playhead.ts';
-import type { Run } from './protocol.ts';
+import { isBefore, type RecordedInput } from './playhead.ts';
+import type { Query, Run, RunActs, RunInput } from './protocol.ts';
+import { choicesToSave } from './runs/saved-choices.ts';
 
-const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 } };
+const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 }, lastChoice: undefined };
+
+const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInput): RunInput => ({
+  at,
+  after,
+  input,
+  ...(refusal !== undefined && { refused: true }),
+  ...((failure ?? during?.failure) !== undefined && { failed: true }),
+});
 
 /** With the digest of its end, so that who replays it can tell whether it is the same. */
-export function wholeRunOf(history: History, options: ClusterOptions): Run {
+export function wholeRunOf(history: History, options: ClusterOptions, sight?: object): Run {
   const end = history.playheadAt(Number.POSITIVE_INFINITY)?.cluster;
-  return runOf(history, options, end && digestOf(end));
+  return { ...runOf(history, options, sight), ...(end && { digest: digestOf(end) }) };
 }
 
-/** The shown branch as a run; without a history, an empty one. */
-export function runOf(history: History | undefined, options: ClusterOptions, digest?: string): Run {
-  const { inputs, end, name } = history?.script ?? NO_SCRIPT;
+/** The shown branch as a run; without a history, an empty one. The objects that `sight` names keep their names too. */
+export function runOf(history: History | undefined, options: ClusterOptions, sight?: object): Run {
+  const { inputs, end, name, lastChoice } = history?.script ?? NO_SCRIPT;
   const here = history?.cluster.position ?? end;
   // Where the engine stopped, no moment has been reached yet.
   const until = isBefore(end, here) ? here : end;
-  const entered = inputs.map(({ at, after, input, refusal }) => ({
-    at,
-    after,
-    input,
-    ...(refusal !== undefined && { refused: true }),
-  }));
-  const run = { format: 'orrery-run', version: 2, name, options, inputs: entered, until } as const;
-  const shown = isBefore(here, end) ? { shown: here.at } : {};
-  return { ...run, ...shown, ...(digest !== undefined && { digest }) };
+  // In JSON a line break would become a letter at the beginning of the next word.
+  const text = JSON.stringify([inputs.map(({ input }) => input), sight]).replace(/\\[nrt]/g, ' ');
+  const choices = choicesToSave(lastChoice, text, history?.cluster.kernel.choices.saved);
+  const run = {
+    format: 'orrery-run',
+    version: 2,
+    name,
+    options,
+    inputs: inputs.map(savedInput),
+    until,
+    choices,
+  } as const;
+  return isBefore(here, end) ? { ...run, shown: here.at } : run;
+}
+
+/** What of the present branch is news to somebody who knows so much. */
+export function actsOf(known: Query & { ask: 'acts' }, branch: string, { script, cluster }: History): RunActs {
+  const from = known.branch === branch ? known.from : 0;
+  const choices = from === 0 ? cluster.kernel.choices.saved : undefined;
+  const inputs = script.inputs.slice(from).map(savedInput);
+  return { branch, options: cluster.options, ...(choices && { choices }), from, inputs };
 }

@@ -1,3 +1,4 @@
+import { Choices } from './choices.ts';
 import type { Kernel } from './kernel.ts';
 import { type KeptLog, MessageLog } from './message-log.ts';
 import { dumpOf, fill, kernelOf, type Snapshot } from './snapshot.ts';
@@ -13,6 +14,7 @@ import type { Definitions } from './types.ts';
 export interface Moment {
   readonly dump: Omit<Snapshot, 'shared'>;
   readonly log: KeptLog;
+  readonly choices: Pick<Choices, 'saved' | 'last'>;
   /** About how much memory it takes beside the moment before it. */
   readonly bytes: number;
 }
@@ -26,20 +28,26 @@ export function takeMoment(kernel: Kernel, more: unknown): Moment {
   const copier = new Copier();
   const dump = dumpOf(kernel, more, copier.transfer);
   const log = kernel.log.keep(kernel.nextMessageId);
-  return { dump, log, bytes: copier.bytes + dump.queue.length * 8 + dump.links.length * 100 };
+  const choices = { saved: kernel.choices.saved, last: kernel.choices.last };
+  return { dump, log, choices, bytes: copier.bytes + dump.queue.length * 8 + dump.links.length * 100 };
 }
 
 /** A kernel that goes on from a moment exactly as the original did. */
-export function continueMoment(definitions: Definitions, { dump, log }: Moment): { kernel: Kernel; more: unknown } {
+export function continueMoment(
+  definitions: Definitions,
+  { dump, log, choices }: Moment,
+): { kernel: Kernel; more: unknown } {
   const continued = kernelOf(definitions, dump, new Copier().transfer);
   continued.kernel.log = MessageLog.of(log);
+  continued.kernel.choices = new Choices(continued.kernel, choices.saved, choices.last);
   return continued;
 }
 
 /** Returns an existing kernel to an earlier moment, and gives back the state that was stored with it. */
-export function returnTo(kernel: Kernel, { dump, log }: Moment): unknown {
+export function returnTo(kernel: Kernel, { dump, log, choices }: Moment): unknown {
   kernel.clear();
   kernel.log = MessageLog.of(log);
+  kernel.choices = new Choices(kernel, choices.saved, choices.last);
   return fill(kernel, dump, new Copier().transfer);
 }
 

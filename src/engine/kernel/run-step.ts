@@ -5,6 +5,7 @@ import { wholeTicks } from './time.ts';
 import {
   type Address,
   assert,
+  type Chooser,
   type Effect,
   type Env,
   type Message,
@@ -111,6 +112,10 @@ class StepEnv implements Env {
     this.host = process.host;
     this.messageId = message.id;
     this.periodic = message.periodic;
+  }
+
+  get choices(): Chooser {
+    return this.kernel.choices;
   }
 
   get wallNow(): number {

@@ -1,5 +1,6 @@
 import { type Draft, produce } from 'immer';
 import { Agenda } from './agenda.ts';
+import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
 import { MessageLog } from './message-log.ts';
 import { draw, hash32, type Stream } from './random.ts';
@@ -30,6 +31,7 @@ export class Traffic {
   nextMessageId = 1;
   /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();
+  choices: Choices = new Choices(this);
   /** The id of the message or act that is being handled, and so the cause of what is sent now; 0 when there is none. */
   current = 0;
 

@@ -120,6 +120,13 @@ export type Effect =
   /** The process ends itself; nothing after this effect is performed. */
   | { readonly effect: 'exit'; readonly exitCode: number };
 
+/** The part of `Choices` (choices.ts) that components use. */
+export interface Chooser {
+  choose(by: Address, key: string, drawn: string, isPossible?: (value: string) => boolean): string;
+  isReserved(key: string, value: string): boolean;
+  tentatively<T>(make: () => T, isKept: (result: T) => boolean): T;
+}
+
 /** What a step knows besides its state and the message. */
 export interface Env {
   /**
@@ -141,6 +148,8 @@ export interface Env {
    * messages for it: the kubelet, a shell on a node, and the containers there.
    */
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
+  /** For `choose` in choices.ts. A component that is tested by itself has none. */
+  readonly choices?: Chooser;
 }
 
 export type Step<State, B extends Body = Body> = (state: State, message: Message<B>, env: Env) => Effect[];

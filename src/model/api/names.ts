@@ -123,13 +123,13 @@ export function checkPortNumber(port: number): Complaints {
 /** Letters and digits without vowels and look-alikes, so that no word appears by chance. */
 const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
+export const SUFFIX_LENGTH = 5;
+
 /**
- * A name for an object that only brought a `generateName`; `random` gives a number in [0, 1).
+ * The part of a `generateName` that comes before the random suffix.
  * Source: staging/src/k8s.io/apiserver/pkg/storage/names/generate.go
  */
-export function generateName(base: string, random: () => number): string {
-  return `${base.slice(0, 58)}${randomSuffix(5, random)}`;
-}
+export const nameBase = (generateName: string): string => generateName.slice(0, 63 - SUFFIX_LENGTH);
 
 export function randomSuffix(length: number, random: () => number): string {
   let suffix = '';

@@ -82,6 +82,8 @@ export type Conditions = Condition | readonly Condition[];
 
 export interface Finding extends Condition {
   readonly take: string;
+  /** Counts the objects that were ever created with the `metadata.generateName` in `where`, from 1. */
+  readonly nth?: number;
 }
 
 export interface Question {
@@ -143,7 +145,7 @@ export interface Goal {
   readonly solution: readonly Step[];
 }
 
-/** What `let` has found, by name. */
+/** What `let` has found, by name; and for a generated name that the lesson spells out, what its object is called now. */
 export type Names = Readonly<Record<string, string | number>>;
 
 /** The same with `$name` filled in wherever it stands; a text that is only a name becomes its value, also a number. */
@@ -153,7 +155,9 @@ export function filled<T>(value: T, names: Names): T {
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, filled(item, names)])) as T;
   if (typeof value !== 'string') return value;
   if (value.startsWith('$') && Object.hasOwn(names, value.slice(1))) return names[value.slice(1)] as T;
-  return value.replace(/\$([a-z]\w*)/g, (all, name) => (Object.hasOwn(names, name) ? String(names[name]) : all)) as T;
+  return value.replace(/\$([a-z]\w*)|[a-z0-9][a-z0-9.]*-[a-z0-9.-]*[a-z0-9]/g, (all, name = all) =>
+    Object.hasOwn(names, name) ? String(names[name]) : all,
+  ) as T;
 }
 
 /** The value that a control has before anybody touches it. */

@@ -2,6 +2,7 @@ import { Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { type Entry, LessonError, type StopData, type StopRun, type Streak } from '../../model/lessons/calls.ts';
 import { type Finding, filled, type Names, type Stop } from '../../model/lessons/lesson.ts';
 import { fieldAt, objectsOf, podsOf } from './counting.ts';
+import { nthName, withRenamed } from './generated-names.ts';
 import { groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
@@ -13,7 +14,8 @@ const BEAT_ENDS_WITHIN_MS = 1_500;
 const LOOK_BEYOND_MS = 7_000;
 
 /** Prepares a stop, and finds what it has names for. */
-export function enter(lessonHost: LessonHost, { stop, files, names }: StopData): Entry {
+export function enter(lessonHost: LessonHost, { stop, files, names: known }: StopData): Entry {
+  const names = withRenamed(lessonHost.cluster, stop.prepare, known);
   if (stop.prepare !== undefined) {
     const performer = new Performer(lessonHost, filled(files, names));
     performer.pass(APART_MS);
@@ -26,7 +28,7 @@ export function enter(lessonHost: LessonHost, { stop, files, names }: StopData):
 
 /** The names that were known, and those of a stop. */
 export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<StopData, 'stop' | 'names'>): Names {
-  const found = { ...names };
+  const found = { ...withRenamed(cluster, stop, names) };
   for (const [name, finding] of Object.entries(stop.let ?? {}))
     found[name] = find(cluster, name, filled(finding, found));
   return found;
@@ -36,13 +38,16 @@ export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<StopDat
 function find(cluster: SimulatedCluster, name: string, finding: Finding): string {
   const entries = cluster.users().map(({ entry }) => entry);
   const rank = (node = ''): string => `${entries.includes(node)} ${node}`;
-  const [first] =
+  const matching =
     finding.pods === undefined
       ? objectsOf(cluster, finding.objects ?? '', finding)
       : podsOf(cluster, finding.pods, finding).sort((a, b) =>
           rank(a.spec?.nodeName).localeCompare(rank(b.spec?.nodeName), 'en'),
         );
-  const value = fieldAt(first, finding.take);
+  const nth = finding.nth === undefined ? undefined : nthName(cluster, finding);
+  const first = finding.nth === undefined ? matching[0] : matching.find(({ metadata }) => metadata.name === nth);
+  // An object that is gone still has its name.
+  const value = fieldAt(first ?? { metadata: { name: nth } }, finding.take);
   if (value === undefined) throw new LessonError({ why: 'not-found', path: `let.${name}`, what: `$${name}` });
   return String(value);
 }

@@ -31,12 +31,13 @@ export function allocateForUpdate(handling: Handling, object: KubernetesObject, 
 function allocate(handling: Handling, service: Service, old: Service | undefined): Allocated {
   const { state, env } = handling;
   const errors: FieldError[] = [];
+  const name = `${service.metadata.namespace}/${service.metadata.name}`;
   let spec = service.spec;
   try {
     spec = withFamilies(errors, spec, old?.spec);
-    if (errors.length === 0) spec = withClusterIP(state, env, spec, old?.spec, errors);
+    if (errors.length === 0) spec = withClusterIP(state, env, name, spec, old?.spec, errors);
     const isTaken = (port: number): boolean => isAllocated(state, String(port));
-    if (errors.length === 0) spec = withNodePorts(env, spec, old?.spec, errors, isTaken, isDryRun(handling));
+    if (errors.length === 0) spec = withNodePorts(env, name, spec, old?.spec, errors, isTaken, isDryRun(handling));
   } catch (error) {
     if (error instanceof RangeFull) return { status: internalError(error.message) };
     throw error;
@@ -48,6 +49,7 @@ function allocate(handling: Handling, service: Service, old: Service | undefined
 function withClusterIP(
   state: ApiServerState,
   env: Env,
+  name: string,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   errors: FieldError[],
@@ -59,7 +61,7 @@ function withClusterIP(
   if (old?.clusterIP !== undefined && needsClusterIP(old)) return spec;
   const range = addresses(state);
   if (wanted === undefined) {
-    const address = toAddress(pick(range, env, 'failed to allocate a serviceIP: range is full'));
+    const address = toAddress(pick(range, env, `clusterIP ${name}`, 'failed to allocate a serviceIP: range is full'));
     return { ...spec, clusterIP: address, clusterIPs: [address] };
   }
   const number = fromAddress(wanted);
@@ -88,7 +90,14 @@ function addresses(state: ApiServerState): NumberRange {
   const size = all - 2;
   const reserved = size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256);
   const isTaken = (number: number): boolean => isAllocated(state, toAddress(number));
-  return { first: (fromAddress(base) as number) + 1, size, reserved, isTaken };
+  return {
+    first: (fromAddress(base) as number) + 1,
+    size,
+    reserved,
+    isTaken,
+    textOf: toAddress,
+    numberOf: fromAddress,
+  };
 }
 
 /** The first address of the range, which Service `kubernetes` has. */

@@ -1,5 +1,4 @@
 import type { ManagedFieldsEntry, Pod, Status } from '../../../model/api/generated/types.ts';
-import { generateName, hexText } from '../../../model/api/names.ts';
 import { groupOf, type KubernetesObject, type ObjectMeta } from '../../../model/api/object.ts';
 import { decode, type FieldValidation } from '../../api/kinds/decode.ts';
 import { applyDefaults } from '../../api/kinds/defaults.ts';
@@ -25,6 +24,7 @@ import type { Admission } from './admission/plugin.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForCreate } from './allocation.ts';
 import { escalationRefusal } from './authorization/escalation.ts';
+import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import {
   answer,
@@ -91,6 +91,11 @@ export function namespaceMismatch({ info }: Handling, object: KubernetesObject):
  * Source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (create)
  */
 export function createObject(handling: Handling, sent: KubernetesObject, track: boolean): Result {
+  const make = (): Result => tryToCreate(handling, sent, track);
+  return handling.env.choices?.tentatively(make, ({ type }) => type === 'write') ?? make();
+}
+
+function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean): Result {
   const { info, env } = handling;
   const { resource } = info;
   if (resource.custom?.definition.metadata.deletionTimestamp)
@@ -106,7 +111,7 @@ export function createObject(handling: Handling, sent: KubernetesObject, track: 
   const escalation = escalationRefusal(handling, admission.object, undefined);
   if (escalation !== undefined) return refuse(escalation);
   const sentVersion = sent.metadata.resourceVersion;
-  object = withTimes(prepareForCreate(withName(admission.object, env), resource), env);
+  object = withTimes(prepareForCreate(withIdentity(admission.object, env), resource), env);
   const allocated = allocateForCreate(handling, object);
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
@@ -173,14 +178,6 @@ function withSystemFields(
   return extended(object, { metadata });
 }
 
-/** A name for an object that only brought its beginning. */
-function withName(object: KubernetesObject, env: Env): KubernetesObject {
-  const { name: given, generateName: base } = object.metadata;
-  if (given || !base) return object;
-  const name = generateName(base, () => env.random());
-  return extended(object, { metadata: extended(object.metadata, { name }) });
-}
-
 /** Conditions that a new pod begins with have begun now. */
 function withTimes(object: KubernetesObject, env: Env): KubernetesObject {
   if (object.kind !== 'Pod' || object.apiVersion !== 'v1') return object;
@@ -193,15 +190,3 @@ function withTimes(object: KubernetesObject, env: Env): KubernetesObject {
     status: { ...pod.status, conditions: conditions.map((entry) => ({ ...entry, lastTransitionTime })) },
   } as Pod;
 }
-
-/** A random UUID, version 4. */
-export function newUid(env: Env): string {
-  const words = [0, 0x4000, 0x80000000, 0].map((fixed, i) => {
-    const word = Math.floor(env.random() * 4_294_967_296);
-    return (word & (KEPT[i] as number)) | fixed;
-  });
-  return hexText(words, true);
-}
-
-/** Bits of a UUID's words that are random: the others are its version and its variant. */
-const KEPT = [-1, ~0xf000, 0x3fffffff, -1];

@@ -16,6 +16,7 @@ const FULL = 'failed to allocate a nodePort: range is full';
  */
 export function withNodePorts(
   env: Env,
+  service: string,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   errors: FieldError[],
@@ -26,7 +27,8 @@ export function withNodePorts(
   const given = new Set<number>();
   const isTaken = (port: number): boolean => given.has(port) || (!own.has(port) && isAllocated(port));
   const next = (): number => {
-    const port = pick({ first: FIRST, size: SIZE, reserved: RESERVED, isTaken }, env, FULL);
+    const range = { first: FIRST, size: SIZE, reserved: RESERVED, isTaken, textOf: String, numberOf: Number };
+    const port = pick(range, env, `nodePort ${service}`, FULL);
     given.add(port);
     return port;
   };

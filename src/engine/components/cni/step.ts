@@ -1,5 +1,6 @@
 import type { CniView } from '../../../model/views/node.ts';
-import { type Effect, type Step, send } from '../../kernel/types.ts';
+import { choose, isReserved } from '../../kernel/choices.ts';
+import { type Effect, type Env, type Step, send } from '../../kernel/types.ts';
 import type { CniAdd, CniResult } from '../cri/cni.ts';
 import type { CniMessage, CniState } from './state.ts';
 
@@ -11,11 +12,11 @@ const DEL_MS = 20;
  * The CNI plugin that kind configures: ptp with host-local addresses, handed out in ascending order after the last one.
  * Source: containernetworking/plugins plugins/ipam/host-local/backend/allocator, kubernetes-sigs/kind images/kindnetd.
  */
-export const step: Step<CniState, CniMessage> = (state, message) => {
+export const step: Step<CniState, CniMessage> = (state, message, env) => {
   const { body } = message;
   switch (body.type) {
     case 'cniAdd':
-      return [send(message.from, add(state, body), { delayMs: ADD_MS })];
+      return [send(message.from, add(state, body, env), { delayMs: ADD_MS })];
     case 'cniDel': {
       state.addresses.delete(body.containerId);
       const done: CniResult = { type: 'cniResult', reply: true, requestId: body.requestId };
@@ -28,14 +29,21 @@ export const step: Step<CniState, CniMessage> = (state, message) => {
 
 const NOTHING: Effect[] = [];
 
-function add(state: CniState, { requestId, containerId, subnet }: CniAdd): CniResult {
+function add(state: CniState, { requestId, containerId, namespace, pod, subnet }: CniAdd, env: Env): CniResult {
   const [base = '', bits = '24'] = subnet.split('/');
   const size = 2 ** (32 - Number(bits));
+  const key = `podIP ${namespace}/${pod}`;
+  const isFree = (ip: string): boolean => state.addresses.keysBy('ip', ip).size === 0;
+  const isUsable = (ip: string): boolean => {
+    const n = numberOf(ip) - numberOf(base);
+    return n >= 2 && n < size - 1 && ip === numbered(base, n) && isFree(ip);
+  };
   // The last number is the broadcast address.
   for (let tried = 0, n = state.lastReserved; tried < size; tried++) {
     n = n + 1 >= size - 1 ? 2 : n + 1;
-    const ip = numbered(base, n);
-    if (state.addresses.keysBy('ip', ip).size > 0) continue;
+    const next = numbered(base, n);
+    if (!isFree(next) || isReserved(env, key, next)) continue;
+    const ip = choose(env, key, next, isUsable);
     state.addresses.set(containerId, ip);
     state.lastReserved = n;
     return { type: 'cniResult', reply: true, requestId, ip, gateway: numbered(base, 1) };
@@ -44,10 +52,10 @@ function add(state: CniState, { requestId, containerId, subnet }: CniAdd): CniRe
   return { type: 'cniResult', reply: true, requestId, error };
 }
 
+const numberOf = (ip: string): number => ip.split('.').reduce((value, part) => value * 256 + Number(part), 0);
+
 function numbered(base: string, n: number): string {
-  let value = 0;
-  for (const part of base.split('.')) value = value * 256 + Number(part);
-  value += n;
+  const value = numberOf(base) + n;
   return `${value >>> 24}.${(value >>> 16) & 255}.${(value >>> 8) & 255}.${value & 255}`;
 }
 

@@ -1,6 +1,8 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import type { SavedChoices } from '../../../model/run.ts';
 import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
+import { Choices } from '../../kernel/choices.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import type { Definitions } from '../../kernel/types.ts';
 import { accounts, addons, cloudAccounts } from './addons.ts';
@@ -12,11 +14,17 @@ const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (
  * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
  * lives through this before now = 0. With `ready: false` the power comes on at 0.
  */
-export function bootstrap(definitions: Definitions, layout: MachineLayout, options: ClusterOptions): Kernel {
+export function bootstrap(
+  definitions: Definitions,
+  layout: MachineLayout,
+  options: ClusterOptions,
+  saved?: SavedChoices,
+): Kernel {
   const ready = options.ready ?? true;
   const withAddons = options.addons ?? true;
   const start = ready ? -lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
+  kernel.choices = new Choices(kernel, saved);
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');

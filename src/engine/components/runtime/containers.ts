@@ -16,7 +16,7 @@ import { beginChore, hasChore } from './chores.ts';
 import { componentProcess } from './component-config.ts';
 import { withEnvFiles } from './env-files.ts';
 import { filesOf, prepareMounts } from './files.ts';
-import { newId } from './ids.ts';
+import { chosenId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
@@ -59,7 +59,7 @@ export function createContainer(
   const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
   const stored = state.images.get(image);
   if (!parsed.ok || !stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
-  const id = newId(env);
+  const id = chosenId(env, sandbox.config, config.name);
   state.containers.set(id, {
     id,
     podSandboxId,

@@ -12,7 +12,7 @@ import type {
 } from '../cri/messages.ts';
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { finish, forget } from './containers.ts';
-import { newId } from './ids.ts';
+import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
 import type { Asked, ContainerdState, Sandbox } from './state.ts';
 
@@ -34,7 +34,7 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
       ),
     ];
   const config = withDns(state, request.config);
-  const id = newId(env);
+  const id = chosenId(env, config);
   const sandbox: Sandbox = { id, config, state: 'NOTREADY', createdAt: env.wallNow, ip: '' };
   if (config.hostNetwork) return ready(state, sandbox, message.from, requestId);
   if (state.podSubnet === '')

@@ -24,6 +24,9 @@ export interface Attempt extends Omit<PostFilter, 'message'> {
 const MIN_FEASIBLE_NODES = 100;
 const MIN_PERCENTAGE = 5;
 
+/** Lets a saved run take another node than the drawn one, if that node has the best total too. */
+type SettleTie = (drawn: string, isAsGood: (node: string) => boolean) => string;
+
 /**
  * One scheduling cycle: filter, score, normalise, weigh, select. `random` is drawn from only when several nodes share
  * the best total. `isDetailed` keeps every verdict and score, which costs more than the rest in a large cluster.
@@ -36,6 +39,7 @@ export function schedule(
   startIndex: number,
   random: () => number,
   isDetailed: boolean,
+  settleTie?: SettleTie,
 ): Attempt {
   const total = cache.nodeCount;
   if (total === 0) {
@@ -62,7 +66,7 @@ export function schedule(
     return { ...nothingFits(cycle, profile, diagnosis, random), nextStartIndex };
   }
   const scores: ScoreColumn[] | undefined = isDetailed ? [] : undefined;
-  const best = feasible.count === 1 ? 0 : select(cycle, profile, found, random, scores);
+  const best = feasible.count === 1 ? 0 : select(cycle, profile, found, random, scores, settleTie);
   const table = scores && {
     refused: names(cache, found.refusedSlots, found.refusedSlots.length),
     refusals: found.refusals,
@@ -214,6 +218,7 @@ function select(
   { feasible, verdicts }: Found,
   random: () => number,
   columns: ScoreColumn[] | undefined,
+  settleTie: SettleTie | undefined,
 ): number {
   const { count, slots } = feasible;
   const totals = new Float64Array(count);
@@ -229,7 +234,13 @@ function select(
     const normalized = plugin.normalize && columns && listOf(column);
     if (raw) columns.push({ plugin: plugin.name, weight, raw, ...(normalized && { normalized }) });
   }
-  return indexOfBest(totals, random);
+  const drawn = indexOfBest(totals, random);
+  if (settleTie === undefined) return drawn;
+  const nameAt = (index: number): string => cycle.cache.nameOf(slots[index]!);
+  const indexOf = (node: string): number =>
+    totals.findIndex((total, i) => total === totals[drawn] && nameAt(i) === node);
+  const node = settleTie(nameAt(drawn), (other) => indexOf(other) >= 0);
+  return node === nameAt(drawn) ? drawn : indexOf(node);
 }
 
 /** `Array.from` takes thirty times as long. */

@@ -11,6 +11,7 @@ import {
   startElection,
 } from '../../api/client/leader-election.ts';
 import type { Answer } from '../../api/client/messages.ts';
+import { choose } from '../../kernel/choices.ts';
 import { type Body, type Effect, type Env, type Step, timer } from '../../kernel/types.ts';
 import { type BindTag, bind, bindingAnswered, CLAIMS_TIMER, followClaims, giveUpClaims } from './bind.ts';
 import type { SchedulerCore, Stores } from './core.ts';
@@ -121,7 +122,15 @@ function runCycle(turn: Turn): void {
     return;
   }
   const isDetailed = cache.nodeCount <= DETAILED_NODES_MAX || queue.counts().active < DETAILED_BACKLOG_MAX;
-  const attempt = schedule(cache, profile, pod, head.nextStartIndex, () => env.random(), isDetailed);
+  const attempt = schedule(
+    cache,
+    profile,
+    pod,
+    head.nextStartIndex,
+    () => env.random(),
+    isDetailed,
+    (drawn, isAsGood) => choose(env, `node ${key}`, drawn, isAsGood),
+  );
   if (attempt.preemption && beginWatching(turn, ['budgets'])) {
     queue.put(next);
     return;

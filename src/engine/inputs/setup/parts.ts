@@ -1,4 +1,5 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import type { SavedChoices } from '../../../model/run.ts';
 import { definitions } from '../../components/index.ts';
 import { bootstrap } from '../../components/kubeadm/bootstrap.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -21,9 +22,9 @@ export interface InputState extends FaultState {
 export type ClusterParts = [kernel: Kernel, layout: MachineLayout, more: InputState];
 
 /** The parts of a new cluster. */
-export function newParts(options: ClusterOptions): ClusterParts {
+export function newParts(options: ClusterOptions, choices?: SavedChoices): ClusterParts {
   const layout = planMachines(options);
-  const kernel = bootstrap(definitions, layout, options);
+  const kernel = bootstrap(definitions, layout, options, choices);
   return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
 }
 

@@ -53,10 +53,9 @@ export const chooseLesson = (session: Session): void =>
 /** Writes what was done so far into the editor, as a lesson. */
 export async function makeLesson(session: Session): Promise<void> {
   const run = await session.source.query({ ask: 'run' });
-  const { messages, marks } = session.mirror.record;
-  const pods = messages.flatMap(({ objects = [] }) => objects.filter((key) => key.startsWith('Pod/')));
+  const { marks } = session.mirror.record;
   const told = session.story.getState().list.map(({ since, fact }) => ({ since, ...beatText(fact) }));
-  openText(session, yamlOf(lessonOfRun(run, { pods: [...new Set(pods)], told, marks })), FILE);
+  openText(session, yamlOf(lessonOfRun(run, { told, marks })), FILE);
 }
 
 export const editLesson = (session: Session): void => openText(session, openedText(session), FILE);

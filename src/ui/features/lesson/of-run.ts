@@ -1,13 +1,12 @@
 import type { Mark } from '../../../model/cluster.ts';
 import type { Finding, Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
+import { objectOfChoice, type SavedChoices } from '../../../model/run.ts';
 import type { BeatText } from '../../../words/language.ts';
 import type { Input, Run } from '../../../worker/protocol.ts';
 import { TEXT } from './text.ts';
 
 /** What the page has seen of a run. */
 interface Seen {
-  /** Keys of all pods that there were. */
-  readonly pods: readonly string[];
   /** Beats, each with the time of the act that it followed from. */
   readonly told: readonly (BeatText & { readonly since: number })[];
   readonly marks: readonly Pick<Mark, 'at'>[];
@@ -19,16 +18,22 @@ interface Done {
 }
 
 /** A stop for each moment at which something was done, with what was told of it as its first words. */
-export function lessonOfRun({ options, inputs }: Pick<Run, 'options' | 'inputs'>, { pods, told, marks }: Seen): Lesson {
+export function lessonOfRun(
+  { options, inputs, choices }: Pick<Run, 'options' | 'inputs' | 'choices'>,
+  { told, marks }: Seen,
+): Lesson {
   const done = doneIn(inputs, marks).filter(({ step }) => step !== undefined);
+  const generated = findingsOf(choices);
+  const known = new Map<string, string>();
   const stops = [...new Set(done.map(({ at }) => at))].map((at, i): Stop => {
     const beats = told.filter(({ since }) => since === at);
     const last = beats.at(-1);
     return {
       name: beats[0]?.title ?? TEXT.made.step(i + 1),
-      ...withFoundPods(
+      ...withVariables(
         done.flatMap((one) => (one.at === at ? (one.step ?? []) : [])),
-        pods,
+        generated,
+        known,
       ),
       say: last ? `${last.lead} ${last.rest}`.trim() : TEXT.made.say,
     };
@@ -77,16 +82,38 @@ function stepOf(input: Input): Step {
   return input.act === 'heal' && input.id === undefined ? { heal: 'all' } : { act: input };
 }
 
-/** Names that the cluster made up differ from run to run: the lesson looks for a pod of the same owner. */
-function withFoundPods(steps: readonly Step[], pods: readonly string[]): Pick<Stop, 'let' | 'do'> {
+/** For each generated name, how a lesson finds that object with any seed: by its prefix and its order of creation. */
+function findingsOf(choices: SavedChoices = {}): Map<string, Finding> {
+  const findings = new Map<string, Finding>();
+  for (const [key, suffixes] of Object.entries(choices).filter(([key]) => key.startsWith('name '))) {
+    const { kind, namespace, name, node } = objectOfChoice(key);
+    for (const [index, suffix] of Object.entries(suffixes))
+      findings.set(name + suffix, {
+        ...(kind === 'Pod' ? { pods: 'all' } : { objects: kind }),
+        ...(namespace && { namespace }),
+        ...(node && { node }),
+        where: { 'metadata.generateName': name },
+        nth: Number(index) + 1,
+        take: 'metadata.name',
+      });
+  }
+  return findings;
+}
+
+/** Replaces generated names with variables. `known` has the variables of earlier stops, and gets the new ones. */
+function withVariables(
+  steps: readonly Step[],
+  generated: ReadonlyMap<string, Finding>,
+  known: Map<string, string>,
+): Pick<Stop, 'let' | 'do'> {
   const findings: Record<string, Finding> = {};
   let text = JSON.stringify(steps);
-  for (const key of pods) {
-    const [, namespace, name, prefix = ''] = /^Pod\/(.+)\/((.+-)[^-aeiouy013]{5})$/.exec(key) ?? [];
-    if (name === undefined || !text.includes(name)) continue;
-    const called = `pod${Object.keys(findings).length + 1}`;
-    findings[called] = { pods: 'all', namespace, where: { 'metadata.generateName': prefix }, take: 'metadata.name' };
-    text = text.replaceAll(name, () => `$${called}`);
+  for (const [name, finding] of generated) {
+    if (!text.includes(name)) continue;
+    const variable = known.get(name) ?? `${finding.pods === undefined ? 'object' : 'pod'}${known.size + 1}`;
+    if (!known.has(name)) findings[variable] = finding;
+    known.set(name, variable);
+    text = text.replaceAll(name, () => `$${variable}`);
   }
   return { ...(Object.keys(findings).length > 0 && { let: findings }), do: JSON.parse(text) };
 }

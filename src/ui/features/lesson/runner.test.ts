@@ -118,7 +118,7 @@ it('of what was typed only changes are moves, and a lesson of it plays with othe
   await type(`kubectl delete pod ${pod}\n`);
   expect(movesOf(session.mirror.record, 0)).toBe(2);
   const made = lessonOf(
-    JSON.stringify(lessonOfRun(await run(session), { pods, told: [], marks: session.mirror.record.marks })),
+    JSON.stringify(lessonOfRun(await run(session), { told: [], marks: session.mirror.record.marks })),
   );
   const last: (string | undefined)[] = [];
   expect(flawsOf(made, 7, (_, { printed }) => last.push(printed.at(-1)?.text))).toEqual([]);

@@ -17,7 +17,7 @@ export async function takeMoment(session: Session, isQuick = false): Promise<Mom
   const sight = sightNow(session);
   const run =
     session.playback.getState().stopped === undefined
-      ? await session.source.query({ ask: 'run', isQuick })
+      ? await session.source.query({ ask: 'run', isQuick, sight })
       : runThatStopped(session);
   if (!run) throw new Error('there is no run');
   return { ...run, sight };
@@ -38,11 +38,14 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 
 /** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
 export async function openMoment(session: Session, text: string): Promise<void> {
-  const { sight, ...run } = readMoment(text);
-  const { telling, selection = null, lesson } = sight;
-  const source = lesson && (lesson.text ?? (await lessonNamed(lesson.id ?? '')));
+  const moment = readMoment(text);
+  const { telling, lesson: saved } = moment.sight;
+  const source = saved && (saved.text ?? (await lessonNamed(saved.id ?? '')));
   if (telling !== undefined) tell(session, telling);
-  await loadRun(session, run);
+  await loadRun(session, moment);
+  // In a run of an earlier version the selected pod may have another name now.
+  const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
+  const { selection = null, lesson } = sight;
   closeLesson(session);
   if (lesson && source) await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
   select(session, selection);

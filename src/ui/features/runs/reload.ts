@@ -15,8 +15,8 @@ export async function keepForReload(session: Session, before: Kept | undefined):
 async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {
   await loadRunText(session, moment, TEXT.beforeReload);
   if (isOwn) markOwnFrom(session, session.mirror.run);
-  const { error, missed } = session.past.getState().loaded ?? {};
-  if (error !== undefined || missed !== undefined) return;
+  const { error, missed, failing } = session.past.getState().loaded ?? {};
+  if (error !== undefined || missed !== undefined || failing !== undefined) return;
   session.past.setState({ loaded: undefined });
   say(session, TEXT.backAfterReload);
 }

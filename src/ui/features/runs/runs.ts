@@ -10,16 +10,16 @@ import { TEXT } from './text.ts';
 const FRAGMENT = '#run=';
 
 const moments = () => import('./moment.ts');
+const textOfRun = async (run: Moment): Promise<string> => (await import('../../../worker/run-file.ts')).writeRun(run);
 const currentRun = async (session: Session): Promise<Moment> => (await moments()).takeMoment(session);
 
 /** Puts the run on the clipboard, for a report. */
-export const copyRun = (session: Session): Promise<void> =>
-  copyText(currentRun(session).then((run) => JSON.stringify(run, null, 2)));
+export const copyRun = (session: Session): Promise<void> => copyText(currentRun(session).then((run) => textOfRun(run)));
 
 /** Hands the run to the browser as a file. */
 export async function saveRun(session: Session): Promise<void> {
   const run = await currentRun(session);
-  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, JSON.stringify(run, null, 1));
+  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
 }
 
 /** An address that replays the run up to what is shown. */

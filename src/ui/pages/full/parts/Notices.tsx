@@ -111,12 +111,14 @@ function Loading() {
   const loaded = usePast((state) => state.loaded);
   if (loading !== undefined) return <Notice icon="history">{TEXT.loadingRun(Math.floor(loading * 100))}</Notice>;
   if (loaded === undefined) return null;
-  const { name, error, missed, differsAt } = loaded;
+  const { name, error, missed, failing, differsAt } = loaded;
   const close = (): void => session.past.setState({ loaded: undefined });
-  if (error !== undefined || missed !== undefined) {
+  if (error !== undefined || missed !== undefined || failing !== undefined) {
     return (
       <Notice icon="warning" isBad onClose={close}>
-        {error !== undefined ? TEXT.notLoaded(name, error) : TEXT.loadedWithout(name, missed ?? [])}
+        {error !== undefined && TEXT.notLoaded(name, error)}
+        {missed !== undefined && <p>{TEXT.loadedWithout(name, missed)}</p>}
+        {failing !== undefined && <p>{TEXT.loadedFailing(name, failing)}</p>}
       </Notice>
     );
   }

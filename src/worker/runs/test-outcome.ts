@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../model/api/object.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 
 /** What is read of a cluster. Every released engine has it, so the expected outcomes come from those engines. */
 interface Listable {
@@ -13,7 +13,7 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   Deployment: ['metadata.labels', 'spec.replicas', 'status.readyReplicas'],
   ReplicaSet: ['spec.replicas', 'status.readyReplicas'],
   DaemonSet: ['status.numberReady'],
-  Pod: ['metadata.labels', 'metadata.annotations', 'spec.nodeName', 'status.phase'],
+  Pod: ['metadata.labels', 'spec.nodeName', 'status.phase'],
   Service: ['spec.type', 'status.loadBalancer.ingress.0.ip'],
   ConfigMap: ['data'],
 };

@@ -1,0 +1,77 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { lessonOf } from '../../lessons/test-example.ts';
+import type { Run } from '../../model/run.ts';
+import { flawsOf } from '../lessons/proof.ts';
+import { fromPayload } from '../payload.ts';
+import { readRun, runFromPayload } from '../run-file.ts';
+import { outcomeOf } from './test-outcome.ts';
+import { onEngine, open } from './test-runs.ts';
+
+const FOLDER = new URL('../testdata/released/', import.meta.url);
+const RUNS = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.outcome.txt'))
+  .map((file) => file.replace('.outcome.txt', '').replaceAll('\\', '/'));
+const released = (file: string): string => readFileSync(new URL(file, FOLDER), 'utf8');
+const payloadIn = (text: string): string => /(?:#run=|#lesson=| run=")([\w-]+)/.exec(text)?.[1] ?? '';
+const expected = (name: string): string[] => released(`${name}.outcome.txt`).trimEnd().split('\n');
+
+/** The objects 30 seconds after the end of a run, which is when the expected outcomes were recorded. */
+function outcomeAfter(run: Run): string[] {
+  const { player, report } = open(run);
+  expect([report.missed, report.failing]).toEqual([undefined, undefined]);
+  player.cluster.advance(30_000);
+  return outcomeOf(player.cluster);
+}
+
+// The files ending in .outcome.txt were written by the engines that saved the runs. Never update them.
+describe('what a released version saved', () => {
+  it.each(RUNS)('opens with the same objects: %s', (name) => {
+    expect(outcomeAfter(readRun(released(`${name}.json`)))).toEqual(expected(name));
+  });
+
+  it.each(RUNS.filter((name) => name.includes('/')))('does so on an engine that generates other names: %s', (name) => {
+    const run = readRun(released(`${name}.json`));
+    expect(onEngine('more Events and more objects at the start', () => outcomeAfter(run))).toEqual(expected(name));
+  });
+
+  it('keeps the selected pod selected, and leaves a mistyped name alone', () => {
+    const run = readRun(released('dcb86e3/cloud-shop.json'));
+    const sight = { key: 'Pod/default/shop-75fd566b55-5qxkc', mistyped: 'shop-75fd566b55-5qxkd' };
+    const { player, report } = onEngine('more Events and more objects at the start', () => open({ ...run, sight }));
+    const kept = player.cluster.list('Pod', 'default').find(({ metadata }) => metadata.labels?.keep)?.metadata.name;
+    expect(kept).not.toBe('shop-75fd566b55-5qxkc');
+    expect(report.sight).toEqual({ ...sight, key: `Pod/default/${kept}` });
+  });
+
+  it('plays a lesson that spells out the name of a pod', () => {
+    const lesson = lessonOf(`
+lesson: 1
+title: By name
+cluster: { seed: 7, profile: cloud }
+stops:
+  - { name: Create, say: Three pods., do: [kubectl create deployment shop --image=nginx:1.27 --replicas=3 --port=80] }
+  - { name: Label, say: One has a label., do: [kubectl label pod shop-75fd566b55-5qxkc keep=me], until: { pods: keep=me, node: kind-worker } }
+`);
+    // An option that changes nothing keeps this cluster out of the cache that other tests use.
+    const uncached = { ...lesson, cluster: { ...lesson.cluster, ready: true } };
+    expect(onEngine('more Events and more objects at the start', () => flawsOf(uncached))).toEqual([]);
+  });
+
+  it('has the same acts in a link, an embed snippet and the session storage', async () => {
+    const { options, inputs } = readRun(released('dcb86e3/cloud-shop.json'));
+    for (const file of ['cloud-shop.link.txt', 'cloud-shop.embed.html'])
+      expect(await runFromPayload(payloadIn(released(`dcb86e3/${file}`)))).toMatchObject({ options, inputs });
+    const stored: string = JSON.parse(released('dcb86e3/storage.json')).sessionStorage['orrery.moment'];
+    expect(readRun(stored.slice(stored.indexOf('\n')))).toMatchObject({ options, inputs });
+  });
+
+  it('reaches every stop of a lesson that was made of a run', async () => {
+    const lesson = lessonOf(released('dcb86e3/cloud-shop.lesson.yaml'));
+    const linked = await fromPayload(payloadIn(released('dcb86e3/cloud-shop.lesson.link.txt')), 'lesson');
+    expect(lessonOf(linked)).toEqual(lesson);
+    const printed: string[] = [];
+    expect(flawsOf(lesson, undefined, (_, leg) => printed.push(...leg.printed.map(({ text }) => text)))).toEqual([]);
+    expect(printed.join('\n')).toMatch(/pod\/shop-75fd566b55-\w{5} labeled.*pod "shop-75fd566b55-\w{5}" deleted/s);
+  });
+});
