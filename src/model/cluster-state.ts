@@ -1,0 +1,26 @@
+import type { KubernetesObject } from './api/object.ts';
+import type { ActiveFault, ComponentView, MachineView, Mark, UsersView } from './cluster.ts';
+
+/** A cluster at one moment, as its frames describe it. Objects are found by their key, `Kind/namespace/name`. */
+export interface ClusterState {
+  readonly now: number;
+  readonly etcdRevision: number;
+  readonly faults: readonly ActiveFault[];
+  readonly users: readonly UsersView[];
+  /** What people have done so far, oldest first. */
+  readonly marks: readonly Mark[];
+  object<T extends KubernetesObject = KubernetesObject>(key: string): T | undefined;
+  kinds(): readonly string[];
+  /** Sorted. */
+  keysOfKind(kind: string): readonly string[];
+  podsOnNode(node: string): readonly string[];
+  unboundPods(): readonly string[];
+  slicesOfService(namespace: string, service: string): readonly string[];
+  /** The keys of the objects whose controller has this uid. */
+  ownedBy(uid: string): readonly string[];
+  machine(name: string): MachineView | undefined;
+  machineNames(): readonly string[];
+  component(address: string): ComponentView | undefined;
+  /** The addresses of all components that have ever run. */
+  addresses(): readonly string[];
+}

@@ -1,0 +1,221 @@
+/** Which workload each pod belongs to, with the colour and the version that every view gives it. */
+import type {
+  ControllerRevision,
+  EndpointSlice,
+  Node,
+  Pod,
+  ReplicaSet,
+  Service,
+  StatefulSet,
+} from '../model/api/generated/types.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
+import type { ClusterState } from '../model/cluster-state.ts';
+import { isSystemKey, keyOf, splitKey } from '../model/keys.ts';
+import { podState } from '../model/pod-status.ts';
+import { viewOf } from '../model/views/components.ts';
+import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
+import type { PodStyle } from './drawing/row.ts';
+import type { Colour } from './scene.ts';
+
+/** The kinds that make pods, directly or through another of them. */
+export const WORKLOAD_KINDS: readonly string[] = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'CronJob',
+  'Job',
+  'ReplicaSet',
+  'ReplicationController',
+];
+
+/** A workload that no other workload owns, or a pod that has no workload. */
+export interface App {
+  readonly key: string;
+  readonly object: KubernetesObject;
+  readonly isSystem: boolean;
+  readonly colour: Colour;
+  /** Oldest first. */
+  readonly pods: readonly Pod[];
+  /** The newest first; empty unless a pod of an older revision still exists. */
+  readonly revisions: readonly Revision[];
+}
+
+export interface Revision {
+  /** The image's tag, or the revision's number where the images are the same. */
+  readonly tag: string;
+  readonly isOld: boolean;
+  readonly pods: readonly Pod[];
+}
+
+/** An address in a Service's EndpointSlices. */
+export interface Endpoint {
+  readonly ip: string;
+  readonly node: string | undefined;
+  readonly pod: string | undefined;
+  readonly isReady: boolean;
+}
+
+export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
+  keyOf(kind, metadata.namespace, metadata.name);
+
+/** In the order of their creation, which does not change while they exist. */
+export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>
+  compare(one.metadata.creationTimestamp, other.metadata.creationTimestamp) ||
+  compare(one.metadata.name, other.metadata.name);
+
+const compare = (one = '', other = ''): number => (one < other ? -1 : one > other ? 1 : 0);
+
+export const objectsOf = <T extends KubernetesObject>(state: ClusterState, keys: readonly string[]): T[] =>
+  keys.flatMap((key) => state.object<T>(key) ?? []);
+
+/** An index of a cluster's workloads, made once for a scene. */
+export class Apps {
+  /** In the order of their creation. */
+  readonly all: readonly App[];
+  readonly #state: ClusterState;
+  readonly #byKey = new Map<string, App>();
+  readonly #revisions = new Map<Pod, Revision>();
+
+  constructor(state: ClusterState) {
+    this.#state = state;
+    const pods = new Map<KubernetesObject, Pod[]>();
+    for (const kind of WORKLOAD_KINDS)
+      for (const object of objectsOf(state, state.keysOfKind(kind)))
+        if (this.#ownerOf(object) === undefined) pods.set(object, []);
+    for (const pod of objectsOf<Pod>(state, state.keysOfKind('Pod'))) {
+      const root = this.#rootOf(pod);
+      if (pods.get(root)?.push(pod) === undefined) pods.set(root, [pod]);
+    }
+    const taken = new Set<Colour>();
+    this.all = [...pods.keys()].sort(byAge).map((object) => {
+      const key = keyOfObject(object);
+      const own = pods.get(object)?.sort(byAge) ?? [];
+      const isSystem = isSystemKey(key);
+      const colour = isSystem ? SYSTEM_COLOUR : colourFor(object.metadata.name, taken);
+      const app = { key, object, isSystem, colour, pods: own, revisions: revisionsOf(state, object, own) };
+      this.#byKey.set(key, app);
+      for (const revision of app.revisions) for (const pod of revision.pods) this.#revisions.set(pod, revision);
+      return app;
+    });
+  }
+
+  /** The app of a pod, a ReplicaSet or a workload; of a Service, the first app that it selects. */
+  of(key: string | undefined): App | undefined {
+    const object = key === undefined ? undefined : this.#state.object(key);
+    if (object === undefined) return undefined;
+    if (object.kind === 'Service') return this.all.find((app) => selects(object as Service, app));
+    return this.#byKey.get(keyOfObject(this.#rootOf(object)));
+  }
+
+  /** Undefined unless the pod's workload is in the middle of a rollout. */
+  revisionOf(pod: Pod): Revision | undefined {
+    return this.#revisions.get(pod);
+  }
+
+  /** How a pod is drawn. Nobody knows how it is while its node is off or silent. */
+  styleOf(pod: Pod): PodStyle {
+    const node = pod.spec.nodeName;
+    const colour = this.#byKey.get(keyOfObject(this.#rootOf(pod)))?.colour ?? SYSTEM_COLOUR;
+    const isOld = this.#revisions.get(pod)?.isOld;
+    const { look } = podState(pod);
+    const isOver = look === 'terminating' || look === 'succeeded' || look === 'failed';
+    if (node === undefined || isOver) return { colour, isOld, look };
+    if (isOutOfTouch(this.#state, node)) return { colour, isOld, look: 'unknown' };
+    const { namespace, name } = pod.metadata;
+    const pulls = viewOf(this.#state.component(`kubelet@${node}`), 'kubelet')?.pulls;
+    const pull = look === 'crash-loop' ? undefined : pulls?.find((one) => one.pod === `${namespace}/${name}`);
+    if (pull === undefined) return { colour, isOld, look };
+    return { colour, isOld, look: 'pulling', fraction: pull.totalBytes > 0 ? pull.doneBytes / pull.totalBytes : 0 };
+  }
+
+  #ownerOf({ metadata }: KubernetesObject): KubernetesObject | undefined {
+    const owner = metadata.ownerReferences?.find(({ controller }) => controller);
+    if (owner === undefined || !WORKLOAD_KINDS.includes(owner.kind)) return undefined;
+    const found = this.#state.object(keyOf(owner.kind, metadata.namespace, owner.name));
+    return found?.metadata.uid === owner.uid ? found : undefined;
+  }
+
+  /** A pod is at most two steps from its workload. The limit also ends a circle of owner references. */
+  #rootOf(object: KubernetesObject): KubernetesObject {
+    const owner = this.#ownerOf(object);
+    return owner === undefined ? object : (this.#ownerOf(owner) ?? owner);
+  }
+}
+
+/** Whether a machine is off, or the API server no longer hears from its kubelet. */
+export function isOutOfTouch(state: ClusterState, node: string): boolean {
+  return state.machine(node)?.powered === false || readyOf(state.object<Node>(`Node//${node}`)) === 'Unknown';
+}
+
+/** The status of a node's Ready condition. */
+export const readyOf = (node: Node | undefined): string | undefined =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+
+/** The colour follows from the name, so it stays when other apps come and go; the next free one avoids twins. */
+function colourFor(name: string, taken: Set<Colour>): Colour {
+  if (taken.size === APP_COLOURS.length) taken.clear();
+  let place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
+  while (taken.has(APP_COLOURS[place % APP_COLOURS.length] as Colour)) place++;
+  const colour = APP_COLOURS[place % APP_COLOURS.length] as Colour;
+  taken.add(colour);
+  return colour;
+}
+
+type Template = Pick<Pod, 'spec'> & { readonly metadata?: Partial<Pod['metadata']> };
+
+/** What a workload's pods are made from; a pod is its own template. */
+export function templateOf(object: KubernetesObject): Template | undefined {
+  if (object.kind === 'Pod') return object as Pod;
+  const { spec } = object as { spec?: { template?: Template; jobTemplate?: { spec?: { template?: Template } } } };
+  return spec?.template ?? spec?.jobTemplate?.spec?.template;
+}
+
+/** Whether a Service's selector matches the pods that an app has or would make. */
+export function selects({ metadata, spec }: Service, { object, pods }: App): boolean {
+  const wanted = Object.entries(spec?.selector ?? {});
+  if (wanted.length === 0 || object.metadata.namespace !== metadata.namespace) return false;
+  const matches = (one?: Template): boolean => wanted.every(([name, value]) => one?.metadata?.labels?.[name] === value);
+  return matches(templateOf(object)) || matches(pods[0]);
+}
+
+/** What the EndpointSlices of the Service with this key list. */
+export function endpointsOf(state: ClusterState, service: string): Endpoint[] {
+  const { namespace, name } = splitKey(service);
+  const all = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
+    .flatMap((slice) => slice.endpoints ?? [])
+    .map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
+      ip,
+      node: nodeName,
+      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', namespace, targetRef.name ?? '') : undefined,
+      isReady: conditions?.ready !== false,
+    }));
+  return [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
+}
+
+const REVISION = 'deployment.kubernetes.io/revision';
+
+function revisionsOf(state: ClusterState, workload: KubernetesObject, pods: readonly Pod[]): Revision[] {
+  const { kind, metadata } = workload;
+  const owned = objectsOf<ReplicaSet | ControllerRevision>(state, state.ownedBy(metadata.uid ?? '').filter(isRevision));
+  const numberOf = (one: ReplicaSet | ControllerRevision): number =>
+    'revision' in one ? one.revision : Number(one.metadata.annotations?.[REVISION] ?? 0);
+  if (owned.length < 2) return [];
+  const isOf = (one: KubernetesObject, { metadata: { labels, ownerReferences } }: Pod): boolean => {
+    if (kind === 'Deployment') return ownerReferences?.some(({ uid }) => uid === one.metadata.uid) === true;
+    const hash = labels?.['controller-revision-hash'];
+    return hash !== undefined && (one.metadata.name === hash || one.metadata.name === `${metadata.name}-${hash}`);
+  };
+  const wanted = (workload as StatefulSet).status?.updateRevision;
+  const groups = owned
+    .sort((a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a))
+    .map((one, i) => ({ number: numberOf(one), isOld: i > 0, pods: pods.filter((pod) => isOf(one, pod)) }))
+    .filter((one) => !one.isOld || one.pods.length > 0);
+  if (groups.length < 2) return [];
+  const images = groups.map((one) => (one.pods[0] ?? templateOf(workload))?.spec.containers.map(({ image }) => image));
+  const changed = images[0]?.findIndex((image, i) => images.some((other) => other?.[i] !== image)) ?? -1;
+  const tags = images.map((own) => /:([\w.-]{1,12})$/.exec(own?.[changed] ?? '')?.[1]);
+  const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
+  return groups.map(({ number, ...rest }, i) => ({ ...rest, tag: areDistinct ? `${tags[i]}` : `rev ${number}` }));
+}
+
+const isRevision = (key: string): boolean => key.startsWith('ReplicaSet/') || key.startsWith('ControllerRevision/');

@@ -1,0 +1,49 @@
+/** The colours of scenes, as names of the tokens in src/ui/kit/styles/tokens.css. */
+import type { Colour } from './scene.ts';
+
+export const INK = 'var(--ink)';
+export const SOFT = 'var(--ink-soft)';
+export const FAINT = 'var(--ink-faint)';
+export const INVERSE = 'var(--ink-inverse)';
+export const CANVAS = 'var(--canvas)';
+export const SURFACE = 'var(--surface)';
+export const SUNKEN = 'var(--surface-sunken)';
+export const TRACK = 'var(--meter-track)';
+export const LINE = 'var(--line)';
+export const OUTLINE = 'var(--line-strong)';
+export const WIRE = 'var(--line-control)';
+export const BRAND = 'var(--brand)';
+export const ON_BRAND = 'var(--on-brand)';
+export const ON_APP = 'var(--on-app)';
+export const GROUND_CONTROL = 'var(--ground-control)';
+export const GROUND_WORKERS = 'var(--ground-workers)';
+
+/** Red and amber say that something is wrong, and nothing else. They always come with a sign or a word. */
+export const GOOD = 'var(--good)';
+export const WARN = 'var(--warn)';
+export const BAD = 'var(--bad)';
+export const BAD_SURFACE = 'var(--bad-surface)';
+
+/** Apps are light fills, so that they differ from the components' strong hues in lightness too. */
+export const APP_COLOURS: readonly Colour[] = ['aqua', 'lime', 'lilac', 'mint', 'orchid', 'sky'].map(
+  (name) => `var(--app-${name})`,
+);
+export const SYSTEM_COLOUR = 'var(--app-system)';
+
+/** `percent` of a colour, and the rest of another. */
+export const mix = (colour: Colour, percent: number, rest: Colour = SURFACE): Colour =>
+  `color-mix(in srgb, ${colour} ${percent}%, ${rest})`;
+
+/** An app's colour for what belongs to an older revision. */
+export const pale = (colour: Colour): Colour => mix(colour, 22);
+
+const HUES: Readonly<Partial<Record<string, string>>> = {
+  cloud: 'cloud-controller-manager',
+  kindnet: 'cni',
+  'load-balancer': 'apiserver',
+};
+const WITH_HUE = 'apiserver etcd scheduler controller-manager cloud-controller-manager kubelet containerd cni kube-proxy machine';
+
+/** A component's strong hue, for icons, outlines and wires. It is the same wherever the component is named. */
+export const hueOf = (component: string): Colour =>
+  `var(--hue-${HUES[component] ?? (WITH_HUE.split(' ').includes(component) ? component : 'user')})`;

@@ -1,0 +1,80 @@
+/** What the reader is looking at, apart from the cluster's state. */
+import { componentOf, hostOf } from '../model/address.ts';
+import type { Selection } from '../model/selection.ts';
+import type { Beat } from '../model/story.ts';
+
+export interface Focus {
+  /** The step of the story that is being told. */
+  readonly step?: Step;
+  /** The components that the lines of its sentence are about; the first has the number 1. */
+  readonly numbered?: readonly string[];
+  readonly selection?: Selection | null;
+  /** A lesson shows only these parts, and points at these. The names are those of docs/lessons.md. */
+  readonly only?: readonly string[];
+  readonly points?: readonly string[];
+  /** On a first visit, the components that the story has reached. The others keep their places but are not drawn. */
+  readonly reached?: readonly string[];
+  /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
+  readonly choices?: Readonly<Record<string, string>>;
+  /** False where the cluster is only shown: no control that changes it is drawn. */
+  readonly hasControls?: boolean;
+}
+
+export type Step = Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages' | 'isOfRequests'>;
+
+/** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
+export function boxesFor(address: string): readonly string[] {
+  const [component, host] = [componentOf(address), hostOf(address)];
+  switch (component) {
+    case 'kubectl':
+    case 'user':
+      return ['kubectl'];
+    // kindnet writes the CNI plugin's configuration.
+    case 'kindnet':
+      return [`cni@${host}`, `node/${host}`];
+    case 'cni':
+      return [address, `containerd@${host}`, `node/${host}`];
+    default:
+      return [address, component, `node/${host}`];
+  }
+}
+
+/** Who does what in the current step, by the ids of boxes. */
+export class Roles {
+  readonly #acting = new Set<string>();
+  readonly #concerned = new Set<string>();
+  readonly #numbered: readonly string[];
+
+  constructor({ step, points = [], numbered = [] }: Focus) {
+    this.#numbered = numbered;
+    for (const name of points) this.#acting.add(name === 'cloud' ? 'cloud-controller-manager' : name);
+    if (step === undefined) return;
+    if (step.isOfRequests) this.#acting.add('users');
+    for (const address of step.actors) {
+      const isOfNode = componentOf(address) === 'machine';
+      for (const id of boxesFor(address)) if (isOfNode || !id.startsWith('node/')) this.#acting.add(id);
+    }
+    for (const address of step.parts) if (numbered.includes(componentOf(address))) this.#acting.add(address);
+    for (const key of step.objects) this.#concerned.add(key.replace(/^Node\/\//, 'node/'));
+  }
+
+  /** An agent of one node is asked for by its address, and a part of the control plane by its name. */
+  acts(id: string): boolean {
+    return this.#acting.has(id) || this.#numbered.includes(id);
+  }
+
+  /** A lesson may point at all the kubelets at once. */
+  agentActs(address: string, focus: Focus): boolean {
+    return this.#acting.has(address) || focus.points?.includes(componentOf(address)) === true;
+  }
+
+  /** Whether the step is about this object or machine. */
+  concerns(id: string): boolean {
+    return this.#concerned.has(id) || this.#acting.has(id);
+  }
+
+  /** The number of the sentence's line that is about a component. */
+  numberOf(component: string): number | undefined {
+    return this.#numbered.indexOf(component) + 1 || undefined;
+  }
+}

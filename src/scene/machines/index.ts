@@ -1,0 +1,35 @@
+/**
+ * The Machines view: who does what, and where. Two frames, one hub, one trunk. Control comes from above and requests
+ * come from below, and the two never meet.
+ */
+import type { View } from '../scene.ts';
+import { withFaults, withStep } from '../wires.ts';
+import { cloud } from './cloud.ts';
+import { contextOf } from './context.ts';
+import { controlPlane, placesIn } from './control-plane.ts';
+import { lanes } from './lanes.ts';
+import { layoutOf } from './layout.ts';
+import { listColumn, listStrip } from './lists.ts';
+import { entryNote, usersBoxes } from './users.ts';
+import { workers } from './workers.ts';
+import { you } from './you.ts';
+
+export const machinesView: View = (state, focus, size) => {
+  const context = contextOf(state, focus);
+  const layout = layoutOf(context, size);
+  const places = placesIn(context, layout);
+  const nodes = workers(context, layout, places.hub);
+  const outside = cloud(context, layout, places);
+  const requests = lanes(context, layout, nodes.nodes, outside.balancer);
+  const parts = [you(context, layout, places), controlPlane(context, layout, places), nodes, outside];
+  const { width, height, lists, users, hasSidebar } = layout;
+  const boxes = [
+    ...parts.flatMap((part) => part.boxes),
+    ...(lists === undefined ? [] : hasSidebar ? listColumn(context, lists) : listStrip(context, lists)),
+    ...(users !== undefined && context.shows('users') ? usersBoxes(context, users) : []),
+    ...requests.boxes,
+    ...entryNote(context, layout, requests.riserX),
+  ];
+  const control = withStep(parts.flatMap(({ wires }) => wires), focus.step, focus.numbered);
+  return withFaults({ width, height, boxes, wires: [...control, ...requests.wires] }, state, context.hasControls);
+};

@@ -1,0 +1,42 @@
+/** The scheduler shows the pods that have no node yet, or else its last decision. */
+import type { Pod } from '../../model/api/generated/types.ts';
+import { isSystemKey } from '../../model/keys.ts';
+import { viewOf } from '../../model/views/components.ts';
+import { byAge, objectsOf } from '../apps.ts';
+import { FAINT, INK } from '../colours.ts';
+import { code, icon, optional, row, SMALL, text } from '../drawing/row.ts';
+import { inset, type Rect, right } from '../geometry.ts';
+import type { Box, Mark } from '../scene.ts';
+import { foremost, replicasOf } from '../status.ts';
+import { TEXT } from '../text.ts';
+import type { Context } from './context.ts';
+import { paragraph, partBoxes } from './part.ts';
+import { podCells } from './pods.ts';
+
+export function schedulerBoxes(context: Context, area: Rect): Box[] {
+  const { state } = context;
+  const waiting = objectsOf<Pod>(state, state.unboundPods()).sort(byAge);
+  const says = waiting.length === 0 ? TEXT.scheduler.empty : TEXT.scheduler.queue(waiting.length);
+  return partBoxes(context, area, {
+    ...{ component: 'scheduler', name: TEXT.scheduler.title, icon: 'scheduler', term: 'scheduler', says },
+    note: [optional(3, text(says), ...(waiting.length > 0 ? [text(TEXT.pods(waiting.length))] : []))],
+    content: (room) => lastDecision(context, room),
+    boxes: (room) => podCells(context, waiting, inset(room, -4, 0), waiting.length, 'scheduler').boxes,
+  });
+}
+
+function lastDecision({ state }: Context, room: Rect): Mark[] {
+  const { pod, node, nodes = [] } = viewOf(foremost(replicasOf(state, 'scheduler')), 'scheduler')?.lastDecision ?? {};
+  if (pod === undefined || node === undefined || isSystemKey(`Pod/${pod}`) || room.width < 190)
+    return paragraph(TEXT.scheduler.does, room);
+  const fit = nodes.filter(({ filter }) => filter.ok).length;
+  const went = [
+    code(pod.slice(pod.indexOf('/') + 1), { size: SMALL, colour: FAINT }),
+    icon('arrow', FAINT, 12),
+    text(node, { size: SMALL, colour: INK, isName: true }),
+  ];
+  return [
+    ...row(room.x, right(room), room.y + 10, went),
+    ...(room.height < 38 ? [] : row(room.x, right(room), room.y + 29, [optional(1, text(TEXT.scheduler.fit(fit, nodes.length), { size: SMALL }))])),
+  ];
+}

@@ -1,0 +1,137 @@
+/** What a view returns: boxes, the marks inside them, and wires, as plain data. See "Views" in ARCHITECTURE.md. */
+import type { ClusterState } from '../model/cluster-state.ts';
+import type { PodLook } from '../model/pod-status.ts';
+import type { Link, Selection } from '../model/selection.ts';
+import type { IconName } from './drawing/icons.ts';
+import type { Focus } from './focus.ts';
+import type { Point, Rect, Size } from './geometry.ts';
+
+/** A view is a pure function. `size` is the room that it has; a scene that needs more is larger, and the stage pans. */
+export type View = (state: ClusterState, focus: Focus, size: Size) => Scene;
+
+export interface Scene extends Size {
+  readonly boxes: readonly Box[];
+  readonly wires: readonly Wire[];
+}
+
+/** A CSS colour that follows the theme: see colours.ts. */
+export type Colour = string;
+
+/** From the back to the front: `frame`, `card`, wires, `item`, `control`. */
+export type Layer = 'frame' | 'card' | 'item' | 'control';
+
+/** One thing in the picture. Boxes are not nested: each has its place in the scene's own coordinates. */
+export interface Box extends Rect {
+  /**
+   * The same for the same thing in every scene and view, so that it glides to its new place. An object has its key, a
+   * component its name or address, and a machine `node/NAME`.
+   */
+  readonly id: string;
+  readonly layer: Layer;
+  /** In the box's own coordinates, from the back to the front. */
+  readonly marks: readonly Mark[];
+  /** Its spoken name. A box that has one can be reached by keyboard. */
+  readonly label?: string;
+  /** The part of it that takes the keyboard's focus, when other boxes cover the rest. */
+  readonly handle?: Rect;
+  /** Shown when the pointer rests on it. */
+  readonly tooltip?: string;
+  /** The glossary's name for it. */
+  readonly term?: string;
+  /** What a click selects. */
+  readonly selects?: Selection;
+  /** What a click does instead. */
+  readonly action?: Action;
+  /** The address of the view that a double click or Enter opens. */
+  readonly opens?: string;
+  /** It takes part in the current step, so a small stage keeps it in sight. */
+  readonly isActive?: boolean;
+}
+
+/** What a control in the picture does. The page carries it out. */
+export type Action =
+  | { readonly do: 'create' }
+  | { readonly do: 'terminal' }
+  | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
+  /** Dragged by `step` pixels for each replica. */
+  | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly step: number }
+  | { readonly do: 'send-requests'; readonly service: string }
+  | { readonly do: 'follow'; readonly users: string; readonly isBad: boolean; readonly endpoint?: string }
+  /** Without an id there are several faults to choose from. */
+  | { readonly do: 'heal'; readonly id?: string }
+  | { readonly do: 'ask-for-address'; readonly services: readonly string[] }
+  /** Folds, unfolds or turns a page: the value comes back in `Focus.choices`. */
+  | { readonly do: 'choose'; readonly name: string; readonly value: string }
+  | { readonly do: 'open'; readonly view: string };
+
+export type Mark = TextMark | IconMark | PodMark | RectMark | PathMark;
+
+/** One line of text: `x` is its left edge and `y` its middle. */
+export interface TextMark extends Point {
+  readonly type: 'text';
+  readonly text: string;
+  readonly width: number;
+  readonly size: number;
+  readonly colour: Colour;
+  readonly isBold?: boolean;
+  readonly isMono?: boolean;
+}
+
+export interface IconMark extends Point {
+  readonly type: 'icon';
+  readonly name: IconName;
+  readonly size: number;
+  readonly colour: Colour;
+}
+
+/** A pod: the fill is its app's colour, and the sign in it is its state. Without a look it stands for the app. */
+export interface PodMark extends Point {
+  readonly type: 'pod';
+  readonly size: number;
+  readonly colour: Colour;
+  readonly look?: PodLook;
+  /** It belongs to an older revision of its workload. */
+  readonly isOld?: boolean;
+  /** How much of its image has arrived, from 0 to 1. */
+  readonly fraction?: number;
+}
+
+export interface Paint {
+  readonly fill?: Colour;
+  readonly stroke?: Colour;
+  readonly strokeWidth?: number;
+  readonly isDashed?: boolean;
+}
+
+export interface RectMark extends Rect, Paint {
+  readonly type: 'rect';
+  readonly radius?: number;
+}
+
+export interface PathMark extends Paint {
+  readonly type: 'path';
+  /** SVG path data. */
+  readonly d: string;
+}
+
+/** A line of level and upright pieces from one box to another. */
+export interface Wire {
+  readonly id: string;
+  /** Ids of boxes. The first point touches `from`, and the last one touches `to`. */
+  readonly from: string;
+  readonly to: string;
+  readonly points: readonly Point[];
+  /** Components' messages travel on `control` wires, and users' requests on `requests` wires. */
+  readonly carries?: 'control' | 'requests';
+  readonly colour: Colour;
+  readonly width: number;
+  readonly isDashed?: boolean;
+  readonly start?: WireEnd;
+  readonly end?: WireEnd;
+  /** The connection that it stands for, when that can be cut. */
+  readonly link?: Link;
+  /** The piece that it shares with no other wire, which is where it is cut and where a fault is drawn. */
+  readonly own?: readonly [Point, Point];
+}
+
+export type WireEnd = 'plug' | 'arrow' | 'cross';
