@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client';
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
+import { introduceParts } from './ui/features/guide/introduction.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
@@ -34,6 +35,8 @@ if (!isFixture) {
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
   const before = workToResume();
+  const isPlainVisit = before === undefined && location.search === '' && location.hash === '';
+  if (isPlainVisit && !preferences.getState().visited) introduceParts(session);
   if (before === undefined) void loadRunOfAddress(session);
   void keepForReload(session, before);
   keepForOffline();

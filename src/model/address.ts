@@ -2,4 +2,9 @@
 export type Address = string;
 
 export const hostOf = (address: Address): string => address.slice(address.indexOf('@') + 1);
-export const componentOf = (address: Address): string => address.slice(0, address.indexOf('@'));
+
+/** A name without a host is its own component. */
+export function componentOf(address: Address): string {
+  const at = address.indexOf('@');
+  return at < 0 ? address : address.slice(0, at);
+}

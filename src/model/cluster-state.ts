@@ -24,3 +24,8 @@ export interface ClusterState {
   /** The addresses of all components that have ever run. */
   addresses(): readonly string[];
 }
+
+/** The objects that exist among these keys. */
+export const objectsOf = <T extends KubernetesObject>(state: ClusterState, keys: readonly string[]): T[] =>
+  keys.flatMap((key) => state.object<T>(key) ?? []);
+

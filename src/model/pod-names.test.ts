@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from './api/generated/types.ts';
-import { shortPodName, workloadOf } from './pod-names.ts';
+import { shortPodName } from './pod-names.ts';
 
 function pod(
   status: object,
@@ -25,17 +25,5 @@ describe('the name under a pod', () => {
     expect(shortPodName(named('nginx-deployment-7c9f5-q2xkd', '7c9f5'))).toBe('ngin…q2xkd');
     expect(shortPodName(named('redis-cluster-0'))).toBe('redis-cl…0');
     expect(shortPodName(named('averyveryverylongname'))).toBe('averyvery…');
-  });
-
-  it('groups pods by workload, across ReplicaSets', () => {
-    const owned = (hash: string): Pod =>
-      pod(
-        {},
-        {
-          labels: { 'pod-template-hash': hash },
-          ownerReferences: [{ kind: 'ReplicaSet', name: `web-${hash}`, uid: hash, controller: true }],
-        },
-      );
-    expect(workloadOf(owned('aaa'))).toBe(workloadOf(owned('bbb')));
   });
 });

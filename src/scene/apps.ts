@@ -1,7 +1,6 @@
 /** Which workload each pod belongs to, with the colour and the version that every view gives it. */
 import type {
   ControllerRevision,
-  EndpointSlice,
   Node,
   Pod,
   ReplicaSet,
@@ -9,8 +8,8 @@ import type {
   StatefulSet,
 } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
-import type { ClusterState } from '../model/cluster-state.ts';
-import { isSystemKey, keyOf, splitKey } from '../model/keys.ts';
+import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
+import { isSystemKey, keyOf } from '../model/keys.ts';
 import { podState } from '../model/pod-status.ts';
 import { viewOf } from '../model/views/components.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
@@ -47,14 +46,6 @@ export interface Revision {
   readonly pods: readonly Pod[];
 }
 
-/** An address in a Service's EndpointSlices. */
-export interface Endpoint {
-  readonly ip: string;
-  readonly node: string | undefined;
-  readonly pod: string | undefined;
-  readonly isReady: boolean;
-}
-
 export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
   keyOf(kind, metadata.namespace, metadata.name);
 
@@ -64,9 +55,6 @@ export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>
   compare(one.metadata.name, other.metadata.name);
 
 const compare = (one = '', other = ''): number => (one < other ? -1 : one > other ? 1 : 0);
-
-export const objectsOf = <T extends KubernetesObject>(state: ClusterState, keys: readonly string[]): T[] =>
-  keys.flatMap((key) => state.object<T>(key) ?? []);
 
 /** An index of a cluster's workloads, made once for a scene. */
 export class Apps {
@@ -176,20 +164,6 @@ export function selects({ metadata, spec }: Service, { object, pods }: App): boo
   if (wanted.length === 0 || object.metadata.namespace !== metadata.namespace) return false;
   const matches = (one?: Template): boolean => wanted.every(([name, value]) => one?.metadata?.labels?.[name] === value);
   return matches(templateOf(object)) || matches(pods[0]);
-}
-
-/** What the EndpointSlices of the Service with this key list. */
-export function endpointsOf(state: ClusterState, service: string): Endpoint[] {
-  const { namespace, name } = splitKey(service);
-  const all = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
-    .flatMap((slice) => slice.endpoints ?? [])
-    .map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
-      ip,
-      node: nodeName,
-      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', namespace, targetRef.name ?? '') : undefined,
-      isReady: conditions?.ready !== false,
-    }));
-  return [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
 }
 
 const REVISION = 'deployment.kubernetes.io/revision';

@@ -46,6 +46,8 @@ export interface Box extends Rect {
   readonly opens?: string;
   /** It takes part in the current step, so a small stage keeps it in sight. */
   readonly isActive?: boolean;
+  /** A pod that is being started: when it appears or its `place` changes, it travels there along these points. */
+  readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
 }
 
 /** What a control in the picture does. The page carries it out. */

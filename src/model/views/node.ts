@@ -8,6 +8,8 @@ export interface SystemView {
   readonly services: Readonly<Record<string, 'active' | 'stopped' | 'restarting' | 'inactive'>>;
   /** When the packet filter was last written. */
   readonly packetFilterAt: number;
+  /** The addresses to which its rules send each Service's connections, by `namespace/name`. */
+  readonly endpoints?: Readonly<Record<string, readonly string[]>>;
   /** As `ip route` prints them. */
   readonly routes?: readonly string[];
 }

@@ -5,7 +5,8 @@ import type { UsersView } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { mainUsers } from '../../model/requests.ts';
-import { type App, Apps, byAge, keyOfObject, objectsOf, selects } from '../apps.ts';
+import { type App, Apps, byAge, keyOfObject, selects } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { type Focus, Roles } from '../focus.ts';
 
 export interface Context {

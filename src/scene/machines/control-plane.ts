@@ -3,7 +3,7 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { linkBetween } from '../../model/links.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { objectsOf } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { BAD, BRAND, CANVAS, GROUND_CONTROL, INK, mix, OUTLINE, WIRE } from '../colours.ts';
 import { CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { code, either, icon, optional, row, SMALL, text, title } from '../drawing/row.ts';

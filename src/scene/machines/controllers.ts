@@ -2,10 +2,12 @@
 import { componentOf } from '../../model/address.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { controllerTitle, controllerOfKind } from '../../model/controllers.ts';
+import { controllerTitle, controllerOfKind, kindOfController } from '../controllers.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { byAge, endpointsOf, keyOfObject, objectsOf, readyOf } from '../apps.ts';
+import { byAge, keyOfObject, readyOf } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
+import { endpointsOf } from '../../model/requests.ts';
 import { FAINT, hueOf, INK, SOFT } from '../colours.ts';
 import { ABSENT, ground } from '../drawing/boxes.ts';
 import { code, either, group, type Item, icon, optional, pod, row, SMALL, text, title, versionTag } from '../drawing/row.ts';
@@ -74,7 +76,8 @@ function workOf(context: Context, component: string): Work | undefined {
   const written = [...(message.objects ?? []), ...step.objects];
   // A controller writes what its object owns, or that object's status.
   const candidates = objectsOf(state, written).flatMap((object) => [...ownersOf(context, object), object]);
-  const object = candidates.find(({ kind }) => controllerOfKind(kind) === message.actor) ?? candidates[0];
+  const reconciled = kindOfController(message.actor);
+  const object = candidates.find(({ kind }) => kind === reconciled) ?? candidates[0];
   const name = object?.metadata.name ?? (written[0] && splitKey(written[0]).name);
   return { controller: message.actor, object, name, ...stateOf(context, object) };
 }

@@ -2,7 +2,9 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { type App, endpointsOf, objectsOf, WORKLOAD_KINDS } from '../apps.ts';
+import { type App, WORKLOAD_KINDS } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
+import { endpointsOf } from '../../model/requests.ts';
 import { SYSTEM_COLOUR } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 import { SUMMARIES, type Summary, summaryOf } from '../summaries.ts';

@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { isLeader, viewOf } from '../../model/views/components.ts';
-import { objectsOf } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { BAD, FAINT, hueOf } from '../colours.ts';
 import { code, either, group, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { type Rect, right } from '../geometry.ts';

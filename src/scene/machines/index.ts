@@ -4,6 +4,7 @@
  */
 import type { View } from '../scene.ts';
 import { withFaults, withStep } from '../wires.ts';
+import { withArrivals } from './arrivals.ts';
 import { cloud } from './cloud.ts';
 import { contextOf } from './context.ts';
 import { controlPlane, placesIn } from './control-plane.ts';
@@ -31,5 +32,5 @@ export const machinesView: View = (state, focus, size) => {
     ...entryNote(context, layout, requests.riserX),
   ];
   const control = withStep(parts.flatMap(({ wires }) => wires), focus.step, focus.numbered);
-  return withFaults({ width, height, boxes, wires: [...control, ...requests.wires] }, state, context.hasControls);
+  return withFaults({ width, height, boxes: withArrivals(state, boxes, control), wires: [...control, ...requests.wires] }, state, context.hasControls);
 };

@@ -145,7 +145,8 @@ const mark = ({ colour, list }: Entry): Item =>
   colour === undefined ? icon(list === 'services' ? 'service' : 'object', FAINT, 14) : pod({ colour }, 14);
 
 function entryBox({ roles }: Context, { key, label }: Entry, area: Rect, marks: readonly Mark[]): Box {
-  return { id: key, layer: 'item', ...area, marks, label, tooltip: label, selects: { type: 'object', key }, isActive: roles.concerns(key) };
+  // A pod without a workload is drawn on its node too.
+  return { id: key.startsWith('Pod/') ? `lists/${key}` : key, layer: 'item', ...area, marks, label, tooltip: label, selects: { type: 'object', key }, isActive: roles.concerns(key) };
 }
 
 const SERVICE_WIDTH = 24;

@@ -3,7 +3,7 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/keys.ts';
 import { entryOf } from '../../model/requests.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { endpointsOf } from '../apps.ts';
+import { endpointsOf } from '../../model/requests.ts';
 import { BAD, BAD_SURFACE, hueOf, INK, ON_APP, pale, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WIRE } from '../colours.ts';
 import { acting, DOWN, ground, INSET } from '../drawing/boxes.ts';
 import { centred, code, either, icon, optional, row, SMALL, stepNumber, text, title } from '../drawing/row.ts';

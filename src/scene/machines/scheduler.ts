@@ -2,7 +2,8 @@
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { byAge, objectsOf } from '../apps.ts';
+import { byAge } from '../apps.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { FAINT, INK } from '../colours.ts';
 import { code, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { inset, type Rect, right } from '../geometry.ts';

@@ -2,7 +2,8 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
-import { entryOf, percentNow, rateOf, unansweredOf } from '../../model/requests.ts';
+import { entryOf, rateOf } from '../../model/requests.ts';
+import { percentNow, unansweredOf } from '../../model/tallies.ts';
 import { BAD, GOOD, INK, mix, TRACK } from '../colours.ts';
 import { acting, button, CARD, ground } from '../drawing/boxes.ts';
 import { either, type Item, icon, optional, row, SMALL, space, text, title } from '../drawing/row.ts';

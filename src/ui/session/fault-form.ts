@@ -1,8 +1,9 @@
 import type { Fault, FaultKind } from '../../model/cluster.ts';
 import { CLOUD } from './cloud.ts';
-import { LINK_FAULTS } from './fault-sides.ts';
-import { componentOf, splitKey } from './keys.ts';
-import type { Link, Selection } from './view.ts';
+import { LINK_FAULTS } from '../../model/links.ts';
+import { splitKey } from '../../model/keys.ts';
+import { componentOf } from '../../model/address.ts';
+import type { Link, Selection } from '../../model/selection.ts';
 
 export type FaultKinds = Readonly<Record<string, FaultKind>>;
 

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ComponentView, Frame, MachineView } from '../../model/cluster.ts';
 import { EMPTY_FRAME } from '../testing/fixture.ts';
-import { keyOf } from './keys.ts';
+import { keyOf } from '../../model/keys.ts';
 import { Mirror } from './mirror.ts';
 import { KEPT_CAPTIONS } from './records.ts';
 

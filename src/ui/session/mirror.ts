@@ -13,6 +13,7 @@ import type {
 } from '../../model/cluster.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
+import type { ClusterState } from '../../model/cluster-state.ts';
 import { KeyIndex } from './key-index.ts';
 import { type BranchRecord, NO_RECORD, Records, upTo } from './records.ts';
 import { Topics } from './topics.ts';
@@ -42,9 +43,9 @@ const placeOf = ({ now }: Frame): Place => ({ run: 0, branch: 1, newest: now, fr
  * `node-pod-status:<node>` (any of those pods changed), `unbound-pods`, `service-slices:<ns>/<service>`,
  * `owned:<uid>` (keys of what that object controls),
  * `machine:<name>`, `any-machine`, `machines` (their names), `component:<address>`, `components` (their addresses), `in-flight`,
- * `messages`, `captions`, `marks`, `record`, `place` (run and branch), `faults`, `health`, `users`, `settled`, `revision`, `now`.
+ * `messages`, `captions`, `marks`, `record`, `place` (run and branch), `faults`, `health`, `users`, `settled`, `revision`, `now`, `frame` (any frame).
  */
-export class Mirror {
+export class Mirror implements ClusterState {
   readonly #topics = new Topics();
   readonly #objects = new Map<string, KubernetesObject>();
   readonly #byKind = new KeyIndex();
@@ -198,6 +199,7 @@ export class Mirror {
     this.users = frame.users ?? [];
     if (!this.ready || frame.full) this.#topics.allChanged();
     this.#putPosition(frame, epoch, place);
+    this.#topics.changed('frame');
     this.#topics.tell();
   }
 

@@ -1,4 +1,4 @@
-import type { Pod, Service } from '../../model/api/generated/types.ts';
+import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';
@@ -13,10 +13,6 @@ export const useUsers = (): readonly UsersView[] => {
   const { mirror } = useSession();
   return useMirror('users', () => mirror.users);
 };
-
-/** Those whom the lower edge of the diagram is about: who asks now, else who was let in last. */
-export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
-  users.find(({ isAsking }) => isAsking) ?? users.findLast(({ isScript }) => !isScript);
 
 const firstOf = (mirror: Mirror, role: string): string | undefined =>
   mirror.machineNames().find((name) => mirror.machine(name)?.role === role);
@@ -44,6 +40,3 @@ export function letUsersIn(
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });
 
-/** The node where their requests come in, or begin. */
-export const entryOf = (mirror: Mirror, users: UsersView | undefined): string | undefined =>
-  users?.entry ?? mirror.object<Pod>(users?.spec.from ?? '')?.spec?.nodeName;

@@ -1,22 +1,6 @@
+import type { Link, Selection } from '../../model/selection.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
 import type { Input } from '../../worker/protocol.ts';
-
-/** What the inspector shows and the diagram highlights. */
-export type Selection =
-  /** An API object, by `Kind/namespace/name`. A node is `Node//<name>`. */
-  | { readonly type: 'object'; readonly key: string }
-  /** A process, by its address: `scheduler@kind-control-plane`. */
-  | {
-      readonly type: 'component';
-      readonly address: string;
-      /** One of the controllers in a controller manager. */
-      readonly actor?: string;
-    }
-  /** A computer that has no Node object (the laptop, a hosted control plane). */
-  | { readonly type: 'machine'; readonly name: string }
-  | { readonly type: 'message'; readonly id: number }
-  /** A part that this cluster does not have, such as `cloud-controller-manager`. Saved runs contain the name `ghost`. */
-  | { readonly type: 'ghost'; readonly component: string };
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
 
@@ -24,12 +8,6 @@ export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 't
 export type Sheet = 'guide' | 'inspector' | 'dock';
 
 export type Dialog = 'class' | 'lessons' | 'bridge' | 'break' | 'new-cluster' | 'keys' | 'history' | 'embed';
-
-/** The two ends of a line on the diagram, as machines and addresses. */
-export interface Link {
-  readonly from: readonly string[];
-  readonly to: readonly string[];
-}
 
 /** A line that ends at a part, and whoever is at its other end. */
 export interface LineTo {
@@ -51,6 +29,12 @@ export interface ContextMenu {
 
 export interface View {
   readonly selection: Selection | null;
+  /** The view that the stage shows, such as `machines`: see src/scene/view-addresses.ts. */
+  readonly address: string;
+  /** What the reader has folded, unfolded or paged to in that view. */
+  readonly choices: Readonly<Record<string, string>>;
+  /** On a first visit the picture begins nearly empty, and each part appears when the first story reaches it. */
+  readonly isIntroducing: boolean;
   readonly dockTab: DockTab;
   readonly sheet: Sheet | null;
   readonly dialog: Dialog | null;
@@ -70,6 +54,9 @@ export interface View {
 
 export const INITIAL_VIEW: View = {
   selection: null,
+  address: 'machines',
+  choices: {},
+  isIntroducing: false,
   dockTab: 'yaml',
   sheet: null,
   dialog: null,

@@ -1,7 +1,8 @@
-import { splitKey } from './keys.ts';
+import { splitKey } from '../../model/keys.ts';
+import type { Link, Selection } from '../../model/selection.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
-import type { DockTab, Link, Selection } from './view-state.ts';
+import type { DockTab } from './view-state.ts';
 
 export type * from './view-state.ts';
 
@@ -55,4 +56,11 @@ export function selectedNode(selection: Selection | null): string | undefined {
 export function showTab(session: Session, dockTab: DockTab): void {
   preferences.setState({ dockOpen: true });
   session.view.setState({ dockTab, sheet: 'dock' });
+}
+
+/** Shows another view of the same run. Time, the selection and the current step stay as they are. */
+export function openView(session: Session, address: string): void {
+  if (session.view.getState().address === address) return;
+  session.view.setState({ address, choices: {}, contextMenu: null });
+  session.camera.setState({}, true);
 }

@@ -1,5 +1,5 @@
 import type { PersistentVolume, Pod, Volume } from '../../model/api/generated/types.ts';
-import { keyOf } from './keys.ts';
+import { keyOf } from '../../model/keys.ts';
 
 /** The key of the claim behind a volume of a pod. */
 export function claimKeyIn({ metadata }: Pod, { name, ephemeral, persistentVolumeClaim }: Volume): string | undefined {

@@ -1,197 +1,156 @@
+/** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
+import '@xyflow/react/dist/base.css';
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
-import { Button } from '../kit/Button.tsx';
+import type { Size } from '../../scene/geometry.ts';
+import type { Action, Scene } from '../../scene/scene.ts';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
-import type { Session } from '../session/session.ts';
-import { Scissors } from './hands/Scissors.tsx';
-import { StrandLayer } from './requests/StrandLayer.tsx';
-import { showWhole, useShowsWhole } from './whole.ts';
-import { Wishes } from './wishes/Wishes.tsx';
-import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react';
 import { useIsDrawing } from '../session/partition-drawing.ts';
-import { useIsReady, usePreferences } from '../session/selectors.ts';
+import { useIsReady, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
-import { Controls } from './Controls.tsx';
-import { DrawnContext, type StageActions } from './context.ts';
+import { BoxNode } from './BoxNode.tsx';
+import { Band } from './band/Band.tsx';
+import { Controls } from './band/Controls.tsx';
+import { Scissors } from './cutting/Scissors.tsx';
 import styles from './Diagram.module.css';
-import { EdgeLayer } from './edges/EdgeLayer.tsx';
-import { FaultLayer } from './FaultLayer.tsx';
-import { flowNodes } from './graph.ts';
-import type { Size } from './layout/arrange.ts';
-import { MessageLayer } from './messages/MessageLayer.tsx';
-import { nodeTypes } from './nodes/node-types.ts';
+import { type FlowGraph, toFlow } from './flow.ts';
+import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
-import { Sentence } from './Sentence.tsx';
-import { ToldPanel } from './ToldPanel.tsx';
 import { TrailLayer } from './TrailLayer.tsx';
-import { useIsTelling, useTold, useToldParts } from './telling.ts';
 import { TEXT } from './text.ts';
-import { usePartEvents } from './use-part-events.ts';
-import { usePicture } from './use-picture.ts';
+import { useBoxEvents } from './use-box-events.ts';
+import { useCamera, useRoom } from './use-camera.ts';
+import { useScene } from './use-scene.ts';
 import { useSize } from './use-size.ts';
-import { useRoom, useScale, useViewport } from './use-viewport.ts';
-import { Waiting } from './Waiting.tsx';
+import { WireEdge } from './WireEdge.tsx';
 
-const Drawing = lazy(() => import('./Drawing.tsx').then(({ Drawing }) => ({ default: Drawing })));
+export { Band };
+
+const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
+
+const NODE_TYPES = { box: BoxNode };
+const EDGE_TYPES = { wire: WireEdge };
 
 export interface DiagramProps {
-  readonly actions: StageActions;
-  /** Draws the request that is being followed over the diagram, from `top` pixels down. */
-  renderFollowed(request: FollowedRequest, top: number): ReactNode;
-  /**
-   * Inside another page: the wheel scrolls that page, and zooms only with Ctrl. What leads through the story stands below
-   * the diagram.
-   */
+  /** Carries out what a control in the picture asks for. */
+  perform(action: Action): void;
+  /** Draws the request that is being followed over the diagram. */
+  renderFollowed(request: FollowedRequest): ReactNode;
+  /** Inside another page the cluster is only shown. The wheel scrolls that page, and zooms only with Ctrl. */
   readonly isEmbedded?: boolean;
-  /** Whether the story is told in words too. */
+  /** Whether the band with the story's sentence stands below the picture. */
   readonly hasWords?: boolean;
+  /** What the band says while no story is told. */
+  readonly caption?: ReactNode;
 }
 
-/** The cluster, drawn; takes the size of what it is in. */
-export function Diagram({ isEmbedded = false, hasWords = true, ...rest }: DiagramProps) {
-  return (
-    <ReactFlowProvider>
-      <Stage {...rest} isEmbedded={isEmbedded} hasWords={hasWords} />
-    </ReactFlowProvider>
-  );
-}
-
-/** Narrower than this, the sentence stands below the parts that it is about. */
+/** Below this width the guide covers the picture, so it gives way when the story begins. */
 const PHONE_WIDTH = 600;
 
-function Stage({ isEmbedded, hasWords, ...rest }: Required<DiagramProps>) {
+/** Takes the size of the element that it is in. */
+export function Diagram({ isEmbedded = false, hasWords = true, caption, perform, renderFollowed }: DiagramProps): ReactNode {
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
   const isReady = useIsReady();
-  const told = useTold();
+  const request = useFollowed();
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
-  const showsWhole = useShowsWhole();
-  const isFollowing = useFollowed() !== null;
-  const isTelling = useIsTelling();
+  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
-    // The story is what the phone shows; the guide that began it is one tap away.
     if (isPhone && isTelling) session.view.setState({ sheet: null });
   }, [session, isPhone, isTelling]);
+  const starting = <p className={styles.starting}>{TEXT.starting}</p>;
   return (
-    <div className={styles.stage}>
-      <div ref={element} className={styles.room}>
-        {isReady && size !== undefined ? (
-          <Flow {...rest} size={size} isEmbedded={isEmbedded} hasWords={hasWords} isPhone={isPhone} />
-        ) : (
-          <p className={styles.starting}>{TEXT.starting}</p>
+    <ReactFlowProvider>
+      <div className={styles.stage} data-stage="">
+        <div ref={element} className={styles.room} inert={request !== null}>
+          <Suspense fallback={starting}>
+            {isReady && size !== undefined ? <Flow size={size} isEmbedded={isEmbedded} perform={perform} /> : starting}
+          </Suspense>
+        </div>
+        {hasWords && (
+          <Band isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
+            {caption}
+          </Band>
         )}
+        {request !== null && renderFollowed(request)}
       </div>
-      {isPhone && hasWords && !isFollowing && !showsWhole && told !== undefined && (
-        <ToldPanel told={told} hasKeys={!isEmbedded} />
-      )}
+    </ReactFlowProvider>
+  );
+}
+
+interface FlowProps extends Pick<DiagramProps, 'perform'> {
+  readonly size: Size;
+  readonly isEmbedded: boolean;
+}
+
+function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
+  const session = useSession();
+  const { room, scale } = useRoom(size);
+  const hasControls = !isEmbedded && session.source.isConnected();
+  const scene = useScene(room, hasControls);
+  const { nodes, edges } = useFlowGraph(scene);
+  const camera = useCamera(scene, scale);
+  const events = useBoxEvents(scene, camera, perform);
+  const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
+  const isDrawing = useIsDrawing();
+  const address = useView((state) => state.address);
+  const [width, height] = [Math.max(scene.width, size.width / scale), Math.max(scene.height, size.height / scale)];
+  const extent = useMemo((): CoordinateExtent => [[0, 0], [width, height]], [width, height]);
+  return (
+    <div role="application" aria-label={TEXT.diagram} className={styles.flow} data-view={address} {...events}>
+      <ReactFlow
+        nodes={nodes}
+        edges={edges}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        zIndexMode="manual"
+        onMove={camera.onMove}
+        onPaneClick={() => select(session, null)}
+        defaultViewport={{ x: 0, y: 0, zoom: scale }}
+        translateExtent={extent}
+        minZoom={scale / 4}
+        maxZoom={scale * 3}
+        nodesDraggable={false}
+        nodesConnectable={false}
+        nodesFocusable={false}
+        edgesFocusable={false}
+        elementsSelectable={false}
+        autoPanOnNodeFocus={false}
+        disableKeyboardA11y
+        zoomOnDoubleClick={false}
+        panOnDrag={!isDrawing}
+        zoomOnScroll={false}
+        panOnScroll={!isEmbedded}
+        preventScrolling={!isEmbedded}
+        zoomActivationKeyCode="Control"
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        deleteKeyCode={null}
+        panActivationKeyCode={null}
+        attributionPosition="bottom-right"
+      >
+        <ViewportPortal>
+          <TrailLayer scene={scene} />
+          {hasControls && !isDrawing && <Scissors scene={scene} />}
+          <Suspense>{isDrawing && <Sides scene={scene} />}</Suspense>
+        </ViewportPortal>
+        <MotionLayer scene={scene} />
+        {showsMap && <Overview scene={scene} />}
+      </ReactFlow>
     </div>
   );
 }
 
-/** What the way of one request needs. */
-const FOLLOWED_HEIGHT = 600;
-
-const clearSelection = (session: Session): void => select(session, null);
-
-interface FlowProps extends Required<DiagramProps> {
-  readonly size: Size;
-  readonly isPhone: boolean;
-}
-
-function Flow({ actions, renderFollowed, size, isEmbedded, hasWords, isPhone }: FlowProps) {
-  const session = useSession();
-  // React Flow derives element ids from it, and a page may have two diagrams.
-  const id = useId();
-  const scale = useScale();
-  const picture = usePicture(useRoom(size, scale), isPhone, hasWords ? (isEmbedded ? 'story' : 'all') : 'nothing');
-  const { layout, told, composition, words } = picture;
-  const hasHands = !isEmbedded && session.source.isConnected();
-  const { structure } = picture;
-  const drawn = useMemo(() => ({ actions, layout, structure, hasHands }), [actions, layout, structure, hasHands]);
-  const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
-  const nodes = useMemo(() => [...flowNodes(layout)], [layout]);
-  const { onMove, fit } = useViewport(layout, scale);
-  const events = usePartEvents(layout);
-  const recedes = useToldParts().size > 0 || (told !== undefined && !told.isDirected);
-  const request = useFollowed();
-  // The control plane stays in view where there is room: that it has no part in a request is worth seeing.
-  const followsFrom =
-    !isPhone && size.height / scale - layout.gutter.y >= FOLLOWED_HEIGHT ? layout.gutter.y * scale : 0;
-  const isWhole = layout.cards['system-services'] !== undefined;
-  const isDrawing = useIsDrawing();
-  const extent: CoordinateExtent = [
-    [0, 0],
-    [Math.max(layout.width, size.width / scale), Math.max(layout.height, size.height / scale)],
-  ];
-  return (
-    <DrawnContext value={drawn}>
-      <div
-        role="application"
-        aria-label={TEXT.diagram}
-        className={styles.flow}
-        data-stage=""
-        data-type={layout.measures.type}
-        data-telling={recedes ? '' : undefined}
-        data-moves=""
-        inert={request !== null}
-        {...events}
-      >
-        <ReactFlow
-          id={id}
-          nodes={nodes}
-          nodeTypes={nodeTypes}
-          onMove={onMove}
-          onPaneClick={() => clearSelection(session)}
-          defaultViewport={{ x: 0, y: 0, zoom: scale }}
-          translateExtent={extent}
-          minZoom={scale / 4}
-          maxZoom={scale * 3}
-          nodesDraggable={false}
-          nodesConnectable={false}
-          nodesFocusable={false}
-          elementsSelectable={false}
-          disableKeyboardA11y
-          zoomOnDoubleClick={false}
-          panOnDrag={!isDrawing}
-          zoomOnScroll={false}
-          panOnScroll={!isEmbedded}
-          preventScrolling={!isEmbedded}
-          zoomActivationKeyCode="Control"
-          selectionKeyCode={null}
-          multiSelectionKeyCode={null}
-          deleteKeyCode={null}
-          panActivationKeyCode={null}
-          attributionPosition="bottom-right"
-        >
-          <ViewportPortal>
-            <EdgeLayer layout={layout} recedes={told !== undefined} words={words} />
-            <StrandLayer layout={layout} words={words} />
-            <FaultLayer layout={layout} />
-            <TrailLayer layout={layout} />
-            {hasHands && !isDrawing && <Scissors layout={layout} />}
-            <Waiting layout={layout} />
-            <Wishes layout={layout} />
-            {words !== undefined && <Sentence told={told} place={words} hasKeys={!isEmbedded} />}
-          </ViewportPortal>
-          <MessageLayer layout={layout} composition={composition} words={words} />
-          {isDrawing && (
-            <Suspense>
-              <Drawing layout={layout} />
-            </Suspense>
-          )}
-          {isWhole && (hasWords || !isEmbedded) && <Controls onFit={fit} />}
-          {!isWhole && hasHands && !isPhone && (
-            <Button small look="plain" className={styles.whole} onClick={() => showWhole(session)}>
-              {TEXT.showWhole}
-            </Button>
-          )}
-          {showsMap && <Overview />}
-        </ReactFlow>
-      </div>
-      {request !== null && renderFollowed(request, followsFrom)}
-    </DrawnContext>
-  );
+function useFlowGraph(scene: Scene): FlowGraph {
+  const { epoch } = useSession().mirror;
+  const shown = useRef<{ graph: FlowGraph; epoch: number }>(undefined);
+  const graph = useMemo(() => toFlow(scene, shown.current?.graph, shown.current?.epoch === epoch), [scene, epoch]);
+  useEffect(() => {
+    shown.current = { graph, epoch };
+  }, [graph, epoch]);
+  return graph;
 }

@@ -1,59 +1,24 @@
 import { MiniMap, useStore } from '@xyflow/react';
-import { useEffect, useState } from 'react';
-import { useDrawn } from './context.ts';
-import type { FlowNode } from './graph.ts';
+import type { ReactNode } from 'react';
+import type { Size } from '../../scene/geometry.ts';
+import type { FlowNode } from './flow.ts';
 import styles from './Overview.module.css';
 import { TEXT } from './text.ts';
 
-const COLOURS: Partial<Record<string, string>> = {
-  quorum: 'var(--hue-etcd)',
-  apiserver: 'var(--hue-apiserver)',
-  service: 'var(--hue-kube-proxy)',
-};
-
-const colourOf = (node: FlowNode): string => COLOURS[node.type ?? ''] ?? 'var(--line-strong)';
+const colourOf = ({ id, data: { box } }: FlowNode): string =>
+  id === 'apiserver' ? 'var(--brand)' : box.layer === 'card' ? 'var(--line-strong)' : 'transparent';
 
 /** On a phone a map would hide what it maps. */
 const LEAST_WIDTH = 640;
 
-/** The whole cluster, small, with the part that is in view; only while there is more than is in view. */
-export function Overview() {
-  const isAllInView = useIsAllInView();
-  if (isAllInView) return null;
-  return (
-    <MiniMap<FlowNode>
-      className={styles.map}
-      position="bottom-left"
-      ariaLabel={TEXT.minimap}
-      pannable
-      zoomable
-      nodeColor={colourOf}
-      nodeBorderRadius={6}
-    />
+/** A small map of the whole scene. It is there only while much of the scene is out of sight. */
+export function Overview({ scene: { width, height } }: { readonly scene: Size }): ReactNode {
+  const isNeeded = useStore(
+    ({ transform: [, , zoom], width: wide, height: high }) =>
+      wide >= LEAST_WIDTH && (width * zoom > wide * 1.3 || height * zoom > high * 1.3),
   );
-}
-
-/** While the diagram goes to where it fits anew, some of it is out of view for this long, and that is no reason for a map. */
-const WHILE_FITTING_MS = 600;
-
-/** Whether the whole diagram is on the screen, or the screen too small for a map of it. */
-export function useIsAllInView(): boolean {
-  const { layout } = useDrawn();
-  const isInside = useStore(({ transform: [x, y, zoom], width, height }) => {
-    const slack = 4;
-    if (width < LEAST_WIDTH) return true;
-    return (
-      x > -slack && y > -slack && x + layout.width * zoom < width + slack && y + layout.height * zoom < height + slack
-    );
-  });
-  const [staysOutside, setStaysOutside] = useState(false);
-  useEffect(() => {
-    if (isInside) return;
-    const timer = setTimeout(() => setStaysOutside(true), WHILE_FITTING_MS);
-    return () => {
-      clearTimeout(timer);
-      setStaysOutside(false);
-    };
-  }, [isInside]);
-  return isInside || !staysOutside;
+  if (!isNeeded) return null;
+  return (
+    <MiniMap<FlowNode> className={styles.map} position="bottom-left" ariaLabel={TEXT.minimap} pannable zoomable nodeColor={colourOf} nodeBorderRadius={6} />
+  );
 }

@@ -1,69 +1,32 @@
-import { memo } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { hueOf } from '../kit/hues.ts';
+import { componentOf } from '../../model/address.ts';
+import { hueOf } from '../../scene/colours.ts';
+import { boxesFor } from '../../scene/focus.ts';
+import { inset, svgPath } from '../../scene/geometry.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { router } from '../../scene/wires.ts';
 import { useSession } from '../session/context.ts';
-import { componentOf } from '../session/keys.ts';
 import type { Hop } from '../session/trail.ts';
-import { svgPath } from './geometry.ts';
-import type { Layout } from './layout/types.ts';
-import { partIn, placesOf } from './parts.ts';
-import { routesOf } from './routes.ts';
 import styles from './TrailLayer.module.css';
 
-/** What a panel points out: the lines that messages took, and the parts at their ends. */
-export const TrailLayer = memo(function TrailLayer({ layout }: { readonly layout: Layout }) {
-  const session = useSession();
-  const hops = useStore(session.trail, (state) => state.hops);
-  const routes = routesOf(layout);
-  const places = placesOf(layout);
+/** What a panel points out: the wires that messages took, and the parts at their ends. */
+export function TrailLayer({ scene }: { readonly scene: Scene }): ReactNode {
+  const hops = useStore(useSession().trail, (state) => state.hops);
   if (hops.length === 0) return null;
-  const ends = hops.flatMap((hop) => (isDeed(hop) ? [hop.to] : [hop.from, hop.to]));
-  const parts = new Map(ends.map((end) => [partIn(places, end) ?? '', end]));
-  const lines = new Map(
-    hops
-      .filter((hop) => !isDeed(hop))
-      .map(({ from, to }) => [`${from} ${to}`, { from, path: routes.between(from, to) }]),
-  );
+  const route = router(scene.wires);
+  const byId = new Map(scene.boxes.map((box) => [box.id, box]));
+  const ends = hops.flatMap((hop) => (isDoneToPart(hop) ? [hop.to] : [hop.from, hop.to]));
+  const boxes = new Map(ends.map((end) => [boxesFor(end).map((id) => byId.get(id)).find(Boolean), end]));
+  const wires = new Map(hops.filter((hop) => !isDoneToPart(hop)).map(({ from, to }) => [route(from, to)?.wire, from]));
+  const hue = (address: string): CSSProperties => ({ '--hue': hueOf(componentOf(address)) });
   return (
-    <svg
-      className={styles.layer}
-      width={layout.width}
-      height={layout.height}
-      aria-hidden="true"
-      data-trail={hops.length}
-    >
-      {[...lines].map(
-        ([id, { from, path }]) =>
-          path && (
-            <path
-              key={id}
-              d={svgPath(path.points)}
-              className={styles.line}
-              style={{ '--hue': hueOf(componentOf(from)) }}
-            />
-          ),
-      )}
-      {[...parts].map(([id, end]) => {
-        const rect = places.get(id);
-        const isPill = id === 'kubectl';
-        return (
-          rect && (
-            <rect
-              key={id}
-              x={rect.x - 3}
-              y={rect.y - 3}
-              width={rect.width + 6}
-              height={rect.height + 6}
-              rx={isPill ? rect.height / 2 + 3 : 8}
-              className={styles.part}
-              style={{ '--hue': hueOf(componentOf(end)) }}
-            />
-          )
-        );
-      })}
+    <svg className={styles.layer} width={scene.width} height={scene.height} aria-hidden="true" data-trail={hops.length}>
+      {[...wires].map(([wire, from]) => wire && <path key={wire.id} d={svgPath(wire.points)} className={styles.line} style={hue(from)} />)}
+      {[...boxes].map(([box, end]) => box && <rect key={box.id} {...inset(box, -3)} rx={12} className={styles.part} style={hue(end)} />)}
     </svg>
   );
-});
+}
 
-/** What is done to a part itself, a fault or its end, has not travelled. */
-const isDeed = ({ from, to }: Hop): boolean => componentOf(from) === 'user' && componentOf(to) !== 'kubectl';
+/** A fault or its end has not travelled on any wire. */
+const isDoneToPart = ({ from, to }: Hop): boolean => componentOf(from) === 'user' && componentOf(to) !== 'kubectl';

@@ -1,9 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react';
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../../scene/geometry.ts';
 
 /** The size of an element, followed; undefined before it is known. */
 export function useSize(element: RefObject<HTMLElement | null>): Size | undefined {

@@ -1,5 +1,6 @@
 import type { SystemView } from '../../../model/views/node.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
+import { endpointsIn } from '../network/packet-filter.ts';
 import { newRoutes, routeText } from '../network/routes.ts';
 import type { MachineConfig } from './messages.ts';
 import { type MachineState, newCounters, newRecent } from './state.ts';
@@ -19,10 +20,11 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
     counters: newCounters(),
   }),
   step,
-  view: ({ booted, services, packetFilterAt, routes, config }): SystemView => ({
+  view: ({ booted, services, packetFilter, packetFilterAt, routes, config }): SystemView => ({
     booted,
     services,
     packetFilterAt,
+    ...(packetFilter && { endpoints: endpointsIn(packetFilter) }),
     ...(routes.size > 0 && { routes: [...routes.values()].map(routeText).sort() }),
     boots: config.boots ?? 1,
   }),

@@ -1,6 +1,6 @@
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { ProxyNode } from './fragments.ts';
+import { type ProxyNode, serviceFragments } from './fragments.ts';
 
 /** The part of KubeProxyConfiguration that rules depend on. */
 export interface RuleConfig {
@@ -63,4 +63,15 @@ export function restoreRules(old: PacketFilter | null, change: RuleChange): Pack
   for (const key of change.remove) filter.services.delete(key);
   for (const [key, rules] of change.set) filter.services.set(key, rules);
   return filter.large === change.large ? filter : { ...filter, large: change.large };
+}
+
+/** The addresses that each Service's rules lead to. A Service without rules, such as a headless one, is left out. */
+export function endpointsIn({ services, node }: PacketFilter): Record<string, readonly string[]> {
+  const endpoints: Record<string, readonly string[]> = {};
+  for (const { service, slices } of services.values()) {
+    const ports = serviceFragments(service, slices, node);
+    const addresses = new Set(ports.flatMap(({ reachable }) => reachable.map(({ ip }) => ip)));
+    if (ports.length > 0) endpoints[`${service.metadata.namespace}/${service.metadata.name}`] = [...addresses];
+  }
+  return endpoints;
 }

@@ -5,7 +5,8 @@ import { faultWords } from '../../../words/index.ts';
 import { CLOUD } from '../../session/cloud.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { type Selection, selectedNode } from '../../session/view.ts';
+import { selectedNode } from '../../session/view.ts';
+import { type Selection } from '../../../model/selection.ts';
 import { type Action, connected } from './action.ts';
 
 /** What a fault is done to when this is selected; undefined when it does not fit. */

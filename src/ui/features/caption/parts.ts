@@ -1,4 +1,4 @@
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 
 export interface Part {
   readonly text: string;

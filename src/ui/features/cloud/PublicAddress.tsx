@@ -4,7 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/cloud-text.ts';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { useProcess } from '../../session/processes.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { useAnswer } from '../../session/use-answer.ts';

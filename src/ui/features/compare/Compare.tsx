@@ -11,7 +11,7 @@ import { SessionContext, useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { useComparison, usePast } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
-import { ClusterDiagram } from '../diagram/ClusterDiagram.tsx';
+import { ClusterDiagram, StoryBand } from '../diagram/ClusterDiagram.tsx';
 import styles from './Compare.module.css';
 import { Score } from './Score.tsx';
 import { TEXT } from './text.ts';
@@ -44,7 +44,7 @@ export function Compare() {
       <div className={styles.pane}>
         <h2 className={styles.title}>{TEXT.shown(name)}</h2>
         <div className={styles.stage}>
-          <ClusterDiagram />
+          <ClusterDiagram hasWords={false} />
         </div>
       </div>
       <div className={styles.pane}>
@@ -54,7 +54,7 @@ export function Compare() {
         </h2>
         <section className={styles.stage} aria-label={TEXT.diagramOf(title)}>
           <SessionContext value={other}>
-            <ClusterDiagram />
+            <ClusterDiagram hasWords={false} />
           </SessionContext>
         </section>
       </div>
@@ -71,6 +71,7 @@ export function Compare() {
       ) : (
         panes
       )}
+      <StoryBand />
       {other !== undefined && <Score other={other} />}
       <Differences />
     </section>

@@ -1,27 +1,29 @@
-import { lazy, useMemo } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
-import { runAction } from '../actions/actions.ts';
+import { Band, Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
+import { CaptionStrip } from '../caption/CaptionStrip.tsx';
+import { perform } from './perform.ts';
 
 const Followed = lazy(() => import('../requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })));
 
-const renderFollowed: DiagramProps['renderFollowed'] = (request, top) => (
+const renderFollowed: DiagramProps['renderFollowed'] = (request) => (
   <Boundary isFloating>
-    <Followed key={request.id} request={request} top={top} />
+    <Followed key={request.id} request={request} />
   </Boundary>
 );
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
-export function ClusterDiagram(props: Omit<DiagramProps, 'actions' | 'renderFollowed'>) {
+export function ClusterDiagram(props: Pick<DiagramProps, 'isEmbedded' | 'hasWords'>): ReactNode {
   const session = useSession();
-  const actions = useMemo(
-    (): DiagramProps['actions'] => ({
-      setPower: (name, isOn) => runAction(session, isOn ? 'power-on' : 'power-off', { type: 'machine', name }),
-      requestLoadBalancer: (services) =>
-        void import('../cloud/public-address.ts').then(({ askForAddress }) => askForAddress(session, services)),
-    }),
-    [session],
+  return <Diagram {...props} perform={(action) => perform(session, action)} renderFollowed={renderFollowed} caption={<CaptionStrip />} />;
+}
+
+/** The story's sentence by itself, for a page that has several diagrams. */
+export function StoryBand(): ReactNode {
+  return (
+    <Band>
+      <CaptionStrip />
+    </Band>
   );
-  return <Diagram {...props} actions={actions} renderFollowed={renderFollowed} />;
 }

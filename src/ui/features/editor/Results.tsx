@@ -3,7 +3,7 @@ import type { ApplyResult } from '../../../model/cluster.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
-import { keyOf } from '../../session/keys.ts';
+import { keyOf } from '../../../model/keys.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import styles from './Editor.module.css';

@@ -1,5 +1,5 @@
 import type { Event } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../session/keys.ts';
+import { keyOf } from '../../../model/keys.ts';
 import { virtualTime } from '../panel/api-time.ts';
 
 /** One Event as the table shows it. */

@@ -17,7 +17,8 @@ import {
 } from '../../session/fault-form.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { type Link, type Selection, selectionId } from '../../session/view.ts';
+import { selectionId } from '../../session/view.ts';
+import { type Link, type Selection } from '../../../model/selection.ts';
 import { Broken } from './Broken.tsx';
 import styles from './faults.module.css';
 import { Field, Option, TimeField } from './fields.tsx';

@@ -4,30 +4,27 @@ import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import { timeLeft } from '../../kit/time-left.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { faultOf, formFor, kindsFor, kindsIn } from '../../session/fault-form.ts';
-import { isBetween, isCut, linkOf } from '../../session/fault-sides.ts';
+import { isBetween, isCut, linkBetween } from '../../../model/links.ts';
 import { faultSpans } from '../timeline/painter.ts';
 
 const ADDRESSES = ['apiserver@plane', 'etcd@plane', 'kubelet@one', 'kubelet@two', 'kube-proxy@one', 'kindnet@one'];
 const active = (fault: Fault): ActiveFault => ({ id: 'fault-1', fault, since: 1_000 });
-const edge = (from: string, to: string, kind = 'api') => ({ from, to, kind });
 
 describe('a line of the diagram', () => {
   it('has the processes at its ends', () => {
-    expect(linkOf(edge('kubelet@one', 'apiserver'), ADDRESSES)).toEqual({
+    expect(linkBetween('kubelet@one', 'apiserver', ADDRESSES)).toEqual({
       from: ['kubelet@one'],
       to: ['apiserver@plane'],
     });
-    expect(linkOf(edge('cni@one', 'apiserver'), ADDRESSES)?.from).toEqual(['kindnet@one']);
-    expect(linkOf(edge('scheduler', 'apiserver@b'), ['scheduler@a', 'scheduler@b', 'apiserver@b'])?.from).toEqual([
+    expect(linkBetween('cni@one', 'apiserver', ADDRESSES)?.from).toEqual(['kindnet@one']);
+    expect(linkBetween('scheduler', 'apiserver@b', ['scheduler@a', 'scheduler@b', 'apiserver@b'])?.from).toEqual([
       'scheduler@b',
     ]);
-    expect(linkOf(edge('kubectl', 'apiserver', 'user'), ADDRESSES)?.from).toEqual(['laptop']);
+    expect(linkBetween('kubectl', 'apiserver', ADDRESSES)?.from).toEqual(['laptop']);
   });
 
-  it('is no connection inside a machine, to a rule, or to what this cluster does not have', () => {
-    expect(linkOf(edge('kubelet@one', 'containerd@one', 'cri'), ADDRESSES)).toBeUndefined();
-    expect(linkOf(edge('services', 'filter@one', 'service'), ADDRESSES)).toBeUndefined();
-    expect(linkOf(edge('cloud', 'apiserver'), ADDRESSES)).toBeUndefined();
+  it('is no connection to what this cluster does not have', () => {
+    expect(linkBetween('cloud', 'apiserver', ADDRESSES)).toBeUndefined();
   });
 
   it('is broken by a fault between its ends, whichever way round', () => {

@@ -5,7 +5,7 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { requestedOn } from '../../session/resource-requests.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { LeaseAge } from '../components/kubelet.tsx';

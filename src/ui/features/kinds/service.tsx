@@ -4,7 +4,7 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf, hostOf } from '../../session/keys.ts';
+import { componentOf, hostOf } from '../../../model/address.ts';
 import { useAddresses, useMachine, useMirror, useObject } from '../../session/selectors.ts';
 import { useSlowComponent } from '../../session/use-slow.ts';
 import { PublicAddress } from '../cloud/PublicAddress.tsx';

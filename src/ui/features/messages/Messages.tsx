@@ -6,7 +6,7 @@ import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf } from '../../session/keys.ts';
+import { componentOf } from '../../../model/address.ts';
 import { useView } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { selectMessage } from '../../session/view.ts';

@@ -3,7 +3,7 @@ import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { type Hop, pointsOut } from '../../session/trail.ts';
 import { selectMessage, selectObject } from '../../session/view.ts';
 import styles from './Why.module.css';

@@ -1,6 +1,6 @@
 import type { Cause, CauseEnd } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
-import { componentOf } from '../../session/keys.ts';
+import { componentOf } from '../../../model/address.ts';
 
 /** One line of the story of how something came to be. */
 export interface Chapter {

@@ -4,14 +4,13 @@ import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';
-import { podColour } from '../../kit/pod-colours.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
 import { stopFollowing } from '../../session/followed-request.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { listedBy } from '../../session/request-ends.ts';
+import { endpointsOf } from '../../../model/requests.ts';
 import type { Session } from '../../session/session.ts';
 import { Why } from '../panel/Why.tsx';
 import styles from './Followed.module.css';
@@ -48,7 +47,7 @@ function useKeys(move: (by: number) => void): void {
 }
 
 /** One request on the stage, step by step: the machine that decides is large, and the packet's "to" is level with its pod. */
-export function Followed({ request, top }: { readonly request: FollowedRequest; readonly top: number }) {
+export function Followed({ request }: { readonly request: FollowedRequest }) {
   const session = useSession();
   const steps = useMemo(() => stepsOf(request), [request]);
   const [place, setPlace] = useState(0);
@@ -66,7 +65,6 @@ export function Followed({ request, top }: { readonly request: FollowedRequest; 
       aria-label={TEXT.one}
       className={styles.followed}
       data-followed={step.what}
-      style={{ top, '--pod': pod && podColour(pod) }}
     >
       <div className={styles.grid}>
         <ol className={styles.steps}>
@@ -191,7 +189,7 @@ function Candidates({ request }: { readonly request: FollowedRequest }) {
   const { mirror } = useSession();
   const { service } = mirror.users.find(({ name }) => name === request.users) ?? {};
   if (service === undefined) return null;
-  const ready = listedBy(mirror, service).flatMap(({ address, isReady }) => (isReady ? [address] : []));
+  const ready = endpointsOf(mirror, service).flatMap(({ ip, isReady }) => (isReady ? [ip] : []));
   return (
     <div className={`${styles.goal} ${styles.open}`}>
       <h3>{TEXT.whichPod}</h3>

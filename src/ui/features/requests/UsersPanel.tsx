@@ -1,17 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
-import { isSystemPodKey, isSystemService } from '../../../model/pod-names.ts';
+import { isSystemKey } from '../../../model/keys.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { followOne } from '../../session/followed-request.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { say } from '../../session/said.ts';
 import { useMirror } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { letUsersIn, mainUsers, senderFor, sendUsersAway, useUsers } from '../../session/users.ts';
+import { letUsersIn, senderFor, sendUsersAway, useUsers } from '../../session/users.ts';
+import { mainUsers } from '../../../model/requests.ts';
 import { select } from '../../session/view.ts';
 import { Facts, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
 import styles from './requests.module.css';
@@ -41,7 +42,7 @@ export function UsersPanel() {
 function Asking({ users }: { readonly users: UsersView | undefined }) {
   const session = useSession();
   const services = useMirror('kind:Service', () => session.mirror.keysOfKind('Service')).filter(
-    (key) => !isSystemService(key),
+    (key) => !isSystemKey(key),
   );
   const asked = users?.service === undefined && !users?.isScript ? users?.spec : undefined;
   const [chosen, setService] = useState(asked ? AN_ADDRESS : users?.service);
@@ -51,7 +52,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   );
   const isAddress = service === AN_ADDRESS;
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
-  const pods = useMirror('kind:Pod', () => session.mirror.keysOfKind('Pod')).filter((key) => !isSystemPodKey(key));
+  const pods = useMirror('kind:Pod', () => session.mirror.keysOfKind('Pod')).filter((key) => !isSystemKey(key));
   const [from, setFrom] = useState(users?.spec.from);
   const [keepAlive, setKeepAlive] = useState(users?.spec.keepAlive === true);
   if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;

@@ -2,13 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
 import { percentNow } from '../../../model/tallies.ts';
-import { endsOf } from '../../session/request-ends.ts';
+import { destinationsOf } from '../../../model/requests.ts';
 import { withRequests } from '../../session/request-spans.ts';
-import { cutBy } from '../../stage/hands/cut-by.ts';
-import { arrange } from '../../stage/layout/arrange.ts';
-import { crosses } from '../../stage/messages/ways.ts';
-import { strandsOf } from '../../stage/requests/strands.ts';
-import { structureOf } from '../../stage/structure.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';
 
@@ -37,8 +32,7 @@ describe('five seconds after a node has died', () => {
   const { mirror } = session;
   cluster.observe((frame) => mirror.apply(frame));
   cluster.advance(5_000);
-  const ends = endsOf(mirror, mirror.users[0]);
-  const layout = arrange(structureOf(mirror), { width: 1336, height: 908 }, { sentence: 'above' });
+  const ends = destinationsOf(mirror, mirror.users[0]);
 
   it('a request that is answered gets a destination, a sender, and both back', () => {
     const steps = stepsOf(cluster.follow({ endpoint: ends.at(-1)?.endpoint })!);
@@ -67,27 +61,9 @@ describe('five seconds after a node has died', () => {
     });
   });
 
-  it('one strand of three is red, and none runs through a name', () => {
-    const strands = strandsOf(session, layout, 'kind-worker2', ends);
-    expect(strands.map(({ isBad }) => isBad)).toEqual([true, false, false]);
-    for (const { head } of layout.machines) expect(strands.filter((strand) => crosses(strand, head))).toEqual([]);
-  });
-
-  it('a stroke cuts off whose wires it crosses, or whom it goes around', () => {
-    const { x, y, width, height } = layout.machines[2]!.rect;
-    const across = [
-      { x, y: y - 30 },
-      { x: x + width + 80, y: y - 40 },
-    ];
-    expect(cutBy(across, layout)).toEqual(['node/kind-worker2', 'node/kind-worker3']);
-    expect(cutBy([...across, { x: x + width, y: y + height }, { x, y: y + height }], layout)).toEqual([
-      'node/kind-worker2',
-    ]);
-  });
-
-  it('the red strand goes when the rules have followed', () => {
+  it('no request goes to the dead node any more when the rules have followed', () => {
     cluster.advance(46_000);
-    expect(endsOf(mirror, mirror.users[0]).map(({ node, isBad }) => [node, isBad])).toEqual([
+    expect(destinationsOf(mirror, mirror.users[0]).map(({ node, isBad }) => [node, isBad])).toEqual([
       ['kind-worker2', false],
       ['kind-worker3', false],
     ]);

@@ -3,7 +3,7 @@ import type { Run } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import type { Camera } from '../../session/camera.ts';
 import { TELLINGS } from '../../session/preferences.ts';
-import type { Selection } from '../../session/view.ts';
+import type { Selection } from '../../../model/selection.ts';
 import type { LessonPlace } from '../lesson/store.ts';
 
 /** How somebody looked at a run. */

@@ -1,4 +1,4 @@
-import { componentOf } from '../../session/keys.ts';
+import { componentOf } from '../../../model/address.ts';
 import type { TEXT } from './text.ts';
 
 export interface Lane {

@@ -2,9 +2,10 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useSt
 import type { Span } from '../../../model/cluster.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
-import { componentName, hueOf } from '../../kit/hues.ts';
+import { componentName } from '../../kit/hues.ts';
+import { hueOf } from '../../../scene/colours.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf } from '../../session/keys.ts';
+import { componentOf } from '../../../model/address.ts';
 import { pointOut } from '../../session/trail.ts';
 import { selectMessage } from '../../session/view.ts';
 import { visibleRows } from '../messages/filter.ts';

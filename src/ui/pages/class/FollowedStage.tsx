@@ -1,5 +1,4 @@
 import { lazy } from 'react';
-import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Spotlight } from '../../features/teach/Spotlight.tsx';
 import type { Scene } from '../../features/teach/scene.ts';
@@ -41,7 +40,6 @@ export function FollowedStage({ scene }: { readonly scene: Scene }) {
       <p className="visually-hidden" aria-live="polite">
         {scene.direction.says?.lead} {scene.question?.ask}
       </p>
-      {scene.direction.says === undefined && scene.question === undefined && <CaptionStrip />}
       {scene.terminal !== undefined && <Typed terminal={scene.terminal} />}
     </>
   );

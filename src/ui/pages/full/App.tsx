@@ -1,6 +1,5 @@
 import { lazy, type ReactNode, useEffect, useRef } from 'react';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
-import { CaptionStrip } from '../../features/caption/CaptionStrip.tsx';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { Guide } from '../../features/guide/Guide.tsx';
@@ -194,10 +193,10 @@ function Stage() {
   return <Late resetKey={isComparing}>{isComparing ? <Compare /> : <ClusterDiagram />}</Late>;
 }
 
-/** What just happened; while a cut is drawn, its sides. */
+/** The sides of a cut, while it is being drawn. */
 function Below() {
   const isDrawing = useIsDrawing();
-  return <Late resetKey={isDrawing}>{isDrawing ? <DrawingBar /> : <CaptionStrip />}</Late>;
+  return <Late resetKey={isDrawing}>{isDrawing && <DrawingBar />}</Late>;
 }
 
 function OnPhone({ stage }: ArrangementProps) {

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Yaml } from '../../features/inspector/YamlView.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../session/keys.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { useNow } from '../../session/selectors.ts';
 import { commandFor } from './commands.ts';
 import styles from './playing.module.css';

@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { isSystemPodKey } from '../../../../model/pod-names.ts';
-import { splitKey } from '../../../session/keys.ts';
+import { isSystemKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -67,7 +67,7 @@ export function appsOf(mirror: Mirror): Apps {
   lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));
   for (const key of mirror.keysOfKind('Pod')) {
     const pod = mirror.object<Pod>(key) as Pod;
-    if (isSystemPodKey(key) || isMade(pod)) continue;
+    if (isSystemKey(key) || isMade(pod)) continue;
     count += 1;
     const isOver = pod.status?.phase === 'Succeeded' || pod.metadata.deletionTimestamp !== undefined;
     if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
@@ -86,7 +86,6 @@ export function appsOf(mirror: Mirror): Apps {
   return { count, lines: lines.sort((a, b) => order[a.state] - order[b.state]) };
 }
 
-const isSystemKey = (key: string): boolean => isSystemPodKey(`Pod/${splitKey(key).namespace}/`);
 
 const isMade = ({ metadata }: KubernetesObject): boolean =>
   metadata.ownerReferences?.some(({ controller }) => controller === true) === true;

@@ -1,5 +1,5 @@
 import type { Event, PersistentVolumeClaim, Pod } from '../../../../model/api/generated/types.ts';
-import { splitKey } from '../../../session/keys.ts';
+import { splitKey } from '../../../../model/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { claimKeyIn } from '../../../session/volumes.ts';
 import type { AppFact } from './line.ts';

@@ -2,7 +2,7 @@ import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generate
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import type { Input } from '../../../../worker/protocol.ts';
-import { splitKey } from '../../../session/keys.ts';
+import { splitKey } from '../../../../model/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { apiTime } from '../../panel/api-time.ts';
 import { largestFit } from './largest-fit.ts';

@@ -2,7 +2,7 @@ import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../mod
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { endOf } from '../../../session/summaries/status.ts';
+import { endOf } from '../../../../model/api/workload-status.ts';
 import metricsServer from '../../examples/metrics-server.yaml?raw';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
 import { whyHeld } from '../../health/apps/workloads.ts';

@@ -55,11 +55,9 @@ export function Embed({ show, options }: EmbedProps) {
           </Boundary>
         </div>
       )}
-      {options.caption && (
-        <div className={isLow ? 'visually-hidden' : styles.caption}>
-          <Boundary>
-            <CaptionStrip />
-          </Boundary>
+      {options.caption && isLow && (
+        <div className="visually-hidden">
+          <CaptionStrip />
         </div>
       )}
       {stop?.question !== undefined && !isTold && (

@@ -6,7 +6,7 @@ import parts from '../../../kit/Form.module.css';
 import { clockText, durationText } from '../../../kit/time.ts';
 import { beginComparison } from '../../../session/comparison.ts';
 import { useSession } from '../../../session/context.ts';
-import { componentOf } from '../../../session/keys.ts';
+import { componentOf } from '../../../../model/address.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import styles from './dialogs.module.css';

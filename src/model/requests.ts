@@ -1,0 +1,79 @@
+/** Where users' requests enter a cluster, and where they end. */
+import type { EndpointSlice, Pod } from './api/generated/types.ts';
+import { type ClusterState, objectsOf } from './cluster-state.ts';
+import { keyOf, splitKey } from './keys.ts';
+import { unansweredOf } from './tallies.ts';
+import type { UsersView } from './views/users.ts';
+
+/** The users that the diagram shows: those who are sending requests, or else the last who did. */
+export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
+  users.find(({ isAsking }) => isAsking) ?? users.findLast(({ isScript }) => !isScript);
+
+/** The node where their requests come in, or begin. */
+export const entryOf = (state: ClusterState, users: UsersView | undefined): string | undefined =>
+  users?.entry ?? state.object<Pod>(users?.spec.from ?? '')?.spec?.nodeName;
+
+/** An address in a Service's EndpointSlices. */
+export interface Endpoint {
+  readonly ip: string;
+  readonly node: string | undefined;
+  readonly pod: string | undefined;
+  readonly isReady: boolean;
+}
+
+/** What the EndpointSlices of the Service with this key list. */
+export function endpointsOf(state: ClusterState, service: string): Endpoint[] {
+  const { namespace, name } = splitKey(service);
+  const all = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
+    .flatMap((slice) => slice.endpoints ?? [])
+    .map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
+      ip,
+      node: nodeName,
+      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', namespace, targetRef.name ?? '') : undefined,
+      isReady: conditions?.ready !== false,
+    }));
+  return [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
+}
+
+/** Where requests end just now. */
+export interface Destination {
+  /** `10.244.1.2:80`; absent for those that no rule sends on. */
+  readonly endpoint?: string;
+  readonly node: string;
+  readonly pod?: string;
+  readonly isBad: boolean;
+}
+
+/** An endpoint that is on no list is still drawn until its turn has failed to come so often. */
+const TURNS = 6;
+
+/** The endpoints that get requests, and whether the last ones were answered there. */
+export function destinationsOf(state: ClusterState, users: UsersView | undefined): readonly Destination[] {
+  const last = users?.seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
+  if (users === undefined || last === undefined) return [];
+  const asked = users.endpoints.filter(({ lately }) => lately.sent > 0);
+  const quietMs = (1_000 * TURNS * asked.length) / (users.spec.perSecond ?? 1);
+  const ready = (users.service === undefined ? [] : endpointsOf(state, users.service)).filter(({ isReady }) => isReady);
+  const isSilent = users.seconds.slice(-2).every(({ answered }) => answered === 0);
+  const listed = new Set(isSilent ? [] : ready.map(({ ip }) => ip));
+  const ends: Destination[] = [];
+  let unsent = unansweredOf(last);
+  for (const { address, node, pod, newest } of asked) {
+    if (newest === undefined || (last.at - newest.at > quietMs && !listed.has(address.split(':')[0]!))) continue;
+    if (newest.at === last.at) unsent -= unansweredOf(newest);
+    ends.push({ endpoint: address, node, pod, isBad: unansweredOf(newest) > 0 });
+  }
+  const entry = entryOf(state, users);
+  if (unsent <= 0 || entry === undefined || !users.isAsking) return ends;
+  return [...(isSilent ? [] : ends), { node: entry, isBad: true }];
+}
+
+/** Requests per second. A script keeps to no rate, so this is what it has sent lately. */
+export function rateOf({ isAsking, isScript, spec, seconds }: UsersView): number {
+  if (!isAsking) return 0;
+  if (!isScript) return spec.perSecond ?? 1;
+  const lately = seconds.slice(-11);
+  const sent = lately.slice(0, -1).reduce((sum, second) => sum + second.sent, 0);
+  if (sent === 0) return lately[0]?.sent ?? 0;
+  return Number(((sent * 1_000) / (lately.at(-1)!.at - lately[0]!.at)).toPrecision(2));
+}

@@ -1,0 +1,72 @@
+import { Handle, type NodeProps, Position } from '@xyflow/react';
+import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { markShapes } from '../../scene/drawing/shapes.ts';
+import { type Point, pathOf } from '../../scene/geometry.ts';
+import type { Box } from '../../scene/scene.ts';
+import { Shapes } from '../kit/Shapes.tsx';
+import { useSession } from '../session/context.ts';
+import { useView } from '../session/selectors.ts';
+import { isStill } from '../session/story.ts';
+import styles from './Diagram.module.css';
+import type { FlowNode } from './flow.ts';
+import { hasOwnTabStop, isShownBy, tabStopStore } from './keyboard.ts';
+import { ScaleHandle } from './ScaleHandle.tsx';
+
+/** One box of a scene. The stage listens to the clicks and keys of all of them. */
+export const BoxNode = memo(function BoxNode({ data: { box, hasWires, way } }: NodeProps<FlowNode>): ReactNode {
+  const picture = useRef<SVGSVGElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
+  useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
+  return (
+    <>
+      <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">
+        <Shapes shapes={box.marks.flatMap(markShapes)} />
+      </svg>
+      {box.action?.do === 'scale' ? <ScaleHandle box={box} action={box.action} /> : box.label && <Target box={box} />}
+      {hasWires && <Handle type="source" position={Position.Top} isConnectable={false} className={styles.handle} />}
+      {hasWires && <Handle type="target" position={Position.Top} isConnectable={false} className={styles.handle} />}
+    </>
+  );
+});
+
+function Target({ box }: { readonly box: Box }): ReactNode {
+  const { id, label, handle, tooltip, term, selects } = box;
+  const isTabStop = useStore(tabStopStore(useSession()), (state) => state.id === id);
+  const isSelected = useView(({ selection }) => isShownBy(box, selection));
+  return (
+    <button
+      type="button"
+      className={styles.target}
+      style={handle && { left: handle.x, top: handle.y, width: handle.width, height: handle.height }}
+      data-part={id}
+      data-term={isSelected ? undefined : term}
+      title={tooltip}
+      aria-label={label}
+      aria-pressed={selects && isSelected}
+      tabIndex={isTabStop || hasOwnTabStop(box) ? 0 : -1}
+    />
+  );
+}
+
+const TRAVEL_MS = 1100;
+
+/** Moves a pod along the wires. On the way only its shape is seen, and its row unfolds when it has arrived. */
+function travel(element: HTMLElement | null | undefined, box: Box, way: readonly Point[] | undefined): void {
+  if (!element || way === undefined || isStill()) return;
+  const half = box.height / 2;
+  const { points, lengths, length } = pathOf([...way, { x: box.x + half, y: box.y + half }]);
+  const folded = `inset(-2px ${box.width - box.height}px -2px -2px round 10px)`;
+  const frames: Keyframe[] = points.map(({ x, y }, i) => ({
+    transform: `translate(${x - half}px, ${y - half}px)`,
+    offset: (0.85 * (lengths[i] ?? 0)) / (length || 1),
+    clipPath: folded,
+    zIndex: 9,
+  }));
+  // The transition that would take it there in a straight line has begun, and would win.
+  for (const running of element.getAnimations()) running.cancel();
+  element.animate([...frames, { ...frames.at(-1), offset: 1, clipPath: 'inset(-2px round 10px)' }], {
+    duration: Math.min(TRAVEL_MS, 400 + length),
+    easing: 'ease-in-out',
+  });
+}

@@ -1,0 +1,105 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Beat } from '../../../model/story.ts';
+import { hueOf } from '../../../scene/colours.ts';
+import { Button } from '../../kit/Button.tsx';
+import { STORY_TEXT } from '../../kit/story-text.ts';
+import { Explained } from '../../kit/terms/Term.tsx';
+import { durationText } from '../../kit/time.ts';
+import { useSession } from '../../session/context.ts';
+import { useView } from '../../session/selectors.ts';
+import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
+import { type Sentence, useSentence } from '../sentence.ts';
+import { TEXT } from '../text.ts';
+import styles from './Band.module.css';
+
+interface BandProps {
+  /** An embed has buttons of its own that lead through the story. */
+  readonly isEmbedded?: boolean;
+  readonly isInert?: boolean;
+  readonly controls?: ReactNode;
+  /** What it says while no story is told. */
+  readonly children?: ReactNode;
+}
+
+/** The one place of the story's sentence. It is there even when it is empty, so nothing moves for it. */
+export function Band({ isEmbedded = false, isInert, controls, children }: BandProps): ReactNode {
+  const session = useSession();
+  const sentence = useSentence();
+  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
+  return (
+    <div className={styles.container} inert={isInert}>
+      <div className={styles.band} data-embedded={isEmbedded}>
+        {!isEmbedded && <div className={styles.keys}>{sentence?.beat ? <Keys /> : <ShowAll />}</div>}
+        <div className={styles.words}>
+          {sentence?.beat && <Later beat={sentence.beat} />}
+          {sentence && <Lines sentence={sentence} />}
+          {children}
+          {!sentence && !isTelling && !isEmbedded && (
+            <p className={styles.idle}>
+              <b>{TEXT.idleLead}</b> <span>{TEXT.idleRest}</span>
+            </p>
+          )}
+        </div>
+        <div className={styles.controls}>{controls}</div>
+      </div>
+    </div>
+  );
+}
+
+/** Longer sentences than this are set in smaller type. */
+const LONG = 150;
+
+function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence }): ReactNode {
+  const all = lines.map(({ text }) => text).join(' ');
+  return (
+    <p key={all} className={styles.sentence} data-long={all.length > LONG}>
+      {lines.map(({ text, component }, i) => (
+        <span
+          key={text}
+          className={i === 0 ? styles.lead : undefined}
+          data-number={component && numbered.indexOf(component) + 1}
+          data-indented={numbered.length > 0}
+          style={{ '--hue': component && hueOf(component) }}
+        >
+          <Explained text={text} />{' '}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+/** The time that was skipped before a step, and what it has cost the users. */
+function Later({ beat: { laterMs, meanwhile } }: { readonly beat: Beat }): ReactNode {
+  if (laterMs === undefined) return null;
+  return (
+    <p className={styles.later}>
+      <b>{TEXT.later(durationText(laterMs))}</b>{' '}
+      {meanwhile && <span data-bad={meanwhile.unanswered > 0}>{TEXT.meanwhile(meanwhile.unanswered, meanwhile.requests)}</span>}
+    </p>
+  );
+}
+
+function Keys(): ReactNode {
+  const session = useSession();
+  const state = useStore(session.story);
+  const { story, told } = state;
+  return (
+    <>
+      <Button icon="arrowLeft" label={STORY_TEXT.previous} disabled={!hasPreviousBeat(state)} onClick={() => previousBeat(session)} />
+      <Button className={styles.next} icon="arrowRight" label={STORY_TEXT.next} data-label={STORY_TEXT.next} disabled={!hasNextBeat(state)} onClick={() => nextBeat(session)} />
+      <span>{TEXT.step((told?.beat ?? 0) + 1, story?.isWhole ? story.beats.length : undefined)}</span>
+    </>
+  );
+}
+
+/** On a first visit the parts appear one by one, unless the reader wants them all. */
+function ShowAll(): ReactNode {
+  const { view } = useSession();
+  if (!useView((state) => state.isIntroducing)) return null;
+  return (
+    <Button small onClick={() => view.setState({ isIntroducing: false })}>
+      {TEXT.showAll}
+    </Button>
+  );
+}

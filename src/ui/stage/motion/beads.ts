@@ -1,0 +1,89 @@
+/**
+ * A bead is one real request. A request is over within milliseconds, so its bead follows it along the same lane in about
+ * a second of the cluster's time, and stands still when that does.
+ */
+import type { ClusterState } from '../../../model/cluster-state.ts';
+import { mainUsers } from '../../../model/requests.ts';
+import type { Flight } from '../../../model/views/users.ts';
+import { ON_APP } from '../../../scene/colours.ts';
+import { type Path, type Point, pathOf, pointAt } from '../../../scene/geometry.ts';
+import type { Scene, Wire } from '../../../scene/scene.ts';
+import { colour } from '../../kit/colours.ts';
+import { drawShape } from './shapes.ts';
+
+const TRAVEL_MS = 1400;
+const MOST = 24;
+/** When time runs faster than this, beads would only flicker. */
+const FASTEST = 3;
+
+export interface Bead extends Point {
+  readonly colour: string;
+  readonly radius: number;
+  readonly isLost: boolean;
+}
+
+export class Beads {
+  readonly #flights = new Map<number, { readonly flight: Flight; readonly pod?: string }>();
+  #lanes: readonly Wire[] = [];
+  #paths = new Map<string, { readonly path: Path; readonly lane: Wire } | undefined>();
+
+  show({ wires }: Scene): void {
+    this.#lanes = wires.filter(({ carries }) => carries === 'requests');
+    this.#paths = new Map();
+  }
+
+  hear({ users, now }: ClusterState): void {
+    for (const [id, { flight }] of this.#flights)
+      if (flight.sentAt > now || now - flight.sentAt > TRAVEL_MS) this.#flights.delete(id);
+    const shown = mainUsers(users);
+    for (const flight of [...(shown?.inFlight ?? []), ...(shown?.ended ?? [])]) {
+      if (this.#flights.size >= MOST && !this.#flights.has(flight.id)) continue;
+      this.#flights.set(flight.id, { flight, pod: shown?.endpoints.find(({ address }) => address === flight.endpoint)?.pod });
+    }
+  }
+
+  at(now: number, rate: number): Bead[] {
+    if (rate > FASTEST) return [];
+    return [...this.#flights.values()].flatMap(({ flight, pod }) => {
+      const share = (now - flight.sentAt) / TRAVEL_MS;
+      const way = share < 0 || share > 1 ? undefined : this.#wayOf(flight, pod);
+      if (way === undefined) return [];
+      const isLost = flight.end !== undefined && flight.end !== 'answered' && share > 0.85;
+      return { ...pointAt(way.path, share), colour: way.lane.colour, radius: Math.min(4.5, way.lane.width + 1), isLost };
+    });
+  }
+
+  paint(context: CanvasRenderingContext2D, beads: readonly Bead[]): void {
+    for (const bead of beads) {
+      if (bead.isLost) {
+        drawShape(context, 'cross', bead, bead.radius, 'transparent', false);
+        continue;
+      }
+      context.beginPath();
+      context.arc(bead.x, bead.y, bead.radius, 0, 2 * Math.PI);
+      context.fillStyle = colour(bead.colour);
+      context.strokeStyle = colour(ON_APP);
+      context.lineWidth = 1.3;
+      context.fill();
+      context.stroke();
+    }
+  }
+
+  /** The lanes from the users to the request's pod, through the node at which it really entered. */
+  #wayOf({ hops }: Flight, pod: string | undefined): { readonly path: Path; readonly lane: Wire } | undefined {
+    const entry = hops.find(({ place }) => place !== 'outside' && place !== 'cloud' && !place.includes('/'))?.place;
+    const id = `${entry} ${pod}`;
+    if (!this.#paths.has(id)) {
+      const isEntry = (box: string): boolean => entry !== undefined && (box.endsWith(`@${entry}`) || box === `node/${entry}`);
+      const last = this.#lanes.find(({ from, to }) => to === pod && (isEntry(from) || !from.includes('@')));
+      const lanes = [last ?? this.#lanes.find(({ to }) => isEntry(to))].flatMap((lane) => lane ?? []);
+      // Each lane begins where the one before it ends, and the first begins at the users.
+      for (let before = lanes[0]; before !== undefined && lanes.length < 5; ) {
+        before = this.#lanes.find((lane) => lane.to === lanes[0]?.from && !lanes.includes(lane) && lane.from !== last?.from);
+        if (before !== undefined) lanes.unshift(before);
+      }
+      this.#paths.set(id, lanes[0] && { path: pathOf(lanes.flatMap(({ points }) => points)), lane: lanes[0] });
+    }
+    return this.#paths.get(id);
+  }
+}

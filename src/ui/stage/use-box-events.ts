@@ -1,0 +1,97 @@
+/** One listener each for the clicks, keys and context menus of all boxes. */
+import { useReactFlow } from '@xyflow/react';
+import { type FocusEvent, type KeyboardEvent, type MouseEvent, useEffect } from 'react';
+import type { Point } from '../../scene/geometry.ts';
+import type { Action, Box, Scene } from '../../scene/scene.ts';
+import { isViewAddress } from '../../scene/views.ts';
+import { useSession } from '../session/context.ts';
+import { spokenSide } from '../session/fault-sides.ts';
+import { type LineTo, openView, select } from '../session/view.ts';
+import { putOnSide } from './cutting/put-on-side.ts';
+import { wireAt } from './cutting/wires.ts';
+import { handleOf, isShownBy, isWalkable, neighbour, tabStopStore } from './keyboard.ts';
+import type { Camera } from './use-camera.ts';
+
+interface BoxEvents {
+  onClick(event: MouseEvent): void;
+  onDoubleClick(event: MouseEvent): void;
+  onContextMenu(event: MouseEvent): void;
+  onKeyDown(event: KeyboardEvent): void;
+  onFocus(event: FocusEvent): void;
+}
+
+export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Action) => void): BoxEvents {
+  const session = useSession();
+  const flow = useReactFlow();
+  const tabStop = tabStopStore(session);
+  const walkable = scene.boxes.filter(isWalkable);
+  useEffect(() => {
+    // When the box that Tab came to is gone, it comes to another.
+    if (walkable.some(({ id }) => id === tabStop.getState().id)) return;
+    const next = walkable.find(({ id }) => id === 'apiserver') ?? walkable[0];
+    if (next !== undefined) tabStop.setState({ id: next.id });
+  });
+  const boxAt = ({ target }: { target: EventTarget }): Box | undefined => {
+    const id = target instanceof Element ? target.closest<HTMLElement>('.react-flow__node')?.dataset.id : undefined;
+    return scene.boxes.find((box) => box.id === id);
+  };
+  const open = (box: Box | undefined): boolean => {
+    const isOpened = box?.opens !== undefined && isViewAddress(box.opens);
+    if (isOpened) openView(session, box.opens);
+    return isOpened;
+  };
+  const openMenu = (box: Box, at: Point, onlyFaults?: boolean): void =>
+    session.view.setState({ contextMenu: { target: box.selects ?? null, lines: linesTo(scene, box), onlyFaults, ...at } });
+  return {
+    onClick(event) {
+      const box = boxAt(event);
+      if (box === undefined || putOnSide(session, box.id)) return;
+      if (box.action !== undefined) perform(box.action);
+      // Enter selects a box, and a second Enter goes into it.
+      else if (!(event.detail === 0 && isShownBy(box, session.view.getState().selection) && open(box)))
+        select(session, box.selects ?? null);
+    },
+    onDoubleClick: (event) => void open(boxAt(event)),
+    onContextMenu(event) {
+      const box = boxAt(event);
+      const at = { x: event.clientX, y: event.clientY };
+      const link = wireAt(scene, flow.screenToFlowPosition(at), flow.getZoom())?.link;
+      if (box?.selects !== undefined) openMenu(box, at);
+      else if (link !== undefined) session.view.setState({ contextMenu: { target: null, link, lines: [], ...at } });
+      else return;
+      event.preventDefault();
+    },
+    onKeyDown(event) {
+      const { key, target, currentTarget } = event;
+      const box = boxAt(event);
+      if (box === undefined || !isWalkable(box) || event.altKey || event.ctrlKey || event.metaKey) return;
+      const side = key.toLowerCase();
+      if ((side === 'a' || side === 'b') && putOnSide(session, box.id, side)) return event.preventDefault();
+      if (key === 'b' && box.selects !== undefined) {
+        const { left, bottom } = (target as Element).getBoundingClientRect();
+        openMenu(box, { x: left, y: bottom }, true);
+      } else if (key.startsWith('Arrow')) {
+        const next = neighbour(walkable, box, key) ?? box;
+        currentTarget.querySelector<HTMLElement>(`[data-part="${CSS.escape(next.id)}"]`)?.focus({ preventScroll: true });
+      } else return;
+      event.preventDefault();
+    },
+    onFocus(event) {
+      const box = boxAt(event);
+      if (box === undefined) return;
+      if (isWalkable(box)) tabStop.setState({ id: box.id });
+      if (event.target.matches(':focus-visible')) camera.reveal(handleOf(box));
+    },
+  };
+}
+
+/** A box with more wires than this is a hub, and each wire is in the menu of its other end. */
+const MOST_WIRES = 8;
+
+/** The wires that end at a box, so that the keyboard can cut them too. */
+function linesTo({ wires }: Scene, { id }: Box): LineTo[] {
+  const lines = wires.flatMap(({ from, to, link }) =>
+    link === undefined || (from !== id && to !== id) ? [] : { name: spokenSide(from === id ? link.to : link.from).join(', '), link },
+  );
+  return lines.length > MOST_WIRES ? [] : lines;
+}

@@ -1,0 +1,89 @@
+/** Runs the current view on the session's cluster whenever either changes. */
+import { use, useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { componentOf } from '../../model/address.ts';
+import type { Focus } from '../../scene/focus.ts';
+import type { Size } from '../../scene/geometry.ts';
+import type { Scene, View } from '../../scene/scene.ts';
+import { loadView } from '../../scene/views.ts';
+import { useSession } from '../session/context.ts';
+import { useView } from '../session/selectors.ts';
+import type { StoryState } from '../session/story.ts';
+import { sentenceOf, useSentence } from './sentence.ts';
+
+export function useScene(size: Size, hasControls: boolean): Scene {
+  const { mirror } = useSession();
+  const view = useCurrentView();
+  const focus = useFocus(hasControls);
+  const frames = useFrameCount();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the mirror changes in place, and the count stands for it.
+  return useMemo(() => view(mirror, focus, size), [view, mirror, focus, size, frames]);
+}
+
+const loading = new Map<string, View | Promise<View>>();
+
+/** Suspends while the view's code is on its way. A load that failed is tried again at the next attempt. */
+function useCurrentView(): View {
+  const address = useView((state) => state.address);
+  const view = loading.get(address) ?? loadView(address);
+  if (!loading.has(address)) {
+    loading.set(address, view);
+    if (view instanceof Promise) view.catch(() => setTimeout(() => loading.delete(address), 1000));
+  }
+  return view instanceof Promise ? use(view) : view;
+}
+
+function useFocus(hasControls: boolean): Focus {
+  const session = useSession();
+  const sentence = useSentence();
+  const selection = useView((state) => state.selection);
+  const choices = useView((state) => state.choices);
+  const isIntroducing = useView((state) => state.isIntroducing);
+  const { only, points } = useStore(session.direction);
+  const reached = useStore(session.story, (story) => (isIntroducing ? reachedIn(story) : undefined));
+  return useMemo(
+    () => ({
+      ...{ selection, choices, only, points, hasControls },
+      step: sentence?.beat,
+      numbered: sentence?.numbered,
+      reached: reached?.split(' ').filter(Boolean),
+    }),
+    [sentence, selection, choices, only, points, hasControls, reached],
+  );
+}
+
+/** The components that the steps so far were about, separated by spaces. */
+function reachedIn({ story, told }: StoryState): string {
+  const steps = story?.beats.slice(0, (told?.beat ?? -1) + 1) ?? [];
+  // Every write ends in etcd, whether the sentence says so or not.
+  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).numbered]);
+  return [...new Set(reached)].join(' ');
+}
+
+/** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */
+const REDRAW_MS = 120;
+
+function useFrameCount(): number {
+  const { mirror } = useSession();
+  const [count, setCount] = useState(0);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isBehind = false;
+    const redraw = (): void => {
+      isBehind = timer !== undefined;
+      if (isBehind) return;
+      setCount((before) => before + 1);
+      timer = setTimeout(() => {
+        timer = undefined;
+        if (isBehind) redraw();
+      }, REDRAW_MS);
+    };
+    const stop = mirror.subscribe('frame', redraw);
+    redraw();
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [mirror]);
+  return count;
+}
