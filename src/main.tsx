@@ -28,6 +28,7 @@ const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
 const session = createSession(
   isFixture ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash) : createWorkerSource(start),
 );
+session.view.setState({ address: start.view });
 // Where the guide is no column, a first visitor would not find it.
 if (!preferences.getState().visited) session.view.setState({ sheet: 'guide' });
 if (!isFixture) {

@@ -28,4 +28,3 @@ export interface ClusterState {
 /** The objects that exist among these keys. */
 export const objectsOf = <T extends KubernetesObject>(state: ClusterState, keys: readonly string[]): T[] =>
   keys.flatMap((key) => state.object<T>(key) ?? []);
-

@@ -20,4 +20,3 @@ export interface Link {
   readonly from: readonly string[];
   readonly to: readonly string[];
 }
-

@@ -1,12 +1,5 @@
 /** Which workload each pod belongs to, with the colour and the version that every view gives it. */
-import type {
-  ControllerRevision,
-  Node,
-  Pod,
-  ReplicaSet,
-  Service,
-  StatefulSet,
-} from '../model/api/generated/types.ts';
+import type { ControllerRevision, Node, Pod, ReplicaSet, Service, StatefulSet } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
@@ -181,7 +174,9 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, pods: read
   };
   const wanted = (workload as StatefulSet).status?.updateRevision;
   const groups = owned
-    .sort((a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a))
+    .sort(
+      (a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a),
+    )
     .map((one, i) => ({ number: numberOf(one), isOld: i > 0, pods: pods.filter((pod) => isOf(one, pod)) }))
     .filter((one) => !one.isOld || one.pods.length > 0);
   if (groups.length < 2) return [];

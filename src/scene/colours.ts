@@ -42,7 +42,8 @@ const HUES: Readonly<Partial<Record<string, string>>> = {
   kindnet: 'cni',
   'load-balancer': 'apiserver',
 };
-const WITH_HUE = 'apiserver etcd scheduler controller-manager cloud-controller-manager kubelet containerd cni kube-proxy machine';
+const WITH_HUE =
+  'apiserver etcd scheduler controller-manager cloud-controller-manager kubelet containerd cni kube-proxy machine';
 
 /** A component's strong hue, for icons, outlines and wires. It is the same wherever the component is named. */
 export const hueOf = (component: string): Colour =>

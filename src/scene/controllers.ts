@@ -20,8 +20,9 @@ export const CONTROLLERS: readonly Controller[] = [
   { label: NAMES.replicaSet, kind: 'ReplicaSet', part: 'controller/replicaset-controller' },
   { label: NAMES.endpointSlice, kind: 'Service', part: 'controller/endpointslice-controller' },
   {
-    label: NAMES.nodeLifecycle, kind: 'Node',
-   
+    label: NAMES.nodeLifecycle,
+    kind: 'Node',
+
     part: 'controller/node-lifecycle-controller',
     speaksAs: 'node-controller',
   },
@@ -29,7 +30,7 @@ export const CONTROLLERS: readonly Controller[] = [
   { label: NAMES.daemonSet, kind: 'DaemonSet', part: 'controller/daemon-set-controller' },
   {
     label: NAMES.garbageCollector,
-   
+
     part: 'controller/garbage-collector-controller',
     speaksAs: 'generic-garbage-collector',
   },
@@ -37,14 +38,14 @@ export const CONTROLLERS: readonly Controller[] = [
   { label: NAMES.nodeIPAM, part: 'controller/node-ipam-controller' },
   {
     label: NAMES.serviceAccount,
-   
+
     part: 'controller/serviceaccount-controller',
     speaksAs: 'service-account-controller',
   },
   { label: NAMES.quota, part: 'controller/resourcequota-controller' },
   {
     label: NAMES.podGC,
-   
+
     part: 'controller/pod-garbage-collector-controller',
     speaksAs: 'pod-garbage-collector',
   },
@@ -52,14 +53,16 @@ export const CONTROLLERS: readonly Controller[] = [
   { label: NAMES.job, kind: 'Job', part: 'controller/job-controller' },
   { label: NAMES.cronJob, kind: 'CronJob', part: 'controller/cronjob-controller' },
   {
-    label: NAMES.autoscaler, kind: 'HorizontalPodAutoscaler',
-   
+    label: NAMES.autoscaler,
+    kind: 'HorizontalPodAutoscaler',
+
     part: 'controller/horizontal-pod-autoscaler-controller',
     speaksAs: 'horizontal-pod-autoscaler',
   },
   {
-    label: NAMES.volumes, kind: 'PersistentVolumeClaim',
-   
+    label: NAMES.volumes,
+    kind: 'PersistentVolumeClaim',
+
     part: 'controller/persistentvolume-controller',
     speaksAs: 'persistent-volume-binder',
   },

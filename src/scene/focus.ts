@@ -55,7 +55,9 @@ export class Roles {
       for (const id of boxesFor(address)) if (isOfNode || !id.startsWith('node/')) this.#acting.add(id);
     }
     for (const address of step.parts) if (numbered.includes(componentOf(address))) this.#acting.add(address);
-    for (const key of step.objects) this.#concerned.add(key.replace(/^Node\/\//, 'node/'));
+    // The lanes already show which nodes and pods the requests reach.
+    const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
+    for (const key of objects) this.#concerned.add(key.replace(/^Node\/\//, 'node/'));
   }
 
   /** An agent of one node is asked for by its address, and a part of the control plane by its name. */

@@ -70,7 +70,11 @@ export const SUMMARIES: Readonly<Record<string, (object: never, state: ClusterSt
     return { short: TEXT.summary.allows(allowed), long: TEXT.summary.allowsEvictions(allowed) };
   },
   Ingress: ({ spec }: Ingress) =>
-    says(firstOf(spec?.rules?.flatMap(({ host = '', http }) => http?.paths.map(({ path = '/' }) => host + path) ?? []) ?? [])),
+    says(
+      firstOf(
+        spec?.rules?.flatMap(({ host = '', http }) => http?.paths.map(({ path = '/' }) => host + path) ?? []) ?? [],
+      ),
+    ),
   NetworkPolicy({ spec }: NetworkPolicy) {
     const { matchLabels = {}, matchExpressions = [] } = spec?.podSelector ?? {};
     const labels = Object.entries(matchLabels).map((label) => label.join('='));

@@ -3,7 +3,8 @@ import { CANVAS } from './colours.ts';
 import { markShapes, type Shape, wireShapes } from './drawing/shapes.ts';
 import type { Box, Layer, Scene } from './scene.ts';
 
-const TYPE = 'text{font-family:var(--font);font-feature-settings:"cv11","ss03"}.mono{font-family:var(--mono);font-variant-ligatures:none}';
+const TYPE =
+  'text{font-family:var(--font);font-feature-settings:"cv11","ss03"}.mono{font-family:var(--mono);font-variant-ligatures:none}';
 
 /** `tokens` is a style sheet that defines the colours and fonts, such as src/ui/kit/styles/tokens.css. */
 export function sceneToSvg({ width, height, boxes, wires }: Scene, tokens: string): string {

@@ -1,25 +1,15 @@
-/** The views, by their address. To add one, see CONTRIBUTING.md. */
+/** The code of each view. To add one, see CONTRIBUTING.md. */
 import { machinesView } from './machines/index.ts';
 import type { View } from './scene.ts';
+import { FIRST_VIEW, parseViewAddress, type ViewName } from './view-addresses.ts';
 
-export interface ViewEntry {
-  /** Matches the view's addresses. Its groups are passed to `load`. */
-  readonly address: RegExp;
-  /** A view that is not on the first screen is imported here, so that it is loaded on first use. */
-  load(...names: string[]): View | Promise<View>;
-}
+/** Each gets the names in its address. A view that is not on the first screen is loaded on first use. */
+const VIEWS: Readonly<Record<ViewName, (...names: string[]) => View | Promise<View>>> = {
+  machines: () => machinesView,
+};
 
-export const FIRST_VIEW = 'machines';
-
-const VIEWS: readonly ViewEntry[] = [{ address: /^machines$/, load: () => machinesView }];
-
-export const isViewAddress = (address: string): boolean => VIEWS.some((view) => view.address.test(address));
-
-/** The view at an address. An address that names none gives the Machines view. */
+/** The view at an address. An address that names none gives the first view. */
 export function loadView(address: string): View | Promise<View> {
-  for (const view of VIEWS) {
-    const match = view.address.exec(address);
-    if (match !== null) return view.load(...match.slice(1));
-  }
-  return machinesView;
+  const { view = FIRST_VIEW, names = [] } = parseViewAddress(address) ?? {};
+  return VIEWS[view](...names);
 }

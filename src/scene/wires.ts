@@ -94,13 +94,19 @@ export function withFaults(scene: Scene, { faults }: ClusterState, hasControls: 
     return { ...wire, colour: BAD, width: 2, isDashed: true, end: 'plug', start: undefined };
   });
   const byId = new Map(scene.boxes.map((box) => [box.id, box]));
-  const boxOf = (fault: ActiveFault): Box | undefined => placesOf(fault).map((id) => byId.get(id)).find(Boolean);
+  const boxOf = (fault: ActiveFault): Box | undefined =>
+    placesOf(fault)
+      .map((id) => byId.get(id))
+      .find(Boolean);
   for (const box of new Set(faults.flatMap((fault) => boxOf(fault) ?? []))) {
     const own = faults.filter((fault) => boxOf(fault) === box);
     badges.push(badge(box.id, point(right(box) - 1, box.y - 1), own, undefined, hasControls));
   }
   // Whole wires lie on top of broken ones, so that a shared trunk stays whole while anything uses it.
-  wires.sort((one, other) => Number(other.colour === BAD && other.isDashed === true) - Number(one.colour === BAD && one.isDashed === true));
+  wires.sort(
+    (one, other) =>
+      Number(other.colour === BAD && other.isDashed === true) - Number(one.colour === BAD && one.isDashed === true),
+  );
   return { ...scene, wires, boxes: [...scene.boxes, ...badges] };
 }
 
@@ -128,5 +134,13 @@ function badge(on: string, at: Point, faults: readonly ActiveFault[], sign: Icon
   const label = faults.map((fault) => (heals ? TEXT.heal(brokenText(fault)) : brokenText(fault))).join('\n');
   const content = id === undefined ? title(`${faults.length}`, SMALL, INVERSE) : icon(sign ?? 'bolt', INVERSE, 11);
   const marks = [ground(area, BADGE / 2, { fill: BAD, stroke: SURFACE }), ...centred(0, BADGE, BADGE / 2, [content])];
-  return { id: `fault/${on}`, layer: 'control', ...area, marks, label, tooltip: label, ...(heals && { action: { do: 'heal', id } }) };
+  return {
+    id: `fault/${on}`,
+    layer: 'control',
+    ...area,
+    marks,
+    label,
+    tooltip: label,
+    ...(heals && { action: { do: 'heal', id } }),
+  };
 }

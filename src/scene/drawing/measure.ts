@@ -54,7 +54,8 @@ export function wrap(text: string, type: Type, width: number, most: number): str
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && (lines.length >= most || textWidth(longer, type) <= width)) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && (lines.length >= most || textWidth(longer, type) <= width))
+      lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines.slice(0, Math.max(0, most)).map((line) => shorten(line, type, width));

@@ -4,7 +4,8 @@ import { BAD, BAD_SURFACE, FAINT, ON_APP, pale, SOFT, SURFACE } from '../colours
 import type { PodMark } from '../scene.ts';
 import type { Shape } from './shapes.ts';
 
-const BOX = 'M11 1.5h12a9.5 9.5 0 0 1 9.5 9.5v12a9.5 9.5 0 0 1-9.5 9.5H11A9.5 9.5 0 0 1 1.5 23V11A9.5 9.5 0 0 1 11 1.5z';
+const BOX =
+  'M11 1.5h12a9.5 9.5 0 0 1 9.5 9.5v12a9.5 9.5 0 0 1-9.5 9.5H11A9.5 9.5 0 0 1 1.5 23V11A9.5 9.5 0 0 1 11 1.5z';
 const disc = (r: number): string => `M${17 - r} 17a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 
 /** What is filled, and what is drawn as a line. */

@@ -122,20 +122,20 @@ export function either(rank: number, first: Item, ...shorter: readonly Item[]): 
 
 /** A line from `from` to `to` with its middle at `y`: `left` begins at one end, and `right` ends at the other. */
 export function row(from: number, to: number, y: number, left: Items, right: Items = [], gap: number = GAP): Mark[] {
-  const [first, last] = fit(present(left), present(right), to - from, gap);
+  const [first, last] = fitted(present(left), present(right), to - from, gap);
   return [...drawAll(first, from, y, gap), ...drawAll(last, to - widthOf(last, gap), y, gap)];
 }
 
 /** A line in the middle between `from` and `to`. */
 export function centred(from: number, to: number, y: number, items: Items, gap: number = GAP): Mark[] {
-  const [all] = fit(present(items), [], to - from, gap);
+  const [all] = fitted(present(items), [], to - from, gap);
   return drawAll(all, (from + to - widthOf(all, gap)) / 2, y, gap);
 }
 
 /** Text that is cut to less than this says nothing any more. */
 const LEAST_CUT = 28;
 
-function fit(left: readonly Item[], right: readonly Item[], room: number, gap: number): [Item[], Item[]] {
+function fitted(left: readonly Item[], right: readonly Item[], room: number, gap: number): [Item[], Item[]] {
   const all: (Item | undefined)[] = [...left, ...right];
   for (;;) {
     const kept = present(all);

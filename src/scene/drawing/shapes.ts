@@ -64,7 +64,12 @@ function endShapes({ colour, width }: Wire, end: WireEnd | undefined, from?: Poi
     return [{ tag: 'circle', attributes: { cx: x, cy: y, r: 3.5, ...outline } }];
   }
   if (end === 'cross')
-    return [{ tag: 'path', attributes: { d: `M${x - 4} ${y - 4}l8 8m0-8-8 8`, ...painted({ stroke: BAD, strokeWidth: 2.5 }) } }];
+    return [
+      {
+        tag: 'path',
+        attributes: { d: `M${x - 4} ${y - 4}l8 8m0-8-8 8`, ...painted({ stroke: BAD, strokeWidth: 2.5 }) },
+      },
+    ];
   const angle = (Math.atan2(y - from.y, x - from.x) * 180) / Math.PI;
   const size = Math.min(3 + width, 6.5);
   const d = `M${-size - 1} ${-size}L-1 0L${-size - 1} ${size}`;

@@ -4,8 +4,8 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { MessageView } from '../../model/cluster.ts';
 import { splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { readyOf, templateOf } from '../apps.ts';
 import { endpointsOf } from '../../model/requests.ts';
+import { readyOf, templateOf } from '../apps.ts';
 import { BAD, BRAND, INK, ON_BRAND, SURFACE } from '../colours.ts';
 import { DOWN, ground, rule } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
@@ -60,7 +60,8 @@ function objectCard(context: Context, area: Rect): Mark[] {
   const pad = area.width >= 200 ? 12 : 6;
   const [from, to] = [area.x + pad, right(area) - pad];
   const { key, answer } = inHand(context);
-  if (key === undefined) return [paper, ...paragraph(TEXT.apiServer.idle, rect(from, area.y + 6, to - from, area.height - 8))];
+  if (key === undefined)
+    return [paper, ...paragraph(TEXT.apiServer.idle, rect(from, area.y + 6, to - from, area.height - 8))];
   const { kind, namespace, name } = splitKey(key);
   const object = state.object(key);
   const isRefused = answer?.failed === true;
@@ -69,7 +70,11 @@ function objectCard(context: Context, area: Rect): Mark[] {
   const sign = object?.kind === 'Pod' ? pod(apps.styleOf(object as Pod), 18) : icon('object');
   const y = area.y + (area.height >= 110 ? 17 : 13);
   const answered = status && optional(isRefused ? 1 : 3, text(status, style), text(status.split(' ')[0] ?? '', style));
-  const fields: Field[] = [['name', name], ...(namespace && namespace !== 'default' ? [['namespace', namespace] as const] : []), ...(object ? fieldsOf(context, key, object) : [])];
+  const fields: Field[] = [
+    ['name', name],
+    ...(namespace && namespace !== 'default' ? [['namespace', namespace] as const] : []),
+    ...(object ? fieldsOf(context, key, object) : []),
+  ];
   const top = y + (area.height >= 110 ? 17 : 10);
   const line = area.height >= 110 ? 21 : 17;
   const size = area.width >= 220 ? 13 : SMALL;
@@ -78,7 +83,13 @@ function objectCard(context: Context, area: Rect): Mark[] {
   const hasLabels = to - from >= 150;
   return [
     paper,
-    ...row(from, to, y, [optional(2, sign), title(wrap(kind, { size: 13, isBold: true }, to - from, 1)[0] ?? '', 13)], [answered]),
+    ...row(
+      from,
+      to,
+      y,
+      [optional(2, sign), title(wrap(kind, { size: 13, isBold: true }, to - from, 1)[0] ?? '', 13)],
+      [answered],
+    ),
     ...(area.height >= 110 ? [rule(from, to, top - 2)] : []),
     ...shown.flatMap(([label, value], i) => {
       const level = top + line / 2 + 1 + i * line;
@@ -93,12 +104,16 @@ const REASONS: Readonly<Partial<Record<string, string>>> = { 200: '200 OK', 201:
 const statusText = (label: string): string => REASONS[label] ?? label;
 
 /** The object that the step's latest message is about; without a step, the selected one or the one written last. */
-function inHand({ state, focus }: Context): { key?: string; answer?: MessageView } {
+function inHand(context: Context): { key?: string; answer?: MessageView } {
+  const { state, focus } = context;
   const { step, selection, reached } = focus;
   const kind = step?.objects[0]?.split('/')[0];
   const sent = step?.messages.filter(({ sentAt }) => sentAt <= state.now) ?? [];
-  const about = sent.flatMap(({ objects = [] }) => objects).filter((key) => step?.objects.includes(key) && key.startsWith(`${kind}/`));
-  const key = about.findLast((one) => state.object(one)) ?? about.at(-1) ?? step?.objects.find((one) => state.object(one));
+  const about = sent
+    .flatMap(({ objects = [] }) => objects)
+    .filter((key) => step?.objects.includes(key) && key.startsWith(`${kind}/`));
+  const key =
+    about.findLast((one) => state.object(one)) ?? about.at(-1) ?? step?.objects.find((one) => state.object(one));
   if (key !== undefined) {
     const isAnswer = ({ traffic, objects, failed, label }: MessageView): boolean =>
       traffic === 'response' && (objects?.includes(key) === true || (failed === true && !label.startsWith('404')));
@@ -106,7 +121,7 @@ function inHand({ state, focus }: Context): { key?: string; answer?: MessageView
     return { key, answer: answers.find(({ label }) => label === '201') ?? answers.at(-1) };
   }
   if (selection?.type === 'object' && state.object(selection.key)) return { key: selection.key };
-  return state.marks.length === 0 || reached?.length === 0 ? {} : { key: newestObjects(state, 1)[0]?.[0] };
+  return state.marks.length === 0 || reached?.length === 0 ? {} : { key: newestObjects(context, 1)[0]?.[0] };
 }
 
 /** Field names are the API's, in every language. */
@@ -118,18 +133,33 @@ function fieldsOf({ state }: Context, key: string, object: KubernetesObject): Fi
   const summary = summaryOf(state, object);
   switch (object.kind) {
     case 'Pod':
-      return [['node', (object as Pod).spec.nodeName ?? '<none>'], ['status', podState(object as Pod).text], ['image', image]];
+      return [
+        ['node', (object as Pod).spec.nodeName ?? '<none>'],
+        ['status', podState(object as Pod).text],
+        ['image', image],
+      ];
     case 'Service': {
       const { type = 'ClusterIP', clusterIP = '', externalName } = (object as Service).spec ?? {};
       const ready = endpointsOf(state, key).filter(({ isReady }) => isReady).length;
-      return [['address', externalName ?? clusterIP], ['type', type], ['ready', `${ready}`]];
+      return [
+        ['address', externalName ?? clusterIP],
+        ['type', type],
+        ['ready', `${ready}`],
+      ];
     }
     case 'Node': {
       const taints = (object as Node).spec?.taints?.map(({ effect }) => effect) ?? [];
-      return [['Ready', readyOf(object as Node) ?? 'Unknown'], ['taints', [...new Set(taints)].join(', ') || '<none>']];
+      return [
+        ['Ready', readyOf(object as Node) ?? 'Unknown'],
+        ['taints', [...new Set(taints)].join(', ') || '<none>'],
+      ];
     }
   }
   if (summary?.replicas !== undefined)
-    return [['replicas', `${summary.replicas}`], ['image', image], ['ready', `${summary.counts?.actual ?? 0}`]];
+    return [
+      ['replicas', `${summary.replicas}`],
+      ['image', image],
+      ['ready', `${summary.counts?.actual ?? 0}`],
+    ];
   return [...(summary ? [['status', summary.short] as const] : []), ['version', object.metadata.resourceVersion ?? '']];
 }

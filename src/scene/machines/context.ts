@@ -3,10 +3,10 @@ import { componentOf } from '../../model/address.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { type App, Apps, byAge, keyOfObject, selects } from '../apps.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { type Focus, Roles } from '../focus.ts';
 
 export interface Context {
@@ -67,7 +67,7 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
     roles: new Roles(focus),
     service: [...wanted, ...services].find((key) => key !== undefined && services.includes(key)),
     hasControls: focus.hasControls === true,
-    shows: (part) => has(part) && (reached === undefined || isReached(part, reached, users)),
+    shows: (part) => has(part) && (reached === undefined || isReached(part, reached, users, apps)),
   };
 }
 
@@ -78,10 +78,12 @@ function serviceOf(state: ClusterState, key: string): string {
   return name ? keyOf('Service', namespace, name) : key;
 }
 
-function isReached(part: string, reached: readonly string[], users: UsersView | undefined): boolean {
+function isReached(part: string, reached: readonly string[], users: UsersView | undefined, apps: Apps): boolean {
   if (['kubectl', 'apiserver', 'workers'].includes(part)) return true;
   if (part === 'users') return (users?.total.sent ?? 0) > 0;
   if (part === 'workloads' || part === 'services') return reached.length > 0;
+  // A new pod is in the scheduler's queue before a sentence says so.
+  if (part === 'scheduler' && apps.all.some(({ isSystem, pods }) => !isSystem && pods.length > 0)) return true;
   return reached.includes(part);
 }
 

@@ -1,9 +1,9 @@
 /** The control plane: one frame, with the API server in its middle and a wire from every other part to it. */
 import type { Pod } from '../../model/api/generated/types.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { linkBetween } from '../../model/links.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { BAD, BRAND, CANVAS, GROUND_CONTROL, INK, mix, OUTLINE, WIRE } from '../colours.ts';
 import { CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { code, either, icon, optional, row, SMALL, text, title } from '../drawing/row.ts';
@@ -68,7 +68,10 @@ export function controlPlane(context: Context, layout: Layout, places: Places): 
   const add = (part: string, id: string, area: Rect, draw: (context: Context, area: Rect) => Box[]): void => {
     const middle = Math.round(centre(area).y);
     const isFree = (y: number): boolean => levels.every((level) => Math.abs(level - y) >= 12);
-    const y = [0, 12, -12, 20, -20].map((by) => middle + by).find((one) => isFree(one) && one > area.y + 6 && one < bottom(area) - 6) ?? middle;
+    const y =
+      [0, 12, -12, 20, -20]
+        .map((by) => middle + by)
+        .find((one) => isFree(one) && one > area.y + 6 && one < bottom(area) - 6) ?? middle;
     levels.push(y);
     if (!shows(part)) return;
     const points = area.x < hub.x ? [point(right(area), y), point(hub.x, y)] : [point(area.x, y), point(right(hub), y)];
@@ -111,11 +114,18 @@ function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rec
   const strip = rect(hasSidebar ? from : Math.max(from, centre(hub).x + 14), control.y + y - 12, 0, 24);
   const room = right(control) - 10 - strip.x;
   const own = machines.filter((name) => !grid?.cards.some((card) => card.name === name));
-  const cells = columns({ ...strip, width: Math.min(room, own.length * (own.length === 1 ? 330 : 220)) }, own.length, 6);
+  const cells = columns(
+    { ...strip, width: Math.min(room, own.length * (own.length === 1 ? 330 : 220)) },
+    own.length,
+    6,
+  );
   const [only] = machines.length === 1 ? own : [];
   const isHosted = machines.every((name) => state.machine(name)?.role === 'outside');
   const used = own.length === 0 ? strip.x : right(cells.at(-1) as Rect) + 12;
-  const pods = objectsOf<Pod>(state, own.flatMap((name) => state.podsOnNode(name).filter((key) => context.showsSystem || !isSystemKey(key))));
+  const pods = objectsOf<Pod>(
+    state,
+    own.flatMap((name) => state.podsOnNode(name).filter((key) => context.showsSystem || !isSystemKey(key))),
+  );
   const podsWidth = Math.min(pods.length * 24, right(control) - 14 - used);
   const notes = isHosted ? TEXT.controlPlane.hosted : only && pods.length === 0 ? TEXT.controlPlane.alsoRuns : '';
   const marks = [
@@ -126,7 +136,9 @@ function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rec
   return [
     { id: 'control-plane', layer: 'frame', ...control, marks, opens: 'control-plane' },
     ...own.flatMap((name, i) => machineChip(context, name, cells[i] as Rect, own.length === 1)),
-    ...(podsWidth < 22 ? [] : podCells(context, pods, rect(used, strip.y + 1, podsWidth, 22), pods.length, 'control-plane').boxes),
+    ...(podsWidth < 22
+      ? []
+      : podCells(context, pods, rect(used, strip.y + 1, podsWidth, 22), pods.length, 'control-plane').boxes),
   ];
 }
 
@@ -138,14 +150,33 @@ function machineChip(context: Context, name: string, area: Rect, isAlone: boolea
   const paint = !powered ? DOWN : roles.concerns(`node/${name}`) ? { ...CARD, stroke: INK } : CARD;
   const marks = [
     ground(area, 7, paint),
-    ...row(6, area.width - (hasPlug ? 26 : 5), 12, [
-      optional(5, icon('machine', undefined, 14)),
-      isAlone && role === 'control-plane' && optional(6, text(TEXT.node.kind, { size: SMALL })),
-      text(name, { colour: INK, isBold: true, isName: true, size: SMALL }),
-    ], [statusItem(status, SMALL)], 5),
+    ...row(
+      6,
+      area.width - (hasPlug ? 26 : 5),
+      12,
+      [
+        optional(5, icon('machine', undefined, 14)),
+        isAlone && role === 'control-plane' && optional(6, text(TEXT.node.kind, { size: SMALL })),
+        text(name, { colour: INK, isBold: true, isName: true, size: SMALL }),
+      ],
+      [statusItem(status, SMALL)],
+      5,
+    ),
   ];
-  const selects = role === 'control-plane' ? ({ type: 'object', key: `Node//${name}` } as const) : ({ type: 'machine', name } as const);
-  const chip: Box = { id: `node/${name}`, layer: 'card', ...area, marks, label: nodeLabel(state, name), tooltip: name, selects, isActive: roles.concerns(`node/${name}`) };
+  const selects =
+    role === 'control-plane'
+      ? ({ type: 'object', key: `Node//${name}` } as const)
+      : ({ type: 'machine', name } as const);
+  const chip: Box = {
+    id: `node/${name}`,
+    layer: 'card',
+    ...area,
+    marks,
+    label: nodeLabel(state, name),
+    tooltip: name,
+    selects,
+    isActive: roles.concerns(`node/${name}`),
+  };
   if (role === 'control-plane') Object.assign(chip, { opens: `node/${name}` });
   return hasPlug ? [chip, plugBox(name, powered === true, rect(right(area) - 25, area.y, 24, 24))] : [chip];
 }
@@ -158,10 +189,22 @@ function balancerBox({ state }: Context, address: string, area: Rect): Box {
   const colour = up < all || backends === undefined ? BAD : undefined;
   const marks = [
     ground(area, 14, backends === undefined ? DOWN : { ...CARD, stroke: BRAND, strokeWidth: 1.5 }),
-    ...row(12, area.width - 12, 14, [icon('balancer', BRAND), title(TEXT.balancer.title, 13)], [
-      either(1, text(says, { size: SMALL, colour }), code(`${up}/${all}`, { size: SMALL, colour })),
-    ]),
+    ...row(
+      12,
+      area.width - 12,
+      14,
+      [icon('balancer', BRAND), title(TEXT.balancer.title, 13)],
+      [either(1, text(says, { size: SMALL, colour }), code(`${up}/${all}`, { size: SMALL, colour }))],
+    ),
   ];
   const label = backends === undefined ? `${TEXT.balancer.title}, ${TEXT.down}` : TEXT.balancer.label(up, all);
-  return { id: address, layer: 'card', ...area, marks, label, term: 'load balancer', selects: { type: 'component', address } };
+  return {
+    id: address,
+    layer: 'card',
+    ...area,
+    marks,
+    label,
+    term: 'load balancer',
+    selects: { type: 'component', address },
+  };
 }

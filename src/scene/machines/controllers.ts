@@ -2,15 +2,28 @@
 import { componentOf } from '../../model/address.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { controllerTitle, controllerOfKind, kindOfController } from '../controllers.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { byAge, keyOfObject, readyOf } from '../apps.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { endpointsOf } from '../../model/requests.ts';
+import { byAge, keyOfObject, readyOf } from '../apps.ts';
 import { FAINT, hueOf, INK, SOFT } from '../colours.ts';
+import { controllerOfKind, controllerTitle, kindOfController } from '../controllers.ts';
 import { ABSENT, ground } from '../drawing/boxes.ts';
-import { code, either, group, type Item, icon, optional, pod, row, SMALL, text, title, versionTag } from '../drawing/row.ts';
+import {
+  code,
+  either,
+  group,
+  type Item,
+  icon,
+  optional,
+  pod,
+  row,
+  SMALL,
+  text,
+  title,
+  versionTag,
+} from '../drawing/row.ts';
 import { type Rect, right } from '../geometry.ts';
 import type { Box, Mark } from '../scene.ts';
 import { summaryOf } from '../summaries.ts';
@@ -31,7 +44,12 @@ export function controllerManagerBoxes(context: Context, area: Rect): Box[] {
   const work = workOf(context, 'controller-manager') ?? restingWork(context);
   const figures = work?.figures.map((figure) => figure.join(' ')) ?? [];
   return partBoxes(context, area, {
-    ...{ component: 'controller-manager', name: TEXT.controllers.title, icon: 'controller-manager', term: 'controller manager' },
+    ...{
+      component: 'controller-manager',
+      name: TEXT.controllers.title,
+      icon: 'controller-manager',
+      term: 'controller manager',
+    },
     says: [TEXT.running, work && controllerTitle(work.controller), work?.name, ...figures].filter(Boolean).join(', '),
     content: (room) => (work === undefined ? paragraph(TEXT.controllers.does, room) : workMarks(context, work, room)),
   });
@@ -44,7 +62,8 @@ export function cloudControllerBoxes(context: Context, area: Rect): Box[] {
   const work = workOf(context, component);
   const [card, ...rest] = partBoxes(context, area, {
     ...{ component, name, icon: 'cloud', term: 'cloud controller manager', says: TEXT.running },
-    content: (room) => (work === undefined ? paragraph(TEXT.cloudController.does, room) : workMarks(context, work, room, component)),
+    content: (room) =>
+      work === undefined ? paragraph(TEXT.cloudController.does, room) : workMarks(context, work, room, component),
   }) as [Box, ...Box[]];
   return [{ ...card, label: card.label?.replace(name, TEXT.cloudController.title) }, ...rest];
 }
@@ -57,7 +76,13 @@ function absentBox({ state }: Context, area: Rect): Box {
   const marks =
     area.height >= 38 && area.width < 240
       ? [...row(pad, area.width - 4, 13, [name]), ...row(pad, area.width - 4, 27, [optional(1, text(why, { size }))])]
-      : row(pad, area.width - pad, area.height / 2, [optional(3, icon('cloud', FAINT)), name], [optional(2, text(why, { size }))]);
+      : row(
+          pad,
+          area.width - pad,
+          area.height / 2,
+          [optional(3, icon('cloud', FAINT)), name],
+          [optional(2, text(why, { size }))],
+        );
   return {
     ...{ id: 'cloud-controller-manager', layer: 'card', ...area, term: 'cloud controller manager' },
     marks: [ground(area, 10, ABSENT), ...marks],
@@ -91,7 +116,9 @@ function ownersOf({ state }: Context, { metadata }: KubernetesObject): Kubernete
 function restingWork(context: Context): Work | undefined {
   const object = context.app?.object;
   const controller = object && controllerOfKind(object.kind);
-  return controller === undefined ? undefined : { controller, object, name: object?.metadata.name, ...stateOf(context, object) };
+  return controller === undefined
+    ? undefined
+    : { controller, object, name: object?.metadata.name, ...stateOf(context, object) };
 }
 
 function stateOf({ state, apps }: Context, object: KubernetesObject | undefined): Pick<Work, 'figures' | 'pods'> {
@@ -99,24 +126,48 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
   const key = keyOfObject(object);
   if (object.kind === 'Service') {
     const endpoints = endpointsOf(state, key);
-    const pods = objectsOf<Pod>(state, endpoints.flatMap((endpoint) => endpoint.pod ?? []));
+    const pods = objectsOf<Pod>(
+      state,
+      endpoints.flatMap((endpoint) => endpoint.pod ?? []),
+    );
     const ready = endpoints.filter(({ isReady }) => isReady).length;
-    return { pods, figures: [[endpoints.length, TEXT.controllers.listed], [ready, TEXT.controllers.ready]] };
+    return {
+      pods,
+      figures: [
+        [endpoints.length, TEXT.controllers.listed],
+        [ready, TEXT.controllers.ready],
+      ],
+    };
   }
   if (object.kind === 'Node') {
     const nodes = objectsOf<Node>(state, state.keysOfKind('Node'));
     const ready = nodes.filter((node) => readyOf(node) === 'True').length;
-    return { pods: [], figures: [[nodes.length, TEXT.controllers.nodes], [ready, TEXT.controllers.ready]] };
+    return {
+      pods: [],
+      figures: [
+        [nodes.length, TEXT.controllers.nodes],
+        [ready, TEXT.controllers.ready],
+      ],
+    };
   }
   const counts = summaryOf(state, object)?.counts;
-  const owned = objectsOf<Pod>(state, state.ownedBy(object.metadata.uid ?? '').filter((one) => one.startsWith('Pod/')));
+  const owned = objectsOf<Pod>(
+    state,
+    state.ownedBy(object.metadata.uid ?? '').filter((one) => one.startsWith('Pod/')),
+  );
   const app = apps.of(key);
   const pods = app?.key === key ? app.pods : owned.sort(byAge);
   if (counts === undefined) return { figures: [], pods };
   // The pods are counted here, as the controller counts them: its object's status follows a moment later.
   const ready = pods.filter((one) => podState(one).look === 'running').length;
   const actual = counts.of === 'ready' ? ready : counts.actual;
-  return { pods, figures: [[counts.desired, TEXT.controllers.desired], [actual, TEXT.controllers[counts.of]]] };
+  return {
+    pods,
+    figures: [
+      [counts.desired, TEXT.controllers.desired],
+      [actual, TEXT.controllers[counts.of]],
+    ],
+  };
 }
 
 function workMarks({ apps }: Context, work: Work, room: Rect, component = 'controller-manager'): Mark[] {
@@ -126,7 +177,10 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
   const [first] = pods;
   const revision = object?.kind === 'ReplicaSet' && first !== undefined ? apps.revisionOf(first) : undefined;
   const who = title(controllerTitle(controller), size, hueOf(component));
-  const what = [optional(1, code(name, { size, colour: FAINT })), revision && optional(2, versionTag(revision.tag, revision.isOld))];
+  const what = [
+    optional(1, code(name, { size, colour: FAINT })),
+    revision && optional(2, versionTag(revision.tag, revision.isOld)),
+  ];
   const isLarge = room.height >= 66;
   const counts = figures.map(([count, word]) => figure(count, word, isLarge && room.width >= 200));
   const glyph = isLarge ? 26 : 16;
@@ -134,8 +188,19 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
   const small = pods.slice(0, 12).map((one) => pod(apps.styleOf(one), 12));
   const all = pods.length > 0 && pods.length <= 12 && optional(3, group(glyphs), group(small, 2));
   if (counts.length === 0 || room.height < 38) {
-    if (counts.length === 0) return [...row(from, to, room.y + 9, [who]), ...(room.height < 38 ? [] : row(from, to, room.y + 29, [code(name, { size })]))];
-    return row(from, to, room.y + 9, [optional(2, who), ...counts.map((count, i) => (i > 0 ? optional(1, count) : count))], [], 8);
+    if (counts.length === 0)
+      return [
+        ...row(from, to, room.y + 9, [who]),
+        ...(room.height < 38 ? [] : row(from, to, room.y + 29, [code(name, { size })])),
+      ];
+    return row(
+      from,
+      to,
+      room.y + 9,
+      [optional(2, who), ...counts.map((count, i) => (i > 0 ? optional(1, count) : count))],
+      [],
+      8,
+    );
   }
   if (room.width < 130) return counts.flatMap((count, i) => row(from, to, room.y + 9 + 17 * i, [count]));
   return [
@@ -146,7 +211,10 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
 
 /** A large number with its word on the same baseline. */
 function figure(count: number, word: string, isLarge: boolean): Item {
-  const [number, unit] = [title(`${count}`, isLarge ? 28 : 14, INK), text(word, { colour: SOFT, size: isLarge ? 14 : SMALL })];
+  const [number, unit] = [
+    title(`${count}`, isLarge ? 28 : 14, INK),
+    text(word, { colour: SOFT, size: isLarge ? 14 : SMALL }),
+  ];
   const gap = isLarge ? 6 : 4;
   return {
     width: number.width + gap + unit.width,

@@ -1,10 +1,10 @@
 /** What the lists beside the machines hold: workloads, Services, and the other objects that people have applied. */
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { isSystemKey } from '../../model/keys.ts';
-import { type App, WORKLOAD_KINDS } from '../apps.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
+import { isSystemKey } from '../../model/keys.ts';
 import { endpointsOf } from '../../model/requests.ts';
+import { type App, WORKLOAD_KINDS } from '../apps.ts';
 import { SYSTEM_COLOUR } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 import { SUMMARIES, type Summary, summaryOf } from '../summaries.ts';
@@ -40,7 +40,9 @@ export function entriesOf(context: Context): Entry[] {
   const isShown = (key: string): boolean => showsSystem || !isSystemKey(key);
   const workloads = apps.all
     .filter(({ key, object }) => isShown(key) && !object.metadata.ownerReferences?.some(({ kind }) => kind === 'Node'))
-    .flatMap((app) => entry(context, 'workloads', app.key, app.object).map((one) => ({ ...one, app, colour: app.colour })));
+    .flatMap((app) =>
+      entry(context, 'workloads', app.key, app.object).map((one) => ({ ...one, app, colour: app.colour })),
+    );
   const others = Object.keys(SUMMARIES)
     .filter((kind) => kind !== 'Pod' && !WORKLOAD_KINDS.includes(kind))
     .flatMap((kind) => state.keysOfKind(kind).filter(isShown))
@@ -54,34 +56,59 @@ export function entriesOf(context: Context): Entry[] {
 
 /** The default namespace comes first, and the system's come last. */
 function byNamespace(entries: readonly Entry[]): Entry[] {
-  const rank = ({ key, namespace }: Entry): string => `${Number(isSystemKey(key))}${namespace === 'default' ? '' : namespace}`;
+  const rank = ({ key, namespace }: Entry): string =>
+    `${Number(isSystemKey(key))}${namespace === 'default' ? '' : namespace}`;
   return entries.toSorted((one, other) => (rank(one) < rank(other) ? -1 : rank(one) > rank(other) ? 1 : 0));
 }
 
 function entry({ state }: Context, list: Entry['list'], key: string, object: KubernetesObject): Entry[] {
   const summary = summaryOf(state, object);
-  const { kind, metadata: { name, namespace = 'default' } } = object;
+  const {
+    kind,
+    metadata: { name, namespace = 'default' },
+  } = object;
   const short = SHORT_KINDS[kind];
   if (summary === undefined) return [];
-  return [{ key, list, name, namespace, summary, kinds: short ? [kind, short] : [kind], label: `${TEXT.named(kind, name, namespace)}, ${summary.long}` }];
+  return [
+    {
+      key,
+      list,
+      name,
+      namespace,
+      summary,
+      kinds: short ? [kind, short] : [kind],
+      label: `${TEXT.named(kind, name, namespace)}, ${summary.long}`,
+    },
+  ];
 }
 
 function serviceEntry({ state, apps }: Context, key: string): Entry {
-  const { metadata: { name, namespace = '' }, spec, status } = state.object(key) as Service;
+  const {
+    metadata: { name, namespace = '' },
+    spec,
+    status,
+  } = state.object(key) as Service;
   const { type = 'ClusterIP', clusterIP, externalName, ports, selector } = spec ?? {};
   const endpoints = endpointsOf(state, key);
   const ready = endpoints.filter(({ isReady }) => isReady).length;
   const isHeadless = clusterIP === 'None';
   const outside = status?.loadBalancer?.ingress?.[0]?.ip;
   const address = externalName ?? (isHeadless ? undefined : `${clusterIP}:${ports?.[0]?.port}`);
-  const long = externalName ?? (endpoints.length === 0 ? TEXT.lists.noEndpoints : TEXT.lists.endpoints(ready, endpoints.length));
+  const long =
+    externalName ?? (endpoints.length === 0 ? TEXT.lists.noEndpoints : TEXT.lists.endpoints(ready, endpoints.length));
   const app = apps.of(key);
   return {
     ...{ key, list: 'services', name, namespace, app },
     address: outside === undefined ? address : `${address} · ${outside}`,
     kinds: [isHeadless ? TEXT.lists.headless : type],
     colour: app?.colour ?? (isSystemKey(key) ? SYSTEM_COLOUR : undefined),
-    summary: { short: externalName ? 'CNAME' : TEXT.lists.ready(ready), long, isBad: selector !== undefined && !externalName && app === undefined && ready === 0 },
-    label: [TEXT.named('Service', name, namespace), isHeadless ? TEXT.lists.headless : clusterIP, long].filter(Boolean).join(', '),
+    summary: {
+      short: externalName ? 'CNAME' : TEXT.lists.ready(ready),
+      long,
+      isBad: selector !== undefined && !externalName && app === undefined && ready === 0,
+    },
+    label: [TEXT.named('Service', name, namespace), isHeadless ? TEXT.lists.headless : clusterIP, long]
+      .filter(Boolean)
+      .join(', '),
   };
 }

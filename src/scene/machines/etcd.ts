@@ -2,9 +2,9 @@
 import type { CustomResourceDefinition } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { isLeader, viewOf } from '../../model/views/components.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { BAD, FAINT, hueOf } from '../colours.ts';
 import { code, either, group, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { type Rect, right } from '../geometry.ts';
@@ -22,9 +22,15 @@ export function etcdBoxes(context: Context, area: Rect): Box[] {
   const leader = foremost(members);
   const { voters = members.length, needed = 1, inTouch = 0 } = viewOf(leader, 'etcd')?.quorum ?? {};
   const hasQuorum = isLeader(leader) === true && inTouch >= needed;
-  const quorum = hasQuorum ? TEXT.etcd.quorum(inTouch, voters) : inTouch >= needed ? TEXT.etcd.noLeader : TEXT.etcd.noQuorum(inTouch, voters);
+  const quorum = hasQuorum
+    ? TEXT.etcd.quorum(inTouch, voters)
+    : inTouch >= needed
+      ? TEXT.etcd.noLeader
+      : TEXT.etcd.noQuorum(inTouch, voters);
   const warning = icon('warning', BAD, 14);
-  const ofGroup = hasQuorum ? optional(3, text(quorum)) : either(1, group([warning, text(quorum, { colour: BAD, isBold: true })]), warning);
+  const ofGroup = hasQuorum
+    ? optional(3, text(quorum))
+    : either(1, group([warning, text(quorum, { colour: BAD, isBold: true })]), warning);
   const revision = TEXT.etcd.revisionIs(state.etcdRevision);
   return partBoxes(context, area, {
     ...{ component: 'etcd', name: 'etcd', icon: 'etcd', term: 'etcd' },
@@ -35,8 +41,9 @@ export function etcdBoxes(context: Context, area: Rect): Box[] {
   });
 }
 
-function keys({ state, roles }: Context, room: Rect): Mark[] {
-  const newest = newestObjects(state, Math.min(6, Math.max(1, Math.floor(room.height / LINE))));
+function keys(context: Context, room: Rect): Mark[] {
+  const { state, roles } = context;
+  const newest = newestObjects(context, Math.min(6, Math.max(1, Math.floor(room.height / LINE))));
   const size = room.width >= 300 ? 13 : SMALL;
   return newest.flatMap(([key, object], i): Mark[] => {
     const y = room.y + Math.min(room.height, LINE) / 2 + i * LINE;
@@ -54,21 +61,23 @@ function keys({ state, roles }: Context, room: Rect): Mark[] {
 /** These are written all the time, and would push the story's keys out of sight. */
 const NOISE = ['Event', 'Lease'];
 
-/** The objects that were written last, oldest first. Those in the system’s namespaces give way to all others. */
-export function newestObjects(state: ClusterState, count: number): (readonly [string, KubernetesObject])[] {
+/** The objects that were written last, oldest first. The system's objects and the nodes' reports give way to all others. */
+export function newestObjects({ state, roles }: Context, count: number): (readonly [string, KubernetesObject])[] {
   const newest: { key: string; object: KubernetesObject; rank: number }[] = [];
   for (const kind of state.kinds()) {
     if (NOISE.includes(kind)) continue;
     for (const key of state.keysOfKind(kind)) {
       const object = state.object(key) as KubernetesObject;
-      const rank = Number(object.metadata.resourceVersion) - (isSystemKey(key) ? 1e12 : 0);
+      const isRoutine = kind === 'Node' ? !roles.concerns(`node/${object.metadata.name}`) : isSystemKey(key);
+      const rank = Number(object.metadata.resourceVersion) - (isRoutine ? 1e12 : 0);
       if (newest.length === count && rank <= (newest[0]?.rank ?? 0)) continue;
       newest.push({ key, object, rank });
       newest.sort((one, other) => one.rank - other.rank);
       if (newest.length > count) newest.shift();
     }
   }
-  return newest.map(({ key, object }) => [key, object]);
+  const revision = ({ object }: (typeof newest)[number]): number => Number(object.metadata.resourceVersion);
+  return newest.sort((one, other) => revision(one) - revision(other)).map(({ key, object }) => [key, object]);
 }
 
 /** The kinds whose folder in etcd is not their plural. */

@@ -28,7 +28,8 @@ const NARROWEST_IN_ROW = 150;
 const LOWEST = 44;
 const ROW_GAP = 18;
 
-const isSingleRow = (count: number, width: number): boolean => count === 1 || (width - 20) / count - 12 >= NARROWEST_IN_ROW;
+const isSingleRow = (count: number, width: number): boolean =>
+  count === 1 || (width - 20) / count - 12 >= NARROWEST_IN_ROW;
 const mostColumns = (width: number): number => Math.max(1, Math.floor((width - 18) / (NARROWEST + 10)));
 
 /** The height that a frame needs for its nodes to be readable. */
@@ -43,7 +44,12 @@ export function gridOf(names: readonly string[], frame: Rect): Grid {
   const isRow = isSingleRow(names.length, frame.width);
   const isRoomy = isRow && frame.height >= 300 && frame.width / names.length >= 240;
   const [pad, gap, heading] = isRoomy ? [16, 20, 52] : isRow ? [10, 12, 42] : [14, 10, 36];
-  const inner = rect(frame.x + pad, frame.y + heading, frame.width - 2 * pad, frame.height - heading - (isRoomy ? 14 : 12));
+  const inner = rect(
+    frame.x + pad,
+    frame.y + heading,
+    frame.width - 2 * pad,
+    frame.height - heading - (isRoomy ? 14 : 12),
+  );
   const sizeWith = (columns: number): [number, number] => {
     const rows = Math.ceil(names.length / columns);
     const width = Math.min(WIDEST, (inner.width - gap * (columns - 1)) / columns);

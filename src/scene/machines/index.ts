@@ -31,6 +31,14 @@ export const machinesView: View = (state, focus, size) => {
     ...requests.boxes,
     ...entryNote(context, layout, requests.riserX),
   ];
-  const control = withStep(parts.flatMap(({ wires }) => wires), focus.step, focus.numbered);
-  return withFaults({ width, height, boxes: withArrivals(state, boxes, control), wires: [...control, ...requests.wires] }, state, context.hasControls);
+  const control = withStep(
+    parts.flatMap(({ wires }) => wires),
+    focus.step,
+    focus.numbered,
+  );
+  return withFaults(
+    { width, height, boxes: withArrivals(state, boxes, control), wires: [...control, ...requests.wires] },
+    state,
+    context.hasControls,
+  );
 };

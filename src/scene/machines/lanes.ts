@@ -22,10 +22,21 @@ export interface Lanes extends Drawing {
   readonly riserX?: number;
 }
 
-export function lanes(context: Context, layout: Layout, nodes: readonly NodeDrawing[], balancer: Source | undefined): Lanes {
+export function lanes(
+  context: Context,
+  layout: Layout,
+  nodes: readonly NodeDrawing[],
+  balancer: Source | undefined,
+): Lanes {
   const { state, users, apps } = context;
   const { grid } = layout;
-  if (grid === undefined || users === undefined || layout.users === undefined || !context.shows('users') || users.total.sent === 0)
+  if (
+    grid === undefined ||
+    users === undefined ||
+    layout.users === undefined ||
+    !context.shows('users') ||
+    users.total.sent === 0
+  )
     return { boxes: [], wires: [] };
   const entry = entryOf(state, users);
   const isBalanced = entry === 'cloud' && balancer !== undefined;
@@ -36,14 +47,25 @@ export function lanes(context: Context, layout: Layout, nodes: readonly NodeDraw
   const { height, width: cardWidth } = grid.cards[0] ?? layout;
   const width = height >= 230 && cardWidth >= 220 ? 5 : height >= 100 ? 3.5 : 2;
   const lane = (from: string, to: string, points: readonly Point[], own: Colour = colour): Wire => ({
-    ...{ id: `requests ${from} ${to}`, from, to, carries: 'requests', colour: own, width, end: width > 2 ? 'arrow' : undefined },
+    ...{
+      id: `requests ${from} ${to}`,
+      from,
+      to,
+      carries: 'requests',
+      colour: own,
+      width,
+      end: width > 2 ? 'arrow' : undefined,
+    },
     points: points.filter(({ x, y }, i) => x !== points[i - 1]?.x || y !== points[i - 1]?.y),
   });
   const wires = new Map<string, Wire>();
   const boxes: Box[] = [];
   const add = (wire: Wire, failed?: Destination): void => {
     if (wires.has(wire.id)) return;
-    wires.set(wire.id, failed ? { ...wire, colour: BAD, width: Math.min(width, 3), isDashed: true, end: 'cross' } : wire);
+    wires.set(
+      wire.id,
+      failed ? { ...wire, colour: BAD, width: Math.min(width, 3), isDashed: true, end: 'cross' } : wire,
+    );
     if (failed && context.hasControls) boxes.push(followBox(wire, users, failed));
   };
   const source = isBalanced ? balancer : { ...layout.users, id: 'users' };
@@ -57,27 +79,43 @@ export function lanes(context: Context, layout: Layout, nodes: readonly NodeDraw
     for (const destination of destinations) {
       const target = nodes.find(({ card }) => card.name === destination.node);
       // Behind a load balancer every node sends to every other. The lanes between neighbours stand for all of those.
-      if (target === undefined || destination.endpoint === undefined || (isBalanced && !isNear(node, target, entries, grid))) continue;
+      if (
+        target === undefined ||
+        destination.endpoint === undefined ||
+        (isBalanced && !isNear(node, target, entries, grid))
+      )
+        continue;
       const box = target.pods.boxes.find(({ id }) => id === destination.pod) ?? target.pods.group;
       if (box === undefined && !destination.isBad) continue;
       const x = filter.segments.get(destination.endpoint.replace(/:\d+$/, '')) ?? centre(filter).x;
       const start = point(Math.round(x), node.filter?.y ?? node.laneY);
-      const points = [start, ...across(start, node, target, grid), ...toPod(box, target)];
+      const points = [
+        start,
+        ...across(start, node, target, grid),
+        ...toPod(box, target, target === node ? start.x : undefined),
+      ];
       const own = laneColour(apps.of(destination.pod)?.colour ?? app?.colour);
-      add(lane(filter.id, box?.id ?? `node/${target.card.name}`, points, own), destination.isBad ? destination : undefined);
+      add(
+        lane(filter.id, box?.id ?? `node/${target.card.name}`, points, own),
+        destination.isBad ? destination : undefined,
+      );
     }
   }
   // Failing lanes lie beneath the others, so that only the part that they do not share is red.
   const all = [...wires.values()].sort((one, other) => Number(other.colour === BAD) - Number(one.colour === BAD));
   const [first] = entries;
-  const riserX = first && !isBalanced ? riser(source, first, first.filter ?? first.card, layout, grid)[1]?.x : undefined;
+  const riserX =
+    first && !isBalanced ? riser(source, first, first.filter ?? first.card, layout, grid)[1]?.x : undefined;
   return { boxes, wires: users.isAsking ? all : all.map((wire) => ({ ...wire, colour: OUTLINE })), riserX };
 }
 
-const laneColour = (colour: Colour = SYSTEM_COLOUR): Colour => mix(colour, 88, 'var(--ink)');
+const laneColour = (colour: Colour = SYSTEM_COLOUR): Colour => mix(colour, 92, 'var(--ink)');
 
 const isNear = (from: NodeDrawing, to: NodeDrawing, entries: readonly NodeDrawing[], { rows }: Grid): boolean =>
-  from === to || (from.card.row === to.card.row && Math.abs(from.card.column - to.card.column) === 1 && (rows === 1 || !entries.includes(to)));
+  from === to ||
+  (from.card.row === to.card.row &&
+    Math.abs(from.card.column - to.card.column) === 1 &&
+    (rows === 1 || !entries.includes(to)));
 
 /** From the users to a load balancer: level from the sidebar, or straight up from the strip below. */
 function wayIn(users: Source, balancer: Rect, { hasSidebar }: Layout): Point[] {
@@ -87,12 +125,19 @@ function wayIn(users: Source, balancer: Rect, { hasSidebar }: Layout): Point[] {
 }
 
 /** Up to the filter of the node at which requests enter: from below in the last row, and through a gap in any other. */
-function riser(source: Source, { card }: NodeDrawing, filter: Rect, { laneY, hasSidebar, cloud }: Layout, grid: Grid): Point[] {
+function riser(
+  source: Source,
+  { card }: NodeDrawing,
+  filter: Rect,
+  { laneY, hasSidebar, cloud }: Layout,
+  grid: Grid,
+): Point[] {
   const isLast = !grid.cards.some(({ row, column }) => row > card.row && column === card.column);
   const x = isLast ? Math.round(centre(card).x) : card.x - grid.gap / 2;
   const end = isLast ? [point(x, bottom(filter))] : [point(x, centre(filter).y), point(filter.x, centre(filter).y)];
   if (source.id === 'users' && hasSidebar) return [point(right(source), laneY), point(x, laneY), ...end];
-  const startX = source.id === 'users' ? (cloud ? cloud.x + 6 : clamp(x, source.x + 12, right(source) - 12)) : centre(source).x;
+  const startX =
+    source.id === 'users' ? (cloud ? cloud.x + 6 : clamp(x, source.x + 12, right(source) - 12)) : centre(source).x;
   const from = Math.abs(startX - x) < 4 ? x : startX;
   return [point(from, source.y), ...(from === x ? [] : [point(from, laneY), point(x, laneY)]), ...end];
 }
@@ -101,8 +146,16 @@ function riser(source: Source, { card }: NodeDrawing, filter: Rect, { laneY, has
 function fromPod(caller: Rect, { card, laneY, pods }: NodeDrawing, filter: Rect): Point[] {
   const x = (card.x + filter.x) / 2;
   const y = pods.areRows ? centre(caller).y : bottom(caller) + SHAPE_GAP / 2;
-  const start = pods.areRows ? [point(caller.x, y)] : [point(centre(caller).x, bottom(caller)), point(centre(caller).x, y)];
-  return [...start, point(x, y), point(x, laneY), point(filter.x + 10, laneY), point(filter.x + 10, Math.max(laneY, filter.y))];
+  const start = pods.areRows
+    ? [point(caller.x, y)]
+    : [point(centre(caller).x, bottom(caller)), point(centre(caller).x, y)];
+  return [
+    ...start,
+    point(x, y),
+    point(x, laneY),
+    point(filter.x + 10, laneY),
+    point(filter.x + 10, Math.max(laneY, filter.y)),
+  ];
 }
 
 /** To the lane of the pod's node. The way to a node that is not a neighbour runs under the nodes, never through one. */
@@ -116,10 +169,14 @@ function across(start: Point, from: NodeDrawing, to: NodeDrawing, { gap }: Grid)
   return [rise, point(out, from.laneY), ...under, point(into, to.laneY)];
 }
 
-/** Up the side of the node to a pod: into a row from the right, and into a shape from below. */
-function toPod(pod: Box | undefined, { laneX, laneY, pods }: NodeDrawing): Point[] {
+/** Straight up into a pod that has none below it, and up the side of the node to any other. */
+function toPod(pod: Box | undefined, { laneX, laneY, pods }: NodeDrawing, fromX?: number): Point[] {
   if (pod === undefined) return [point(laneX, laneY)];
   const { x, y } = centre(pod);
+  if (pods.areRows && pod === pods.boxes.at(-1)) {
+    const column = Math.round(clamp(fromX ?? x, pod.x + 14, right(pod) - 14));
+    return [point(column, laneY), point(column, bottom(pod))];
+  }
   if (pods.areRows || pod === pods.group) return [point(laneX, laneY), point(laneX, y), point(right(pod), y)];
   const below = bottom(pod) + SHAPE_GAP / 2;
   const isLowest = pods.boxes.every((other) => other.x !== pod.x || other.y <= pod.y);
@@ -132,5 +189,13 @@ function followBox({ id, points }: Wire, users: UsersView, { endpoint }: Destina
   const { x, y } = points.at(-1) as Point;
   const action = { do: 'follow', users: users.name, isBad: true, endpoint } as const;
   const label = TEXT.users.followFailed;
-  return { id: `follow/${id}`, layer: 'control', ...rect(x - 8, y - 8, 16, 16), marks: [], label, tooltip: label, action };
+  return {
+    id: `follow/${id}`,
+    layer: 'control',
+    ...rect(x - 8, y - 8, 16, 16),
+    marks: [],
+    label,
+    tooltip: label,
+    action,
+  };
 }

@@ -7,23 +7,33 @@ import { flawsOf } from '../testing/flaws.ts';
 import { machinesView } from './index.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
-const clusters = fc.sample(anyCluster, { seed: Number(process.env.SCENE_SEED ?? 1), numRuns: Number(process.env.SCENE_CLUSTERS ?? 8) });
+const clusters = fc.sample(anyCluster, {
+  seed: Number(process.env.SCENE_SEED ?? 1),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? 8),
+});
 
 it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble, spec] as const))(
   'random cluster %i (%s, %s) is drawn without flaws at any size',
   (i, _options, _trouble, spec) => {
     const { state } = clusterOf(spec);
     const flawed = fc.sample(fc.tuple(anyFocus(state), anySize), { seed: i, numRuns: 40 }).flatMap(([focus, size]) =>
-      flawsOf(machinesView(state, focus, size)).slice(0, 3).map((flaw) => `${size.width}x${size.height} ${focus.only ?? ''}: ${flaw}`),
+      flawsOf(machinesView(state, focus, size))
+        .slice(0, 3)
+        .map((flaw) => `${size.width}x${size.height} ${focus.only ?? ''}: ${flaw}`),
     );
     expect(flawed).toEqual([]);
 
     for (const size of fc.sample(anySize, { seed: i, numRuns: 6 })) {
-      const pages = Array.from({ length: 30 }, (_, page) => machinesView(state, { hasControls: true, choices: { page: `${page}` } }, size));
+      const pages = Array.from({ length: 30 }, (_, page) =>
+        machinesView(state, { hasControls: true, choices: { page: `${page}` } }, size),
+      );
       const drawn = new Set(pages.flatMap(({ boxes }) => boxes.map(({ id }) => id)));
       const isCounted = (key: string) => {
         const node = state.object<Pod>(key)?.spec.nodeName;
-        return drawn.has(`pods/${node ?? 'scheduler'}`) || (state.machine(node ?? '')?.role === 'control-plane' && drawn.has('pods/control-plane'));
+        return (
+          drawn.has(`pods/${node ?? 'scheduler'}`) ||
+          (state.machine(node ?? '')?.role === 'control-plane' && drawn.has('pods/control-plane'))
+        );
       };
       const missing = [
         ...state.keysOfKind('Node').map((key) => key.replace('Node//', 'node/')),

@@ -65,7 +65,10 @@ export function layoutOf(context: Context, room: Size): Layout {
 
   const controlHeight = controlHeightOf(context, band(0, free), nodes.length);
   const leastWorkers = nodes.length === 0 ? 0 : leastHeightOf(nodes.length, band(0, 0).width);
-  const workersHeight = nodes.length === 0 ? 0 : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, nodes.length > 5 ? 900 : 460));
+  const workersHeight =
+    nodes.length === 0
+      ? 0
+      : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, nodes.length > 5 ? 900 : 460));
   // What is left over stands above and below, so that a picture of few parts is in the middle.
   const spare = nodes.length === 0 ? Math.max(0, Math.floor((free - controlHeight) / 2.5)) : 0;
   const control = band(controlTop + (hasSidebar ? spare : 0), controlHeight);

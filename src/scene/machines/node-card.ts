@@ -1,10 +1,10 @@
 /** A node, from the top: its name and status, its kubelet and runtime, its pods, and its packet filter. */
 import type { Pod } from '../../model/api/generated/types.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { byAge } from '../apps.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { BAD, FAINT, hueOf, INK, SOFT, SURFACE, WIRE } from '../colours.ts';
 import { acting, CARD, DOWN, ground, INSET } from '../drawing/boxes.ts';
 import { centred, code, either, icon, optional, row, SMALL, stepNumber, text, title } from '../drawing/row.ts';
@@ -33,7 +33,10 @@ type Agent = 'kubelet' | 'containerd' | 'cni';
 
 /** The pods that a node's card draws, oldest first. */
 export const podsOn = ({ state, showsSystem }: Context, node: string): Pod[] =>
-  objectsOf<Pod>(state, state.podsOnNode(node).filter((key) => showsSystem || !isSystemKey(key))).sort(byAge);
+  objectsOf<Pod>(
+    state,
+    state.podsOnNode(node).filter((key) => showsSystem || !isSystemKey(key)),
+  ).sort(byAge);
 
 export function nodeCard(context: Context, card: Card, pods: readonly Pod[], mostPods: number): NodeDrawing {
   const { has, shows } = context;
@@ -53,8 +56,12 @@ export function nodeCard(context: Context, card: Card, pods: readonly Pod[], mos
   const beside = agentsHeight === 0 && height >= 70 && width >= 150 ? agents.length * (width >= 320 ? 78 : 24) : 0;
   const hasPlug = context.hasControls && width >= 150 && height >= 70;
   const headEnd = width - pad - (hasPlug ? 24 : 0);
-  const agentsArea = beside > 0 ? rect(card.x + headEnd - beside, card.y + 3, beside - 2, head - 5) : inner(card.y + head, agentsHeight);
-  const drawn = agentsArea.height === 0 ? { boxes: [], wires: [] } : agentBoxes(context, name, pods, agents, agentsArea, beside === 0);
+  const agentsArea =
+    beside > 0 ? rect(card.x + headEnd - beside, card.y + 3, beside - 2, head - 5) : inner(card.y + head, agentsHeight);
+  const drawn =
+    agentsArea.height === 0
+      ? { boxes: [], wires: [] }
+      : agentBoxes(context, name, pods, agents, agentsArea, beside === 0);
   const cells = podCells(context, pods, room, mostPods, name);
   const filter = filterHeight > 0 && shows('kube-proxy') ? packetFilter(context, name, filterArea) : undefined;
   const isOn = context.state.machine(name)?.powered === true;
@@ -62,7 +69,13 @@ export function nodeCard(context: Context, card: Card, pods: readonly Pod[], mos
   const empty = pods.length === 0 && room.height >= 30 && isOn ? room : undefined;
   return {
     ...{ card, pods: cells, filter, wires: drawn.wires },
-    boxes: [machineBox(context, card, rect(pad, 0, headEnd - beside - pad - 3, head), empty), ...plug, ...drawn.boxes, ...cells.boxes, ...(filter?.boxes ?? [])],
+    boxes: [
+      machineBox(context, card, rect(pad, 0, headEnd - beside - pad - 3, head), empty),
+      ...plug,
+      ...drawn.boxes,
+      ...cells.boxes,
+      ...(filter?.boxes ?? []),
+    ],
     laneY: filterArea.y - Math.round(laneHeight / 2),
     laneX: right(card) - pad - (channel >= 18 ? 3 : 1),
   };
@@ -75,7 +88,13 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
   const status = nodeStatus(state, name);
   const size = head.height >= 40 && width >= 260 ? 15 : head.height >= 28 ? 13 : SMALL;
   const isConcerned = roles.concerns(id);
-  const paint = !machine?.powered ? DOWN : status.colour === BAD ? { ...CARD, stroke: BAD, strokeWidth: 1.5 } : isConcerned ? acting(CARD, INK) : CARD;
+  const paint = !machine?.powered
+    ? DOWN
+    : status.colour === BAD
+      ? { ...CARD, stroke: BAD, strokeWidth: 1.5 }
+      : isConcerned
+        ? acting(CARD, INK)
+        : CARD;
   const heading = [
     optional(5, icon('machine', SOFT, size + 3)),
     text(name, { size, colour: INK, isBold: true, isName: true }),
@@ -85,7 +104,14 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
   const sign = statusItem(status, Math.min(size, 13));
   const marks = [
     ground(card, height >= 110 ? 12 : 8, paint),
-    ...row(head.x, right(head), head.height / 2 + 1, heading, [status.colour === FAINT && width < 130 ? optional(1, sign) : sign], size > 13 ? 7 : 4),
+    ...row(
+      head.x,
+      right(head),
+      head.height / 2 + 1,
+      heading,
+      [status.colour === FAINT && width < 130 ? optional(1, sign) : sign],
+      size > 13 ? 7 : 4,
+    ),
     ...(empty ? centred(0, width, centre(empty).y - y, [optional(1, text(TEXT.node.noPods, { size: SMALL }))]) : []),
   ];
   return {
@@ -100,21 +126,51 @@ function machineBox({ state, roles }: Context, card: Card, head: Rect, empty: Re
 export function plugBox(machine: string, isOn: boolean, area: Rect): Box {
   const label = isOn ? TEXT.node.pullPlug(machine) : TEXT.node.plugIn(machine);
   const marks = centred(0, area.width, area.height / 2, [icon('plug', isOn ? WIRE : BAD)]);
-  return { id: `plug/${machine}`, layer: 'control', ...area, marks, label, tooltip: label, action: { do: 'power', machine, isOn: !isOn } };
+  return {
+    id: `plug/${machine}`,
+    layer: 'control',
+    ...area,
+    marks,
+    label,
+    tooltip: label,
+    action: { do: 'power', machine, isOn: !isOn },
+  };
 }
 
 const TERMS: Readonly<Record<Agent, string>> = { kubelet: 'kubelet', containerd: 'containerd', cni: 'CNI' };
 
 /** The kubelet asks the runtime, and the runtime asks the CNI plugin. */
-function agentBoxes(context: Context, node: string, pods: readonly Pod[], agents: readonly Agent[], area: Rect, hasWires: boolean): { boxes: Box[]; wires: Wire[] } {
+function agentBoxes(
+  context: Context,
+  node: string,
+  pods: readonly Pod[],
+  agents: readonly Agent[],
+  area: Rect,
+  hasWires: boolean,
+): { boxes: Box[]; wires: Wire[] } {
   const gap = !hasWires ? 2 : area.width >= 240 ? 20 : 10;
   const cells = columns(area, agents.length, gap);
-  const boxes = agents.flatMap((agent, i) => (context.shows(agent) ? agentBox(context, agent, node, pods, cells[i] as Rect) : []));
+  const boxes = agents.flatMap((agent, i) =>
+    context.shows(agent) ? agentBox(context, agent, node, pods, cells[i] as Rect) : [],
+  );
   const wires = boxes.slice(1).flatMap((to, i): Wire[] => {
     const from = boxes[i] as Box;
     const { y } = centre(to);
     const points = [point(right(from), y), point(to.x, y)];
-    return hasWires ? [{ id: `${from.id} ${to.id}`, from: from.id, to: to.id, points, carries: 'control', colour: WIRE, width: 1.25, end: 'arrow' }] : [];
+    return hasWires
+      ? [
+          {
+            id: `${from.id} ${to.id}`,
+            from: from.id,
+            to: to.id,
+            points,
+            carries: 'control',
+            colour: WIRE,
+            width: 1.25,
+            end: 'arrow',
+          },
+        ]
+      : [];
   });
   return { boxes, wires };
 }
@@ -133,10 +189,21 @@ function agentBox(context: Context, agent: Agent, node: string, pods: readonly P
   const name = title(TERMS[agent], isTall ? 13 : SMALL, isRunning ? INK : BAD);
   const badge = number !== undefined && optional(3, stepNumber(number, hue, undefined, 16));
   const says = isRunning ? activityOf(context, agent, node, pods) : [TEXT.notRunning, TEXT.down];
-  const [long, short] = says.map((one) => text(one, { size: area.width >= 150 ? 13 : SMALL, colour: isRunning ? FAINT : BAD }));
+  const [long, short] = says.map((one) =>
+    text(one, { size: area.width >= 150 ? 13 : SMALL, colour: isRunning ? FAINT : BAD }),
+  );
   const words = isTall
-    ? [...row(9, area.width - 6, 15, [optional(1, sign), name], [badge]), ...row(9, area.width - 4, 34, [long && optional(1, long, short ?? long)])]
-    : centred(2, area.width - 2, area.height / 2, name.width + 4 <= area.width ? [optional(2, sign), name, badge] : [either(1, sign)], 4);
+    ? [
+        ...row(9, area.width - 6, 15, [optional(1, sign), name], [badge]),
+        ...row(9, area.width - 4, 34, [long && optional(1, long, short ?? long)]),
+      ]
+    : centred(
+        2,
+        area.width - 2,
+        area.height / 2,
+        name.width + 4 <= area.width ? [optional(2, sign), name, badge] : [either(1, sign)],
+        4,
+      );
   const paint = !isRunning ? { ...DOWN, fill: SURFACE, strokeWidth: 1 } : acts ? acting(INSET, hue) : INSET;
   const label = `${TEXT.on(TERMS[agent], node)}, ${says[0]}`;
   return {
@@ -153,11 +220,14 @@ function activityOf({ state }: Context, agent: Agent, node: string, pods: readon
   const own = kubelet?.pods.filter(({ key, stage }) => keys.has(key) && stage !== 'terminated') ?? [];
   const stopping = own.filter(({ stage }) => stage === 'terminating').length;
   const { agents: words } = TEXT;
-  if (agent === 'cni') return [words.addresses(pods.filter(({ status, spec }) => status?.podIP && !spec.hostNetwork).length)];
+  if (agent === 'cni')
+    return [words.addresses(pods.filter(({ status, spec }) => status?.podIP && !spec.hostNetwork).length)];
   if (agent === 'kubelet') {
     const starting = pods.filter((pod) => ['pending', 'starting'].includes(podState(pod).look)).length;
     if (stopping > 0) return [words.stops(stopping)];
-    return starting > 0 && own.length > 0 ? [words.starts(starting)] : [words.looksAfter(own.length), TEXT.pods(own.length)];
+    return starting > 0 && own.length > 0
+      ? [words.starts(starting)]
+      : [words.looksAfter(own.length), TEXT.pods(own.length)];
   }
   if (kubelet === undefined) return [TEXT.running];
   if (kubelet.pulls.some(({ pod }) => keys.has(pod))) return [words.pulls];

@@ -40,12 +40,23 @@ export function partBoxes(context: Context, area: Rect, part: Part): Box[] {
   const number = roles.numberOf(component);
   const pad = area.width >= 240 ? 13 : 8;
   const strip = replicas.length > 1 && area.height >= 56 ? replicaStrip(area, replicas.length) : undefined;
-  const heading = headingOf(part, area, pad, isDown, number && stepNumber(number, hue, undefined, area.height < 90 ? 18 : 22));
+  const heading = headingOf(
+    part,
+    area,
+    pad,
+    isDown,
+    number && stepNumber(number, hue, undefined, area.height < 90 ? 18 : 22),
+  );
   const end = strip === undefined ? area.height - 6 : strip.y - area.y - 3;
   const room = rect(pad, heading.height, area.width - 2 * pad, end - heading.height);
   const isDownSaid = [icon('warning', BAD, 14), text(TEXT.notRunning, { colour: BAD, isBold: true, size: SMALL })];
   const inside = room.height < 16 ? [] : (part.boxes?.({ ...room, x: area.x + room.x, y: area.y + room.y }) ?? []);
-  const content = room.height < 16 || inside.length > 0 ? [] : isDown ? row(pad, area.width - pad, room.y + 9, isDownSaid) : part.content(room);
+  const content =
+    room.height < 16 || inside.length > 0
+      ? []
+      : isDown
+        ? row(pad, area.width - pad, room.y + 9, isDownSaid)
+        : part.content(room);
   const card: Box = {
     ...{ id: component, layer: 'card', ...area, term: part.term, isActive: acts, opens: 'control-plane' },
     marks: [ground(area, 12, isDown ? DOWN : acts ? acting(CARD, hue) : CARD), ...heading.marks, ...content],
@@ -56,7 +67,13 @@ export function partBoxes(context: Context, area: Rect, part: Part): Box[] {
   return [card, ...inside, ...(strip === undefined ? [] : replicaBoxes(name, replicas, strip))];
 }
 
-function headingOf(part: Part, area: Rect, pad: number, isDown: boolean, number: Items[number] | 0): { marks: Mark[]; height: number } {
+function headingOf(
+  part: Part,
+  area: Rect,
+  pad: number,
+  isDown: boolean,
+  number: Items[number] | 0,
+): { marks: Mark[]; height: number } {
   const sign = icon(part.icon, isDown ? BAD : hueOf(part.component), area.width >= 240 ? 18 : 14);
   const size = area.width >= 240 ? 14 : area.width >= 170 ? 13 : SMALL;
   const type = { size, isBold: true };
@@ -64,11 +81,16 @@ function headingOf(part: Part, area: Rect, pad: number, isDown: boolean, number:
   const y = area.height >= 90 ? 20 : Math.min(16, area.height / 2);
   if (textWidth(part.name, type) <= to - pad - sign.width - 6 || area.height < 38) {
     const left = [optional(1, sign), title(part.name, size), ...(part.note ?? [])];
-    return { marks: row(pad, to, y, left, [...(part.end ?? []), number ? optional(2, number) : undefined]), height: y + 11 };
+    return {
+      marks: row(pad, to, y, left, [...(part.end ?? []), number ? optional(2, number) : undefined]),
+      height: y + 11,
+    };
   }
   // A name is never cut, so on a phone it takes two lines.
   const lines = wrap(part.name, type, to - pad, 2);
-  const marks = lines.flatMap((line, i) => row(pad, to, 13 + 14 * i, [title(line, size)], i === 0 ? [optional(1, number || sign)] : []));
+  const marks = lines.flatMap((line, i) =>
+    row(pad, to, 13 + 14 * i, [title(line, size)], i === 0 ? [optional(1, number || sign)] : []),
+  );
   return { marks, height: 8 + 14 * lines.length };
 }
 
@@ -93,14 +115,29 @@ export function replicaBoxes(name: string, replicas: readonly ComponentView[], s
     const isElecting = viewOf(replica, 'etcd')?.role.endsWith('candidate') === true;
     const colour = !running ? BAD : leads ? hueOf(component) : isElecting ? WARN : SOFT;
     const word = text(role, { size: SMALL, colour, isBold: leads || !running });
-    const sign = icon(!running ? 'cross' : isElecting ? 'warning' : isLeader(replica) === false ? 'pause' : 'check', colour, 12);
+    const sign = icon(
+      !running ? 'cross' : isElecting ? 'warning' : isLeader(replica) === false ? 'pause' : 'check',
+      colour,
+      12,
+    );
     const place = text(shortHost(host), { size: SMALL, colour: leads ? INK : FAINT });
     const paint = !running ? DOWN : leads ? { fill: SURFACE, stroke: hueOf(component), strokeWidth: 1.5 } : INSET;
-    const marks = [ground(area, 6, paint), ...centred(2, area.width - 2, 12, [optional(2, place), either(1, word, sign)], 4)];
+    const marks = [
+      ground(area, 6, paint),
+      ...centred(2, area.width - 2, 12, [optional(2, place), either(1, word, sign)], 4),
+    ];
     const term = viewOf(replica, 'etcd')?.term;
     const label = [TEXT.on(component === 'etcd' ? TEXT.etcd.member : name, host), role, term && TEXT.etcd.term(term)];
     const spoken = label.filter(Boolean).join(', ');
-    return { id: address, layer: 'item', ...area, marks, label: spoken, tooltip: spoken, selects: { type: 'component', address } };
+    return {
+      id: address,
+      layer: 'item',
+      ...area,
+      marks,
+      label: spoken,
+      tooltip: spoken,
+      selects: { type: 'component', address },
+    };
   });
 }
 

@@ -4,7 +4,19 @@ import { podState } from '../../model/pod-status.ts';
 import { keyOfObject } from '../apps.ts';
 import { BAD, FAINT, INK, LINE, OUTLINE, SURFACE, WARN } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
-import { code, either, group, type Item, icon, optional, pod as podItem, row, SMALL, text, versionTag } from '../drawing/row.ts';
+import {
+  code,
+  either,
+  group,
+  type Item,
+  icon,
+  optional,
+  pod as podItem,
+  row,
+  SMALL,
+  text,
+  versionTag,
+} from '../drawing/row.ts';
 import { type Rect, rect } from '../geometry.ts';
 import type { Box, Colour, Mark } from '../scene.ts';
 import { podLabel } from '../status.ts';
@@ -33,7 +45,8 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
     return { boxes, areRows: true };
   }
   const perLine = (size: number): number => Math.floor((room.width + 3) / (size + 3));
-  const holds = (size: number): number => perLine(size) * Math.floor((room.height + SHAPE_GAP - 2) / (size + SHAPE_GAP));
+  const holds = (size: number): number =>
+    perLine(size) * Math.floor((room.height + SHAPE_GAP - 2) / (size + SHAPE_GAP));
   const size = SHAPES.find((one) => holds(one) >= most) ?? SHAPES.find((one) => holds(one) >= pods.length);
   if (size === undefined) {
     const all = countedPods(context, pods, room, owner);
@@ -43,7 +56,10 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
     const [column, line] = [i % perLine(size), Math.floor(i / perLine(size))];
     const area = rect(room.x + column * (size + 3), room.y + line * (size + SHAPE_GAP), size, size);
     const { roles, apps } = context;
-    const ring: Mark[] = roles.concerns(keyOfObject(pod)) && size >= 14 ? [{ type: 'rect', ...rect(-1.5, -1.5, size + 3, size + 3), radius: size / 2.8, stroke: INK }] : [];
+    const ring: Mark[] =
+      roles.concerns(keyOfObject(pod)) && size >= 14
+        ? [{ type: 'rect', ...rect(-1.5, -1.5, size + 3, size + 3), radius: size / 2.8, stroke: INK }]
+        : [];
     return podBox(context, pod, area, [...ring, ...podItem(apps.styleOf(pod), size).draw(0, size / 2)]);
   });
   return { boxes, areRows: false };
@@ -77,7 +93,11 @@ function podRow(context: Context, pod: Pod, area: Rect): Box {
   const { said, colour } = statusOf(context, pod);
   const isTall = area.height >= 38;
   const size = area.width >= 280 && isTall ? 13 : SMALL;
-  const paint = { fill: SURFACE, stroke: isConcerned ? INK : colour === BAD ? BAD : isOver ? OUTLINE : LINE, isDashed: isOver };
+  const paint = {
+    fill: SURFACE,
+    stroke: isConcerned ? INK : colour === BAD ? BAD : isOver ? OUTLINE : LINE,
+    isDashed: isOver,
+  };
   const glyph = isTall ? (area.width >= 220 ? 32 : 24) : area.height - 6;
   const called = code(name, { size, isBold: isTall && !isOver, colour: isOver ? FAINT : INK });
   const tag = revision && versionTag(revision.tag, revision.isOld);
@@ -91,14 +111,31 @@ function podRow(context: Context, pod: Pod, area: Rect): Box {
   const words = isTall
     ? [
         ...row(from, to, middle - 9, [called], [tag && area.width >= 280 && tag]),
-        ...row(from, to, middle + 9, [ip && optional(isPlain ? 2 : 4, code(ip, { size, colour: FAINT })), isPlain ? optional(3, status) : status], [where && optional(isPlain ? 1 : 2, where), tag && area.width < 280 && optional(1, tag)], 8),
+        ...row(
+          from,
+          to,
+          middle + 9,
+          [ip && optional(isPlain ? 2 : 4, code(ip, { size, colour: FAINT })), isPlain ? optional(3, status) : status],
+          [where && optional(isPlain ? 1 : 2, where), tag && area.width < 280 && optional(1, tag)],
+          8,
+        ),
       ]
-    : row(from, to, middle, [area.width >= 240 || colour === FAINT ? called : optional(1, called)], [
-        where && optional(4, where),
-        colour === FAINT ? !isPlain && optional(3, status) : status,
-        tag && (area.width >= 170 ? tag : optional(2, tag)),
-      ]);
-  return podBox(context, pod, area, [ground(area, isTall ? 10 : 6, paint), ...podItem(style, glyph).draw(pad, middle), ...words]);
+    : row(
+        from,
+        to,
+        middle,
+        [area.width >= 240 || colour === FAINT ? called : optional(1, called)],
+        [
+          where && optional(4, where),
+          colour === FAINT ? !isPlain && optional(3, status) : status,
+          tag && (area.width >= 170 ? tag : optional(2, tag)),
+        ],
+      );
+  return podBox(context, pod, area, [
+    ground(area, isTall ? 10 : 6, paint),
+    ...podItem(style, glyph).draw(pad, middle),
+    ...words,
+  ]);
 }
 
 /** A pod's status as `kubectl get pods` words it, and what the API cannot know. */
@@ -109,7 +146,9 @@ function statusOf({ state, apps }: Context, pod: Pod): { said: string; colour: C
   if (scheduled?.status === 'False') return { said: scheduled.reason ?? status, colour: WARN };
   if (shown === 'unknown') {
     const isOff = state.machine(pod.spec.nodeName ?? '')?.powered === false;
-    return look === 'running' && isOff ? { said: TEXT.pod.stillListed, colour: BAD } : { said: TEXT.pod.unknown, colour: FAINT };
+    return look === 'running' && isOff
+      ? { said: TEXT.pod.stillListed, colour: BAD }
+      : { said: TEXT.pod.unknown, colour: FAINT };
   }
   if (shown === 'pulling') return { said: TEXT.pod.pulling, colour: FAINT };
   if (look === 'crash-loop' || look === 'failed') return { said: status, colour: BAD };
@@ -127,14 +166,25 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
     const fill = look === 'crash-loop' || look === 'failed' ? BAD : look === 'running' ? colour : LINE;
     shares.set(fill, (shares.get(fill) ?? 0) + 1);
   }
-  const count: Item = either(1, text(TEXT.pods(pods.length), { size: SMALL, colour: INK }), text(`${pods.length}`, { size: SMALL, colour: INK }));
+  const count: Item = either(
+    1,
+    text(TEXT.pods(pods.length), { size: SMALL, colour: INK }),
+    text(`${pods.length}`, { size: SMALL, colour: INK }),
+  );
   const hasWords = area.height >= 12 && area.width >= 50;
   const barWidth = hasWords ? area.width - Math.min(count.width, area.width / 2) - 5 : area.width;
   const height = Math.min(12, area.height);
   let x = 0;
   const bar = [...shares].map(([fill, share]): Mark => {
     x += (barWidth * share) / pods.length;
-    return { type: 'rect', x: x - (barWidth * share) / pods.length, y: (area.height - height) / 2, width: (barWidth * share) / pods.length, height, fill };
+    return {
+      type: 'rect',
+      x: x - (barWidth * share) / pods.length,
+      y: (area.height - height) / 2,
+      width: (barWidth * share) / pods.length,
+      height,
+      fill,
+    };
   });
   const isNode = state.machine(owner) !== undefined;
   const scheduler = state.addresses().find((address) => address.startsWith('scheduler@')) ?? '';
@@ -142,7 +192,11 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
     ...{ id: `pods/${owner}`, layer: 'item', ...area },
     marks: [...bar, ...(hasWords ? row(barWidth + 4, area.width, area.height / 2, [], [count]) : [])],
     label: TEXT.pod.counted(pods.length, owner),
-    selects: isNode ? { type: 'object', key: `Node//${owner}` } : owner === 'scheduler' ? { type: 'component', address: scheduler } : { type: 'object', key: `Node//${pods[0]?.spec.nodeName}` },
+    selects: isNode
+      ? { type: 'object', key: `Node//${owner}` }
+      : owner === 'scheduler'
+        ? { type: 'component', address: scheduler }
+        : { type: 'object', key: `Node//${pods[0]?.spec.nodeName}` },
     opens: isNode ? `node/${owner}` : 'control-plane',
   };
 }

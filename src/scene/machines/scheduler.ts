@@ -1,9 +1,9 @@
 /** The scheduler shows the pods that have no node yet, or else its last decision. */
 import type { Pod } from '../../model/api/generated/types.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { byAge } from '../apps.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
 import { FAINT, INK } from '../colours.ts';
 import { code, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { inset, type Rect, right } from '../geometry.ts';
@@ -38,6 +38,10 @@ function lastDecision({ state }: Context, room: Rect): Mark[] {
   ];
   return [
     ...row(room.x, right(room), room.y + 10, went),
-    ...(room.height < 38 ? [] : row(room.x, right(room), room.y + 29, [optional(1, text(TEXT.scheduler.fit(fit, nodes.length), { size: SMALL }))])),
+    ...(room.height < 38
+      ? []
+      : row(room.x, right(room), room.y + 29, [
+          optional(1, text(TEXT.scheduler.fit(fit, nodes.length), { size: SMALL })),
+        ])),
   ];
 }

@@ -30,41 +30,84 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
   const key = rect(right(area) - 9 - keyWidth, bottom(area) - (isStrip ? 35 : 33), keyWidth, 26);
   const control = hasControls && action ? [button('users/button', key, caption, action, { size: SMALL })] : [];
   const caller = users?.spec.from?.startsWith('Pod/') ? splitKey(users.spec.from).name : undefined;
-  const name = [icon('users', INK, 18), caller === undefined ? title(TEXT.users.title) : text(TEXT.named('Pod', caller, 'default'), { size: 14, colour: INK, isBold: true, isName: true })];
+  const name = [
+    icon('users', INK, 18),
+    caller === undefined
+      ? title(TEXT.users.title)
+      : text(TEXT.named('Pod', caller, 'default'), { size: 14, colour: INK, isBold: true, isName: true }),
+  ];
   const [from, to] = [12, area.width - 12];
   const taken = control.length > 0 && space(keyWidth - 4);
   const marks: Mark[] = [ground(area, 12, roles.acts('users') ? acting(CARD, INK) : CARD)];
   if (!isAsked) {
-    const words = isStrip ? row(from, to, 22, [...name, optional(1, text(says, { size: SMALL }))], [taken]) : [...row(from, to, 20, name), ...paragraph(says, rect(from, 34, to - from, 60))];
+    const words = isStrip
+      ? row(from, to, 22, [...name, optional(1, text(says, { size: SMALL }))], [taken])
+      : [...row(from, to, 20, name), ...paragraph(says, rect(from, 34, to - from, 60))];
     marks.push(...words);
   } else {
     const rate = optional(4, text(TEXT.users.rate(rateOf(users)), { size: SMALL }));
-    const share = [title(percent === undefined ? '–' : `${percent}%`, isStrip ? 17 : 24, isBad ? BAD : INK), optional(1, text(TEXT.users.answered))];
+    const share = [
+      title(percent === undefined ? '–' : `${percent}%`, isStrip ? 17 : 24, isBad ? BAD : INK),
+      optional(1, text(TEXT.users.answered)),
+    ];
     const lost = optional(3, text(TEXT.users.failed(unansweredOf(users.total)), { size: SMALL }));
     const minute = (width: number): Item => lastMinute(users, state.now, width);
     marks.push(
       ...(isStrip
-        ? row(from, to, 22, [...name, ...share, lost, rate], [optional(2, minute(180), minute(90), minute(60)), taken], 10)
-        : [...row(from, to, 19, name, [rate]), ...row(from, to, 48, share, [lost]), ...row(from, to, 79, [minute(to - from)]), ...row(from, to, 112, [optional(1, text(TEXT.users.lastMinute, { size: SMALL }))], [taken])]),
+        ? row(
+            from,
+            to,
+            22,
+            [...name, ...share, lost, rate],
+            [optional(2, minute(180), minute(90), minute(60)), taken],
+            10,
+          )
+        : [
+            ...row(from, to, 19, name, [rate]),
+            ...row(from, to, 48, share, [lost]),
+            ...row(from, to, 79, [minute(to - from)]),
+            ...row(from, to, 112, [optional(1, text(TEXT.users.lastMinute, { size: SMALL }))], [taken]),
+          ]),
     );
   }
   const label = `${TEXT.users.title}: ${says}${percent === undefined ? '' : ` ${TEXT.users.share(percent)}`}`;
-  const handle = isStrip && control.length > 0 ? rect(0, 0, key.x - area.x, area.height) : isStrip ? undefined : rect(0, 0, area.width, 96);
-  return [{ id: 'users', layer: 'card', ...area, marks, label, handle, isActive: roles.acts('users'), selects: { type: 'ghost', component: 'users' } }, ...control];
+  const handle =
+    isStrip && control.length > 0
+      ? rect(0, 0, key.x - area.x, area.height)
+      : isStrip
+        ? undefined
+        : rect(0, 0, area.width, 96);
+  return [
+    {
+      id: 'users',
+      layer: 'card',
+      ...area,
+      marks,
+      label,
+      handle,
+      isActive: roles.acts('users'),
+      selects: { type: 'ghost', component: 'users' },
+    },
+    ...control,
+  ];
 }
 
 /** The Service that users would call: the selected one, or the one that is open to the outside. */
 function entrance({ state, services, service, focus }: Context): string | undefined {
   const own = services.filter((key) => !isSystemKey(key));
   if (focus.selection?.type === 'object' && own.includes(focus.selection.key)) return focus.selection.key;
-  const ofType = (type: string): string | undefined => own.find((key) => state.object<Service>(key)?.spec?.type === type);
+  const ofType = (type: string): string | undefined =>
+    own.find((key) => state.object<Service>(key)?.spec?.type === type);
   return ofType('LoadBalancer') ?? ofType('NodePort') ?? own.find((key) => key === service) ?? own[0];
 }
 
 function saysOf(users: UsersView | undefined, offered: string | undefined): string {
   if (users === undefined) return offered === undefined ? TEXT.users.nobody : TEXT.users.notYet(splitKey(offered).name);
   const { service, spec, total, isAsking } = users;
-  const whom = service === undefined ? spec.to.replace('http://', '') : TEXT.named('Service', splitKey(service).name, splitKey(service).namespace);
+  const whom =
+    service === undefined
+      ? spec.to.replace('http://', '')
+      : TEXT.named('Service', splitKey(service).name, splitKey(service).namespace);
   if (!isAsking) return TEXT.users.called(whom);
   return total.sent === 0 ? TEXT.users.wait(whom) : TEXT.users.call(whom, spec.from?.split('/').at(-1) ?? 'outside');
 }
@@ -88,7 +131,9 @@ function lastMinute({ seconds }: UsersView, now: number, width: number): Item {
     draw(left, middle) {
       const paths = { none: '', good: '', bad: '' };
       const piece = (i: number, top: number, height: number): string =>
-        height === 0 ? '' : `M${(left + i * pitch).toFixed(1)} ${top.toFixed(1)}h${(pitch - 2).toFixed(1)}v${height.toFixed(1)}h${(2 - pitch).toFixed(1)}z`;
+        height === 0
+          ? ''
+          : `M${(left + i * pitch).toFixed(1)} ${top.toFixed(1)}h${(pitch - 2).toFixed(1)}v${height.toFixed(1)}h${(2 - pitch).toFixed(1)}z`;
       for (const [i, { good, bad }] of bars.entries()) {
         const top = middle - BAR_HEIGHT / 2;
         const red = good + bad === 0 ? 0 : (BAR_HEIGHT * bad) / (good + bad);
@@ -105,13 +150,32 @@ function lastMinute({ seconds }: UsersView, now: number, width: number): Item {
 }
 
 /** Beside the lane, it says where requests enter and who picks their pod. */
-export function entryNote({ state, users }: Context, { workers, laneY, hasSidebar, cloud }: Layout, riserX: number | undefined): Box[] {
+export function entryNote(
+  { state, users }: Context,
+  { workers, laneY, hasSidebar, cloud }: Layout,
+  riserX: number | undefined,
+): Box[] {
   const entry = users && entryOf(state, users);
-  if (users === undefined || entry === undefined || workers === undefined || riserX === undefined || !hasSidebar || cloud) return [];
+  if (
+    users === undefined ||
+    entry === undefined ||
+    workers === undefined ||
+    riserX === undefined ||
+    !hasSidebar ||
+    cloud
+  )
+    return [];
   const port = state.object<Service>(users.service ?? '')?.spec?.ports?.find(({ nodePort }) => nodePort)?.nodePort;
   const isOutside = (users.spec.from ?? 'outside') === 'outside';
-  const where = isOutside ? TEXT.users.enterAt(`${state.machine(entry)?.internalIP}${port ? `:${port}` : ''}`) : TEXT.users.startOn(entry);
+  const where = isOutside
+    ? TEXT.users.enterAt(`${state.machine(entry)?.internalIP}${port ? `:${port}` : ''}`)
+    : TEXT.users.startOn(entry);
   const area = rect(riserX + 16, laneY - 9, right(workers) - riserX - 16, 18);
-  const words = either(1, text(`${where} ${TEXT.users.picks}`), text(`${where} ${TEXT.users.picks}`, { size: SMALL }), optional(1, text(TEXT.users.picks, { size: SMALL })));
+  const words = either(
+    1,
+    text(`${where} ${TEXT.users.picks}`),
+    text(`${where} ${TEXT.users.picks}`, { size: SMALL }),
+    optional(1, text(TEXT.users.picks, { size: SMALL })),
+  );
   return area.width < 40 ? [] : [{ id: 'users/note', layer: 'frame', ...area, marks: row(0, area.width, 9, [words]) }];
 }

@@ -12,7 +12,11 @@ import type { Card, Grid } from './grid.ts';
 import type { Layout } from './layout.ts';
 import { type NodeDrawing, nodeCard, podsOn } from './node-card.ts';
 
-export function workers(context: Context, layout: Layout, hub: Rect): Drawing & { readonly nodes: readonly NodeDrawing[] } {
+export function workers(
+  context: Context,
+  layout: Layout,
+  hub: Rect,
+): Drawing & { readonly nodes: readonly NodeDrawing[] } {
   const { workers: area, grid, balancer } = layout;
   if (area === undefined || grid === undefined) return { boxes: [], wires: [], nodes: [] };
   const pods = grid.cards.map(({ name }) => podsOn(context, name));
@@ -23,7 +27,10 @@ export function workers(context: Context, layout: Layout, hub: Rect): Drawing & 
   return {
     nodes,
     boxes: [frame(context, area, grid, root.x), ...nodes.flatMap(({ boxes }) => boxes)],
-    wires: [...grid.cards.map((card) => branch(context, card, grid, server, root)), ...nodes.flatMap(({ wires }) => wires)],
+    wires: [
+      ...grid.cards.map((card) => branch(context, card, grid, server, root)),
+      ...nodes.flatMap(({ wires }) => wires),
+    ],
   };
 }
 
@@ -32,7 +39,10 @@ function frame({ state }: Context, area: Rect, { cards, headingY }: Grid, trunkX
   const ready = cards.filter(({ name }) => nodeStatus(state, name).isReady).length;
   const areWorkers = cards.every(({ name }) => state.machine(name)?.role === 'worker');
   const y = headingY - area.y;
-  const count = text(TEXT.workers.ready(ready, cards.length), { colour: ready < cards.length ? BAD : undefined, size: y > 16 ? 13 : 12 });
+  const count = text(TEXT.workers.ready(ready, cards.length), {
+    colour: ready < cards.length ? BAD : undefined,
+    size: y > 16 ? 13 : 12,
+  });
   const marks = [
     ground(area, 16, { fill: GROUND_WORKERS }),
     ...row(14, trunkX - area.x - 8, y, [title(areWorkers ? TEXT.workers.title : TEXT.workers.nodes, y > 16 ? 17 : 14)]),
@@ -48,5 +58,12 @@ function branch(context: Context, card: Card, { cards, spineX }: Grid, server: s
   const own = [point(x, card.y), point(x, card.aboveY)] as const;
   const around = card.row === 0 ? [] : [point(spineX, card.aboveY), point(spineX, top)];
   const points = card.row === 0 && x === root.x ? [own[0], root] : [...own, ...around, point(root.x, top), root];
-  return { ...controlWire(context, `node/${card.name}`, server, points), own, colour: BRAND, width: cards.length > 6 ? 1.5 : 2, start: 'plug', end: undefined };
+  return {
+    ...controlWire(context, `node/${card.name}`, server, points),
+    own,
+    colour: BRAND,
+    width: cards.length > 6 ? 1.5 : 2,
+    start: 'plug',
+    end: undefined,
+  };
 }

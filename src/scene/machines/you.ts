@@ -18,22 +18,47 @@ export function you(context: Context, layout: Layout, places: Places): Drawing {
   const y = hasSidebar ? places.kubectlY - height / 2 : area.y;
   const half = hasSidebar ? (area.width - 8) / 2 : 100;
   const create = rect(area.x, y, half, height);
-  const kubectl = hasControls ? { ...create, x: area.x + half + 8 } : hasSidebar ? { ...create, width: area.width } : create;
+  const kubectl = hasControls
+    ? { ...create, x: area.x + half + 8 }
+    : hasSidebar
+      ? { ...create, width: area.width }
+      : create;
   const number = roles.numberOf('kubectl');
   const acts = roles.acts('kubectl');
-  const name = [optional(1, icon('terminal', INK)), title('kubectl', height > 30 ? 14 : 13), number !== undefined && stepNumber(number, INK, undefined, 18)];
+  const name = [
+    optional(1, icon('terminal', INK)),
+    title('kubectl', height > 30 ? 14 : 13),
+    number !== undefined && stepNumber(number, INK, undefined, 18),
+  ];
   const boxes: Box[] = [
     {
       ...{ id: 'kubectl', layer: 'card', ...kubectl, term: 'kubectl', isActive: acts },
-      marks: [ground(kubectl, 8, acts ? acting(CARD, INK) : CARD), ...centred(4, kubectl.width - 4, height / 2, name, 5)],
+      marks: [
+        ground(kubectl, 8, acts ? acting(CARD, INK) : CARD),
+        ...centred(4, kubectl.width - 4, height / 2, name, 5),
+      ],
       label: hasControls ? TEXT.you.terminal : TEXT.you.kubectl,
       action: hasControls ? { do: 'terminal' } : undefined,
     },
   ];
-  if (hasControls) boxes.push(button('create', create, TEXT.you.create, { do: 'create' }, { icon: 'plus', isPrimary: true, size: height > 30 ? 14 : 13 }));
+  if (hasControls)
+    boxes.push(
+      button(
+        'create',
+        create,
+        TEXT.you.create,
+        { do: 'create' },
+        { icon: 'plus', isPrimary: true, size: height > 30 ? 14 : 13 },
+      ),
+    );
   if (hasSidebar) {
     const heading = rect(area.x, area.y + 2, area.width, y - area.y - 4);
-    boxes.push({ id: 'you', layer: 'frame', ...heading, marks: row(0, area.width, heading.height / 2, [title(TEXT.you.title, height > 30 ? 17 : 14)]) });
+    boxes.push({
+      id: 'you',
+      layer: 'frame',
+      ...heading,
+      marks: row(0, area.width, heading.height / 2, [title(TEXT.you.title, height > 30 ? 17 : 14)]),
+    });
   }
   const below = rect(area.x, y + height + 6, area.width, bottom(area) - y - height - 6);
   const beside = rect(right(kubectl) + 12, y + 6, right(area) - right(kubectl) - 12, 18);
@@ -50,7 +75,9 @@ function wayToServer(kubectl: Rect, { hasSidebar, balancer, control, gutterX }: 
     const column = gutterX - (hasSidebar ? 4 : 2);
     return [...start, point(column, level), point(column, centre(balancer).y), point(balancer.x, centre(balancer).y)];
   }
-  return hasSidebar ? [...start, point(hub.x, y)] : [...start, point(centre(hub).x, level), point(centre(hub).x, hub.y)];
+  return hasSidebar
+    ? [...start, point(hub.x, y)]
+    : [...start, point(centre(hub).x, level), point(centre(hub).x, hub.y)];
 }
 
 /** The last command, whether it was typed or made by a button. */
@@ -59,6 +86,8 @@ function lastCommand({ state }: Context, area: Rect): Box[] {
   if (fact?.say !== 'command' || area.width < 60 || area.height < 16) return [];
   const type = { size: SMALL, isMono: true };
   const lines = wrap(`$ ${fact.command.slice(0, 200)}`, type, area.width, Math.min(2, Math.floor(area.height / 17)));
-  const marks = lines.flatMap((line, i) => row(0, area.width, 9 + 17 * i, [code(line, { ...type, colour: FAINT, isName: false })]));
+  const marks = lines.flatMap((line, i) =>
+    row(0, area.width, 9 + 17 * i, [code(line, { ...type, colour: FAINT, isName: false })]),
+  );
   return [{ id: 'you/command', layer: 'frame', ...area, marks, tooltip: fact.command }];
 }

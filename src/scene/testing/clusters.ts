@@ -28,7 +28,14 @@ export interface AppSpec {
 
 /** A workload, and the Service in front of it. */
 export function manifestsOf(app: AppSpec): object[] {
-  const { name, replicas, namespace = 'default', kind = 'Deployment', image = 'nginx:1.27', service = 'NodePort' } = app;
+  const {
+    name,
+    replicas,
+    namespace = 'default',
+    kind = 'Deployment',
+    image = 'nginx:1.27',
+    service = 'NodePort',
+  } = app;
   const [metadata, labels] = [{ name, namespace }, { app: name }];
   const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image }] } };
   const spec = { ...(kind !== 'DaemonSet' && { replicas }), selector: { matchLabels: labels }, template };
@@ -37,7 +44,14 @@ export function manifestsOf(app: AppSpec): object[] {
     { apiVersion: 'apps/v1', kind, metadata, spec },
     ...(service === 'none'
       ? []
-      : [{ apiVersion: 'v1', kind: 'Service', metadata, spec: { type: service, selector: labels, ports: [{ port: 80 }] } }]),
+      : [
+          {
+            apiVersion: 'v1',
+            kind: 'Service',
+            metadata,
+            spec: { type: service, selector: labels, ports: [{ port: 80 }] },
+          },
+        ]),
   ];
 }
 
@@ -61,11 +75,19 @@ const anyApp: fc.Arbitrary<AppSpec> = fc.record({
 });
 
 const anyShape = fc.constantFrom<ClusterOptions[]>(
-  ...[{}, { profile: 'ha' }, { profile: 'ha', etcdMembers: 5 }, { profile: 'cloud' }, { profile: 'cloud', controlPlanes: 0 }] satisfies ClusterOptions[],
+  ...([
+    {},
+    { profile: 'ha' },
+    { profile: 'ha', etcdMembers: 5 },
+    { profile: 'cloud' },
+    { profile: 'cloud', controlPlanes: 0 },
+  ] satisfies ClusterOptions[]),
 );
 
 export const anyCluster: fc.Arbitrary<ClusterSpec> = fc.record({
-  options: fc.tuple(anyShape, fc.constantFrom(0, 1, 2, 3, 3, 4, 6, 10, 20)).map(([shape, workers]) => ({ ...shape, workers: shape.controlPlanes === 0 ? Math.max(1, workers) : workers })),
+  options: fc
+    .tuple(anyShape, fc.constantFrom(0, 1, 2, 3, 3, 4, 6, 10, 20))
+    .map(([shape, workers]) => ({ ...shape, workers: shape.controlPlanes === 0 ? Math.max(1, workers) : workers })),
   apps: fc.array(anyApp, { minLength: 1, maxLength: 9 }),
   trouble: fc.constantFrom('none', 'rollout', 'power', 'cut', 'scheduler', 'control-plane'),
   afterMs: fc.constantFrom(300, 3_000, 60_000),
@@ -81,15 +103,22 @@ export function clusterOf({ options, apps, trouble, afterMs }: ClusterSpec): Wat
   cluster.advance(3_000);
   const [first = '', ...others] = state.machineNames();
   const worker = others.find((name) => state.machine(name)?.role === 'worker') ?? first;
-  if (trouble === 'power' || trouble === 'control-plane') cluster.inject({ kind: 'node-power-off', target: trouble === 'power' || state.machine(first)?.role === 'outside' ? worker : first });
+  if (trouble === 'power' || trouble === 'control-plane')
+    cluster.inject({
+      kind: 'node-power-off',
+      target: trouble === 'power' || state.machine(first)?.role === 'outside' ? worker : first,
+    });
   if (trouble === 'cut') cluster.inject({ kind: 'partition', target: [worker] });
-  if (trouble === 'scheduler') cluster.inject({ kind: 'component-crash', target: state.addresses().find((one) => one.startsWith('scheduler@')) });
-  if (trouble === 'rollout' || trouble === 'scheduler') cluster.apply(apps.flatMap((app) => manifestsOf({ ...app, image: 'nginx:1.28' })));
+  if (trouble === 'scheduler')
+    cluster.inject({ kind: 'component-crash', target: state.addresses().find((one) => one.startsWith('scheduler@')) });
+  if (trouble === 'rollout' || trouble === 'scheduler')
+    cluster.apply(apps.flatMap((app) => manifestsOf({ ...app, image: 'nginx:1.28' })));
   cluster.advance(afterMs);
   return watched;
 }
 
-const PARTS = 'kubectl etcd scheduler controller-manager cloud workers control-planes kubelet containerd cni kube-proxy services users dns';
+const PARTS =
+  'kubectl etcd scheduler controller-manager cloud workers control-planes kubelet containerd cni kube-proxy services users dns';
 
 /** What a reader or a lesson may ask of a view of this cluster. */
 export function anyFocus(state: Mirror): fc.Arbitrary<Focus> {
@@ -104,7 +133,10 @@ export function anyFocus(state: Mirror): fc.Arbitrary<Focus> {
     {
       hasControls: fc.boolean(),
       step,
-      numbered: fc.subarray(['kubectl', 'apiserver', 'etcd', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy'], { maxLength: 2 }),
+      numbered: fc.subarray(
+        ['kubectl', 'apiserver', 'etcd', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy'],
+        { maxLength: 2 },
+      ),
       selection: fc.constantFrom(...keys).map((key) => ({ type: 'object', key }) as const),
       only: fc.option(fc.subarray(PARTS.split(' ')), { nil: undefined, freq: 2 }),
     },
@@ -113,4 +145,7 @@ export function anyFocus(state: Mirror): fc.Arbitrary<Focus> {
 }
 
 /** From a small phone to a wide screen. */
-export const anySize = fc.record({ width: fc.integer({ min: 320, max: 2000 }), height: fc.integer({ min: 300, max: 1000 }) });
+export const anySize = fc.record({
+  width: fc.integer({ min: 320, max: 2000 }),
+  height: fc.integer({ min: 300, max: 1000 }),
+});

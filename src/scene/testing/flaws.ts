@@ -37,7 +37,9 @@ function* boxFlaws({ boxes, width, height }: Scene): Generator<string> {
     seen.add(box.id);
     if (!(box.width > 0 && box.height > 0)) yield `${box.id} has no size.`;
     if (!contains(rect(0, 0, width, height), box)) yield `${box.id} is outside the scene.`;
-    if (/NaN|undefined|Infinity/.test(JSON.stringify(box, (_, value) => (typeof value === 'number' ? `${value}` : value))))
+    if (
+      /NaN|undefined|Infinity/.test(JSON.stringify(box, (_, value) => (typeof value === 'number' ? `${value}` : value)))
+    )
       yield `${box.id} has a value that is missing.`;
     if ((box.selects || box.action) && !box.label) yield `${box.id} can be clicked, but has no spoken name.`;
   }
@@ -79,7 +81,10 @@ const touches = (box: Box | undefined, at: Point | undefined): boolean =>
   box !== undefined && at !== undefined && contains(inset(box, -4), { ...at, width: 0, height: 0 });
 
 const contains = (outer: Rect, inner: Rect): boolean =>
-  inner.x >= outer.x - 1 && inner.y >= outer.y - 1 && right(inner) <= right(outer) + 1 && bottom(inner) <= bottom(outer) + 1;
+  inner.x >= outer.x - 1 &&
+  inner.y >= outer.y - 1 &&
+  right(inner) <= right(outer) + 1 &&
+  bottom(inner) <= bottom(outer) + 1;
 
 const overlap = (one: Rect, other: Rect): boolean =>
   Math.min(right(one), right(other)) - Math.max(one.x, other.x) > 0.9 &&

@@ -1,5 +1,5 @@
-import styles from './Hue.module.css';
 import { hueOf } from '../../scene/colours.ts';
+import styles from './Hue.module.css';
 
 /** The small square in a component's colour that goes before its name. */
 export function Hue({ component }: { readonly component: string }) {

@@ -1,3 +1,4 @@
+import { isViewAddress, VIEW_NAMES } from '../../scene/view-addresses.ts';
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
 
@@ -81,4 +82,10 @@ export const LANGUAGE = {
   allowed: TEXT.oneOf(Object.keys(LANGUAGES).join(', ')),
   read: (lang: string): { readonly lang: LanguageCode } | undefined => (isLanguage(lang) ? { lang } : undefined),
   inForce: ({ lang = 'en' }: { readonly lang?: LanguageCode }): string => lang,
+};
+
+export const VIEW = {
+  allowed: TEXT.oneOf(VIEW_NAMES.join(', ')),
+  read: (view: string): { readonly view: string } | undefined => (isViewAddress(view) ? { view } : undefined),
+  inForce: ({ view }: { readonly view: string }): string => view,
 };

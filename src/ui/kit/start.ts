@@ -1,7 +1,8 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
+import { FIRST_VIEW } from '../../scene/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, wholeNumber, wordFor } from './address.ts';
+import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, VIEW, wholeNumber, wordFor } from './address.ts';
 import { TEXT } from './address-text.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
@@ -10,6 +11,7 @@ export interface StartOptions {
   readonly playing: boolean;
   readonly speed: Speed;
   readonly inPage: boolean;
+  readonly view: string;
   /** What of the address was not understood, in sentences. */
   readonly problems: readonly string[];
 }
@@ -24,6 +26,7 @@ interface Asked {
   readonly playing: boolean;
   readonly speed: Speed;
   readonly inPage: boolean;
+  readonly view: string;
 }
 
 const DEFAULTS: Asked = {
@@ -35,6 +38,7 @@ const DEFAULTS: Asked = {
   playing: true,
   speed: 'story',
   inPage: false,
+  view: FIRST_VIEW,
 };
 
 const MOST_WORKERS = 50;
@@ -72,6 +76,7 @@ const GRAMMAR: Grammar<Asked> = {
   },
   speed: SPEED,
   lang: LANGUAGE,
+  view: VIEW,
   engine: {
     allowed: TEXT.or('worker', 'page'),
     read: (text) => given('inPage', wordFor({ worker: false, page: true }, text)),
@@ -86,7 +91,7 @@ function given<K extends keyof Asked>(name: K, value: Asked[K] | undefined): Par
 /** Reads the address of the page. */
 export function startOptions(search: string): StartOptions {
   const { options: asked, problems } = readAddress(search, GRAMMAR, DEFAULTS);
-  const { seed, workers, profile, proxy, etcd, playing, speed, inPage } = asked;
+  const { seed, workers, profile, proxy, etcd, playing, speed, inPage, view } = asked;
   return {
     options: {
       seed,
@@ -98,6 +103,7 @@ export function startOptions(search: string): StartOptions {
     playing,
     speed,
     inPage,
+    view,
     problems,
   };
 }

@@ -1,9 +1,9 @@
-import type { Fault, FaultKind } from '../../model/cluster.ts';
-import { CLOUD } from './cloud.ts';
-import { LINK_FAULTS } from '../../model/links.ts';
-import { splitKey } from '../../model/keys.ts';
 import { componentOf } from '../../model/address.ts';
+import type { Fault, FaultKind } from '../../model/cluster.ts';
+import { splitKey } from '../../model/keys.ts';
+import { LINK_FAULTS } from '../../model/links.ts';
 import type { Link, Selection } from '../../model/selection.ts';
+import { CLOUD } from './cloud.ts';
 
 export type FaultKinds = Readonly<Record<string, FaultKind>>;
 

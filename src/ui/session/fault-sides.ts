@@ -9,4 +9,3 @@ export const spokenSide = (names: readonly string[]): readonly string[] =>
     if (name === LAPTOP) return TEXT.laptop;
     return name.includes('@') ? TEXT.on(componentName(componentOf(name)), hostOf(name)) : name;
   });
-

@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import { componentOf } from '../../model/address.ts';
 import type { ComponentView } from '../../model/cluster.ts';
 import { useSession } from './context.ts';
-import { componentOf } from '../../model/address.ts';
 import type { Mirror } from './mirror.ts';
 import { useAddresses } from './selectors.ts';
 

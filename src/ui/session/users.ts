@@ -39,4 +39,3 @@ export function letUsersIn(
 }
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });
-

@@ -51,7 +51,13 @@ export interface DiagramProps {
 const PHONE_WIDTH = 600;
 
 /** Takes the size of the element that it is in. */
-export function Diagram({ isEmbedded = false, hasWords = true, caption, perform, renderFollowed }: DiagramProps): ReactNode {
+export function Diagram({
+  isEmbedded = false,
+  hasWords = true,
+  caption,
+  perform,
+  renderFollowed,
+}: DiagramProps): ReactNode {
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
@@ -99,7 +105,13 @@ function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
   const isDrawing = useIsDrawing();
   const address = useView((state) => state.address);
   const [width, height] = [Math.max(scene.width, size.width / scale), Math.max(scene.height, size.height / scale)];
-  const extent = useMemo((): CoordinateExtent => [[0, 0], [width, height]], [width, height]);
+  const extent = useMemo(
+    (): CoordinateExtent => [
+      [0, 0],
+      [width, height],
+    ],
+    [width, height],
+  );
   return (
     <div role="application" aria-label={TEXT.diagram} className={styles.flow} data-view={address} {...events}>
       <ReactFlow

@@ -19,6 +19,14 @@ export function Overview({ scene: { width, height } }: { readonly scene: Size })
   );
   if (!isNeeded) return null;
   return (
-    <MiniMap<FlowNode> className={styles.map} position="bottom-left" ariaLabel={TEXT.minimap} pannable zoomable nodeColor={colourOf} nodeBorderRadius={6} />
+    <MiniMap<FlowNode>
+      className={styles.map}
+      position="bottom-left"
+      ariaLabel={TEXT.minimap}
+      pannable
+      zoomable
+      nodeColor={colourOf}
+      nodeBorderRadius={6}
+    />
   );
 }

@@ -17,13 +17,26 @@ export function TrailLayer({ scene }: { readonly scene: Scene }): ReactNode {
   const route = router(scene.wires);
   const byId = new Map(scene.boxes.map((box) => [box.id, box]));
   const ends = hops.flatMap((hop) => (isDoneToPart(hop) ? [hop.to] : [hop.from, hop.to]));
-  const boxes = new Map(ends.map((end) => [boxesFor(end).map((id) => byId.get(id)).find(Boolean), end]));
+  const boxes = new Map(
+    ends.map((end) => [
+      boxesFor(end)
+        .map((id) => byId.get(id))
+        .find(Boolean),
+      end,
+    ]),
+  );
   const wires = new Map(hops.filter((hop) => !isDoneToPart(hop)).map(({ from, to }) => [route(from, to)?.wire, from]));
   const hue = (address: string): CSSProperties => ({ '--hue': hueOf(componentOf(address)) });
   return (
     <svg className={styles.layer} width={scene.width} height={scene.height} aria-hidden="true" data-trail={hops.length}>
-      {[...wires].map(([wire, from]) => wire && <path key={wire.id} d={svgPath(wire.points)} className={styles.line} style={hue(from)} />)}
-      {[...boxes].map(([box, end]) => box && <rect key={box.id} {...inset(box, -3)} rx={12} className={styles.part} style={hue(end)} />)}
+      {[...wires].map(
+        ([wire, from]) =>
+          wire && <path key={wire.id} d={svgPath(wire.points)} className={styles.line} style={hue(from)} />,
+      )}
+      {[...boxes].map(
+        ([box, end]) =>
+          box && <rect key={box.id} {...inset(box, -3)} rx={12} className={styles.part} style={hue(end)} />,
+      )}
     </svg>
   );
 }

@@ -46,10 +46,14 @@ export function neighbour(boxes: readonly Box[], from: Box, key: string): Box | 
     const [ahead, aside] = isUpright
       ? [centre(area).y - centre(start).y, centre(area).x - centre(start).x]
       : [centre(area).x - centre(start).x, centre(area).y - centre(start).y];
-    const isBeyond = sign > 0 ? span(area, true)[0] >= span(start, true)[1] - 4 : span(area, true)[1] <= span(start, true)[0] + 4;
+    const isBeyond =
+      sign > 0 ? span(area, true)[0] >= span(start, true)[1] - 4 : span(area, true)[1] <= span(start, true)[0] + 4;
     if (box === from || !isBeyond) continue;
     // A detour counts for more than the distance ahead, so the keys stay in their row or column while they can.
-    const cost = gap(span(start, true), span(area, true)) + 4 * gap(span(start, false), span(area, false)) + (Math.abs(ahead) + Math.abs(aside)) / 50;
+    const cost =
+      gap(span(start, true), span(area, true)) +
+      4 * gap(span(start, false), span(area, false)) +
+      (Math.abs(ahead) + Math.abs(aside)) / 50;
     if (cost < least) [best, least] = [box, cost];
   }
   return best;

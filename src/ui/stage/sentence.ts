@@ -32,7 +32,8 @@ export function useSentence(): Sentence | undefined {
 }
 
 /** The parts that can carry a number in the picture. */
-const NUMBERED = 'kubectl etcd scheduler controller-manager cloud-controller-manager kubelet containerd kube-proxy apiserver';
+const NUMBERED =
+  'kubectl etcd scheduler controller-manager cloud-controller-manager kubelet containerd kube-proxy apiserver';
 
 /** A line is about the first of the step's components that it names. The first line is otherwise about whoever acts. */
 export function sentenceOf(beat: Beat): Sentence {

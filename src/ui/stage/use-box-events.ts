@@ -3,7 +3,7 @@ import { useReactFlow } from '@xyflow/react';
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useEffect } from 'react';
 import type { Point } from '../../scene/geometry.ts';
 import type { Action, Box, Scene } from '../../scene/scene.ts';
-import { isViewAddress } from '../../scene/views.ts';
+import { isViewAddress } from '../../scene/view-addresses.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
 import { type LineTo, openView, select } from '../session/view.ts';
@@ -41,7 +41,9 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
     return isOpened;
   };
   const openMenu = (box: Box, at: Point, onlyFaults?: boolean): void =>
-    session.view.setState({ contextMenu: { target: box.selects ?? null, lines: linesTo(scene, box), onlyFaults, ...at } });
+    session.view.setState({
+      contextMenu: { target: box.selects ?? null, lines: linesTo(scene, box), onlyFaults, ...at },
+    });
   return {
     onClick(event) {
       const box = boxAt(event);
@@ -72,7 +74,9 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
         openMenu(box, { x: left, y: bottom }, true);
       } else if (key.startsWith('Arrow')) {
         const next = neighbour(walkable, box, key) ?? box;
-        currentTarget.querySelector<HTMLElement>(`[data-part="${CSS.escape(next.id)}"]`)?.focus({ preventScroll: true });
+        currentTarget
+          .querySelector<HTMLElement>(`[data-part="${CSS.escape(next.id)}"]`)
+          ?.focus({ preventScroll: true });
       } else return;
       event.preventDefault();
     },
@@ -91,7 +95,9 @@ const MOST_WIRES = 8;
 /** The wires that end at a box, so that the keyboard can cut them too. */
 function linesTo({ wires }: Scene, { id }: Box): LineTo[] {
   const lines = wires.flatMap(({ from, to, link }) =>
-    link === undefined || (from !== id && to !== id) ? [] : { name: spokenSide(from === id ? link.to : link.from).join(', '), link },
+    link === undefined || (from !== id && to !== id)
+      ? []
+      : { name: spokenSide(from === id ? link.to : link.from).join(', '), link },
   );
   return lines.length > MOST_WIRES ? [] : lines;
 }

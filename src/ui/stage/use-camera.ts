@@ -32,7 +32,8 @@ function useTypeScale(): number {
   const [scale, setScale] = useState(1);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the theme and Present mode change the size of the type.
   useEffect(() => {
-    const update = (): void => setScale(Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1);
+    const update = (): void =>
+      setScale(Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1);
     // The page sets its attributes in effects of its own, which run after this one.
     const frame = requestAnimationFrame(update);
     addEventListener('resize', update);
@@ -59,17 +60,22 @@ export function useCamera(scene: Scene, scale: number): Camera {
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const { width, height } = scene;
   const active = scene.boxes.filter(({ isActive }) => isActive);
-  const [top, end] = active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom))];
+  const [top, end] =
+    active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom))];
   const left = active.length === 0 ? 0 : Math.min(...active.map(({ x }) => x));
   const far = active.length === 0 ? 0 : Math.max(...active.map(right));
   useEffect(() => {
-    if (wanted !== undefined) return void flow.setCenter(wanted.x * width, wanted.y * height, { zoom: wanted.zoom * scale });
+    if (wanted !== undefined)
+      return void flow.setCenter(wanted.x * width, wanted.y * height, { zoom: wanted.zoom * scale });
     if (isMoved) return;
     const { width: wide, height: high, transform } = stage.getState();
     const x = offsetFor(0, left, far, scale, wide, width);
     const y = offsetFor(0, top, end, scale, high, height);
     if (x === transform[0] && y === transform[1] && scale === transform[2]) return;
-    void flow.setViewport({ x, y, zoom: scale }, { duration: isStill() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' });
+    void flow.setViewport(
+      { x, y, zoom: scale },
+      { duration: isStill() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' },
+    );
   }, [flow, stage, wanted, isMoved, scale, width, height, left, far, top, end]);
   const remember = ({ x, y, zoom }: Viewport): void => {
     const { width: wide, height: high } = stage.getState();
@@ -83,8 +89,16 @@ export function useCamera(scene: Scene, scale: number): Camera {
       if (event !== null || (wanted === undefined && Math.abs(viewport.zoom / scale - 1) > 0.01)) remember(viewport);
     },
     reveal(area) {
-      const { width: wide, height: high, transform: [x, y, zoom] } = stage.getState();
-      const to = { x: offsetFor(x, area.x, right(area), zoom, wide, width), y: offsetFor(y, area.y, bottom(area), zoom, high, height), zoom };
+      const {
+        width: wide,
+        height: high,
+        transform: [x, y, zoom],
+      } = stage.getState();
+      const to = {
+        x: offsetFor(x, area.x, right(area), zoom, wide, width),
+        y: offsetFor(y, area.y, bottom(area), zoom, high, height),
+        zoom,
+      };
       if (to.x === x && to.y === y) return;
       void flow.setViewport(to);
       remember(to);

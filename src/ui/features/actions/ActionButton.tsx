@@ -1,5 +1,5 @@
-import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import type { Selection } from '../../../model/selection.ts';
+import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import { useAction } from './use-action.ts';
 
 interface ActionButtonProps extends Omit<ButtonProps, 'onClick' | 'disabled'> {

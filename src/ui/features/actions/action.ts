@@ -1,5 +1,5 @@
-import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../../model/selection.ts';
+import type { Session } from '../../session/session.ts';
 
 /** One action of the user: what button, shortcut, palette and context menu all read. */
 export interface Action {

@@ -1,3 +1,4 @@
+import type { Selection } from '../../../model/selection.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
@@ -6,7 +7,6 @@ import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { openBreak, showTab } from '../../session/view.ts';
-import { type Selection } from '../../../model/selection.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { type Action, connected } from './action.ts';
 import { LABELS } from './labels.ts';

@@ -1,4 +1,5 @@
 import type { CloudView, Fault } from '../../../model/cluster.ts';
+import type { Selection } from '../../../model/selection.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { CloudFaultName } from '../../../words/cloud-facts.ts';
 import { faultWords } from '../../../words/index.ts';
@@ -6,7 +7,6 @@ import { CLOUD } from '../../session/cloud.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { selectedNode } from '../../session/view.ts';
-import { type Selection } from '../../../model/selection.ts';
 import { type Action, connected } from './action.ts';
 
 /** What a fault is done to when this is selected; undefined when it does not fit. */

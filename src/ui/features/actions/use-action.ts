@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import type { Selection } from '../../../model/selection.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
-import type { Selection } from '../../../model/selection.ts';
 import { type Action, actionById } from './actions.ts';
 
 /** An action and whether it can be done now; renders again only when that changes. */

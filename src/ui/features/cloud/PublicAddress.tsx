@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/cloud-text.ts';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useProcess } from '../../session/processes.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { useAnswer } from '../../session/use-answer.ts';

@@ -1,6 +1,6 @@
 import type { Service } from '../../../model/api/generated/types.ts';
-import { attempt } from '../../session/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { attempt } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn } from '../../session/users.ts';

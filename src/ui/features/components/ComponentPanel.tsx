@@ -1,14 +1,14 @@
 import { createElement } from 'react';
+import { componentOf, hostOf } from '../../../model/address.ts';
 import type { ComponentName, ComponentView, RunningComponent } from '../../../model/cluster.ts';
+import type { Selection } from '../../../model/selection.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { COMPONENTS } from '../../kit/components.ts';
 import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { CLOUD } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
-import type { Selection } from '../../../model/selection.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
 import { CloudPanel } from '../cloud/CloudPanel.tsx';
 import { whenText } from '../panel/numbers.ts';

@@ -1,8 +1,8 @@
+import { componentOf, hostOf } from '../../../model/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 import { selectComponent } from '../../session/view.ts';
 import { whenText } from '../panel/numbers.ts';

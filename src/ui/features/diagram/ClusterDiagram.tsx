@@ -16,7 +16,14 @@ const renderFollowed: DiagramProps['renderFollowed'] = (request) => (
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
 export function ClusterDiagram(props: Pick<DiagramProps, 'isEmbedded' | 'hasWords'>): ReactNode {
   const session = useSession();
-  return <Diagram {...props} perform={(action) => perform(session, action)} renderFollowed={renderFollowed} caption={<CaptionStrip />} />;
+  return (
+    <Diagram
+      {...props}
+      perform={(action) => perform(session, action)}
+      renderFollowed={renderFollowed}
+      caption={<CaptionStrip />}
+    />
+  );
 }
 
 /** The story's sentence by itself, for a page that has several diagrams. */

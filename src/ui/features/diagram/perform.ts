@@ -11,25 +11,35 @@ export function perform(session: Session, action: Action): void {
   const { view } = session;
   switch (action.do) {
     case 'create':
-      return showTab(session, 'yaml');
+      showTab(session, 'yaml');
+      break;
     case 'terminal':
-      return showTab(session, 'terminal');
+      showTab(session, 'terminal');
+      break;
     case 'power':
-      return runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });
+      runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });
+      break;
     case 'send-requests':
-      return letUsersIn(session, action.service);
+      letUsersIn(session, action.service);
+      break;
     case 'follow':
-      return void followOne(session, { users: action.users, isBad: action.isBad, endpoint: action.endpoint });
+      void followOne(session, { users: action.users, isBad: action.isBad, endpoint: action.endpoint });
+      break;
     case 'heal':
-      return action.id === undefined ? openBreak(session, null) : void attempt(session, { act: 'heal', id: action.id });
+      if (action.id === undefined) openBreak(session, null);
+      else void attempt(session, { act: 'heal', id: action.id });
+      break;
     case 'ask-for-address':
-      return void import('../cloud/public-address.ts').then(({ askForAddress }) => askForAddress(session, action.services));
+      void import('../cloud/public-address.ts').then(({ askForAddress }) => askForAddress(session, action.services));
+      break;
     case 'choose':
-      return view.setState({ choices: { ...view.getState().choices, [action.name]: action.value } });
+      view.setState({ choices: { ...view.getState().choices, [action.name]: action.value } });
+      break;
     case 'open':
-      return openView(session, action.view);
+      openView(session, action.view);
+      break;
     // The handle scales by itself, when it is let go.
     case 'scale':
-      return;
+      break;
   }
 }

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
+import { keyOf } from '../../../model/keys.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
-import { keyOf } from '../../../model/keys.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
 import styles from './Editor.module.css';

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import type { Event } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
 import { selectObject } from '../../session/view.ts';
 import { ageText } from '../panel/api-time.ts';

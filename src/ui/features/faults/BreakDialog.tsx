@@ -1,5 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { FaultKind } from '../../../model/cluster.ts';
+import type { Link, Selection } from '../../../model/selection.ts';
 import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -18,7 +19,6 @@ import {
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { selectionId } from '../../session/view.ts';
-import { type Link, type Selection } from '../../../model/selection.ts';
 import { Broken } from './Broken.tsx';
 import styles from './faults.module.css';
 import { Field, Option, TimeField } from './fields.tsx';

@@ -1,11 +1,11 @@
 import { useState } from 'react';
+import { componentOf } from '../../../model/address.ts';
 import type { FaultKind } from '../../../model/cluster.ts';
+import { splitKey } from '../../../model/keys.ts';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
 import { CLOUD_HOST, useCloud } from '../../session/cloud.ts';
 import { canCrash } from '../../session/crashable.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { componentOf } from '../../../model/address.ts';
 import { useAddresses, useKeysOfKind, useMachineNames } from '../../session/selectors.ts';
 import styles from './faults.module.css';
 import { few } from './few.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster, FAULT_KINDS, FaultError, restore } from '../../../engine/index.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
+import { isBetween, isCut, linkBetween } from '../../../model/links.ts';
 import { timeLeft } from '../../kit/time-left.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { faultOf, formFor, kindsFor, kindsIn } from '../../session/fault-form.ts';
-import { isBetween, isCut, linkBetween } from '../../../model/links.ts';
 import { faultSpans } from '../timeline/painter.ts';
 
 const ADDRESSES = ['apiserver@plane', 'etcd@plane', 'kubelet@one', 'kubelet@two', 'kube-proxy@one', 'kindnet@one'];

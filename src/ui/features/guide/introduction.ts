@@ -15,13 +15,24 @@ export function introduceParts(session: Session): void {
     const wasSkipped = place === undefined && mirror.marks.length > 0 && mirror.settled;
     const isAnotherStory = list.some((step) => step.since !== list[0]?.since);
     if (mirror.ready) firstRun ??= mirror.run;
-    const isElsewhere = mirror.faults.length > 0 || mirror.run > Math.max(firstRun ?? 0, 1) || view.getState().address !== 'machines';
-    return hasEnded || wasSkipped || isAnotherStory || isElsewhere || playback.getState().speed !== 'story' || preferences.getState().visited;
+    const isElsewhere =
+      mirror.faults.length > 0 || mirror.run > Math.max(firstRun ?? 0, 1) || view.getState().address !== 'machines';
+    return (
+      hasEnded ||
+      wasSkipped ||
+      isAnotherStory ||
+      isElsewhere ||
+      playback.getState().speed !== 'story' ||
+      preferences.getState().visited
+    );
   };
   const check = (): void => {
     if (view.getState().isIntroducing && !isOver()) return;
     for (const stop of stops) stop();
     view.setState({ isIntroducing: false });
   };
-  const stops = [mirror.subscribe('frame', check), ...[view, story, playback, preferences].map((store) => store.subscribe(check))];
+  const stops = [
+    mirror.subscribe('frame', check),
+    ...[view, story, playback, preferences].map((store) => store.subscribe(check)),
+  ];
 }

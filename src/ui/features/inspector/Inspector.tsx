@@ -1,8 +1,8 @@
 import { lazy } from 'react';
+import type { Selection } from '../../../model/selection.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useView } from '../../session/selectors.ts';
 import { selectionId } from '../../session/view.ts';
-import { type Selection } from '../../../model/selection.ts';
 import { ComponentPanel } from '../components/ComponentPanel.tsx';
 import { ControllerPanel } from '../components/ControllerPanel.tsx';
 import { AbsentPanel } from './AbsentPanel.tsx';

@@ -1,11 +1,11 @@
+import { componentOf } from '../../../model/address.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { say } from '../../../words/index.ts';
 import type { MessageDetail } from '../../../worker/protocol.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { componentOf } from '../../../model/address.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { Effects } from '../panel/Effects.tsx';
 import { whenText } from '../panel/numbers.ts';

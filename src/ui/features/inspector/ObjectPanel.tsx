@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { Badge } from '../../kit/Badge.tsx';
 import { splitKey } from '../../../model/keys.ts';
+import type { Selection } from '../../../model/selection.ts';
+import { Badge } from '../../kit/Badge.tsx';
 import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
-import type { Selection } from '../../../model/selection.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
 import { kindPage } from '../kinds/index.ts';
 import { ageText, virtualTime } from '../panel/api-time.ts';

@@ -1,5 +1,5 @@
-import { useSession } from '../../session/context.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { useSession } from '../../session/context.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { compareKinds } from '../kinds/index.ts';

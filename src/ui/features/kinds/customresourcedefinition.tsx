@@ -1,8 +1,8 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { keysOfDefinition } from '../../../scene/summaries.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
-import { keysOfDefinition } from '../../../scene/summaries.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';

@@ -1,9 +1,9 @@
 import type { Proposal, Scaling } from '../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscaler } from '../../../model/api/generated/types.ts';
+import { usesOf } from '../../../model/api/workload-status.ts';
 import { blindnessOf } from '../../../words/blindness.ts';
 import { say } from '../../../words/index.ts';
 import { useObject } from '../../session/selectors.ts';
-import { usesOf } from '../../../model/api/workload-status.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { type Fact, Facts, Note, ObjectLink, Section, Warn } from '../panel/parts.tsx';
 import type { KindPage } from './kind.ts';

@@ -1,7 +1,7 @@
 import type { Job } from '../../../model/api/generated/types.ts';
+import { jobStatusWord } from '../../../model/api/workload-status.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { useObject, useOwnedBy } from '../../session/selectors.ts';
-import { jobStatusWord } from '../../../model/api/workload-status.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Meter, Section } from '../panel/parts.tsx';
 import type { KindPage } from './kind.ts';

@@ -1,11 +1,11 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { requestedOn } from '../../session/resource-requests.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
 import { LeaseAge } from '../components/kubelet.tsx';

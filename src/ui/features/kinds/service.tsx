@@ -1,10 +1,10 @@
+import { componentOf, hostOf } from '../../../model/address.ts';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { useAddresses, useMachine, useMirror, useObject } from '../../session/selectors.ts';
 import { useSlowComponent } from '../../session/use-slow.ts';
 import { PublicAddress } from '../cloud/PublicAddress.tsx';

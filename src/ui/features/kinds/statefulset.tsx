@@ -1,7 +1,7 @@
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useObject } from '../../session/selectors.ts';
 import { isReady } from '../health/apps/conditions.ts';
 import { surroundingsIn } from '../health/apps/surroundings.ts';

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { componentOf } from '../../../model/address.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
@@ -6,7 +7,6 @@ import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf } from '../../../model/address.ts';
 import { useView } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { selectMessage } from '../../session/view.ts';

@@ -1,5 +1,5 @@
-import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/address.ts';
+import type { MessageView, Traffic } from '../../../model/cluster.ts';
 
 export interface Filter {
   /** Component of either end; '' for any. */

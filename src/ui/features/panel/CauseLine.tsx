@@ -1,9 +1,9 @@
 import type { CSSProperties, ReactNode } from 'react';
+import { splitKey } from '../../../model/keys.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { type Hop, pointsOut } from '../../session/trail.ts';
 import { selectMessage, selectObject } from '../../session/view.ts';
 import styles from './Why.module.css';

@@ -1,6 +1,6 @@
+import { componentOf } from '../../../model/address.ts';
 import type { Consequence, ObjectRef } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
-import { componentOf } from '../../../model/address.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { CauseLine } from './CauseLine.tsx';
 import { Folded, Note } from './parts.tsx';

@@ -1,4 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
+import { componentOf, hostOf } from '../../../model/address.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
@@ -6,8 +8,6 @@ import { componentName } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { selectComponent, selectObject } from '../../session/view.ts';
 import styles from './parts.module.css';
 import { TEXT } from './text.ts';

@@ -1,6 +1,6 @@
+import { componentOf } from '../../../model/address.ts';
 import type { Cause, CauseEnd } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
-import { componentOf } from '../../../model/address.ts';
 
 /** One line of the story of how something came to be. */
 export interface Chapter {

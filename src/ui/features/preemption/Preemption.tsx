@@ -1,7 +1,7 @@
 import type { Event, Pod } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/keys.ts';
 import type { Candidate } from '../../../model/views/scheduler.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { Facts, Folded, Lead, Note, ObjectLink, Section } from '../panel/parts.tsx';

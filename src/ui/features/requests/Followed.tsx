@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { endpointsOf } from '../../../model/requests.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';
@@ -8,9 +10,7 @@ import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
 import { stopFollowing } from '../../session/followed-request.ts';
-import { splitKey } from '../../../model/keys.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { endpointsOf } from '../../../model/requests.ts';
 import type { Session } from '../../session/session.ts';
 import { Why } from '../panel/Why.tsx';
 import styles from './Followed.module.css';
@@ -59,13 +59,7 @@ export function Followed({ request }: { readonly request: FollowedRequest }) {
   const [, lead, note] = stepText(step, request);
   const pod = podAt(session.mirror, step.goal);
   return (
-    <section
-      ref={root}
-      tabIndex={-1}
-      aria-label={TEXT.one}
-      className={styles.followed}
-      data-followed={step.what}
-    >
+    <section ref={root} tabIndex={-1} aria-label={TEXT.one} className={styles.followed} data-followed={step.what}>
       <div className={styles.grid}>
         <ol className={styles.steps}>
           {[...steps.entries()].map(([at, one]) => (

@@ -1,7 +1,7 @@
 import type { FollowedRequest } from '../../../model/cluster.ts';
+import { endpointsOf } from '../../../model/requests.ts';
 import { say } from '../../../words/index.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { endpointsOf } from '../../../model/requests.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';
 
@@ -13,9 +13,7 @@ export function reasonOf(mirror: Mirror, { failure, endpoint, users, isKept }: F
     const line = appsOf(mirror).lines.find(({ of }) => of === service);
     return line && say(line.why);
   }
-  const isListed = endpointsOf(mirror, service).some(
-    ({ ip, isReady }) => isReady && endpoint.startsWith(`${ip}:`),
-  );
+  const isListed = endpointsOf(mirror, service).some(({ ip, isReady }) => isReady && endpoint.startsWith(`${ip}:`));
   const isGone = ['no-power', 'nobody-there'].includes(failure.because);
   if (!isListed)
     return isGone && mirror.machineNames().every((name) => !endpoint.startsWith(`${mirror.machine(name)?.internalIP}:`))

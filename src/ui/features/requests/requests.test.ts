@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
-import { percentNow } from '../../../model/tallies.ts';
 import { destinationsOf } from '../../../model/requests.ts';
+import { percentNow } from '../../../model/tallies.ts';
 import { withRequests } from '../../session/request-spans.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';

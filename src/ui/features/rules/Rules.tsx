@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
+import { componentOf, hostOf } from '../../../model/address.ts';
+import { entryOf, mainUsers } from '../../../model/requests.ts';
+import type { Selection } from '../../../model/selection.ts';
 import panel from '../../kit/Panel.module.css';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { useKeysOfKind, useMachine, useMirror, useView } from '../../session/selectors.ts';
-import { entryOf, mainUsers } from '../../../model/requests.ts';
 import { selectedNode } from '../../session/view.ts';
-import { type Selection } from '../../../model/selection.ts';
 import { ByService } from './ByService.tsx';
 import { Difference, LastSync } from './Changes.tsx';
 import { found, Lines } from './Lines.tsx';

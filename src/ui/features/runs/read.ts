@@ -1,9 +1,9 @@
+import type { Selection } from '../../../model/selection.ts';
 import type { Telling } from '../../../model/story.ts';
 import type { Run } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import type { Camera } from '../../session/camera.ts';
 import { TELLINGS } from '../../session/preferences.ts';
-import type { Selection } from '../../../model/selection.ts';
 import type { LessonPlace } from '../lesson/store.ts';
 
 /** How somebody looked at a run. */

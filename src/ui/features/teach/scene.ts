@@ -1,8 +1,8 @@
+import type { Selection } from '../../../model/selection.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
-import type { Selection } from '../../../model/selection.ts';
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../lesson/store.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
 import { wallStore } from './wall.ts';

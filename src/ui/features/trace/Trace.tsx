@@ -1,15 +1,15 @@
 import { useMemo, useState } from 'react';
 import type { ObjectRef, Trace as TraceData } from '../../../model/cluster.ts';
+import { splitKey } from '../../../model/keys.ts';
+import type { Selection } from '../../../model/selection.ts';
 import { say } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { saveFile } from '../../kit/files.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useMirror, useView } from '../../session/selectors.ts';
 import { useAnswer } from '../../session/use-answer.ts';
-import type { Selection } from '../../../model/selection.ts';
 import { toOtlp } from './otlp.ts';
 import { lengthText, rowsOf, sharesOf } from './rows.ts';
 import styles from './Trace.module.css';

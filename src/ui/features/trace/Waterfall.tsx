@@ -1,11 +1,11 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
+import { hueOf } from '../../../scene/colours.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
 import { componentName } from '../../kit/hues.ts';
-import { hueOf } from '../../../scene/colours.ts';
 import { useSession } from '../../session/context.ts';
-import { componentOf } from '../../../model/address.ts';
 import { pointOut } from '../../session/trail.ts';
 import { selectMessage } from '../../session/view.ts';
 import { visibleRows } from '../messages/filter.ts';

@@ -1,6 +1,6 @@
+import { componentOf, hostOf } from '../../../model/address.ts';
 import type { Span, Trace } from '../../../model/cluster.ts';
 import { say } from '../../../words/index.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import { nameOf } from './rows.ts';
 
 /**

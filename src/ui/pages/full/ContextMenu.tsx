@@ -1,4 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
+import { isBetween } from '../../../model/links.ts';
+import type { Link, Selection } from '../../../model/selection.ts';
 import { brokenText } from '../../../words/index.ts';
 import { actionsFor } from '../../features/actions/actions.ts';
 import { sideNamed } from '../../features/actions/target-actions.ts';
@@ -7,11 +9,9 @@ import { type MenuItem, MenuList } from '../../kit/Menu.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
-import { isBetween } from '../../../model/links.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { type ContextMenu as Menu, openBreak, select, selectionId } from '../../session/view.ts';
-import { type Link, type Selection } from '../../../model/selection.ts';
 import styles from './ContextMenu.module.css';
 import { TEXT } from './parts/text.ts';
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { splitKey } from '../../../model/keys.ts';
 import { Yaml } from '../../features/inspector/YamlView.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { splitKey } from '../../../model/keys.ts';
 import { useNow } from '../../session/selectors.ts';
 import { commandFor } from './commands.ts';
 import styles from './playing.module.css';

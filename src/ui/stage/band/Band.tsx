@@ -75,7 +75,9 @@ function Later({ beat: { laterMs, meanwhile } }: { readonly beat: Beat }): React
   return (
     <p className={styles.later}>
       <b>{TEXT.later(durationText(laterMs))}</b>{' '}
-      {meanwhile && <span data-bad={meanwhile.unanswered > 0}>{TEXT.meanwhile(meanwhile.unanswered, meanwhile.requests)}</span>}
+      {meanwhile && (
+        <span data-bad={meanwhile.unanswered > 0}>{TEXT.meanwhile(meanwhile.unanswered, meanwhile.requests)}</span>
+      )}
     </p>
   );
 }
@@ -86,8 +88,20 @@ function Keys(): ReactNode {
   const { story, told } = state;
   return (
     <>
-      <Button icon="arrowLeft" label={STORY_TEXT.previous} disabled={!hasPreviousBeat(state)} onClick={() => previousBeat(session)} />
-      <Button className={styles.next} icon="arrowRight" label={STORY_TEXT.next} data-label={STORY_TEXT.next} disabled={!hasNextBeat(state)} onClick={() => nextBeat(session)} />
+      <Button
+        icon="arrowLeft"
+        label={STORY_TEXT.previous}
+        disabled={!hasPreviousBeat(state)}
+        onClick={() => previousBeat(session)}
+      />
+      <Button
+        className={styles.next}
+        icon="arrowRight"
+        label={STORY_TEXT.next}
+        data-label={STORY_TEXT.next}
+        disabled={!hasNextBeat(state)}
+        onClick={() => nextBeat(session)}
+      />
       <span>{TEXT.step((told?.beat ?? 0) + 1, story?.isWhole ? story.beats.length : undefined)}</span>
     </>
   );

@@ -6,8 +6,8 @@ import { PodGlyph } from '../../kit/PodGlyph.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import { preferences } from '../../session/preferences.ts';
 import { usePreferences } from '../../session/selectors.ts';
-import styles from './Legend.module.css';
 import { TEXT } from '../text.ts';
+import styles from './Legend.module.css';
 
 const TRAFFIC = [
   ['request', <circle key="s" cx="8" cy="8" r="4.5" fill="currentColor" />],

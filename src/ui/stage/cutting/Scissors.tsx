@@ -23,11 +23,14 @@ export function Scissors({ scene }: { readonly scene: Scene }): ReactNode {
     const link = wire?.link;
     const isWhole = wire && link && !session.mirror.faults.some((fault) => isBetween(fault, link));
     // They do not run away from the hand that reaches for them.
-    setHeld((old) => (old && Math.hypot(at.x - old.at.x, at.y - old.at.y) < 22 ? old : isWhole ? { wire, at } : undefined));
+    setHeld((old) =>
+      old && Math.hypot(at.x - old.at.x, at.y - old.at.y) < 22 ? old : isWhole ? { wire, at } : undefined,
+    );
   });
   useEffect(() => {
     const listening = new AbortController();
-    for (const type of ['pointermove', 'pointerup'] as const) stage?.addEventListener(type, (event) => find(event), listening);
+    for (const type of ['pointermove', 'pointerup'] as const)
+      stage?.addEventListener(type, (event) => find(event), listening);
     return () => listening.abort();
   }, [stage]);
   const link = held?.wire.link;

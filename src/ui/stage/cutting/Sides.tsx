@@ -30,7 +30,9 @@ export function Sides({ scene }: { readonly scene: Scene }): ReactNode {
     return side === undefined ? [] : { box, side };
   });
   // What stands inside something on the same side is not marked again.
-  const marks = all.filter((one) => !all.some((other) => other !== one && other.side === one.side && isInside(one.box, other.box)));
+  const marks = all.filter(
+    (one) => !all.some((other) => other !== one && other.side === one.side && isInside(one.box, other.box)),
+  );
   return (
     <>
       <Stroke scene={scene} />

@@ -1,15 +1,15 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useEffectEvent, useState } from 'react';
+import { sideOfPart } from '../../../model/links.ts';
+import { type Point, pathOf, svgPath } from '../../../scene/geometry.ts';
+import type { Scene } from '../../../scene/scene.ts';
 import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
-import { sideOfPart } from '../../../model/links.ts';
 import { drawingStore, putOn } from '../../session/partition-drawing.ts';
 import type { Session } from '../../session/session.ts';
-import { type Point, pathOf, svgPath } from '../../../scene/geometry.ts';
-import type { Scene } from '../../../scene/scene.ts';
-import { cutBy } from './wires.ts';
 import styles from './cutting.module.css';
+import { cutBy } from './wires.ts';
 
 /** A shorter one is a press. */
 const LEAST_LENGTH = 16;

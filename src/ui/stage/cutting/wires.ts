@@ -12,10 +12,14 @@ export const wireAt = ({ wires }: Scene, at: Point, zoom: number): Wire | undefi
 /** The parts that a stroke cuts off: the machines that it goes around, or else those whose wires it crosses. */
 export function cutBy(stroke: readonly Point[], { boxes, wires }: Scene): string[] {
   const loop = [...stroke, ...stroke.slice(0, 1)];
-  const inside = boxes.filter((box) => box.id.startsWith('node/') && crossings(loop, centre(box), { x: -1e6, y: 0 }) % 2 === 1);
+  const inside = boxes.filter(
+    (box) => box.id.startsWith('node/') && crossings(loop, centre(box), { x: -1e6, y: 0 }) % 2 === 1,
+  );
   if (inside.length > 0) return inside.map(({ id }) => id);
   return wires
-    .filter(({ link, points }) => link && points.slice(1).some((to, i) => crossings(stroke, points[i] as Point, to) > 0))
+    .filter(
+      ({ link, points }) => link && points.slice(1).some((to, i) => crossings(stroke, points[i] as Point, to) > 0),
+    )
     .map(({ from }) => from);
 }
 

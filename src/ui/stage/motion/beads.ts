@@ -38,7 +38,10 @@ export class Beads {
     const shown = mainUsers(users);
     for (const flight of [...(shown?.inFlight ?? []), ...(shown?.ended ?? [])]) {
       if (this.#flights.size >= MOST && !this.#flights.has(flight.id)) continue;
-      this.#flights.set(flight.id, { flight, pod: shown?.endpoints.find(({ address }) => address === flight.endpoint)?.pod });
+      this.#flights.set(flight.id, {
+        flight,
+        pod: shown?.endpoints.find(({ address }) => address === flight.endpoint)?.pod,
+      });
     }
   }
 
@@ -49,7 +52,12 @@ export class Beads {
       const way = share < 0 || share > 1 ? undefined : this.#wayOf(flight, pod);
       if (way === undefined) return [];
       const isLost = flight.end !== undefined && flight.end !== 'answered' && share > 0.85;
-      return { ...pointAt(way.path, share), colour: way.lane.colour, radius: Math.min(4.5, way.lane.width + 1), isLost };
+      return {
+        ...pointAt(way.path, share),
+        colour: way.lane.colour,
+        radius: Math.min(4.5, way.lane.width + 1),
+        isLost,
+      };
     });
   }
 
@@ -74,12 +82,15 @@ export class Beads {
     const entry = hops.find(({ place }) => place !== 'outside' && place !== 'cloud' && !place.includes('/'))?.place;
     const id = `${entry} ${pod}`;
     if (!this.#paths.has(id)) {
-      const isEntry = (box: string): boolean => entry !== undefined && (box.endsWith(`@${entry}`) || box === `node/${entry}`);
+      const isEntry = (box: string): boolean =>
+        entry !== undefined && (box.endsWith(`@${entry}`) || box === `node/${entry}`);
       const last = this.#lanes.find(({ from, to }) => to === pod && (isEntry(from) || !from.includes('@')));
       const lanes = [last ?? this.#lanes.find(({ to }) => isEntry(to))].flatMap((lane) => lane ?? []);
       // Each lane begins where the one before it ends, and the first begins at the users.
       for (let before = lanes[0]; before !== undefined && lanes.length < 5; ) {
-        before = this.#lanes.find((lane) => lane.to === lanes[0]?.from && !lanes.includes(lane) && lane.from !== last?.from);
+        before = this.#lanes.find(
+          (lane) => lane.to === lanes[0]?.from && !lanes.includes(lane) && lane.from !== last?.from,
+        );
         if (before !== undefined) lanes.unshift(before);
       }
       this.#paths.set(id, lanes[0] && { path: pathOf(lanes.flatMap(({ points }) => points)), lane: lanes[0] });

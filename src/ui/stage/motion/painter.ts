@@ -38,7 +38,8 @@ const GLOW_MS = 500;
 
 /** A hop of a real program's request, shown slowly. It is no message of the run. */
 const isEcho = ({ id }: MessageView): boolean => id < 0;
-const hueOfMessage = (message: MessageView): string => colour(message.failed ? BAD : hueOf(componentOf(talkerOf(message))));
+const hueOfMessage = (message: MessageView): string =>
+  colour(message.failed ? BAD : hueOf(componentOf(talkerOf(message))));
 
 export class Painter {
   hovered: number | undefined;
@@ -66,13 +67,14 @@ export class Painter {
     const { mirror, story, playback } = this.#session;
     this.#beads.hear(mirror);
     const { messages } = mirror;
-    const known = messages.findLastIndex((message) => message === this.#lastHeard);
+    const known = messages.findLastIndex(({ id }) => id === this.#lastHeard?.id);
     this.#lastHeard = messages.at(-1);
     const { rate, playing } = playback.getState();
     if (story.getState().told !== undefined || !playing) return;
     for (const message of messages.slice(Math.max(known + 1, messages.length - MOST_DOTS))) {
       const isUnseen = message.dueAt - message.sentAt < UNSEEN_MS * rate;
-      if (isUnseen && !message.periodic) this.#glows.set([message.from, message.to].sort().join(), { message, since: wallMs });
+      if (isUnseen && !message.periodic)
+        this.#glows.set([message.from, message.to].sort().join(), { message, since: wallMs });
     }
   }
 
@@ -82,7 +84,9 @@ export class Painter {
     const wires = told.slice(0, MOST_DOTS).flatMap((message) => this.#stroke(message, {}));
     const distance = ({ path, share }: Stroke): number =>
       distanceTo(share === undefined ? path.points : [pointAt(path, share)], at);
-    return [...this.#strokes.filter(({ opacity }) => opacity === undefined), ...wires].find((one) => distance(one) < REACH)?.message.id;
+    return [...this.#strokes.filter(({ opacity }) => opacity === undefined), ...wires].find(
+      (one) => distance(one) < REACH,
+    )?.message.id;
   }
 
   /** Paints one frame. True when the next one will look different. */
@@ -100,12 +104,26 @@ export class Painter {
     if (context === null) return false;
     for (const { message, path, share, opacity = 1 } of this.#strokes) {
       if (share === undefined) drawLine(context, path.points, hueOfMessage(message), opacity);
-      else drawShape(context, shapeOf(message), pointAt(path, share), this.#strokes.length > 40 ? 3.5 : 5, hueOfMessage(message), message.periodic);
+      else
+        drawShape(
+          context,
+          shapeOf(message),
+          pointAt(path, share),
+          this.#strokes.length > 40 ? 3.5 : 5,
+          hueOfMessage(message),
+          message.periodic,
+        );
     }
     this.#beads.paint(context, beads);
     for (const { message, path, share = 0.5 } of labelled) {
       const text = message.fact === undefined || isEcho(message) ? message.label : messageLabel(message.fact);
-      drawLabel(context, text, pointAt(path, share), (screen.width - screen.transform[0]) / screen.transform[2], hueOfMessage(message));
+      drawLabel(
+        context,
+        text,
+        pointAt(path, share),
+        (screen.width - screen.transform[0]) / screen.transform[2],
+        hueOfMessage(message),
+      );
     }
     return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length + beads.length > 0);
   }
@@ -121,7 +139,9 @@ export class Painter {
     const { told, beat } = story.getState();
     const own = beat?.messages.filter(({ sentAt, dueAt }) => sentAt <= now && now < dueAt) ?? [];
     const { showPeriodic } = preferences.getState();
-    const others = mirror.inFlight.filter((one) => isEcho(one) || (told === undefined && (showPeriodic || !one.periodic)));
+    const others = mirror.inFlight.filter(
+      (one) => isEcho(one) || (told === undefined && (showPeriodic || !one.periodic)),
+    );
     return [...(own.length > MOST_DOTS || isStill() ? [] : own), ...others].flatMap((message) => {
       const { from, to, sentAt, dueAt } = message;
       // What does not get through comes no further than the cut.

@@ -1,6 +1,6 @@
 import type { MessageView } from '../../../model/cluster.ts';
-import { colour } from '../../kit/colours.ts';
 import type { Point } from '../../../scene/geometry.ts';
+import { colour } from '../../kit/colours.ts';
 
 export type Shape = 'disc' | 'ring' | 'diamond' | 'square' | 'cross';
 
@@ -68,7 +68,12 @@ export function drawShape(
 }
 
 /** Lights up a wire. */
-export function drawLine(context: CanvasRenderingContext2D, points: readonly Point[], hue: string, opacity: number): void {
+export function drawLine(
+  context: CanvasRenderingContext2D,
+  points: readonly Point[],
+  hue: string,
+  opacity: number,
+): void {
   context.beginPath();
   for (const { x, y } of points) context.lineTo(x, y);
   Object.assign(context, { strokeStyle: hue, lineWidth: 3.5, lineJoin: 'round', globalAlpha: opacity });

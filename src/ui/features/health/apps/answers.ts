@@ -1,6 +1,6 @@
 import type { UsersView } from '../../../../model/cluster.ts';
-import { percentNow } from '../../../../model/tallies.ts';
 import { splitKey } from '../../../../model/keys.ts';
+import { percentNow } from '../../../../model/tallies.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppLine } from './line.ts';
 

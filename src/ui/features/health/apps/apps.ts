@@ -1,7 +1,6 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { isSystemKey } from '../../../../model/keys.ts';
-import { splitKey } from '../../../../model/keys.ts';
+import { isSystemKey, splitKey } from '../../../../model/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -85,7 +84,6 @@ export function appsOf(mirror: Mirror): Apps {
   const order = { fails: 0, waits: 1, starts: 2 };
   return { count, lines: lines.sort((a, b) => order[a.state] - order[b.state]) };
 }
-
 
 const isMade = ({ metadata }: KubernetesObject): boolean =>
   metadata.ownerReferences?.some(({ controller }) => controller === true) === true;

@@ -1,5 +1,5 @@
-import { viewOf } from '../../../../model/views/components.ts';
 import { componentOf, hostOf } from '../../../../model/address.ts';
+import { viewOf } from '../../../../model/views/components.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppLine } from './line.ts';
 

@@ -1,9 +1,9 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../model/api/generated/types.ts';
+import { splitKey } from '../../../../model/keys.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
-import { splitKey } from '../../../../model/keys.ts';
 import { useObject } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { useSecond, useSlowMirror } from '../../../session/use-slow.ts';

@@ -1,8 +1,8 @@
 import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
-import type { Input } from '../../../../worker/protocol.ts';
 import { splitKey } from '../../../../model/keys.ts';
+import type { Input } from '../../../../worker/protocol.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { apiTime } from '../../panel/api-time.ts';
 import { largestFit } from './largest-fit.ts';

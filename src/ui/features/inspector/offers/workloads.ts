@@ -1,8 +1,8 @@
 import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { endOf } from '../../../../model/api/workload-status.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import type { Mirror } from '../../../session/mirror.ts';
-import { endOf } from '../../../../model/api/workload-status.ts';
 import metricsServer from '../../examples/metrics-server.yaml?raw';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
 import { whyHeld } from '../../health/apps/workloads.ts';

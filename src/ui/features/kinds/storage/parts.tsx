@@ -7,9 +7,9 @@ import type {
   VolumeAttachment,
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { keyOf } from '../../../../model/keys.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
-import { keyOf } from '../../../../model/keys.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
 import { claimKeyIn, placeOf } from '../../../session/volumes.ts';

@@ -1,8 +1,8 @@
 import type { Job, Pod } from '../../../../model/api/generated/types.ts';
+import { jobStatusWord } from '../../../../model/api/workload-status.ts';
 import { podState } from '../../../../model/pod-status.ts';
 import { type Column, Table } from '../../../kit/Table.tsx';
 import { useObject } from '../../../session/selectors.ts';
-import { jobStatusWord } from '../../../../model/api/workload-status.ts';
 import { Note, ObjectLink, Section } from '../../panel/parts.tsx';
 import { TEXT } from '../../panel/text.ts';
 import { WORDS } from './text.ts';

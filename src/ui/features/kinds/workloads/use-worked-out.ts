@@ -1,7 +1,7 @@
+import { componentOf } from '../../../../model/address.ts';
 import type { Scaling } from '../../../../model/api/autoscalers.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { useSession } from '../../../session/context.ts';
-import { componentOf } from '../../../../model/address.ts';
 import { useSlowMirror } from '../../../session/use-slow.ts';
 
 /** What controllers know of an object and do not write into it. */

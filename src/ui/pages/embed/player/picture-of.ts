@@ -1,6 +1,6 @@
+import { componentOf } from '../../../../model/address.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { podState } from '../../../../model/pod-status.ts';
-import { componentOf } from '../../../../model/address.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { MOST_NODES, MOST_PODS, type Picture } from '../picture.ts';
 

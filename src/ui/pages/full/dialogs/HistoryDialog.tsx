@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { componentOf } from '../../../../model/address.ts';
 import type { CompareWith } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
@@ -6,7 +7,6 @@ import parts from '../../../kit/Form.module.css';
 import { clockText, durationText } from '../../../kit/time.ts';
 import { beginComparison } from '../../../session/comparison.ts';
 import { useSession } from '../../../session/context.ts';
-import { componentOf } from '../../../../model/address.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import styles from './dialogs.module.css';

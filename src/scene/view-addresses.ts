@@ -1,0 +1,17 @@
+/** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
+export const VIEW_NAMES = ['machines'] as const;
+
+export type ViewName = (typeof VIEW_NAMES)[number];
+
+export const FIRST_VIEW: ViewName = 'machines';
+
+/** Which view an address means, and the names in it: `node/NAME` and `kind-worker` for `node/kind-worker`. */
+export function parseViewAddress(address: string): { readonly view: ViewName; readonly names: string[] } | undefined {
+  for (const view of VIEW_NAMES) {
+    const match = new RegExp(`^${view.replace(/[A-Z]+/g, '([a-z0-9][a-z0-9.-]{0,252})')}$`).exec(address);
+    if (match !== null) return { view, names: match.slice(1) };
+  }
+  return undefined;
+}
+
+export const isViewAddress = (address: string): boolean => parseViewAddress(address) !== undefined;
