@@ -36,7 +36,7 @@ describe('imports of the page', () => {
     ['ui/session/mirror.ts', "import { EMPTY_FRAME } from '../testing/fixture.ts';", 'session may not import testing'],
     ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
     ['ui/features/health/Apps.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
-    ['scene/pods.ts', "import { keyOf } from '../model/keys.ts';", 'a scene imports only'],
+    ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';", 'engine'],

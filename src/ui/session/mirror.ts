@@ -11,9 +11,9 @@ import type {
   MessageView,
   UsersView,
 } from '../../model/cluster.ts';
-import { createImmerStore } from '../kit/immer-store.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
+import { createImmerStore } from '../kit/immer-store.ts';
 import { KeyIndex } from './key-index.ts';
 import { type BranchRecord, NO_RECORD, Records, upTo } from './records.ts';
 import { Topics } from './topics.ts';

@@ -1,5 +1,5 @@
-import type { Link, Selection } from '../../model/selection.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
+import type { Link, Selection } from '../../model/selection.ts';
 import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';

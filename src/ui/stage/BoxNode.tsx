@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { markShapes } from '../../scene/drawing/shapes.ts';
 import { type Point, pathOf } from '../../scene/geometry.ts';
 import type { Box } from '../../scene/scene.ts';
+import { prefersReducedMotion } from '../../worker/client.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
-import { isStill } from '../session/story.ts';
 import styles from './Diagram.module.css';
 import type { FlowNode } from './flow.ts';
 import { hasOwnTabStop, isShownBy, tabStopStore } from './keyboard.ts';
@@ -53,7 +53,7 @@ const TRAVEL_MS = 1100;
 
 /** Moves a pod along the wires. On the way only its shape is seen, and its row unfolds when it has arrived. */
 function travel(element: HTMLElement | null | undefined, box: Box, way: readonly Point[] | undefined): void {
-  if (!element || way === undefined || isStill()) return;
+  if (!element || way === undefined || prefersReducedMotion()) return;
   const half = box.height / 2;
   const { points, lengths, length } = pathOf([...way, { x: box.x + half, y: box.y + half }]);
   const folded = `inset(-2px ${box.width - box.height}px -2px -2px round 10px)`;

@@ -1,7 +1,7 @@
 /** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Size } from '../../scene/geometry.ts';
@@ -103,6 +103,8 @@ function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
   const events = useBoxEvents(scene, camera, perform);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
   const isDrawing = useIsDrawing();
+  // React Flow derives element ids from it, and a page may have two diagrams.
+  const id = useId();
   const address = useView((state) => state.address);
   const [width, height] = [Math.max(scene.width, size.width / scale), Math.max(scene.height, size.height / scale)];
   const extent = useMemo(
@@ -115,6 +117,7 @@ function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
   return (
     <div role="application" aria-label={TEXT.diagram} className={styles.flow} data-view={address} {...events}>
       <ReactFlow
+        id={id}
         nodes={nodes}
         edges={edges}
         nodeTypes={NODE_TYPES}

@@ -4,9 +4,9 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { bottom, clamp, type Rect, right, type Size } from '../../scene/geometry.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { prefersReducedMotion } from '../../worker/client.ts';
 import { useSession } from '../session/context.ts';
 import { usePreferences, useView } from '../session/selectors.ts';
-import { isStill } from '../session/story.ts';
 
 /** In a larger room than this the picture grows, instead of spreading out. */
 const DESIGNED: Size = { width: 1440, height: 728 };
@@ -74,7 +74,7 @@ export function useCamera(scene: Scene, scale: number): Camera {
     if (x === transform[0] && y === transform[1] && scale === transform[2]) return;
     void flow.setViewport(
       { x, y, zoom: scale },
-      { duration: isStill() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' },
+      { duration: prefersReducedMotion() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' },
     );
   }, [flow, stage, wanted, isMoved, scale, width, height, left, far, top, end]);
   const remember = ({ x, y, zoom }: Viewport): void => {

@@ -1,6 +1,6 @@
+import { componentOf } from '../../../model/address.ts';
 import type { Beat } from '../../../model/story.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
-import { componentOf } from '../../session/keys.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat } from '../../session/story.ts';
 import { call, lessonStore } from './store.ts';

@@ -7,11 +7,11 @@ import { centre, distanceTo, type Path, type Point, pathOf, pointAt } from '../.
 import type { Scene } from '../../../scene/scene.ts';
 import { router, talkerOf } from '../../../scene/wires.ts';
 import { messageLabel } from '../../../words/index.ts';
+import { prefersReducedMotion } from '../../../worker/client.ts';
 import { colour } from '../../kit/colours.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
-import { isStill } from '../../session/story.ts';
 import { Beads } from './beads.ts';
 import { drawLabel, drawLine, drawShape, shapeOf } from './shapes.ts';
 
@@ -94,7 +94,7 @@ export class Painter {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
     this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
-    const beads = isStill() ? [] : this.#beads.at(now, playback.rate);
+    const beads = prefersReducedMotion() ? [] : this.#beads.at(now, playback.rate);
     const labelled = this.#labelled();
     const isBlank = this.#strokes.length + beads.length + labelled.length === 0;
     // An idle cluster, or a step that waits for its reader, costs no painting.
@@ -142,11 +142,14 @@ export class Painter {
     const others = mirror.inFlight.filter(
       (one) => isEcho(one) || (told === undefined && (showPeriodic || !one.periodic)),
     );
-    return [...(own.length > MOST_DOTS || isStill() ? [] : own), ...others].flatMap((message) => {
+    return [...(own.length > MOST_DOTS || prefersReducedMotion() ? [] : own), ...others].flatMap((message) => {
       const { from, to, sentAt, dueAt } = message;
       // What does not get through comes no further than the cut.
       const most = mirror.faults.some((fault) => isCut(fault, from, to)) ? 0.5 : 1;
-      return this.#stroke(message, isStill() ? {} : { share: Math.min(most, (now - sentAt) / (dueAt - sentAt || 1)) });
+      return this.#stroke(
+        message,
+        prefersReducedMotion() ? {} : { share: Math.min(most, (now - sentAt) / (dueAt - sentAt || 1)) },
+      );
     });
   }
 
