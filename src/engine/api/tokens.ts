@@ -15,3 +15,7 @@ export function validateTokenLife(errors: Errors, field: string, seconds: number
   if (seconds < 600) invalid(errors, field, seconds, 'may not specify a duration less than 10 minutes');
   if (seconds > 2 ** 32) invalid(errors, field, seconds, 'may not specify a duration larger than 2^32 seconds');
 }
+
+/** Connections have no TLS here: the bundle is a stand-in that says so. */
+export const ROOT_CA_BUNDLE =
+  '-----BEGIN CERTIFICATE-----\n(no certificates in this cluster)\n-----END CERTIFICATE-----\n';

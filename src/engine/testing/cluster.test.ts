@@ -43,6 +43,7 @@ describe('a new cluster', () => {
       'kube-controller-manager-kind-control-plane',
       'kube-proxy',
       'kube-scheduler-kind-control-plane',
+      'local-path-provisioner',
     ]);
     const [slice] = (cluster.list('EndpointSlice', 'default') as EndpointSlice[]).filter(
       ({ metadata }) => metadata.name === 'kubernetes',

@@ -116,3 +116,40 @@ test.each([
   );
   expect(Number(jobs)).toBe(count);
 });
+
+test('a new cluster has the provisioner and the ConfigMaps of kind', () => {
+  const run = terminal();
+  expect(run('kubectl -n local-path-storage get pods -o wide')).toMatch(
+    /local-path-provisioner-\S+ +1\/1 +Running .* kind-control-plane /,
+  );
+  expect(run('kubectl -n kube-system get cm -o name').replaceAll('configmap/', '').split('\n')).toEqual([
+    'coredns',
+    'extension-apiserver-authentication',
+    'kube-apiserver-legacy-service-account-token-tracking',
+    'kube-proxy',
+    'kube-root-ca.crt',
+    'kubeadm-config',
+    'kubelet-config',
+  ]);
+  expect(run('kubectl -n kube-public get cm cluster-info --as=system:anonymous -o yaml')).toContain(
+    'server: https://kind-control-plane:6443',
+  );
+  expect(run('kubectl get clusterrole view -o yaml | grep -c bindings')).toBe('1');
+});
+
+test('claims wait while the provisioner has no pod', () => {
+  const run = terminal();
+  const scale = (replicas: number): string =>
+    `kubectl -n local-path-storage scale deploy local-path-provisioner --replicas=${replicas}; sleep 40`;
+  const phase = 'kubectl get pvc data --no-headers -o custom-columns=:.status.phase';
+  run(
+    scale(0),
+    apply(
+      '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}',
+    ),
+  );
+  expect(
+    run(pod('user', '', 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],'), 'sleep 40', phase),
+  ).toBe('Pending');
+  expect(run(scale(1), phase)).toBe('Bound');
+});

@@ -1,10 +1,12 @@
+import { once } from 'node:events';
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import * as k8s from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { WebSocket } from 'ws';
 import { type Api, openApi } from './api.ts';
 import { CLUSTERS, type Plugged } from './test-bridge.ts';
-import { ask } from './test-client.ts';
+import { accessTo, ask } from './test-client.ts';
 
 const namespace = 'default';
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -44,6 +46,21 @@ describe.each(Object.entries(CLUSTERS))('@kubernetes/client-node, with the clust
   afterAll(() => {
     cluster.stop();
     api.close();
+  });
+
+  it('reports a field that occurs twice', async () => {
+    const options = { method: 'POST', headers: { 'content-type': 'application/json' } };
+    const answer = await ask(api, `${MAPS}?fieldValidation=Strict`, options, '{"metadata":{"name":"a","name":"b"}}');
+    expect(await text(answer)).toContain('strict decoding error: duplicate field');
+  });
+
+  it('sends no status of success in the oldest exec protocol', async () => {
+    const path = '/api/v1/namespaces/default/pods/a/exec?container=ticker&command=echo&command=hi';
+    const socket = new WebSocket(api.url + path, 'channel.k8s.io', accessTo(api));
+    const messages: string[] = [];
+    socket.on('message', (data) => messages.push(String(data)));
+    await once(socket, 'close');
+    expect(messages).toEqual(['\x01hi\n']);
   });
 
   it('lists, page by page', async () => {

@@ -33,7 +33,8 @@ export async function requestOf(incoming: IncomingMessage): Promise<RestRequest>
   if (!type.endsWith('json')) return { ...head, body: bytes.toString() };
   const read = parseJson(bytes.toString());
   if (!('value' in read)) throw new Refusal(400, `json parse error: ${read.error}`);
-  return { ...head, body: read.value };
+  // Only the text shows a field that occurs twice, which the API server has to report.
+  return { ...head, body: read.duplicates.length > 0 ? bytes.toString() : read.value };
 }
 
 /** What is too much is read and thrown away: a client that is still writing would not see the refusal. */

@@ -2,6 +2,7 @@ import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
 import { isFlagSet } from '../../engine/api/strconv.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
+import type { Status } from '../../model/api/generated/types.ts';
 import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
 import { type Copying, copyingOf } from './copying.ts';
 import { lineDiscipline } from './line-discipline.ts';
@@ -14,7 +15,7 @@ const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as con
 /** Input that ends without a pause of this length is a file or a pipe, which a command gets as a whole. */
 const PAUSE_MS = 500;
 
-/** `exec` or `attach` over a WebSocket, in the protocols v4.channel.k8s.io and v5.channel.k8s.io. */
+/** `exec` or `attach` over a WebSocket, in the protocols channel.k8s.io, v4.channel.k8s.io and v5.channel.k8s.io. */
 export class Session {
   private readonly socket: WebSocket;
   private readonly open: (stdin?: string) => Exchange;
@@ -114,15 +115,17 @@ export class Session {
     this.socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)]));
   }
 
-  private end(status: object): void {
+  private end(status: Partial<Status>): void {
     clearTimeout(this.pause);
-    this.send(CHANNEL.status, JSON.stringify(status));
+    // The oldest protocol, which also holds when none was named, reports only failures, and as plain text.
+    if (/^v[45]\./.test(this.socket.protocol)) this.send(CHANNEL.status, JSON.stringify(status));
+    else if (status.status !== 'Success') this.send(CHANNEL.status, status.message ?? '');
     this.socket.close(1000);
   }
 }
 
 /** Source: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand/exec.go */
-function outcomeOf({ status, body }: RestResponse): object {
+function outcomeOf({ status, body }: RestResponse): Partial<Status> {
   if (status !== 200) return { metadata: {}, status: 'Failure', message: messageOf(body) };
   const { exitCode = 0 } = body as { exitCode?: number };
   if (exitCode === 0) return { metadata: {}, status: 'Success' };

@@ -11,7 +11,7 @@ import type { Switchboard } from './switchboard.ts';
 
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
 const BASE64 = 'base64.binary.k8s.io';
-const PROTOCOLS = [TUNNEL, 'v5.channel.k8s.io', 'v4.channel.k8s.io', 'binary.k8s.io', BASE64];
+const PROTOCOLS = [TUNNEL, 'v5.channel.k8s.io', 'v4.channel.k8s.io', 'channel.k8s.io', 'binary.k8s.io', BASE64];
 const TO_SPDY =
   'HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: portforward.k8s.io\r\n\r\n';
 

@@ -1,9 +1,5 @@
-import type { PolicyRule } from '../../../model/api/generated/types.ts';
-
 /**
- * Rules in short: `verbs group/resource,resource` parted by semicolons; several groups are parted by `|`, the core group
- * is empty, and paths stand behind `~`. g get, l list, w watch, c create, u update, p patch, d delete, D deletecollection,
- * i impersonate, a approve, s sign, * all.
+ * The roles of a new cluster, in the short form that `rulesFrom` reads.
  * Source: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy}.go, for what is modelled here
  */
 const EVENTS = 'cpu |events.k8s.io/events';
@@ -91,35 +87,3 @@ export const CLUSTER_ROLE_BINDINGS: readonly (readonly [name: string, role: stri
   ['system:kube-scheduler', 'system:kube-scheduler', 'U system:kube-scheduler'],
   ['system:node-proxier', 'system:node-proxier', 'U system:kube-proxy'],
 ];
-
-const VERBS: Readonly<Record<string, string>> = {
-  g: 'get',
-  l: 'list',
-  w: 'watch',
-  c: 'create',
-  u: 'update',
-  p: 'patch',
-  d: 'delete',
-  D: 'deletecollection',
-  i: 'impersonate',
-  a: 'approve',
-  s: 'sign',
-  '*': '*',
-};
-
-/** Rules from their short form. */
-export function rulesFrom(text: string): PolicyRule[] {
-  return text.split(';').map((part): PolicyRule => {
-    const [verbs = '', rest = ''] = part.split(' ');
-    const allowed = [...new Set(verbs)].map((verb) => VERBS[verb] as string);
-    if (rest.startsWith('~')) return { nonResourceURLs: rest.slice(1).split(','), verbs: allowed };
-    const slash = rest.indexOf('/');
-    const [resources = '', names] = rest.slice(slash + 1).split('=');
-    return {
-      apiGroups: rest.slice(0, slash).split('|'),
-      resources: resources.split(','),
-      ...(names !== undefined && { resourceNames: names.split(',') }),
-      verbs: allowed,
-    };
-  });
-}

@@ -1,16 +1,18 @@
 import type { EndpointSlice } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../../../model/api/object.ts';
 import { storageKeyOf } from '../../api/kinds/index.ts';
+import { standardClass } from '../../api/local-path-addon.ts';
 import { fieldTypeOf } from '../../api/patch/field-type.ts';
+import { rulesFrom } from '../../api/policy-rules.ts';
 import { toRFC3339 } from '../../api/time.ts';
+import { ROOT_CA_BUNDLE } from '../../api/tokens.ts';
 import { uidFrom } from '../../api/uid.ts';
 import type { Env } from '../../kernel/types.ts';
 import type { Compare, Operation } from '../etcd/messages.ts';
 import { firstClusterIP } from './allocation.ts';
-import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES, rulesFrom } from './bootstrap-policy.ts';
+import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES } from './bootstrap-policy.ts';
 import { followSlice } from './first-endpoints.ts';
 import { newUid } from './identity.ts';
-import { standardClass } from './local-path-addon.ts';
 import { trackUpdate, type Writer } from './managed-fields.ts';
 import { asStored, resetting, unchanged } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -27,14 +29,14 @@ type Content = Omit<KubernetesObject, 'metadata'> & { metadata: Partial<ObjectMe
  */
 export function bootstrap(state: ApiServerState, env: Env): { key: string; object: KubernetesObject }[] {
   const missing: { key: string; object: KubernetesObject }[] = [];
-  for (const content of contents(state)) {
+  for (const content of contents(state, env)) {
     const key = storageKeyOf(content as KubernetesObject) as string;
     if (!state.objects.has(key)) missing.push({ key, object: complete(content, env) });
   }
   return missing;
 }
 
-function* contents(state: ApiServerState): Iterable<Content> {
+function* contents(state: ApiServerState, env: Env): Iterable<Content> {
   for (const name of NAMESPACES) {
     yield {
       apiVersion: 'v1',
@@ -52,9 +54,34 @@ function* contents(state: ApiServerState): Iterable<Content> {
   );
   yield* roles();
   yield serviceKubernetes(state);
+  yield* configMaps(env);
   const { provisioner } = state.config;
   // Only a new cluster gets the class: one that was deleted stays so.
   if (provisioner && !state.objects.has('/registry/namespaces/default')) yield { ...standardClass(provisioner) };
+}
+
+/** Source: pkg/controlplane/controller/{clusterauthenticationtrust,legacytokentracking} */
+function* configMaps(env: Env): Iterable<Content> {
+  const system = (name: string): Partial<ObjectMeta> => ({ name, namespace: 'kube-system' });
+  const authentication = 'extension-apiserver-authentication';
+  const data = {
+    'client-ca-file': ROOT_CA_BUNDLE,
+    'requestheader-allowed-names': '["front-proxy-client"]',
+    'requestheader-client-ca-file': ROOT_CA_BUNDLE,
+    'requestheader-extra-headers-prefix': '["X-Remote-Extra-"]',
+    'requestheader-group-headers': '["X-Remote-Group"]',
+    'requestheader-username-headers': '["X-Remote-User"]',
+  };
+  yield { apiVersion: 'v1', kind: 'ConfigMap', metadata: system(authentication), data };
+  const rules = rulesFrom(`glw /configmaps=${authentication}`);
+  yield { apiVersion: `${RBAC}/v1`, kind: 'Role', metadata: system(`${authentication}-reader`), rules };
+  const tracking = system('kube-apiserver-legacy-service-account-token-tracking');
+  yield {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: tracking,
+    data: { since: toRFC3339(env.wallNow).slice(0, 10) },
+  };
 }
 
 function priorityClass(name: string, value: number, purpose: string): Content {
@@ -140,7 +167,8 @@ const DRAWN =
 
 /** Other roles and the default class get theirs from their names: one draw more would rename the pods of every saved run. */
 function uidOf({ apiVersion, kind, metadata: { name = '' } }: Content, env: Env): string {
-  if ((!apiVersion.startsWith(RBAC) && kind !== 'StorageClass') || DRAWN.test(name)) return newUid(env);
+  if ((!apiVersion.startsWith(RBAC) && kind !== 'StorageClass' && kind !== 'ConfigMap') || DRAWN.test(name))
+    return newUid(env);
   return uidFrom(`${kind}/${name}`);
 }
 

@@ -5,14 +5,14 @@ import { applyDefaults } from '../../api/kinds/defaults.ts';
 import { kindOf, kinds, storageKeyOf } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { prepareForCreate } from '../../api/kinds/strategy.ts';
+import { localPathAddon } from '../../api/local-path-addon.ts';
 import { classNameOf, LOCAL_PATH, LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import { complete } from './bootstrap.ts';
-import { localPathAddon } from './local-path-addon.ts';
 import { current, type Handling, type Result, unchanged } from './server.ts';
 
 /**
- * kind installs its provisioner with the cluster. Here it is stored together with the first claim that needs it, so that a
- * cluster without claims has no pod more.
+ * A cluster that was made without addons, or by an earlier version, has no provisioner. It is stored together with the
+ * first claim that needs it.
  */
 export function withProvisioner(handling: Handling, result: Result): Result {
   if (handling.info.resource !== kinds.persistentvolumeclaims || result.type !== 'write' || !result.object)

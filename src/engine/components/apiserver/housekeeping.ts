@@ -61,6 +61,7 @@ export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[
 function compact(state: ApiServerState): Effect[] {
   const again = timer(COMPACT, COMPACT_MS, { periodic: true });
   const revision = state.compactAt;
+  state.compacted = revision;
   state.compactAt = state.revision;
   if (revision === 0) return [again];
   return [again, ...askEtcd(state, { wait: 'compact' }, { type: 'compact', revision }, true)];

@@ -113,20 +113,25 @@ describe('a watch', () => {
   it('of one name or one namespace sees only that', () => {
     const server = cluster();
     const named = server.watch(MAPS, { fieldSelector: 'metadata.name=a' });
-    const elsewhere = server.watch('/api/v1/namespaces/kube-system/configmaps');
+    const elsewhere = server.watch('/api/v1/namespaces/kube-public/configmaps');
     const everywhere = server.watch('/api/v1/configmaps');
     post(server, MAPS, map('a'));
     post(server, MAPS, map('b'));
     expect(server.eventsOf(named)).toEqual(['ADDED a']);
     expect(server.eventsOf(elsewhere)).toEqual([]);
-    expect(server.eventsOf(everywhere)).toEqual(['ADDED a', 'ADDED b']);
+    expect(server.eventsOf(everywhere)).toEqual([
+      'ADDED extension-apiserver-authentication',
+      'ADDED kube-apiserver-legacy-service-account-token-tracking',
+      'ADDED a',
+      'ADDED b',
+    ]);
   });
 
   it('shares one object among all who see it', () => {
     const server = cluster();
     const watches = [server.watch(MAPS), server.watch('/api/v1/configmaps')];
     const created = post(server, MAPS, map('a'));
-    const seen = watches.map((id) => seenBy(server, id)[0]?.object);
+    const seen = watches.map((id) => seenBy(server, id).at(-1)?.object);
     expect(seen[0]).toBe(created);
     expect(seen[1]).toBe(created);
   });

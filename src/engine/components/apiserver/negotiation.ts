@@ -30,3 +30,7 @@ export function isReadable({ contentType, body }: ApiRequest): boolean {
     contentType === 'application/yaml'
   );
 }
+
+/** Whether a client takes nothing but a table. */
+export const wantsOnlyTable = (accept = ''): boolean =>
+  accept.split(',').every((clause) => clause.includes('as=Table'));

@@ -19,6 +19,7 @@ import {
   unsupportedPatchType,
   untypedError,
 } from '../../api/status.ts';
+import { parseYaml } from '../../api/yaml.ts';
 import { createObject, decodeBody, fromYaml, namespaceMismatch } from './create.ts';
 import { applyConfiguration } from './patch/server-side-apply.ts';
 import { answer, current, fieldsOfKind, type Handling, keyOfRequest, type Result, refuse, writerOf } from './server.ts';
@@ -112,6 +113,10 @@ function apply(handling: Handling): Result {
   const read = readConfiguration(request.body);
   if ('status' in read) return refuse(read.status);
   const { configuration } = read;
+  const repeated = repeatedKey(request.body);
+  const { fieldValidation = 'Warn' } = request.query ?? {};
+  if (repeated && fieldValidation === 'Strict') return refuse(badRequest(`error strict decoding YAML: ${repeated}`));
+  if (repeated && fieldValidation === 'Warn') handling.warnings.push(repeated.replace(/\n */, ' '));
   if (configuration.metadata?.managedFields !== undefined) {
     return refuse(badRequest('metadata.managedFields must be nil'));
   }
@@ -163,6 +168,19 @@ function readConfiguration(body: unknown): { configuration: KubernetesObject } |
   }
   if (!isObject(value)) return { status: badRequest('error decoding YAML: the body is not an object') };
   return { configuration: value as unknown as KubernetesObject };
+}
+
+/** What Go's strict YAML decoder says of the first key that occurs twice. */
+function repeatedKey(body: unknown): string | undefined {
+  const remark = typeof body === 'string' ? parseYaml(body).documents[0]?.remark : undefined;
+  const [, line, column] = /^line (\d+), column (\d+)/.exec(remark ?? '') ?? [];
+  if (line === undefined) return undefined;
+  const rest =
+    String(body)
+      .split('\n')
+      [Number(line) - 1]?.slice(Number(column) - 1) ?? '';
+  const key = /[^"':]+/.exec(rest)?.[0] ?? '';
+  return `error converting YAML to JSON: yaml: unmarshal errors:\n  line ${line}: key "${key}" already set in map`;
 }
 
 function needsManager(): Status {

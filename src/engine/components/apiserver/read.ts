@@ -154,6 +154,7 @@ function existingAt(
   filter: WatchFilter,
   revision: number,
 ): KubernetesObject[] | undefined {
+  if (revision < state.compacted) return undefined;
   const changes = changesAfter(state, resource.storage, revision);
   if (changes === undefined) return undefined;
   const found = existing(state, resource, filter);

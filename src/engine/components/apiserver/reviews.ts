@@ -1,9 +1,10 @@
 import type { PolicyRule } from '../../../model/api/generated/types.ts';
-import { badRequest } from '../../api/status.ts';
+import { badRequest, notAcceptable } from '../../api/status.ts';
 import { impersonated, type User } from './authentication.ts';
 import { isAllowed, isPathAllowed } from './authorization/index.ts';
 import { rulesFor } from './authorization/rbac.ts';
 import { fromYaml } from './create.ts';
+import { MEDIA_TYPES, wantsOnlyTable } from './negotiation.ts';
 import { answer, type Handling, type Result, refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
@@ -25,6 +26,7 @@ interface AccessSpec {
 
 /** Answers a question about who somebody is, or what he may do. Source: pkg/registry/{authentication,authorization} */
 export function review({ state, info, request, user }: Handling): Result {
+  if (wantsOnlyTable(request.accept)) return refuse(notAcceptable(MEDIA_TYPES));
   const read = typeof request.body === 'string' ? fromYaml(request.body) : { value: request.body };
   if ('status' in read) return refuse(read.status);
   const { spec = {}, metadata } = (read.value ?? {}) as { spec?: AccessSpec; metadata?: object };

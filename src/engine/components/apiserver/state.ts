@@ -194,6 +194,8 @@ export class ApiServerState {
   eventLeaseUses = 0;
   /** Revision seen one compaction interval ago. */
   compactAt = 0;
+  /** Lists from before this revision are etcd's to answer or refuse, even if the cache remembers them. */
+  compacted = 0;
   /** Nobody answers at etcd: what is to be asked waits in `waiting` until somebody does. */
   etcdLost = false;
   /** etcd was away: what it has may not be what it had. */

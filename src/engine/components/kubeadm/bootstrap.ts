@@ -1,11 +1,14 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import type { SavedChoices } from '../../../model/run.ts';
+import { localPathAddon } from '../../api/local-path-addon.ts';
 import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
 import { Choices } from '../../kernel/choices.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import type { Definitions } from '../../kernel/types.ts';
 import { accounts, addons, cloudAccounts } from './addons.ts';
+import { configMaps } from './config-maps.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -28,11 +31,21 @@ export function bootstrap(
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
-  const pods = withAddons ? addons(layout.podSubnet, dnsAddress(layout.serviceSubnet), proxyModeOf(options)) : [];
+  const pods = withAddons ? installed(layout, options) : [];
   const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
   kernel.spawn('kubeadm', LAPTOP, { server, objects }, undefined, '');
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
   for (const machine of layout.machines) kernel.powerOn(machine.name);
   if (ready) kernel.advanceTo(0);
   return kernel;
+}
+
+/** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */
+function installed({ server, podSubnet, serviceSubnet }: MachineLayout, options: ClusterOptions): KubernetesObject[] {
+  const dnsIP = dnsAddress(serviceSubnet);
+  return [
+    ...addons(podSubnet, dnsIP, proxyModeOf(options)),
+    ...configMaps({ endpoint: `${server.split('@')[1]}:6443`, podSubnet, serviceSubnet, dnsIP }),
+    ...(options.profile === 'cloud' ? [] : localPathAddon()),
+  ];
 }

@@ -19,7 +19,7 @@ import { initContainersOf, isSidecar, isTask, oomScoreAdj, securityOf } from './
 import type { PodWorker, Run, WaitingReason } from './state.ts';
 import { lowestStorageLimit } from './storage-limits.ts';
 import { killContainers } from './termination.ts';
-import { envFilesOf, mountsOf } from './volumes.ts';
+import { envFilesOf, mountsOf, subPathProblem } from './volumes.ts';
 import { endSync, NO_PLAN, proceed } from './work.ts';
 
 /** A container could not be started; the others get their turn, unless they wait for this one. */
@@ -78,11 +78,13 @@ function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, {
 
 const NO_WORDS: readonly string[] = [];
 
-/** The container as the runtime is to make it; a text says which ConfigMap or Secret stands in the way. */
+/** The container as the runtime is to make it; a text says what stands in the way. */
 function containerConfig(k: Kubelet, worker: PodWorker, container: Container): ContainerConfig | string {
   const environment = environmentOf(k, worker, container);
   if (typeof environment === 'string') return environment;
   const { envs, value } = environment;
+  const problem = subPathProblem(container, value);
+  if (problem !== undefined) return problem;
   const { command, args, ports, stdin, stdinOnce } = container;
   const { pod } = worker;
   const storageBytes = lowestStorageLimit(pod);

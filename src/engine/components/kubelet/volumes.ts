@@ -1,6 +1,7 @@
 import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { extended } from '../../api/share.ts';
+import { ROOT_CA_BUNDLE } from '../../api/tokens.ts';
 import { send } from '../../kernel/types.ts';
 import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
@@ -84,9 +85,8 @@ function serviceAccountFiles(pod: Pod): Files {
   const key = token(pod);
   let files = accessFiles.get(key);
   if (files === undefined) {
-    const ca = '-----BEGIN CERTIFICATE-----\nkubernetes\n-----END CERTIFICATE-----\n';
     if (accessFiles.size >= MAX_ACCESS_FILES) accessFiles.clear();
-    files = { token: key, 'ca.crt': ca, namespace: pod.metadata.namespace ?? 'default' };
+    files = { token: key, 'ca.crt': ROOT_CA_BUNDLE, namespace: pod.metadata.namespace ?? 'default' };
     accessFiles.set(key, files);
   }
   return files;
@@ -157,6 +157,24 @@ export function envFilesOf(worker: PodWorker, { env }: Container): ContainerConf
 
 const USUAL_MODE = 0o644;
 const NO_MOUNTS: readonly Mount[] = [];
+
+/** Why a `subPathExpr` gives no usable path. Source: pkg/kubelet/kubelet_pods.go (makeMounts) */
+export function subPathProblem(
+  { volumeMounts = [] }: Container,
+  value: (name: string) => string | undefined,
+): string | undefined {
+  for (const { subPathExpr = '' } of volumeMounts) {
+    const missing = new Set<string>();
+    const path = expand(subPathExpr, (name) => {
+      if (!value(name)) missing.add(name);
+      return value(name);
+    });
+    if (missing.size > 0) return `missing value for ${[...missing].sort().join(', ')}`;
+    if (path.startsWith('/')) return `error SubPath \`${path}\` must not be an absolute path`;
+    if (path.split('/').includes('..')) return `unable to provision SubPath \`${path}\`: must not contain '..'`;
+  }
+  return undefined;
+}
 
 /** Mounts of a container, with the content of the volumes that the kubelet fills. */
 export function mountsOf(

@@ -69,16 +69,19 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     }
     for (const victim of admitted) endByVerdict(k, victim, PREEMPTED, undefined);
     reserve(k, pod);
-    const { activeDeadlineSeconds } = pod.spec ?? {};
-    if (activeDeadlineSeconds !== undefined) {
-      const startedAt = timeOf(worker.status.startTime) ?? env.wallNow;
-      after(k, `deadline/${uid}`, Math.max(0, startedAt + activeDeadlineSeconds * 1000 - env.wallNow));
-    }
+    watchDeadline(k, worker);
     syncSoon(k, uid);
   } else {
     reserve(k, pod);
     beginTermination(k, worker, undefined);
   }
+}
+
+function watchDeadline(k: Kubelet, { uid, pod, status }: PodWorker): void {
+  const seconds = pod.spec.activeDeadlineSeconds;
+  if (seconds === undefined) return;
+  const startedAt = timeOf(status.startTime) ?? k.env.wallNow;
+  after(k, `deadline/${uid}`, Math.max(0, startedAt + seconds * 1000 - k.env.wallNow));
 }
 
 function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): void {
@@ -100,6 +103,8 @@ export function updatePod(k: Kubelet, worker: PodWorker, pod: Pod): void {
       return;
     }
   }
+  if (worker.stage === 'sync' && pod.spec.activeDeadlineSeconds !== old.spec.activeDeadlineSeconds)
+    watchDeadline(k, next);
   publish(k, next);
   const isSame =
     generation === old.metadata.generation &&

@@ -4,6 +4,7 @@ import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
+import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, type Message } from '../../kernel/types.ts';
@@ -243,4 +244,5 @@ export const isWorkload = (key: string): boolean =>
   /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//.test(key);
 
 /** The cluster's own parts live there. */
-export const isSystem = (namespace: string | undefined): boolean => namespace === 'kube-system';
+export const isSystem = (namespace: string | undefined): boolean =>
+  namespace === 'kube-system' || namespace === LOCAL_PATH_NAMESPACE;

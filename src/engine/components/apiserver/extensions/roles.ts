@@ -1,8 +1,9 @@
 import type { ClusterRole, LabelSelector, PolicyRule } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { selects } from '../../../../model/api/selectors.ts';
+import { rulesFrom } from '../../../api/policy-rules.ts';
 import { deepEqual } from '../../../api/share.ts';
-import { CLUSTER_ROLES, rulesFrom } from '../bootstrap-policy.ts';
+import { CLUSTER_ROLES } from '../bootstrap-policy.ts';
 
 /** Each has all that those before it have. */
 const FOR_USERS = ['view', 'edit', 'admin'];

@@ -8,7 +8,6 @@ import {
   limitsOf,
   MAX_REPLICAS,
   newSetSize,
-  numberIn,
   REVISION,
   REVISION_HISTORY,
   replicasOf,
@@ -48,11 +47,17 @@ export function findNewSet(deployment: Deployment, sets: readonly ReplicaSet[]):
   return same.length > 1 ? byAge(same)[0] : same[0];
 }
 
+/** A revision is a 64-bit integer, which a number cannot hold. */
+function revisionOf({ metadata }: ReplicaSet): bigint {
+  const text = metadata.annotations?.[REVISION] ?? '';
+  return isInteger(text) ? BigInt(text) : 0n;
+}
+
+const isInteger = (text: string): boolean => /^[+-]?\d{1,19}$/.test(text);
+
 /** One more than the highest revision among the old ReplicaSets. */
-function nextRevision(old: readonly ReplicaSet[]): number {
-  let highest = 0;
-  for (const set of old) highest = Math.max(highest, numberIn(set, REVISION) ?? 0);
-  return highest + 1;
+function nextRevision(old: readonly ReplicaSet[]): bigint {
+  return old.map(revisionOf).reduce((highest, one) => (one > highest ? one : highest), 0n) + 1n;
 }
 
 /** The new ReplicaSet as it is to be created. Source: pkg/controller/deployment/sync.go (getNewReplicaSet) */
@@ -104,9 +109,9 @@ export function withRevision(deployment: Deployment, set: ReplicaSet, old: reado
   return { ...set, metadata: { ...set.metadata, annotations }, spec };
 }
 
-function revisionAnnotations(current: Annotations, next: number): Annotations {
+function revisionAnnotations(current: Annotations, next: bigint): Annotations {
   const revision = current[REVISION];
-  if (revision !== undefined && revision !== '' && !(Number(revision) < next)) return {};
+  if (revision !== undefined && revision !== '' && !(isInteger(revision) && BigInt(revision) < next)) return {};
   if (revision === undefined || revision === '') return { [REVISION]: String(next) };
   const history = current[REVISION_HISTORY] ? current[REVISION_HISTORY].split(',') : [];
   history.push(revision);
@@ -140,7 +145,7 @@ export function expiredSets(deployment: Deployment, old: readonly ReplicaSet[]):
   const limit = deployment.spec.revisionHistoryLimit ?? 10;
   const alive = old.filter((set) => !isBeingDeleted(set));
   if (alive.length <= limit) return [];
-  alive.sort((a, b) => (numberIn(a, REVISION) ?? 0) - (numberIn(b, REVISION) ?? 0));
+  alive.sort((a, b) => Number(revisionOf(a) - revisionOf(b)));
   return alive.slice(0, alive.length - limit).filter((set) => {
     const isObserved = (set.metadata.generation ?? 0) <= (set.status?.observedGeneration ?? 0);
     return replicasOf(set) === 0 && (set.status?.replicas ?? 0) === 0 && isObserved;

@@ -45,7 +45,18 @@ export function attemptToDelete(
   if (doomed.length < owners.length)
     return doomed.length === 0 ? DONE : { calls: [withoutOwners(object, doomed, context)] };
   const hasDependents = state.dependents.keysBy('owner', uid).size > 0;
-  if (standings.includes('waiting') && hasDependents) return { calls: [deletion(object, 'Foreground', context)] };
+  if (standings.includes('waiting') && hasDependents) {
+    // In a circle of owners each would wait for the next, so this one stops blocking its own.
+    const mayCloseCircle = [...state.dependents.keysBy('owner', uid)].some((key) =>
+      waitsForDependents(objectAt(key, context)),
+    );
+    const unblocked = owners.map((owner) =>
+      owner.blockOwnerDeletion ? { ...owner, blockOwnerDeletion: false } : owner,
+    );
+    if (mayCloseCircle && owners.some((owner) => owner.blockOwnerDeletion))
+      return { calls: [withOnly(object, 'ownerReferences', unblocked, context)] };
+    return { calls: [deletion(object, 'Foreground', context)] };
+  }
   const finalizers = object.metadata.finalizers ?? [];
   const asked = finalizers.includes(ORPHAN) ? 'Orphan' : finalizers.includes(FOREGROUND) ? 'Foreground' : 'Background';
   return { calls: [deletion(object, asked, context)] };

@@ -1,5 +1,6 @@
 import type { ConfigMap, Namespace } from '../../../../model/api/generated/types.ts';
 import { type Call, isSuccess } from '../../../api/client/messages.ts';
+import { ROOT_CA_BUNDLE } from '../../../api/tokens.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import type { InformerName } from '../informers.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
@@ -8,8 +9,6 @@ const ACCOUNT = 'default';
 const ROOT_CA = 'kube-root-ca.crt';
 const DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
-/** Connections have no TLS here: the bundle is a stand-in that says so. */
-export const BUNDLE = '-----BEGIN CERTIFICATE-----\n(no certificates in this cluster)\n-----END CERTIFICATE-----\n';
 
 /** A controller that keeps one object in every active namespace; its keys are namespaces. */
 function keepInEveryNamespace(
@@ -72,13 +71,13 @@ export const rootCAPublisher = keepInEveryNamespace(
   (namespace, context) => {
     const path = `/api/v1/namespaces/${namespace}/configmaps`;
     const annotations = { 'kubernetes.io/description': DESCRIPTION };
-    const data = { 'ca.crt': BUNDLE };
+    const data = { 'ca.crt': ROOT_CA_BUNDLE };
     const current = context.store<ConfigMap>('configmaps').get(`${namespace}/${ROOT_CA}`);
     if (current === undefined) {
       const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ROOT_CA, namespace, annotations }, data };
       return { method: 'POST', path, body };
     }
-    const isSame = Object.keys(current.data ?? {}).length === 1 && current.data?.['ca.crt'] === BUNDLE;
+    const isSame = Object.keys(current.data ?? {}).length === 1 && current.data?.['ca.crt'] === ROOT_CA_BUNDLE;
     if (isSame && current.metadata.annotations?.['kubernetes.io/description'] !== undefined) return undefined;
     const metadata = { ...current.metadata, annotations: { ...current.metadata.annotations, ...annotations } };
     return { method: 'PUT', path: `${path}/${ROOT_CA}`, body: { ...current, metadata, data } };

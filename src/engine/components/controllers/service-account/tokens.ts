@@ -3,11 +3,10 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { isSuccess } from '../../../api/client/messages.ts';
-import { tokenOf } from '../../../api/tokens.ts';
+import { ROOT_CA_BUNDLE, tokenOf } from '../../../api/tokens.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { deleteCall, updateCall } from '../object-calls.ts';
 import { errorOf } from '../pod-control.ts';
-import { BUNDLE } from './index.ts';
 
 const NAME = 'kubernetes.io/service-account.name';
 const UID = 'kubernetes.io/service-account.uid';
@@ -57,7 +56,11 @@ function filled(secret: Secret, { metadata: { namespace = '', name, uid = '' } }
     { iss: 'kubernetes/serviceaccount', sub: `system:serviceaccount:${namespace}:${name}` },
     metadata.uid ?? '',
   );
-  const made = { 'ca.crt': encodeBase64(BUNDLE), namespace: encodeBase64(namespace), token: encodeBase64(token) };
+  const made = {
+    'ca.crt': encodeBase64(ROOT_CA_BUNDLE),
+    namespace: encodeBase64(namespace),
+    token: encodeBase64(token),
+  };
   return {
     ...secret,
     metadata: { ...metadata, annotations: { ...metadata.annotations, [UID]: uid } },

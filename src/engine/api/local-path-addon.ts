@@ -1,7 +1,7 @@
-import type { StorageClass } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
-import { rulesFrom } from './bootstrap-policy.ts';
+import type { StorageClass } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { rulesFrom } from './policy-rules.ts';
+import { LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from './volumes.ts';
 
 // Source: kubernetes-sigs/kind, pkg/build/nodeimage/const_storage.go
 
