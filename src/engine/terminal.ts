@@ -1,25 +1,42 @@
 import { completions } from './programs/kubectl/complete.ts';
 import { kubectl } from './programs/kubectl/index.ts';
 import { adminConfig, SERVER } from './programs/laptop/credentials.ts';
+import type { Installed } from './programs/laptop/desk.ts';
 import { examples } from './programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from './programs/laptop/files.ts';
 import { laptopWith } from './programs/laptop/index.ts';
 import { addLaptop } from './programs/laptop/part.ts';
-import type { Programs } from './programs/laptop/program.ts';
-import { PROGRAMS } from './programs/laptop/programs/index.ts';
-import { nodeTool } from './programs/laptop/programs/ssh.ts';
+import type { TerminalWorld } from './programs/laptop/program.ts';
+import { LAPTOP_PROGRAMS, PROGRAMS } from './programs/laptop/programs/index.ts';
+import { jq } from './programs/laptop/programs/jq/index.ts';
+import { openssl, sshKeygen } from './programs/laptop/programs/openssl.ts';
+import { onNode } from './programs/laptop/programs/ssh.ts';
 import { type Laptop, newLaptop } from './programs/laptop/state.ts';
-import { filesSeenAt, runErrand, TOOLS } from './programs/node-tools/index.ts';
+import { filesSeenAt, RUN_ON_NODE, runErrand } from './programs/node-tools/index.ts';
+import { NotModelled } from './programs/shell/assumptions.ts';
+import { addTools } from './programs/shell/builtins.ts';
 import { install } from './programs/shell/file-system.ts';
+import { quoted } from './programs/shell/state.ts';
+import type { Programs } from './programs/shell/world.ts';
 
-const programs: Programs = {
-  kubectl: Object.assign(kubectl, { interrupted: 1 }),
+const everywhere: Programs<TerminalWorld> = {
   ...PROGRAMS,
-  ...Object.fromEntries(Object.keys(TOOLS).map((name) => [name, nodeTool])),
+  kubectl,
+  kustomize: ([, verb, ...args]) => {
+    if (verb !== 'build') throw new NotModelled(`kustomize ${verb ?? 'without a command'}`);
+    return { script: quoted(['kubectl', 'kustomize', ...args]) };
+  },
+  'ssh-keygen': sshKeygen,
+};
+
+const programs: Installed = {
+  laptop: { ...everywhere, ...LAPTOP_PROGRAMS },
+  node: { ...everywhere, ...Object.fromEntries(RUN_ON_NODE.map((name) => [name, onNode])) },
 };
 
 /** Puts the terminal into the engine: until then nobody can type. */
 export function loadTerminal(): void {
+  addTools({ jq, openssl });
   addLaptop({
     ...laptopWith(programs),
     create,

@@ -20,6 +20,7 @@ export type Query =
   | { readonly ask: 'rules'; readonly node: string }
   | { readonly ask: 'ruleCounts'; readonly node: string }
   | { readonly ask: 'events'; readonly ref: ObjectRef }
+  | { readonly ask: 'assumptions'; readonly namespace: string; readonly pod: string; readonly container: string }
   | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
   /** A request of users with its whole way; without an id the newest that is over. */
   | { readonly ask: 'follow'; readonly id?: number; readonly like?: RequestLike }
@@ -52,6 +53,8 @@ export interface QueryAnswers {
   readonly rules: NodeRules | null;
   readonly ruleCounts: RuleCounts;
   readonly events: readonly KubernetesObject[];
+  /** What the model has taken for granted about a container, a sentence each. */
+  readonly assumptions: readonly string[];
   readonly logs: string;
   readonly lesson: LessonReply | null;
   readonly follow: FollowedRequest | null;

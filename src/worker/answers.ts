@@ -25,6 +25,8 @@ export function answerOf(
       return cluster.ruleCounts(query.node);
     case 'events':
       return cluster.eventsOf(query.ref);
+    case 'assumptions':
+      return cluster.assumptions(query.namespace, query.pod, query.container);
     case 'logs':
       return cluster.logs(query.namespace, query.pod, query.container);
     case 'follow':

@@ -2,8 +2,10 @@ import type { ToWorker } from './protocol.ts';
 
 type Receive = (message: ToWorker) => void;
 
-/** Wherever it stands: in an input, a saved run, or what a teacher's page sends. A lesson that leads may type. */
-const NEEDS_TERMINAL = /"act":"type"|"ask":"(terminal|completions)"|"call":"(enter|begin|attempt)"|etcdctl/;
+/** Wherever it stands: in an input, a saved run, or what a teacher's page sends. A lesson that leads may type,
+ * and a container may use one of the tools that come with the terminal. */
+const NEEDS_TERMINAL =
+  /"act":"type"|"ask":"(terminal|completions)"|"call":"(enter|begin|attempt)"|etcdctl|jq\b|openssl/;
 
 /**
  * Loads the terminal before the first message that needs it; that one and all after it wait, in their order. If the

@@ -138,6 +138,8 @@ export interface LookUp {
   /** The full name that exists; absent when there is none, or no answer. */
   readonly name?: string;
   readonly records: readonly string[];
+  /** The targets of the CNAME records on the way to the others. */
+  readonly aliases?: readonly string[];
   /** Names that were asked for, one after the other; 0 when the client has kept an earlier answer. */
   readonly queries: number;
   /** For how many seconds the answer may be kept. */

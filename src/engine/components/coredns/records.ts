@@ -24,11 +24,20 @@ export function recordsOf(client: ClientState, asked: string, type: RecordType):
   // Names know no case.
   const name = asked.toLowerCase();
   if (name.endsWith(REVERSE)) return type === 'PTR' ? namesOf(client, name) : undefined;
+  if (type === 'CNAME' && aliasesOf(client, name).length > 0) return aliasesOf(client, name).slice(0, 1);
   const ports = portRecords(client, name);
   if (ports !== undefined) return type === 'SRV' ? ports : [];
   const addresses = resolve(client, name);
   if (type === 'SRV' && addresses !== undefined && isOwnName(name)) return srvRecords(client, name, () => true) ?? [];
   return type === 'A' || addresses === undefined ? addresses : [];
+}
+
+/** The names that an ExternalName Service leads to, one after the other. */
+export function aliasesOf(client: ClientState, asked: string, count = 0): string[] {
+  const name = asked.toLowerCase();
+  const { type, externalName = '' } = (name.endsWith(`.${ZONE}`) && partsOf(client, name).found?.spec) || {};
+  const target = externalName.replace(/\.$/, '');
+  return type === 'ExternalName' && count < MAX_ALIASES ? [target, ...aliasesOf(client, target, count + 1)] : [];
 }
 
 /** Addresses of a full name; undefined when it does not exist. */

@@ -13,6 +13,11 @@ export const RUNTIME_WAIT_MS = 30_000;
 /** How long PLEG may not have looked at it. Source: pkg/kubelet/pleg/generic.go, kubelet.go (genericPlegRelistThreshold) */
 export const PLEG_THRESHOLD_MS = 180_000;
 
+const RUNTIME_HANDLERS = ['', 'runc'].map((name) => ({
+  name,
+  features: { recursiveReadOnlyMounts: true, userNamespaces: true },
+}));
+
 /** What pods may use of a node's memory. */
 export const allocatableMemory = (memory: string): string => {
   const left = subtractQuantities(memory, MEMORY_THRESHOLD);
@@ -39,6 +44,8 @@ export function initialNode(k: Kubelet): Node {
         ...labels,
       },
       annotations: {
+        // A real cluster's TTL controller adds it a moment later.
+        'node.alpha.kubernetes.io/ttl': '0',
         'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
         ...(isInCloud && { 'alpha.kubernetes.io/provided-node-ip': config.internalIP }),
       },
@@ -100,6 +107,8 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
       architecture: 'amd64',
     },
     images: imageList(k),
+    runtimeHandlers: RUNTIME_HANDLERS,
+    features: { supplementalGroupsPolicy: true },
   };
 }
 

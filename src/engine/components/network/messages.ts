@@ -1,4 +1,5 @@
 import type { BaseBody } from '../../kernel/types.ts';
+import type { HttpRequest, LookupReply, PingReply } from '../../programs/shell/network.ts';
 import type { NodeRoute } from './routes.ts';
 
 /** kindnet tells the node's kernel the ways to the pods of other nodes. */
@@ -7,7 +8,7 @@ export interface ReplaceRoutes extends BaseBody {
   readonly routes: readonly NodeRoute[];
 }
 
-export type RecordType = 'A' | 'AAAA' | 'SRV' | 'PTR';
+export type RecordType = 'A' | 'AAAA' | 'SRV' | 'PTR' | 'CNAME';
 
 /** A program in a container hands its machine a request, which goes on from there as those of users do. */
 export interface Connect extends BaseBody {
@@ -25,7 +26,9 @@ export interface Connect extends BaseBody {
     readonly type: RecordType;
   };
   /** Absent: the name is all that is asked for. */
-  readonly http?: { readonly host: string; readonly port: number; readonly path: string };
+  readonly http?: { readonly port: number; readonly request: HttpRequest };
+  /** One ICMP packet to the address. */
+  readonly isPing?: true;
   readonly patienceMs: number;
 }
 
@@ -40,7 +43,8 @@ export interface ConnectAnswer extends BaseBody {
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** What a name server has said; without `name` there is no such name. */
-  readonly lookUp?: { readonly name?: string; readonly records: readonly string[]; readonly ttl: number };
+  readonly lookUp?: LookupReply;
+  readonly ping?: PingReply;
 }
 
 /** A load balancer asks a port of kube-proxy whether its machine wants traffic. It never asks twice: silence is a no. */

@@ -2,6 +2,7 @@ import { type Body, cancel, type Effect, type Env, type Message, send, timer } f
 import { removeTree } from '../../programs/shell/disk.ts';
 import { isInteractive, isInteractiveShell, startInteractive } from '../../programs/shell/interactive.ts';
 import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
+import { isQuestion } from '../../programs/shell/network.ts';
 import { startShell } from '../../programs/shell/state.ts';
 import type { Answer } from '../../programs/shell/world.ts';
 import type {
@@ -209,8 +210,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
   else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
-  if (wait.for === 'lookup' || wait.for === 'http')
-    effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
+  if (isQuestion(wait)) effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
   return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
 }
 

@@ -13,13 +13,18 @@ export function execEtcdctl(
 ): Effect[] | undefined {
   if (!session || command[0] !== 'etcdctl' || state.containers.get(containerId)?.program.component !== 'etcd')
     return undefined;
-  const request: ErrandRequest = { type: 'errand', requestId, caller, errand: { kind: 'tool', argv: command } };
+  const request: ErrandRequest = {
+    type: 'errand',
+    requestId,
+    caller,
+    errand: { kind: 'tool', argv: command, cwd: '/' },
+  };
   return [send(`machine@${env.host}`, request)];
 }
 
 /** What it has printed goes to the kubelet, as of any command. */
 export function etcdctlDone({ requestId, caller = '', result }: ErrandDone): Effect[] {
-  const { out = '', err = '', code = 0 } = result as ToolResult;
+  const { out, err, code } = result as ToolResult;
   const answer: ExecSyncResponse = {
     type: 'execSyncResponse',
     reply: true,

@@ -7,6 +7,7 @@ import {
   isInteractiveShell,
   startInteractive,
 } from '../../programs/shell/interactive.ts';
+import { isQuestion } from '../../programs/shell/network.ts';
 import type { ShellResult } from '../../programs/shell/run.ts';
 import { type ShellState, startShell } from '../../programs/shell/state.ts';
 import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
@@ -137,8 +138,7 @@ function runExec(
   } else {
     state.execs.set(key, next);
     if (wait.for === 'time') effects.push(waitTimer(`exec/${key}`, wait, 0, env));
-    if (wait.for === 'lookup' || wait.for === 'http')
-      effects.push(...askNetwork(state, row, wait, { for: 'exec', key }, env));
+    if (isQuestion(wait)) effects.push(...askNetwork(state, row, wait, { for: 'exec', key }, env));
     if (wait.for === 'line') {
       if (next.session?.tty) effects.push(sendData(exec.from, exec.requestId, promptOf(row.config.image, next.shell)));
       effects.push(...listen(state, key, env));

@@ -1,24 +1,23 @@
-import { formatDate } from '../../programs/shell/date.ts';
 import type { FileSystem } from '../../programs/shell/file-system.ts';
-import { STAND_IN } from '../../programs/shell/tools/web-clients.ts';
+import { CONNECT_ONLY, STAND_IN } from '../../programs/shell/network.ts';
 import { filesOf } from './files.ts';
 import { parseImageReference } from './image-reference.ts';
 import type { Image } from './images.ts';
 import { imageNamed, versionOf } from './images.ts';
-import { appendLog, noteAssumption } from './logs.ts';
+import { logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
 import { option, type Program } from './software/program.ts';
-import { type HttpAnswer, serveFiles } from './software/web-servers.ts';
+import { type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
 import type { Container, ContainerdState } from './state.ts';
 import { addressOf } from './system-files.ts';
 
 export interface HttpRequest {
   readonly path: string;
+  /** Absent for the requests of users, which are too many for an access log. */
   readonly method?: string;
   readonly host: string;
   readonly port: number;
-  /** The program that asks; only such requests stand in an access log. */
-  readonly agent?: string;
+  readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** Address and port that the request comes from, as the process sees it. */
   readonly client?: string;
@@ -34,6 +33,7 @@ export interface Serving {
   readonly namespace: string;
   /** How long it has been serving. */
   readonly upMs: number;
+  readonly wallNow: number;
   readonly files: FileSystem;
 }
 
@@ -47,7 +47,9 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
   const found = serving(row, request.port, now, true);
   const sandbox = state.sandboxes.get(row.podSandboxId);
   if (!found || !sandbox) return { status: 503, body: '' };
+  if (request.method === CONNECT_ONLY) return ok('');
   const parsed = parseImageReference(row.config.image);
+  const at = row.startedAt + now - row.upSince;
   const answer = httpAnswer(
     {
       image: imageNamed(row.config.image),
@@ -57,20 +59,27 @@ export function answerHttp(state: ContainerdState, row: Container, request: Http
       ip: addressOf(state, sandbox),
       namespace: sandbox.config.namespace,
       upMs: now - found.since,
+      wallNow: at,
       files: filesOf(state, row),
     },
     request,
   );
   if (answer.headers === STAND_IN && !found.program.isUnknown)
-    noteAssumption(state, row.id, row.startedAt + now - row.upSince, {
+    noteAssumption(state, row.id, at, {
       unknown: `what ${row.config.image} answers over HTTP`,
       outcome: 'every request gets status 200',
     });
-  if (request.agent && found.program.docRoot !== '') {
-    const at = row.startedAt + now - row.upSince;
-    const { client = '', method = 'GET', path, agent } = request;
-    const asked = `${client.split(':')[0]} - - [${formatDate(at, '%d/%b/%Y:%T %z')}] "${method} ${path} HTTP/1.1"`;
-    appendLog(state, row.id, at, [`${asked} ${answer.status} ${answer.body.length} "-" "${agent}" "-"`]);
+  if (request.method && found.program.docRoot !== '') {
+    const { client = '', method, path, headers = {} } = request;
+    const agent = headers['user-agent'] ?? '-';
+    const line = `${client.split(':')[0]} - - [{date}] "${method} ${path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;
+    logRequest(
+      state,
+      row.id,
+      at,
+      found.program.sites ? `${line} "-" "${agent}" "-"` : line,
+      agent.startsWith('kube-probe'),
+    );
   }
   return answer;
 }
@@ -117,7 +126,11 @@ const textOr = (text: string | undefined, page: string): HttpAnswer =>
 
 const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
 
-function file({ program, files, hostname, ip }: Serving, request: HttpRequest, path: string): HttpAnswer {
+function file(
+  { program, files, hostname, ip, image, tag, wallNow }: Serving,
+  request: HttpRequest,
+  path: string,
+): HttpAnswer {
   const { host, port, client = '' } = request;
   const values = {
     uri: path,
@@ -130,7 +143,15 @@ function file({ program, files, hostname, ip }: Serving, request: HttpRequest, p
   };
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
-  return serveFiles(program, { path, host, port, values, read, list: files.list });
+  const answer = serveFiles(program, { path, host, port, values, read, list: files.list });
+  if (request.method === undefined) return answer;
+  const version = versionOf(image, tag);
+  const server = program.sites
+    ? `nginx/${version}`
+    : image.docRoot.includes('apache')
+      ? `Apache/${version} (Unix)`
+      : '';
+  return withHeaders(answer, server, wallNow, answer.file === undefined ? undefined : files.stat(answer.file).at);
 }
 
 function agnhost({ program, hostname, upMs }: Serving, path: string, client = ''): HttpAnswer {

@@ -1,9 +1,10 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
 import { OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
+import { formatDate } from '../../programs/shell/date.ts';
 import type { Assumption } from '../../programs/shell/world.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageNamed, versionOf } from './images.ts';
-import type { Container, ContainerdState, LogChunk } from './state.ts';
+import type { Container, ContainerdState, LogChunk, RepeatedLine } from './state.ts';
 import { addressOf } from './system-files.ts';
 
 const CHUNK_LINES = 50;
@@ -22,6 +23,37 @@ export function appendLog(state: ContainerdState, id: string, now: number, lines
     length++;
   }
   state.logLengths.set(id, length);
+}
+
+const REPEATED_MAX = 20;
+/** Intervals that differ by less count as even. */
+const JITTER_MS = 500;
+
+/** Appends a line of an access log. `{date}` stands for its time. */
+export function logRequest(state: ContainerdState, id: string, now: number, text: string, isProbe: boolean): void {
+  const isFollowed = state.followers.size > 0 && [...state.followers.values()].some((one) => one.containerId === id);
+  if (!isProbe || isFollowed) {
+    appendLog(state, id, now, [dated(text, now)]);
+    return;
+  }
+  const all = state.probeLines.get(id) ?? [];
+  const isNext = ({ first, last, count }: RepeatedLine): boolean =>
+    count === 1 || Math.abs(now - last - (last - first) / (count - 1)) < JITTER_MS;
+  const at = all.findLastIndex((one) => one.text === text && isNext(one));
+  const before = all[at];
+  const line = { text, first: before?.first ?? now, last: now, count: (before?.count ?? 0) + 1 };
+  state.probeLines.set(id, [...all.filter((one) => one !== before), line].slice(-REPEATED_MAX));
+}
+
+const dated = (text: string, at: number): string => text.replace('{date}', formatDate(at, '%d/%b/%Y:%T %z'));
+
+/** The newest of the lines that it stands for. */
+function expanded({ text, first, last, count }: RepeatedLine): LogChunk {
+  const length = Math.min(count, CHUNKS_KEPT * CHUNK_LINES);
+  const times = Array.from({ length }, (_, n) =>
+    Math.round(last - ((length - 1 - n) * (last - first)) / (count - 1 || 1)),
+  );
+  return times.map((at) => [at, dated(text, at)]);
 }
 
 const ASSUMED_MAX = 10;
@@ -59,6 +91,8 @@ export function readLog(
   if (dropped > 0) lines.push([startedAt, `${OWN_PREFIX}${dropped} earlier lines of this log are no longer kept`]);
   for (let n = Math.max(0, chunks - CHUNKS_KEPT); n < chunks; n++)
     lines.push(...(state.logs.get(`${container.id} ${n}`) ?? []));
+  const repeated = state.probeLines.get(container.id);
+  if (repeated) lines = [...lines, ...repeated.flatMap(expanded)].sort(([a], [b]) => a - b);
   if (since > 0) lines = lines.filter(([at]) => at >= since);
   const wanted = tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - tailLines));
   return wanted.map((line) => textOf(line, timestamps)).join('');
@@ -84,6 +118,7 @@ export function lastLines(state: ContainerdState, container: Container): string 
 }
 
 export function dropLog(state: ContainerdState, id: string): void {
+  state.probeLines.delete(id);
   const length = state.logLengths.delete(id);
   if (length === undefined) return;
   const chunks = Math.ceil(length / CHUNK_LINES);

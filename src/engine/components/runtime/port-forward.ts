@@ -14,7 +14,14 @@ export function portForward(
   const { port } = http;
   const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, true);
   const outcome = row
-    ? { page: answerHttp(state, row, { ...http, client: '127.0.0.1', agent: 'curl' }, env.now) }
+    ? {
+        page: answerHttp(
+          state,
+          row,
+          { ...http, client: '127.0.0.1', headers: { 'user-agent': 'curl/8.14.1' } },
+          env.now,
+        ),
+      }
     : { error: `dial tcp4 127.0.0.1:${port}: connect: connection refused` };
   const answer: PortForwardResponse = { type: 'portForwardResponse', reply: true, requestId, ...outcome };
   return [send(from, answer)];

@@ -77,7 +77,16 @@ function probeResult(state: ContainerdState, request: NetworkProbe, now: number)
       return { outcome: 'connected', statusCode: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' };
   }
   if (handler.kind === 'grpc') return { outcome: 'connected', grpcStatus: 'SERVING' };
-  const { status, body } = answerHttp(state, row, { host, port, path: handler.path, headers: handler.headers }, now);
+  const given = Object.entries(handler.headers).map(([name, value]) => [name.toLowerCase(), value]);
+  const agent = `kube-${probe ? 'probe' : 'lifecycle'}/${state.config.kubeletVersion.replace(/^v|\.\d+$/g, '')}`;
+  const headers = { 'user-agent': agent, ...Object.fromEntries(given) };
+  const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
+  const { status, body } = answerHttp(
+    state,
+    row,
+    { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client },
+    now,
+  );
   return { outcome: 'connected', statusCode: status, body };
 }
 

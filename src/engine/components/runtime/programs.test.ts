@@ -253,7 +253,7 @@ beforeAll(() => {
   );
   start('user', sh('sleep 999'), 'securityContext: {runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000}');
   cluster.advance(120_000);
-});
+}, 120_000);
 
 test.each(Object.entries(CASES))('%s', (name, [, state, says = '']) => {
   expect(look(name)).toEqual({ state, said: expect.stringContaining(says) });

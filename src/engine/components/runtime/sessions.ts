@@ -96,7 +96,7 @@ function interruptMain(state: ContainerdState, row: Container, env: Env): Effect
 function typeAtMain(state: ContainerdState, row: Container, { text, isOver }: StreamInput, env: Env): Effect[] {
   if (row.shell === undefined || row.wait?.for !== 'line') return [];
   if (isOver) return row.config.stdin === 'once' ? advance(state, row, env, { for: 'line' }) : [];
-  return advance(state, row, env, { for: 'line', ...(text !== undefined && { text }) });
+  return advance(state, row, env, { for: 'line', reply: text });
 }
 
 /** The kubelet is gone, and with it everybody who listened through it. */

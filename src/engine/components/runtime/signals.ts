@@ -1,5 +1,6 @@
 import { type Effect, timer } from '../../kernel/types.ts';
 import { killedBy, signalJob } from '../../programs/shell/jobs.ts';
+import { isQuestion } from '../../programs/shell/network.ts';
 import { endForeground, isLastCommand, type ShellState, signalShell } from '../../programs/shell/state.ts';
 import { afterEntrypoint, launchOf } from './programs.ts';
 import { setProcesses } from './scripts.ts';
@@ -32,7 +33,7 @@ export function deliver(state: ContainerdState, sent: Signal): Effect[] {
   if (next === shell) return isFirst ? [] : stops;
   state.containers.set(id, { ...row, shell: next });
   // A script that waits for the network goes on when it is answered.
-  return row.wait?.for === 'http' || row.wait?.for === 'lookup' ? [] : [timer(`run/${id}`, 0, { periodic: false })];
+  return row.wait && isQuestion(row.wait) ? [] : [timer(`run/${id}`, 0, { periodic: false })];
 }
 
 const atFirstProcess = (shell: ShellState, signal: string, onTerm: number | undefined): ShellState =>

@@ -4,6 +4,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
 import type { ErrandDone } from '../../programs/laptop/errands.ts';
 import { type Disk, defineDisk } from '../../programs/shell/disk.ts';
+import type { Question } from '../../programs/shell/network.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
 import type { CniConfig, CniResult } from '../cri/cni.ts';
 import type { DiskContent, DiskMount, DiskRead } from '../cri/disks.ts';
@@ -138,6 +139,15 @@ export interface Pull {
 /** Fifty lines of a container's log. */
 export type LogChunk = readonly (readonly [at: number, text: string])[];
 
+/** A line that has come at even intervals. It is kept once, because thousands of pods are probed every few seconds. */
+export interface RepeatedLine {
+  /** With `{date}` for its time. */
+  readonly text: string;
+  readonly first: number;
+  readonly last: number;
+  readonly count: number;
+}
+
 /** A container's CPU in the window that ended at `at`, and the requests that it has answered since. */
 export interface Meter {
   readonly at: number;
@@ -168,6 +178,8 @@ export interface ContainerdState {
   readonly logs: Table<LogChunk>;
   /** Lines written so far, by container. */
   readonly logLengths: Table<number>;
+  /** The lines that probes have left in access logs, by container. */
+  readonly probeLines: Table<readonly RepeatedLine[]>;
   /** What the answers of CNI and probes belong to, by request id. */
   readonly asked: Table<Asked>;
   readonly asks: Table<Ask>;
@@ -202,7 +214,7 @@ export interface Ask {
   readonly for: 'script' | 'exec';
   /** Id of the container, or key of the exec. */
   readonly key: string;
-  readonly question: ShellWait & { readonly for: 'lookup' | 'http' };
+  readonly question: Question;
   /** Where it goes, when no name server is needed for that. */
   readonly address?: string;
   /** What a server has said that only its own pod can reach. */
@@ -243,6 +255,7 @@ const newFiles = defineDisk('containerd/files');
 const newVolumes = defineTable<Readonly<Record<string, string>>>('containerd/volumes');
 const newLogs = defineTable<LogChunk>('containerd/logs');
 const newLogLengths = defineTable<number>('containerd/log-lengths');
+const newProbeLines = defineTable<readonly RepeatedLine[]>('containerd/probe-lines');
 const newAsked = defineTable<Asked>('containerd/asked');
 const newAsks = defineTable<Ask>('containerd/asks');
 
@@ -258,6 +271,7 @@ export interface ContainerdDisk {
   readonly volumes: Table<Readonly<Record<string, string>>>;
   readonly logs: Table<LogChunk>;
   readonly logLengths: Table<number>;
+  readonly probeLines?: Table<readonly RepeatedLine[]>;
   readonly podSubnet: string;
   readonly memoryUsedBytes: number;
 }
@@ -286,6 +300,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     volumes: disk?.volumes ?? newVolumes(),
     logs: disk?.logs ?? newLogs(),
     logLengths: disk?.logLengths ?? newLogLengths(),
+    probeLines: disk?.probeLines ?? newProbeLines(),
     asked: newAsked(),
     asks: newAsks(),
     podSubnet: disk?.podSubnet ?? '',
@@ -299,7 +314,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
 
 export function saveContainerd(state: ContainerdState): ContainerdDisk {
   const { boots, nextId, images, sandboxes, containers, files, volumes, logs, logLengths, podSubnet } = state;
-  const { memoryUsedBytes, disks } = state;
+  const { memoryUsedBytes, disks, probeLines } = state;
   return {
     boots,
     nextId,
@@ -310,6 +325,7 @@ export function saveContainerd(state: ContainerdState): ContainerdDisk {
     volumes,
     logs,
     logLengths,
+    probeLines,
     podSubnet,
     memoryUsedBytes,
     ...(disks && { disks }),

@@ -26,7 +26,7 @@ export function readTyped(session: Session): { session: Session; shown: string; 
     const isEnd = text === undefined && unfinished === '';
     const whole = unfinished + (text ?? '');
     if (isEnd || text === undefined || !isUnfinished(whole)) {
-      const answer: Answer = isEnd ? { for: 'line' } : { for: 'line', text: whole };
+      const answer: Answer = isEnd ? { for: 'line' } : { for: 'line', reply: whole };
       return { session: { ...session, typed, unfinished: '' }, shown, answer };
     }
     unfinished = `${whole}\n`;

@@ -4,17 +4,19 @@ import { isTool } from '../../programs/shell/builtins.ts';
 import { Failure } from '../../programs/shell/failure.ts';
 import { quoted } from '../../programs/shell/state.ts';
 import { baseName, linesOf, print } from '../../programs/shell/tools/io.ts';
-import type { Assumption, Io, Outcome, ShellWorld } from '../../programs/shell/world.ts';
+import { macOf } from '../../programs/shell/tools/ip.ts';
+import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../programs/shell/world.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
-import { listenerOf, neighboursOf } from './processes.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
 import { isClient, runClient } from './software/clients.ts';
 import { inspect } from './software/inspect.ts';
-import { type Launch, option } from './software/program.ts';
-import type { Container, ContainerdState, Running } from './state.ts';
+import { type Launch, option, type Program } from './software/program.ts';
+import { smallServers } from './software/servers.ts';
+import type { Container, ContainerdState, Running, Sandbox } from './state.ts';
+import { addressOf } from './system-files.ts';
 
 /** A signal that a script has sent to a process. */
 export interface Signal {
@@ -36,13 +38,32 @@ export interface Stay {
   readonly signals: Signal[];
 }
 
+/** What the programs of an image need beside what every world has. */
+interface ContainerWorld extends ShellWorld {
+  /** What a program does; a number or a script if that is over at once. */
+  launch(argv: readonly string[], io: Started): Outcome | Program;
+  /** Fills in the lines that a program prints. */
+  filled(lines: readonly string[]): readonly string[];
+  /** Signals the container's nginx. */
+  signalServer(signal: string): void;
+}
+
+/** How a program was started. */
+interface Started {
+  readonly cwd: string;
+  readonly env: readonly string[];
+  readonly input: string | undefined;
+  readonly isLast: boolean;
+}
+
 /** The container as a script sees it. `assumptions` is filled with what is taken for granted. */
-export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ShellWorld {
+export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ContainerWorld {
   const { state, container, pid, hasOpenInput, signals } = stay;
   const { linux, image } = container.config;
   const files = filesOf(state, container, env.wallNow);
   const launch = launchOf(state, container);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
+  const address = (): string => addressOf(state, state.sandboxes.get(container.podSandboxId) as Sandbox);
   return {
     ...files,
     ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
@@ -52,7 +73,7 @@ export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ShellW
     ...(!stay.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
-    searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|k8s.*busybox/.test(image),
+    searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|(k8s|google).*busybox/.test(image),
     writeFile: (path, text, append) => {
       if (!/^\/proc\/1\/fd\/[12]$/.test(path)) return files.writeFile(path, text, append);
       appendLog(state, container.id, env.wallNow, linesOf(text));
@@ -65,12 +86,26 @@ export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ShellW
       if (found) signals.push({ containerId: found.containerId, pid: found.ownPid, signal });
       return found !== undefined;
     },
-    start: (argv, io, isLast) => {
+    devices: () => [{ name: 'eth0', address: `${address()}/24`, mac: macOf(address()) }],
+    routes: () => [`default via ${address().replace(/\d+$/, '1')} dev eth0`],
+    find: (argv) => {
       const [path = ''] = argv;
-      if (isTool(path) && !/n(c|cat|etcat)$/.test(path) && !isNamesake(launch.image, path)) return undefined;
-      const taskMs = pid !== 1 ? 0 : container.config.isTask || !(isLast() || io.get(DETACHED)) ? TASK_MS : undefined;
-      const given = { ...launch, argv, cwd: io.cwd, env: io.get, taskMs, ...(io.isPiped && { input: io.input() }) };
-      return hasProgram(files, given, path) ? run(stay, afterEntrypoint(given), io) : undefined;
+      const name = baseName(path);
+      const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
+      if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
+        return undefined;
+      if (isClient(name)) return runClient;
+      if (PACKAGE_MANAGER.test(argv.join(' '))) return install;
+      const isOwn = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
+      return isOwn || afterEntrypoint({ ...launch, argv }).isPrepared
+        ? runSoftware
+        : (words, io) => inspect(state, container, words, io);
+    },
+    launch: (argv, started) => launched(stay, launch, argv, started),
+    filled: (lines) => filledIn(state, container, lines, env.wallNow),
+    signalServer: (signal) => {
+      const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
+      signals.push({ containerId: container.id, pid: target, signal });
     },
   };
 }
@@ -80,45 +115,48 @@ const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen:
 /** Set for a server that has gone into the background already. */
 const DETACHED = '_DETACHED';
 
-/** Runs a program that is not one of the shell's own tools. */
-function run({ state, container, pid: own, signals }: Stay, launch: Launch, io: Io): Outcome | undefined {
-  const { argv } = launch;
+function launched(
+  { state, container, pid }: Stay,
+  usual: Launch,
+  argv: readonly string[],
+  started: Started,
+): Outcome | Program {
+  const { cwd, input, isLast } = started;
+  const env = (name: string): string | undefined =>
+    started.env.find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);
+  const { isTask } = container.config;
+  const taskMs = pid !== 1 ? 0 : isTask || !(isLast || env(DETACHED)) ? TASK_MS : undefined;
+  const launch = afterEntrypoint({ ...usual, argv, cwd, env, taskMs, ...(input !== undefined && { input }) });
+  const program = softwareOf(state, container, launch);
+  if (program === undefined) return { script: quoted(launch.argv) };
+  // After `service x start; tail -f log` something serves.
+  const isStart = argv.includes('start') || baseName(argv[0] ?? '').startsWith('start');
+  const startsServer = program.isUnknown && program.kind === 'exit' && pid === 1 && !isTask && isStart;
+  if ((program.isDaemon || startsServer) && !env(DETACHED))
+    return { script: `${DETACHED}=1 ${quoted(launch.argv)} & sleep ${program.startMs / 1000}` };
+  return program;
+}
+
+/** Runs a server, an interpreter or a program that nobody has described, as its description says. */
+function* runSoftware(argv: readonly string[], io: Io<ContainerWorld>): Run {
   const { world } = io;
-  const name = baseName(argv[0] ?? '');
-  if (isClient(name))
-    return runClient(
-      name,
-      argv,
-      io,
-      (port) => listenerOf(neighboursOf(state, container), port, world.now, true) !== undefined,
-    );
-  if (name === 'nginx' && argv.includes('-s')) {
-    const pid = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
-    signals.push({ containerId: container.id, pid, signal: NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM' });
+  if (baseName(argv[0] ?? '') === 'nginx' && argv.includes('-s')) {
+    world.signalServer(NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM');
     return 0;
   }
-  if (PACKAGE_MANAGER.test(argv.join(' '))) return install(argv, io);
-  const program = softwareOf(state, container, launch);
-  if (program === undefined) {
-    if (launch.isPrepared) return { script: quoted(argv) };
-    return isTool(name) ? undefined : inspect(state, container, argv, io);
-  }
-  // After `service x start; tail -f log` something serves.
-  const startsServer =
-    program.isUnknown &&
-    program.kind === 'exit' &&
-    own === 1 &&
-    !container.config.isTask &&
-    (argv.includes('start') || name.startsWith('start'));
-  if ((program.isDaemon || startsServer) && !io.get(DETACHED))
-    return { script: `${DETACHED}=1 ${quoted(argv)} & sleep ${program.startMs / 1000}` };
-  const say = (lines: readonly string[] = []): number => print(io, filledIn(state, container, lines, world.wallNow));
+  const program = world.launch(argv, {
+    cwd: io.cwd,
+    env: io.env(),
+    input: io.isPiped ? io.input() : undefined,
+    isLast: io.isLast(),
+  });
+  if (typeof program === 'number' || !('kind' in program)) return program;
+  if (program.assumption) assumeOutput(io, program.assumption.unknown, program.assumption.outcome);
   const running: Running = { program, since: world.now };
-  if (!io.resumed && program.assumption) assumeOutput(io, program.assumption.unknown, program.assumption.outcome);
-  if (!io.resumed) say(program.logs);
-  if (program.kind === 'serve') return { for: 'signal', running };
-  if (!io.resumed && program.afterMs > 0) return { for: 'time', until: world.now + program.afterMs, running };
-  return say(program.lastWords) || program.exitCode;
+  print(io, world.filled(program.logs));
+  if (program.kind === 'serve') yield { for: 'signal', running };
+  if (program.afterMs > 0) yield { for: 'time', until: world.now + program.afterMs, running };
+  return print(io, world.filled(program.lastWords ?? [])) || program.exitCode;
 }
 
 /** People need their tools, so this works also when it is typed. */

@@ -1,6 +1,8 @@
 import type { BodyOf } from '../../kernel/types.ts';
 import { always, type MessageType, type MessageTypes, whole } from './type.ts';
 
+const TOOLS = { http: 'curl', lookup: 'nslookup', ping: 'ping' };
+
 /** What the user does. */
 export const ACTS: MessageTypes = {
   apply: command('kubectl apply'),
@@ -13,7 +15,7 @@ export const ACTS: MessageTypes = {
   errand: {
     traffic: 'user',
     label: ({ body: { errand } }) =>
-      errand.kind === 'tool' ? errand.argv.join(' ') : errand.kind === 'http' ? 'curl' : 'ssh',
+      errand.kind === 'tool' ? errand.argv.join(' ') : errand.kind === 'network' ? TOOLS[errand.question.for] : 'ssh',
     light: whole,
   },
   errandDone: { traffic: 'user', label: () => 'output' },

@@ -1,9 +1,9 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import type { Site } from '../../traffic/packets/site.ts';
+import type { Installed } from '../laptop/desk.ts';
 import { HOME, laptopFiles } from '../laptop/files.ts';
 import { absolute } from '../laptop/paths.ts';
-import type { Programs } from '../laptop/program.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { builtins } from '../shell/builtins.ts';
 import type { FileSystem } from '../shell/file-system.ts';
@@ -17,7 +17,7 @@ import type { Kubeconfig } from './kubeconfig.ts';
 interface Seat {
   readonly laptop: Laptop;
   readonly terminal: string;
-  readonly programs: Programs;
+  readonly programs: Installed;
   readonly list: Site['list'];
   readonly files: FileSystem;
 }
@@ -49,7 +49,7 @@ function candidates(seat: Seat, [program, ...args]: readonly string[], word: str
   if (program === undefined)
     return [
       ...Object.keys(builtins),
-      ...Object.keys(programs).filter((name) => name !== 'kubeadm' && (isOnNode || !programs[name]?.isOnNodes)),
+      ...Object.keys(isOnNode ? programs.node : programs.laptop).filter((name) => name !== 'kubeadm'),
     ];
   if (program === 'ssh') return namesOf(seat, 'node', '');
   return program === 'kubectl' || program === 'k' ? forKubectl(seat, args, word) : filesFor(seat, word);

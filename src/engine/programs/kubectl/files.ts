@@ -1,9 +1,10 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { parseYaml, type YamlError } from '../../api/yaml.ts';
-import { NOT_FETCHED, statusLine } from '../laptop/http.ts';
+import { NOT_FETCHED } from '../laptop/http.ts';
 import { absolute } from '../laptop/paths.ts';
 import { listDirectory, nextOrLine, type Run, readFile } from '../laptop/program.ts';
-import { transfer, urlOf } from '../laptop/programs/transfer.ts';
+import { transfer } from '../laptop/programs/transfer.ts';
+import { statusLine, urlOf } from '../shell/network.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { Failure, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -122,7 +123,11 @@ function* filesIn(path: string, name: string, isDeep: boolean): Run<Text[] | und
 function* textAt({ invocation }: Kubectl, url: string): Run<string> {
   const address = urlOf(url);
   if (address === undefined) throw wrong(`the URL passed to filename ${JSON.stringify(url)} is not valid`);
-  const reply = yield* transfer(invocation, address, { method: 'GET', path: address.path, headers: {} });
+  const reply = yield* transfer(invocation, {
+    for: 'http',
+    url: address,
+    request: { method: 'GET', path: address.path, headers: {} },
+  });
   if (!('status' in reply)) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
   const { status, text } = reply;
   if (status !== 200)

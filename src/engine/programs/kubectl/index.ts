@@ -2,8 +2,9 @@ import { JsonPathError } from '../../api/jsonpath.ts';
 import { JsonPatchError } from '../../api/patch/json-patch.ts';
 import { StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
 import { PatchError } from '../../components/kubectl/patch-type.ts';
-import type { Invocation, Run } from '../laptop/program.ts';
+import { invocationOf, type Run, type TerminalWorld } from '../laptop/program.ts';
 import { Failure as BadPattern } from '../shell/failure.ts';
+import type { Io } from '../shell/world.ts';
 import { commandOf } from './commands.ts';
 import { Failure, wrong } from './failure.ts';
 import { parseFlags } from './flags.ts';
@@ -15,7 +16,8 @@ import { VERBS } from './verbs.ts';
 const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError, BadPattern];
 
 /** kubectl, the program: reads a command line, asks the API server, prints. Source: staging/src/k8s.io/kubectl/pkg/cmd */
-export function* kubectl(invocation: Invocation): Run {
+export function* kubectl(argv: readonly string[], io: Io<TerminalWorld>): Run {
+  const invocation = invocationOf(argv, io);
   try {
     const { command, rest } = commandOf(invocation.argv.slice(1));
     if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? '')) throw unknownCommand(rest[0] as string);
@@ -26,7 +28,11 @@ export function* kubectl(invocation: Invocation): Run {
     return typeof result === 'number' ? result : yield* result;
   } catch (thrown) {
     const error = MISTAKES.some((kind) => thrown instanceof kind) ? wrong((thrown as Error).message) : thrown;
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof Failure)) {
+      // A program that breaks prints why and ends, as in Go; the cluster goes on.
+      io.err(`panic: ${error instanceof Error ? error.message : String(error)}`);
+      return 2;
+    }
     if (error.message !== '')
       invocation.err(
         error.message.endsWith('\n') && error.status?.reason !== 'Invalid' ? error.message : `${error.message}\n`,

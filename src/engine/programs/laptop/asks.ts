@@ -2,6 +2,7 @@ import { call } from '../../api/client/client.ts';
 import { newRequestId, requestOf } from '../../api/client/connection.ts';
 import { sendInput } from '../../api/client/kubelet-api.ts';
 import { cancel, send, timer } from '../../kernel/types.ts';
+import { Failure } from '../shell/failure.ts';
 import { install } from '../shell/file-system.ts';
 import { type Desk, PROCESS_TIMER } from './desk.ts';
 import type { ErrandRequest } from './errands.ts';
@@ -25,10 +26,23 @@ export interface Reply {
   readonly reply: unknown;
 }
 
-/** Does what a process asks for; undefined when the answer comes later. */
-export function answer(desk: Desk, id: string, ask: Ask): Reply | undefined {
+/** Does what a process asks for. It goes on at once, or when the answer has come. */
+export function makeCall(desk: Desk, id: string): void {
+  let known: Reply | undefined;
+  try {
+    known = answer(desk, id);
+  } catch (error) {
+    // The files of a node that has lost its power.
+    if (!(error instanceof Failure)) throw error;
+    known = { reply: undefined };
+  }
+  if (known) desk.tasks.push({ process: id, reply: known.reply });
+}
+
+function answer(desk: Desk, id: string): Reply | undefined {
   const { laptop, client, env, effects } = desk;
   const process = laptop.processes.get(id) as Process;
+  const { ask } = process;
   switch (ask.ask) {
     case 'request': {
       const { timeoutMs = TIMEOUT_MS, as: { user, impersonate } = {} } = ask;
@@ -127,8 +141,8 @@ export function notify(desk: Desk, id: string, happening: Happening): void {
 
 /** A process that waits for the next thing to happen gets it, if there is one. */
 export function goOnWith(desk: Desk, id: string): void {
-  const ask = desk.laptop.processes.get(id)?.ask;
-  if (ask?.ask !== 'next' || desk.tasks.some((task) => !('shell' in task) && task.process === id)) return;
+  const { ask, isHeld } = desk.laptop.processes.get(id) ?? {};
+  if (ask?.ask !== 'next' || isHeld || desk.tasks.some((task) => !('shell' in task) && task.process === id)) return;
   const reply = happened(desk, id, ask);
   if (reply !== undefined) desk.tasks.push({ process: id, reply });
 }

@@ -1,19 +1,22 @@
 import type { ClientState } from '../../api/client/state.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
-import type { Answer } from '../shell/world.ts';
-import type { Programs } from './program.ts';
+import type { Answer, Programs } from '../shell/world.ts';
+import type { TerminalWorld } from './program.ts';
 import type { Laptop } from './state.ts';
 
 /** What is still to be done: a shell or a process that can go on, with what it waited for. */
 export type Task =
-  | { readonly shell: string; readonly answer?: Answer; readonly process?: string }
+  | { readonly shell: string; readonly answer?: Answer }
   | { readonly process: string; readonly reply?: unknown };
+
+/** The programs of the laptop, and those of a node that somebody has logged in to. */
+export type Installed = Readonly<Record<'laptop' | 'node', Programs<TerminalWorld>>>;
 
 /** The laptop while somebody works at it: one step of the engine. */
 export interface Desk {
   readonly laptop: Laptop;
   readonly client: ClientState;
-  readonly programs: Programs;
+  readonly programs: Installed;
   readonly env: Env;
   readonly tasks: Task[];
   readonly effects: Effect[];

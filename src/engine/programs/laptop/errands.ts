@@ -1,36 +1,22 @@
 import type { Address, BaseBody } from '../../kernel/types.ts';
+import type { Question, ReplyTo } from '../shell/network.ts';
 
-export interface HttpRequest {
-  readonly method: string;
-  /** With its query. */
-  readonly path: string;
-  /** Names are in lower case. */
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body?: string;
-}
-
-/** An answer, or why there is none. */
-export type HttpReply =
-  | { readonly status: number; readonly text: string; readonly contentType?: string }
-  | { readonly failure: 'no-name' | 'refused' | 'silence' | 'empty' };
-
-/** What a tool of a node has printed, how it ended, and the files that it wrote. */
+/** What a tool of a node has printed, and how it ended. */
 export interface ToolResult {
-  readonly out?: string;
-  readonly err?: string;
-  readonly code?: number;
-  readonly files?: Readonly<Record<string, string>>;
+  readonly out: string;
+  readonly err: string;
+  readonly code: number;
 }
 
 /** What programs want of the machines themselves, past the API server. `src/engine/programs/node-tools/` does it. */
 export interface Errands {
   /** Which node has this name or address. */
   readonly find: { readonly asked: { readonly name: string }; readonly result: string | null };
-  readonly tool: { readonly asked: { readonly argv: readonly string[] }; readonly result: ToolResult };
-  readonly http: {
-    readonly asked: { readonly address: string; readonly port: number; readonly request: HttpRequest };
-    readonly result: HttpReply;
+  readonly tool: {
+    readonly asked: { readonly argv: readonly string[]; readonly cwd: string };
+    readonly result: ToolResult;
   };
+  readonly network: { readonly asked: { readonly question: Question }; readonly result: ReplyTo<Question> };
 }
 
 export type Errand = { [Kind in keyof Errands]: { readonly kind: Kind } & Errands[Kind]['asked'] }[keyof Errands];

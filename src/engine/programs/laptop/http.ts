@@ -1,39 +1,16 @@
 import type { Answer, Call } from '../../api/client/messages.ts';
-import type { HttpReply, HttpRequest } from './errands.ts';
+import type { HttpReply, HttpRequest } from '../shell/network.ts';
 import { examples } from './examples/index.ts';
 import { METRICS_SERVER_RELEASE, metricsServerRelease } from './examples/metrics-server.ts';
 import type { Invocation, Run } from './program.ts';
-
-const REASONS: Readonly<Record<number, string>> = {
-  200: 'OK',
-  201: 'Created',
-  202: 'Accepted',
-  301: 'Moved Permanently',
-  302: 'Found',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  409: 'Conflict',
-  415: 'Unsupported Media Type',
-  422: 'Unprocessable Entity',
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-};
-
-/** `404 Not Found`. */
-export const statusLine = (status: number): string => `${status} ${REASONS[status] ?? ''}`.trimEnd();
 
 /** An HTTP request as the API server takes it. */
 export function apiCallOf({ method, path: whole, headers, body }: HttpRequest): Call {
   const [path = '', search = ''] = whole.split(/\?(.*)/s);
   const pairs = search.split('&').filter(Boolean);
   const query = Object.fromEntries(pairs.map((pair) => [...pair.split(/=(.*)/s, 2), ''].map(decoded)));
-  const { accept, 'content-type': contentType } = headers;
+  const { 'content-type': contentType } = headers;
+  const accept = headers.accept === '*/*' ? undefined : headers.accept;
   const more = { ...(accept && { accept }), ...(contentType && { contentType }), ...(body !== undefined && { body }) };
   return { method: (method === 'HEAD' ? 'GET' : method) as Call['method'], path, query, ...more };
 }
@@ -45,14 +22,17 @@ const decoded = (text: string): string =>
 export function apiReplyOf({ status, body, error }: Answer): HttpReply {
   if (status === 0) return { failure: error === 'refused' ? 'refused' : 'empty' };
   if (typeof body === 'string') return { status, text: body };
-  return { status, text: JSON.stringify(body, null, 2), contentType: 'application/json' };
+  return { status, text: JSON.stringify(body, null, 2), headers: { 'Content-Type': 'application/json' } };
 }
 
 /** Where k8s.io has its examples from, on a server that lets web pages read. */
 const EXAMPLES_SOURCE = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/';
 
+/** Where a transfer tells what it does, and its clock. */
+export type Output = Pick<Invocation, 'out' | 'err' | 'now'>;
+
 /** An address outside the model; status 0 when it could not be had. */
-export function* download(invocation: Invocation, address: string): Run<{ status: number; text: string }> {
+export function* download(invocation: Output, address: string): Run<{ status: number; text: string }> {
   const url = address
     .replace(/^http:/, 'https:')
     .replace(/^https:\/\/(k8s|kubernetes)\.io\/examples\//, EXAMPLES_SOURCE);

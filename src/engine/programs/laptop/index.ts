@@ -1,11 +1,10 @@
 import type { ProcessTag } from './asks.ts';
-import { ALLOWANCE, type Desk } from './desk.ts';
+import { ALLOWANCE, type Desk, type Installed } from './desk.ts';
 import type { LaptopPart, Place } from './part.ts';
-import type { Programs } from './program.ts';
 import { bring, hear, takeAnswer, type } from './work.ts';
 
 /** The laptop with these programs. */
-export function laptopWith(programs: Programs): Pick<LaptopPart, 'type' | 'bring' | 'take' | 'hear'> {
+export function laptopWith(programs: Installed): Pick<LaptopPart, 'type' | 'bring' | 'take' | 'hear'> {
   const deskOf = (place: Place): Desk => ({ ...place, programs, tasks: [], effects: [], allowance: ALLOWANCE });
   const work = (place: Place, does: (desk: Desk) => void): Desk['effects'] => {
     const desk = deskOf(place);

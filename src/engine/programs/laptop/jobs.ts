@@ -1,9 +1,9 @@
 import { cancel, timer } from '../../kernel/types.ts';
 import { Failure } from '../shell/failure.ts';
-import type { Io, Outcome } from '../shell/world.ts';
+import type { ShellWait } from '../shell/state.ts';
+import type { Io } from '../shell/world.ts';
 import { release } from './asks.ts';
 import { type Desk, SHELL_TIMER } from './desk.ts';
-import { forget } from './process.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 
@@ -15,14 +15,14 @@ const MOST_SHELLS = 100;
 export function stop(desk: Desk, id: string): void {
   for (const [name, { owner }] of [...desk.laptop.shells.entries()]) if (owner === id) stopShell(desk, name);
   release(desk, id);
-  forget(desk.laptop, id);
+  desk.laptop.processes.delete(id);
 }
 
 /** Ends a shell with what it waits for, and its jobs. */
 export function stopShell(desk: Desk, id: string): void {
-  const { state, jobs = [] } = desk.laptop.shells.delete(id) ?? {};
+  const { process, jobs = [] } = desk.laptop.shells.delete(id) ?? {};
   desk.effects.push(cancel(SHELL_TIMER + id));
-  if (state?.pending?.wait.for === 'program') stop(desk, state.pending.wait.id);
+  if (process !== undefined) stop(desk, process);
   for (const { pid } of jobs) stopShell(desk, pid);
 }
 
@@ -64,7 +64,7 @@ export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): 
   return jobs.map(lineOf).join('');
 }
 
-type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => Outcome;
+type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => number;
 
 const runningIn = ({ laptop }: Desk, id: string): readonly Job[] =>
   (laptop.shells.get(id) as Shell).jobs.filter(({ end }) => end === undefined);
@@ -96,18 +96,20 @@ const killByName: Command = (desk, id, args) => {
   return found.length > 0 ? 0 : 1;
 };
 
+/** `wait`: the shell is woken when one of its jobs ends. */
+export function waitForJobs(laptop: Laptop, id: string, args: readonly string[]): number | ShellWait {
+  const meant = (laptop.shells.get(id) as Shell).jobs.filter(
+    (job) => args.length === 0 || args.some((arg) => isCalled(job, arg)),
+  );
+  if (meant.some(({ end }) => end === undefined)) return { for: 'signal' };
+  return args.length === 0 ? 0 : Number(meant.at(-1)?.end?.match(/\d+/) ?? 0);
+}
+
 /** Commands that only a shell at a terminal has. */
 export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
   kill,
   killall: killByName,
   pkill: killByName,
-  wait: ({ laptop }, id, args) => {
-    const meant = (laptop.shells.get(id) as Shell).jobs.filter(
-      (job) => args.length === 0 || args.some((arg) => isCalled(job, arg)),
-    );
-    if (meant.some(({ end }) => end === undefined)) return { for: 'signal' };
-    return args.length === 0 ? 0 : Number(meant.at(-1)?.end?.match(/\d+/) ?? 0);
-  },
   jobs: (desk, id, args, io) => {
     const pids = runningIn(desk, id).map(({ pid }) => `${pid}\n`);
     io.out(args.includes('-p') ? pids.join('') : reportJobs(desk.laptop, id, 'all'));

@@ -21,12 +21,12 @@ export function logIn(desk: Desk, terminal: string, host?: string): void {
 /** Starts a shell that runs one command line for a process: beside it, or on a node. */
 export function runFor(desk: Desk, owner: string, source: string, on: string | undefined): void {
   const { shells, processes } = desk.laptop;
-  const process = processes.get(owner) as Process;
-  const { terminal } = shells.get(process.shell) as Shell;
+  const { terminal, state: outer, host: here } = shells.get((processes.get(owner) as Process).shell) as Shell;
+  const exported = Object.fromEntries(Object.entries(outer.vars).filter(([name]) => outer.exported.includes(name)));
   const there = on === undefined ? undefined : account(on);
-  const state = { ...startShell(['bash', '-c', source], there ?? process.env), cwd: there?.HOME ?? process.cwd };
-  const host = on ?? process.host;
-  const shell = `${owner}/${process.told}`;
+  const state = { ...startShell(['bash', '-c', source], there ?? exported), cwd: there?.HOME ?? outer.cwd };
+  const host = on ?? here;
+  const shell = `${owner}/shell`;
   shells.set(shell, { state, terminal, owner, said: '', jobs: [], ...(host && { host }) });
   desk.tasks.push({ shell });
 }

@@ -19,7 +19,7 @@ export interface LaptopPart {
   /** What the last word of a line may become. */
   complete(laptop: Laptop, terminal: string, line: string, site: Site): readonly string[];
   /** Does an errand that has arrived at a machine. */
-  runErrand(site: Site, message: Message): void;
+  runErrand(site: Site, message: Message, laptop: Laptop | undefined): void;
   /** An answer to one of its requests. */
   take(desk: Place, tag: unknown, answer: Answer): Effect[];
   /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */

@@ -1,22 +1,37 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
-import type { Errand, Errands, HttpReply, HttpRequest } from './errands.ts';
+import type { HttpReply, HttpRequest } from '../shell/network.ts';
+import type { Io, ShellWorld } from '../shell/world.ts';
+import type { Errand, Errands } from './errands.ts';
 
-/**
- * A program of the laptop: a generator that asks for what it needs and gets the answer back from `yield`. It may know
- * nothing but its invocation and these answers: a program that is under way is kept as the answers so far, and goes on
- * from them (process.ts).
- */
+/** A part of a program that waits only for the laptop's system calls. */
 export type Run<Result = number> = Generator<Ask, Result, unknown>;
-export type Program = ((invocation: Invocation) => Run) & {
-  /** Its exit code after Ctrl-C, when it has one of its own. */
-  readonly interrupted?: number;
-  /** It is installed on the nodes, and not on the laptop. */
-  readonly isOnNodes?: boolean;
-};
-export type Programs = Readonly<Record<string, Program>>;
 
-/** What a program is started with. */
+/** The laptop or a node, as a shell in a terminal sees it. */
+export interface TerminalWorld extends ShellWorld {
+  /** The node on which it runs, after `ssh`. */
+  readonly host: string | undefined;
+  readonly size: TerminalSize;
+  /** A terminal shows what the shell prints; no other program collects it. */
+  readonly isShown: boolean;
+}
+
+export function invocationOf(argv: readonly string[], io: Io<TerminalWorld>): Invocation {
+  const { world } = io;
+  return {
+    argv,
+    env: Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2))),
+    cwd: io.cwd,
+    input: io.isPiped ? io.input() : undefined,
+    isSeen: !io.isCaptured && world.isShown,
+    size: world.size,
+    out: io.out,
+    err: io.errText,
+    now: () => world.wallNow,
+  };
+}
+
+/** What kubectl needs of its `Io`, as it was when the command began. */
 export interface Invocation {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -25,8 +40,6 @@ export interface Invocation {
   readonly input: string | undefined;
   /** Somebody reads what it prints: it goes to no pipe and no file. */
   readonly isSeen: boolean;
-  /** The node on which it runs, after `ssh`. */
-  readonly host: string | undefined;
   /** Of its terminal's window, when it was started. */
   readonly size: TerminalSize;
   out(text: string): void;
@@ -50,7 +63,7 @@ export type Ask =
   | { readonly ask: 'list'; readonly path: string }
   /** Opens a text in an editor; answered with what was saved, if anything was. */
   | { readonly ask: 'edit'; readonly path: string; readonly text: string }
-  /** Runs a command line; answered with what it printed and how it ended. */
+  /** Runs a command line beside it or on a node; answered with what it printed and how it ended. */
   | { readonly ask: 'run'; readonly source: string; readonly host?: string }
   /** Gives the terminal to a shell on a node; answered with how that ended. */
   | { readonly ask: 'login'; readonly host: string }
@@ -158,12 +171,12 @@ export function* runCommand(source: string, host?: string): Run<Ended> {
 
 /** Has something done on a node, or without one in the laptop's own network; undefined when the node does not answer. */
 export function* errand<Kind extends keyof Errands>(
-  invocation: Invocation,
+  now: number,
   asked: Errand & { readonly kind: Kind },
   host?: string,
 ): Run<Errands[Kind]['result'] | undefined> {
   yield { ask: 'errand', errand: asked, ...(host && { host }) };
-  const happening = yield* next(invocation.now() + ERRAND_PATIENCE_MS);
+  const happening = yield* next(now + ERRAND_PATIENCE_MS);
   return happening.type === 'done' ? (happening.result as Errands[Kind]['result']) : undefined;
 }
 

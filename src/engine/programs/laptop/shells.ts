@@ -1,19 +1,20 @@
 import { timer } from '../../kernel/types.ts';
-import { builtins } from '../shell/builtins.ts';
+import { isTool } from '../shell/builtins.ts';
 import { ROOT } from '../shell/file-system.ts';
 import { INTERACT, isUnfinished } from '../shell/interactive.ts';
 import { runShell } from '../shell/run.ts';
-import { isShell } from '../shell/shells.ts';
 import { deadlineOf } from '../shell/slice.ts';
-import { quoted, type ShellWait } from '../shell/state.ts';
-import type { Answer, Io, Outcome, ShellWorld } from '../shell/world.ts';
+import { baseName } from '../shell/tools/io.ts';
+import type { Answer } from '../shell/world.ts';
+import { makeCall } from './asks.ts';
 import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import { filesAt, USER } from './files.ts';
-import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell } from './jobs.ts';
+import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell, waitForJobs } from './jobs.ts';
 import { promptOf } from './logins.ts';
+import type { Ask, TerminalWorld } from './program.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
-import { nextLine } from './typing.ts';
+import { type Line, nextLine } from './typing.ts';
 
 const HISTORY_KEPT = 200;
 const MORE_PROMPT = '> ';
@@ -21,28 +22,31 @@ const MORE_PROMPT = '> ';
 const CAPTURE_MAX = 16_000_000;
 
 /** Lets a shell go on until it waits again. */
-export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: string): void {
-  const { laptop, tasks, effects, env } = desk;
+export function runShellOf(desk: Desk, id: string, answer?: Answer): void {
+  const { laptop, effects, env } = desk;
   const shell = laptop.shells.get(id);
   if (shell === undefined) return;
   const { state, wait, lines } = runShell(
     answer?.for === 'line' ? sized(desk, shell) : shell.state,
-    worldOf(desk, id, speaker),
+    worldOf(desk, id),
     answer,
   );
   const text = lines.map((line) => `${line}\n`).join('') + state.partial;
   const said = shell.owner === undefined ? '' : shell.said + text;
   // What it started may have changed its jobs.
   const { jobs } = laptop.shells.get(id) as Shell;
-  laptop.shells.set(id, { ...shell, jobs, said, state: { ...state, partial: '' } });
+  const { process: before, ...rest } = shell;
+  const [was, is] = [shell.state.pending, state.pending];
+  const isSameProgram = is?.progress !== undefined && is.progress.turns[0] === was?.progress?.turns[0];
+  if (before !== undefined && !isSameProgram) stop(desk, before);
+  const kept = isSameProgram ? before : undefined;
+  const process = kept ?? (wait.for === 'call' ? String(laptop.nextProcess++) : undefined);
+  laptop.shells.set(id, { ...rest, jobs, said, state: { ...state, partial: '' }, ...(process && { process }) });
   if (shell.owner === undefined) showFrom(desk, shell, text);
-  const awaited = shell.state.pending?.wait;
-  if (awaited?.for === 'program' && deadlineOf(shell.state) <= env.now) stop(desk, awaited.id);
   switch (wait.for) {
-    case 'program':
+    case 'call':
       if (deadlineOf(state) < Infinity) effects.push(timer(SHELL_TIMER + id, Math.max(0, deadlineOf(state) - env.now)));
-      // One that has only been started has not run yet.
-      if (laptop.processes.get(wait.id)?.ask === undefined) launch(desk, wait.id);
+      if (is !== was) takeCall(desk, id, process as string, wait.call as Ask);
       break;
     case 'line':
       if (state.pending?.argv[0] === INTERACT) readCommand(desk, id);
@@ -53,14 +57,6 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer, speaker?: st
       break;
     case 'exit':
       end(desk, id, wait.code);
-      break;
-    case 'lookup':
-      tasks.push({ shell: id, answer: { for: 'lookup', addresses: [] } });
-      break;
-    case 'http':
-      tasks.push({ shell: id, answer: { for: 'http', body: 'Could not resolve host' } });
-      break;
-    case 'signal':
       break;
   }
 }
@@ -73,8 +69,8 @@ function showFrom({ laptop }: Desk, { terminal, parent }: Shell, text: string): 
 
 /** A line for `read`, once it is typed. */
 function readLine(desk: Desk, id: string): void {
-  const line = desk.laptop.terminals.has(id) ? nextLine(desk.laptop, id) : {};
-  if (line !== undefined) desk.tasks.push({ shell: id, answer: { for: 'line', ...line } });
+  const line = desk.laptop.terminals.has(id) ? nextLine(desk.laptop, id) : ({} as Line);
+  if (line !== undefined) desk.tasks.push({ shell: id, answer: { for: 'line', reply: line.text } });
 }
 
 /** Before each command bash looks how large its window is. */
@@ -83,10 +79,14 @@ function sized({ laptop }: Desk, { state, terminal }: Shell): Shell['state'] {
   return { ...state, vars: { ...state.vars, COLUMNS: String(columns), LINES: String(rows) } };
 }
 
-/** Lets a process that has just been started run, now or after a breath. */
-function launch(desk: Desk, process: string): void {
-  if (desk.allowance-- > 0) desk.tasks.push({ process });
-  else desk.effects.push(timer(PROCESS_TIMER + process, BREATH_MS));
+/** The first call of a program waits a moment if many have been begun in this step. */
+function takeCall(desk: Desk, shell: string, id: string, ask: Ask): void {
+  const { processes, shells } = desk.laptop;
+  const { host } = shells.get(shell) as Shell;
+  const isHeld = !processes.has(id) && desk.allowance-- <= 0;
+  processes.set(id, { shell, inbox: [], ...(host && { host }), ...processes.get(id), ask, isHeld });
+  if (isHeld) desk.effects.push(timer(PROCESS_TIMER + id, BREATH_MS));
+  else makeCall(desk, id);
 }
 
 /** The next complete command that was typed, or a prompt for it. */
@@ -118,7 +118,7 @@ function readCommand(desk: Desk, id: string): void {
     const text = addLine(desk, id, line.text);
     if (text === undefined) continue;
     show(laptop, id, reportJobs(laptop, id, 'ended'));
-    tasks.push({ shell: id, answer: { for: 'line', text } });
+    tasks.push({ shell: id, answer: { for: 'line', reply: text } });
     return;
   }
 }
@@ -158,76 +158,35 @@ function end(desk: Desk, id: string, code: number): void {
     return;
   }
   show(laptop, id, 'exit\n');
-  const login = shell.outer?.state.pending?.wait;
-  if (shell.outer !== undefined && login?.for === 'program') {
+  if (shell.outer?.process !== undefined) {
     laptop.shells.set(id, shell.outer);
     waitFor(laptop, id, 'nothing');
-    tasks.push({ process: login.id, reply: code });
+    tasks.push({ process: shell.outer.process, reply: code });
     return;
   }
   laptop.terminals.set(id, { ...(laptop.terminals.get(id) as Terminal), isClosed: true, waitsFor: 'nothing' });
 }
 
-function worldOf(desk: Desk, id: string, speaker: string | undefined): ShellWorld {
+function worldOf(desk: Desk, id: string): TerminalWorld {
   const { laptop, env } = desk;
-  const { host } = laptop.shells.get(id) as Shell;
+  const { host, terminal, owner } = laptop.shells.get(id) as Shell;
+  const programs = desk.programs[host === undefined ? 'laptop' : 'node'];
   return {
-    now: env.now,
-    wallNow: env.wallNow,
+    ...filesAt(laptop, env, host),
+    ...{ now: env.now, wallNow: env.wallNow, host, hostname: host ?? 'laptop', isShown: owner === undefined },
+    size: (laptop.terminals.get(terminal) as Terminal).size,
     random: () => env.random(),
-    hostname: host ?? 'laptop',
     captureMax: CAPTURE_MAX,
     slicesPerPause: 8,
-    has: (name) => isInstalled(desk, host, name) || Object.hasOwn(builtins, name) || isShell(name),
-    ...filesAt(laptop, env, host),
     user: host === undefined ? USER : ROOT,
-    start: (argv, io) => (io.answer?.for === 'program' ? hear(io, speaker) : start(desk, id, argv, io)),
-    detach: (job) => addJob(desk, id, job),
+    has: (path) => Object.hasOwn(programs, baseName(path)) || isTool(path),
+    find: ([path = '']) => {
+      const name = baseName(path);
+      if (Object.hasOwn(JOB_COMMANDS, name))
+        return (argv, io) => JOB_COMMANDS[name]?.(desk, id, argv.slice(1), io) ?? 0;
+      return Object.hasOwn(programs, name) ? programs[name] : undefined;
+    },
+    jobs: { detach: (job) => addJob(desk, id, job), wait: (args) => waitForJobs(laptop, id, args) },
     hasOpenInput: laptop.terminals.has(id),
   };
-}
-
-/** Passes on what a program says; its exit code, or that it goes on. */
-function hear({ answer, out, err }: Io, process = ''): number | ShellWait {
-  if (answer?.for !== 'program') return 0;
-  for (const { to, text } of answer.said) {
-    if (to === 'out') out(text);
-    else err(text.replace(/\n$/, ''));
-  }
-  return answer.code ?? { for: 'program', id: process };
-}
-
-/** Everybody here may do everything: what follows `sudo` just runs. */
-function sudo(args: readonly string[]): Outcome {
-  const at = args.findIndex((arg) => !/^-|^\w+=/.test(arg));
-  return (args[at] ?? 'su') === 'su' ? 0 : { script: quoted(args.slice(at)) };
-}
-
-const isInstalled = ({ programs }: Desk, host: string | undefined, name: string): boolean =>
-  Object.hasOwn(programs, name) && (host !== undefined || !programs[name]?.isOnNodes);
-
-function start(desk: Desk, shell: string, argv: readonly string[], io: Io): Outcome | undefined {
-  const { laptop, env } = desk;
-  const { host, terminal, owner } = laptop.shells.get(shell) as Shell;
-  const [path = ''] = argv;
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  if (name === 'sudo') return sudo(argv.slice(1));
-  if (Object.hasOwn(JOB_COMMANDS, name)) return JOB_COMMANDS[name]?.(desk, shell, argv.slice(1), io);
-  if (!isInstalled(desk, host, name)) return undefined;
-  const id = String(laptop.nextProcess++);
-  const variables = Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2)));
-  laptop.processes.set(id, {
-    argv: [name, ...argv.slice(1)],
-    env: variables as Record<string, string>,
-    cwd: io.cwd,
-    ...(io.isPiped && { input: io.input() }),
-    isSeen: !io.isCaptured && owner === undefined,
-    ...(host && { host }),
-    size: (laptop.terminals.get(terminal) as Terminal).size,
-    shell,
-    startedAt: env.wallNow,
-    told: 0,
-    inbox: [],
-  });
-  return { for: 'program', id } as const;
 }

@@ -11,8 +11,6 @@ export interface Laptop {
   /** The shell of each terminal has its name; others run a command line for a program. */
   readonly shells: Table<Shell>;
   readonly processes: Table<Process>;
-  /** What each process was answered, by `<process> <number>`. */
-  readonly told: Table<Told>;
   /** What terminals show, in pieces, by `<terminal> <number>`. */
   readonly shown: Table<Piece>;
   /** What programs keep for the next time. */
@@ -56,6 +54,8 @@ export interface Shell {
   /** The process that it runs a command line for, which gets what it says. */
   readonly owner?: string;
   readonly said: string;
+  /** The program in its foreground. */
+  readonly process?: string;
   /** The shell whose job it is. */
   readonly parent?: string;
   /** Shells in the background, oldest first. */
@@ -75,36 +75,24 @@ export interface Job {
   readonly end?: string;
 }
 
-/** A program that is under way. */
+/** A program that has made a system call, and is not over yet. How far it has come is in the state of its shell. */
 export interface Process {
-  readonly argv: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  readonly cwd: string;
-  readonly input?: string;
-  readonly isSeen: boolean;
   readonly shell: string;
   readonly host?: string;
-  readonly size: TerminalSize;
   /** Ports of its computer that it listens on. */
   readonly ports?: readonly number[];
-  readonly startedAt: number;
-  /** What it waits for; absent before it has run. */
-  readonly ask?: Ask;
-  readonly told: number;
+  /** What it waits for. */
+  readonly ask: Ask;
+  /** That call has not been made yet: too many programs were begun at once. */
+  readonly isHeld?: boolean;
   /** What happened and it has not looked at yet. */
   readonly inbox: readonly Happening[];
-}
-
-export interface Told {
-  readonly reply: unknown;
-  readonly at: number;
 }
 
 const newFiles = defineDisk('laptop/files');
 const newTerminals = defineTable<Terminal>('laptop/terminals');
 const newShells = defineTable<Shell>('laptop/shells');
 const newProcesses = defineTable<Process>('laptop/processes');
-const newTold = defineTable<Told>('laptop/told');
 const newShown = defineTable<Piece>('laptop/shown');
 const newNotes = defineTable<{ readonly value: unknown }>('laptop/notes');
 const newStreams = defineTable<{ readonly process: string }>('laptop/streams');
@@ -115,7 +103,6 @@ export function newLaptop(): Laptop {
     terminals: newTerminals(),
     shells: newShells(),
     processes: newProcesses(),
-    told: newTold(),
     shown: newShown(),
     notes: newNotes(),
     streams: newStreams(),

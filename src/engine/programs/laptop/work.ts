@@ -3,14 +3,12 @@ import type { StreamData } from '../../api/client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { type Body, cancel, type Message } from '../../kernel/types.ts';
 import { interruptShell } from '../shell/interactive.ts';
-import type { Said } from '../shell/world.ts';
-import { answer, goOnWith, notify, type ProcessTag, release } from './asks.ts';
+import { goOnWith, makeCall, notify, type ProcessTag } from './asks.ts';
 import { type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import type { ErrandDone } from './errands.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
 import { stop } from './jobs.ts';
 import { logIn } from './logins.ts';
-import { forget, goOn } from './process.ts';
 import type { Happening } from './program.ts';
 import { show } from './screen.ts';
 import { runShellOf } from './shells.ts';
@@ -75,10 +73,12 @@ function interrupt(desk: Desk, id: string): void {
     work(desk);
     return;
   }
-  const status = desk.programs[waiting?.argv[0] ?? '']?.interrupted;
+  const { pending, frames } = shell.state;
+  const status = frames.some(({ name }) => name === 'watch') ? 0 : pending?.argv[0] === 'kubectl' ? 1 : undefined;
   if (process !== undefined) stop(desk, process);
   desk.effects.push(cancel(SHELL_TIMER + id));
-  laptop.shells.set(id, { ...shell, state: interruptShell(shell.state, status) });
+  const { process: _ended, ...idle } = shell;
+  laptop.shells.set(id, { ...idle, state: interruptShell(shell.state, status) });
   const { endMark: _, ...terminal } = laptop.terminals.get(id) as Terminal;
   laptop.terminals.set(id, { ...terminal, typed: '', unfinished: '', waitsFor: 'nothing' });
   desk.tasks.push({ shell: id });
@@ -134,41 +134,19 @@ function happeningOf(body: Body, stream: number, cause: number, periodic: boolea
 }
 
 /** Its time has come: to begin, or to wait no longer. */
-function wake(desk: Desk, process: string): void {
-  if (desk.laptop.processes.get(process)?.ask === undefined) desk.tasks.push({ process });
-  else goOnWith(desk, process);
+function wake(desk: Desk, id: string): void {
+  const process = desk.laptop.processes.get(id);
+  if (process?.isHeld) {
+    desk.laptop.processes.set(id, { ...process, isHeld: false });
+    makeCall(desk, id);
+  } else goOnWith(desk, id);
 }
 
 /** Lets shells and processes go on until all of them wait. */
 function work(desk: Desk): void {
   for (let task = desk.tasks.shift(); task !== undefined; task = desk.tasks.shift()) {
-    if ('shell' in task) runShellOf(desk, task.shell, task.answer, task.process);
-    else runProcess(desk, task.process, task.reply);
+    const shell = 'shell' in task ? task.shell : desk.laptop.processes.get(task.process)?.shell;
+    if (shell !== undefined)
+      runShellOf(desk, shell, 'shell' in task ? task.answer : { for: 'call', reply: task.reply });
   }
-}
-
-function runProcess(desk: Desk, id: string, reply: unknown): void {
-  const { laptop, programs, env } = desk;
-  const process = laptop.processes.get(id);
-  if (process === undefined) return;
-  const said: Said[] = [];
-  let turn = goOn(laptop, programs, id, env.wallNow, reply);
-  said.push(...turn.said);
-  while (turn.ask !== undefined) {
-    const known = answer(desk, id, turn.ask);
-    if (known === undefined) break;
-    turn = goOn(laptop, programs, id, env.wallNow, known.reply);
-    said.push(...turn.said);
-  }
-  const { code } = turn;
-  if (code !== undefined) {
-    release(desk, id);
-    forget(laptop, id);
-  }
-  if (said.length === 0 && code === undefined) return;
-  desk.tasks.push({
-    shell: process.shell,
-    process: id,
-    answer: { for: 'program', said, ...(code !== undefined && { code }) },
-  });
 }

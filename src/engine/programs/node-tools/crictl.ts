@@ -1,45 +1,51 @@
 import { toRFC3339 } from '../../api/time.ts';
-import type { StopContainer } from '../../components/cri/messages.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import type { Container, ContainerdState } from '../../components/runtime/state.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';
 import { align } from '../kubectl/print/tab-writer.ts';
-import type { ToolResult } from '../laptop/errands.ts';
+import { print } from '../shell/tools/io.ts';
 import { type Options, readOptions } from '../shell/tools/options.ts';
+import type { Process } from '../shell/world.ts';
 import { pidOf, startOf, UNITS } from './systemd.ts';
-import { failure, lines, only, type Tool, type Visit } from './tool.ts';
+import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
 
 const short = (id = ''): string => id.replace('sha256:', '').slice(0, 13);
 const titled = (state: string): string =>
   state === 'NOTREADY' ? 'NotReady' : state.charAt(0) + state.slice(1).toLowerCase();
-const fatal = (why: string): ToolResult => failure(`FATA[0000] ${why}`);
+const fatal = (io: NodeIo, why: string): number => fail(io, `FATA[0000] ${why}`);
 
 /** What containerd has on a node. Source: kubernetes-sigs/cri-tools cmd/crictl */
-export const crictl: Tool = (visit, argv) => {
+export function crictl(argv: readonly string[], io: NodeIo): number {
+  const node = io.world;
   const options = readOptions(argv, 'name namespace p pod s state label tail r runtime-endpoint o output t timeout');
   const [verb = '', ...ids] = options.operands;
-  const runtime = visit.kernel.state<ContainerdState>(`containerd@${visit.config.name}`);
+  const runtime = node.kernel.state<ContainerdState>(`containerd@${node.config.name}`);
   if (runtime === undefined)
-    return fatal('validate service connection: dial unix /run/containerd/containerd.sock: connect: connection refused');
-  if (verb === 'ps') return containers(runtime, options, visit.kernel.now);
-  if (verb === 'pods') return pods(runtime, options, visit.kernel.now);
-  if (['images', 'image', 'img'].includes(verb)) return images(runtime, options);
+    return fatal(
+      io,
+      'validate service connection: dial unix /run/containerd/containerd.sock: connect: connection refused',
+    );
+  if (verb === 'ps') return containers(io, runtime, options, node.kernel.now);
+  if (verb === 'pods') return pods(io, runtime, options, node.kernel.now);
+  if (['images', 'image', 'img'].includes(verb)) return images(io, runtime, options);
   if (!['logs', 'inspect', 'inspectp', 'stop'].includes(verb))
-    return only('crictl', 'ps, pods, images, logs, inspect, inspectp and stop');
-  if (!ids[0]) return fatal('ID cannot be empty');
-  if (verb === 'inspectp') return inspectPod(runtime, ids[0]);
+    throw only('ps, pods, images, logs, inspect, inspectp and stop');
+  if (!ids[0]) return fatal(io, 'ID cannot be empty');
+  if (verb === 'inspectp') return inspectPod(io, runtime, ids[0]);
   const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
   const missing = ids[found.indexOf(undefined)];
   if (missing !== undefined)
     return fatal(
+      io,
       `rpc error: code = NotFound desc = an error occurred when try to find container "${missing}": not found`,
     );
-  return { out: found.map((one) => withContainer(visit, runtime, one as Container, options)).join('') };
-};
+  for (const one of found) io.out(withContainer(node, runtime, one as Container, options));
+  return 0;
+}
 
-function inspectPod(runtime: ContainerdState, wanted: string): ToolResult {
+function inspectPod(io: NodeIo, runtime: ContainerdState, wanted: string): number {
   const found = [...runtime.sandboxes.values()].find(({ id }) => id.startsWith(wanted));
-  if (found === undefined) return fatal(`getting the pod sandbox status for "${wanted}": not found`);
+  if (found === undefined) return fatal(io, `getting the pod sandbox status for "${wanted}": not found`);
   const { id, ip, state, createdAt } = found;
   const { attempt, name, namespace, labels } = found.config;
   const status = {
@@ -50,16 +56,16 @@ function inspectPod(runtime: ContainerdState, wanted: string): ToolResult {
     network: { ip },
     state: `SANDBOX_${state}`,
   };
-  return lines([JSON.stringify({ status }, null, 2)]);
+  return print(io, [JSON.stringify({ status }, null, 2)]);
 }
 
-function withContainer(visit: Visit, runtime: ContainerdState, container: Container, options: Options): string {
+function withContainer(node: NodeWorld, runtime: ContainerdState, container: Container, options: Options): string {
   const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;
   const [verb] = options.operands;
   if (verb === 'logs')
     return readLog(runtime, container, Number(options.value('tail')) || undefined, options.has('timestamps'));
   if (verb === 'stop') {
-    visit.tell<StopContainer>('containerd', {
+    node.tell('containerd', {
       type: 'stopContainer',
       requestId: 0,
       containerId: id,
@@ -83,11 +89,14 @@ function withContainer(visit: Visit, runtime: ContainerdState, container: Contai
 }
 
 /** Each row begins with its whole id, which is all that `-q` prints. */
-function table(options: Options, titles: string, rows: readonly (readonly (string | number)[])[]): ToolResult {
-  if (options.has('q', 'quiet')) return lines(rows.map(([id]) => String(id)));
-  return {
-    out: align([titles, ...rows.map((row) => row.slice(1).join('\t')), ''].join('\n'), { minWidth: 20, padding: 3 }),
-  };
+function table(io: NodeIo, options: Options, titles: string, rows: readonly (readonly (string | number)[])[]): number {
+  if (options.has('q', 'quiet'))
+    return print(
+      io,
+      rows.map(([id]) => String(id)),
+    );
+  io.out(align([titles, ...rows.map((row) => row.slice(1).join('\t')), ''].join('\n'), { minWidth: 20, padding: 3 }));
+  return 0;
 }
 
 const isWanted = ({ value }: Options, name: string, namespace: string, state: string): boolean =>
@@ -98,7 +107,7 @@ const isWanted = ({ value }: Options, name: string, namespace: string, state: st
 const newestFirst = <Row extends { readonly createdAt: number }>(rows: Iterable<Row>): Row[] =>
   [...rows].sort((a, b) => b.createdAt - a.createdAt);
 
-function containers(runtime: ContainerdState, options: Options, now: number): ToolResult {
+function containers(io: NodeIo, runtime: ContainerdState, options: Options, now: number): number {
   const rows = newestFirst(runtime.containers.values()).flatMap(
     ({ id, image, createdAt, state, config, podSandboxId }) => {
       const { name = '', namespace = '' } = runtime.sandboxes.get(podSandboxId)?.config ?? {};
@@ -124,10 +133,10 @@ function containers(runtime: ContainerdState, options: Options, now: number): To
       ];
     },
   );
-  return table(options, 'CONTAINER\tIMAGE\tCREATED\tSTATE\tNAME\tATTEMPT\tPOD ID\tPOD\tNAMESPACE', rows);
+  return table(io, options, 'CONTAINER\tIMAGE\tCREATED\tSTATE\tNAME\tATTEMPT\tPOD ID\tPOD\tNAMESPACE', rows);
 }
 
-function pods(runtime: ContainerdState, options: Options, now: number): ToolResult {
+function pods(io: NodeIo, runtime: ContainerdState, options: Options, now: number): number {
   const rows = newestFirst(runtime.sandboxes.values())
     .filter(({ config, state }) => isWanted(options, config.name, config.namespace, state))
     .filter(({ config }) =>
@@ -143,10 +152,10 @@ function pods(runtime: ContainerdState, options: Options, now: number): ToolResu
       config.attempt,
       '(default)',
     ]);
-  return table(options, 'POD ID\tCREATED\tSTATE\tNAME\tNAMESPACE\tATTEMPT\tRUNTIME', rows);
+  return table(io, options, 'POD ID\tCREATED\tSTATE\tNAME\tNAMESPACE\tATTEMPT\tRUNTIME', rows);
 }
 
-function images(runtime: ContainerdState, options: Options): ToolResult {
+function images(io: NodeIo, runtime: ContainerdState, options: Options): number {
   const wanted = options.operands.slice(1).find((word) => word !== 'ls') ?? '';
   const rows = [...runtime.images.entries()]
     .filter(([name]) => name.includes(wanted))
@@ -157,7 +166,7 @@ function images(runtime: ContainerdState, options: Options): ToolResult {
       short(id),
       `${Number((sizeBytes / 1e6).toPrecision(3))}MB`,
     ]);
-  return table(options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
+  return table(io, options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
 }
 
 /** Source: docker/go-units duration.go */
@@ -170,15 +179,16 @@ function ago(ms: number): string {
 }
 
 /** The node's services, and the first process of each container. */
-export const ps: Tool = (visit) => {
-  const row = (pid: number, command: string): string => `root     ${String(pid).padStart(7)} ${command}`;
+export function processesOn(node: NodeWorld): Process[] {
   const services = Object.entries(UNITS).flatMap(([unit, { command }]) => {
-    const since = startOf(visit, unit);
-    return since === undefined ? [] : [row(pidOf(unit, since), command)];
+    const since = startOf(node, unit);
+    return since === undefined ? [] : [{ pid: pidOf(unit, since), uid: 0, argv: command.split(' ') }];
   });
-  const running = networkOf(visit.kernel, visit.config.name).runtime?.containers.by('running', 'yes') ?? [];
-  const others = running.map(({ id, startedAt, config }) =>
-    row(pidOf(id, startedAt), [...config.command, ...config.args].join(' ') || config.name),
-  );
-  return lines(['USER         PID COMMAND', row(1, '/sbin/init'), ...[...services, ...others].sort()]);
-};
+  const running = networkOf(node.kernel, node.config.name).runtime?.containers.by('running', 'yes') ?? [];
+  const others = running.map(({ id, startedAt, config, program }) => ({
+    pid: pidOf(id, startedAt),
+    uid: config.security?.uid ?? 0,
+    argv: program.argv.length > 0 ? program.argv : [config.name],
+  }));
+  return [{ pid: 1, uid: 0, argv: ['/sbin/init'] }, ...services, ...others].sort((a, b) => a.pid - b.pid);
+}

@@ -1,12 +1,23 @@
 import type { Packet } from '../../../model/packet.ts';
 import { errorPage } from '../../components/ingress-nginx/routes.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
+import { NODE_NAME_SERVER } from '../../components/network/outside-names.ts';
 import { isPublic } from '../../traffic/packets/cloud-network.ts';
+import { askNameServer, askOutside } from '../../traffic/packets/name-server.ts';
+import { ping } from '../../traffic/packets/ping.ts';
 import { answerOf, routeAt, serverAt } from '../../traffic/packets/servers.ts';
 import type { Site } from '../../traffic/packets/site.ts';
 import { machineOf, openWay } from '../../traffic/packets/way.ts';
-import { targetOf } from '../../traffic/users/target.ts';
-import type { Errands, HttpReply } from '../laptop/errands.ts';
+import { DNS_PORT, targetOf } from '../../traffic/users/target.ts';
+import type {
+  HttpQuestion,
+  HttpReply,
+  HttpRequest,
+  LookupQuestion,
+  LookupReply,
+  Question,
+  ReplyTo,
+} from '../shell/network.ts';
 
 /** Each request comes from another port: a load balancer chooses its node by that. */
 const FIRST_PORT = 49_152;
@@ -18,11 +29,38 @@ export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | 
     .map(({ config }) => config as MachineConfig)
     .find(({ name, internalIP }) => internalIP && (name === wanted || internalIP === wanted));
 
-/** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
-export function requestFrom(
+/** Answers a program on a node, or without `from` one on the laptop. */
+export function askFrom(site: Site, from: string | undefined, question: Question): ReplyTo<Question> {
+  if (question.for === 'http') return requestFrom(site, from, question);
+  if (question.for === 'lookup') return lookUpFrom(site, from, question);
+  const target = targetOf({ to: `http://${question.address}`, from }, site);
+  const isFar = from === undefined && !machineNamed(site, question.address) && !question.address.startsWith('127.');
+  return 'because' in target || isFar ? {} : ping(site, target.source, target.destination, target.from, target.first);
+}
+
+/** A node asks the name server of its own network, or the one that is named. */
+function lookUpFrom(
   site: Site,
   from: string | undefined,
-  { address, port, request }: Errands['http']['asked'],
+  { name, type = 'A', server = NODE_NAME_SERVER }: LookupQuestion,
+): LookupReply {
+  const machine = machineNamed(site, name);
+  const question = { server, names: [name.replace(/\.$/, '')], type };
+  if (server === NODE_NAME_SERVER)
+    return machine && type === 'A' ? { name, records: [machine.internalIP] } : askOutside(question);
+  const source = from && machineNamed(site, from)?.internalIP;
+  const way =
+    source &&
+    openWay(site, { protocol: 'udp', source, sourcePort: FIRST_PORT, destination: server, port: DNS_PORT }, from, from);
+  const answer = way && way.obstacle === undefined && askNameServer(site.kernel, machineOf(way), question);
+  return answer || { records: [], isLost: true };
+}
+
+/** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
+function requestFrom(
+  site: Site,
+  from: string | undefined,
+  { url: { host: address, port }, request }: HttpQuestion,
 ): HttpReply {
   const target = targetOf({ to: `http://${address === 'localhost' ? from : address}:${port}`, from }, site);
   if ('because' in target) return { failure: 'no-name' };
@@ -36,14 +74,14 @@ export function requestFrom(
     destination: target.destination,
     port,
   };
-  return connect(site, packet, target, { host: request.headers.host ?? address, path: request.path }, false);
+  return connect(site, packet, target, { ...request, host: request.headers.host?.split(':')[0] ?? address }, false);
 }
 
 function connect(
   site: Site,
   packet: Packet,
   start: { from: string; first: string },
-  page: { host: string; path: string },
+  page: HttpRequest & { host: string },
   isRelayed: boolean,
 ): HttpReply {
   const { kernel } = site;
@@ -57,7 +95,9 @@ function connect(
   const route = isRelayed ? undefined : routeAt(kernel, machine, server, asked);
   if (route === undefined) {
     const answer = answerOf(kernel, machine, server, asked);
-    return answer === undefined ? { failure: 'empty' } : { status: answer.status, text: answer.body };
+    return answer === undefined
+      ? { failure: 'empty' }
+      : { status: answer.status, text: answer.body, ...(answer.headers && { headers: answer.headers }) };
   }
   if ('status' in route) return ownAnswer(route.status);
   const chosen = route.addresses[Math.floor(kernel.randomOf(`ingress-nginx@${machine}`) * route.addresses.length)];

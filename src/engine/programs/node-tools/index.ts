@@ -2,80 +2,104 @@ import type { MachineConfig } from '../../components/machine/messages.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';
 import type { Site } from '../../traffic/packets/site.ts';
-import type { Errand, ErrandDone, ErrandRequest } from '../laptop/errands.ts';
+import type { Errand, ErrandDone, ErrandRequest, ToolResult } from '../laptop/errands.ts';
 import { laptopFiles } from '../laptop/files.ts';
 import { nodeFiles } from '../laptop/node-files.ts';
-import type { Laptop } from '../laptop/state.ts';
-import { Failure } from '../shell/failure.ts';
-import type { FileSystem } from '../shell/file-system.ts';
-import { crictl, ps } from './crictl.ts';
+import { type Laptop, newLaptop } from '../laptop/state.ts';
+import type { Disk } from '../shell/disk.ts';
+import { type FileSystem, ROOT } from '../shell/file-system.ts';
+import { runShell } from '../shell/run.ts';
+import { startShell } from '../shell/state.ts';
+import { APART, ERROR_MARK } from '../shell/streams.ts';
+import { print } from '../shell/tools/io.ts';
+import type { Programs } from '../shell/world.ts';
+import { crictl, processesOn } from './crictl.ts';
+import { devicesOf, routesOf } from './devices.ts';
 import { etcdctl } from './etcdctl.ts';
-import { machineNamed, requestFrom } from './http.ts';
-import { ip } from './ip.ts';
+import { askFrom, machineNamed } from './http.ts';
 import { iptables, iptablesSaved, nft } from './iptables.ts';
 import { journalctl, systemctl } from './systemd.ts';
-import { failure, lines, only, type Tool, type Visit } from './tool.ts';
+import { type NodeWorld, only } from './tool.ts';
 
-/** What is installed on a node. */
-export const TOOLS: Readonly<Record<string, Tool>> = {
-  crictl,
-  etcdctl,
-  ip,
-  iptables,
-  'iptables-save': iptablesSaved,
-  journalctl,
-  kubelet: ({ config }, argv) =>
-    argv[1] === '--version'
-      ? lines([`Kubernetes ${config.kubeletVersion}`])
-      : only('kubelet', '--version; systemctl starts it'),
-  nft,
-  ps,
-  service: (visit, [, unit = '', verb = '']) => systemctl(visit, ['systemctl', verb, unit]),
-  systemctl,
+/** What is installed on a node alone. */
+const PROGRAMS: Programs<NodeWorld> = {
+  ...{ crictl, etcdctl, iptables, 'iptables-save': iptablesSaved, journalctl, nft, systemctl },
+  kubelet: (argv, io) => {
+    if (argv[1] !== '--version') throw only('--version; systemctl starts it');
+    return print(io, [`Kubernetes ${io.world.config.kubeletVersion}`]);
+  },
+  service: ([, unit = '', verb = ''], io) => systemctl(['systemctl', verb, unit], io),
 };
 
-/** Does an errand on the machine at which it has arrived, and sends back what came of it. */
-export function runErrand(site: Site, { id, from, to, body }: Message): void {
+/** The programs that need to see a node's processes or its network, and so are run there. */
+export const RUN_ON_NODE: readonly string[] = [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'];
+
+/** Answers a request that has arrived at a machine. `laptop` is absent until somebody has typed. */
+export function runErrand(site: Site, message: Message, laptop: Laptop | undefined): void {
   const { kernel } = site;
+  const { id, from, to, body } = message;
   if (!kernel.processes.has(to)) return;
   const { requestId, errand, caller } = body as ErrandRequest;
-  const host = hostOf(to);
-  const visit: Visit = {
-    ...site,
-    config: kernel.machine(host).config as MachineConfig,
-    tell: (component, said, afterMs = 0) =>
-      void kernel.post(to, `${component}@${host}`, said, kernel.now + afterMs, id, false),
-  };
-  const result = resultOf(visit, errand, from === to);
+  const result = resultOf(site, message, errand, laptop ?? newLaptop());
   const done: ErrandDone = { type: 'errandDone', reply: true, requestId, result, ...(caller && { caller }) };
   kernel.post(to, from, done, kernel.arrival(to, from, kernel.now), id, false);
 }
 
-function resultOf(visit: Visit, errand: Errand, isLaptop: boolean): unknown {
+function resultOf(site: Site, message: Message, errand: Errand, laptop: Laptop): unknown {
   switch (errand.kind) {
     case 'find':
-      return machineNamed(visit, errand.name)?.name ?? null;
-    case 'http':
-      return requestFrom(visit, isLaptop ? undefined : visit.config.name, errand);
+      return machineNamed(site, errand.name)?.name ?? null;
+    case 'network':
+      return askFrom(site, message.from === message.to ? undefined : hostOf(message.to), errand.question);
     case 'tool':
-      try {
-        return TOOLS[errand.argv[0] ?? '']?.(visit, errand.argv);
-      } catch (error) {
-        if (!(error instanceof Failure)) throw error;
-        return failure(`${errand.argv[0]}: ${error.message}`, 2);
-      }
+      return runProgram(worldOf(site, message, laptop), errand.argv, errand.cwd);
   }
 }
 
-/** The files of the computer that a terminal is logged in to, for somebody who only looks. */
-export function filesSeenAt(laptop: Laptop, terminal: string, { kernel }: Site): FileSystem {
-  const host = laptop.shells.get(terminal)?.host;
-  if (host === undefined) return laptopFiles(laptop);
+/** None of these programs waits, so one slice of a shell is all that they need. */
+function runProgram(world: NodeWorld, argv: readonly string[], cwd: string): ToolResult {
+  const { lines, state } = runShell({ ...startShell(argv, {}), cwd, outs: [APART] }, world);
+  const textOf = (isError: boolean): string =>
+    lines
+      .flatMap((line) => (line.startsWith(ERROR_MARK) === isError ? `${line.replace(ERROR_MARK, '')}\n` : []))
+      .join('');
+  return { out: textOf(false), err: textOf(true), code: state.status };
+}
+
+function worldOf(site: Site, { id, to }: Message, laptop: Laptop): NodeWorld {
+  const { kernel } = site;
+  const host = hostOf(to);
+  const world: NodeWorld = {
+    ...filesOn(site, host, laptop.files),
+    ...{
+      site,
+      kernel,
+      now: kernel.now,
+      wallNow: kernel.wallNow(host),
+      hostname: host,
+      user: ROOT,
+      captureMax: Infinity,
+    },
+    config: kernel.machine(host).config as MachineConfig,
+    random: () => kernel.randomOf(to),
+    find: ([name = '']) => (Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined),
+    processes: () => processesOn(world),
+    devices: () => devicesOf(networkOf(kernel, host)),
+    routes: () => routesOf(networkOf(kernel, host)),
+    tell: (component, said, afterMs = 0) =>
+      void kernel.post(to, `${component}@${host}`, said, kernel.now + afterMs, id, false),
+  };
+  return world;
+}
+
+/** A machine without containers keeps its files on the laptop's disk. */
+function filesOn({ kernel }: Site, host: string, spare: Disk): FileSystem {
   const disk = networkOf(kernel, host).runtime?.files;
-  return nodeFiles(
-    kernel.machine(host).config as MachineConfig,
-    disk ?? laptop.files,
-    kernel.now,
-    disk ? '' : `${host}:`,
-  );
+  return nodeFiles(kernel.machine(host).config as MachineConfig, disk ?? spare, kernel.now, disk ? '' : `${host}:`);
+}
+
+/** The files of the computer that a terminal is logged in to, for somebody who only looks. */
+export function filesSeenAt(laptop: Laptop, terminal: string, site: Site): FileSystem {
+  const host = laptop.shells.get(terminal)?.host;
+  return host === undefined ? laptopFiles(laptop) : filesOn(site, host, laptop.files);
 }

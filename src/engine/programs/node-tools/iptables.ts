@@ -2,10 +2,11 @@ import { iptablesSave, mangleSave } from '../../components/kube-proxy/iptables-s
 import { nftList } from '../../components/kube-proxy/nftables-table.ts';
 import { cniChains } from '../../traffic/packets/cni-rules.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';
+import { linesOf, print } from '../shell/tools/io.ts';
 import { readOptions } from '../shell/tools/options.ts';
-import { failure, lines, only, type Tool, type Visit } from './tool.ts';
+import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
 
-function saved({ kernel, config }: Visit, table: string | undefined): string {
+function saved({ kernel, config }: NodeWorld, table: string | undefined): string {
   const { state, runtime, podSubnet } = networkOf(kernel, config.name);
   const filter = state?.packetFilter ?? null;
   const tables = iptablesSave(filter, kernel.now, true, cniChains(runtime, podSubnet)).split(/^(?=# Generated)/m);
@@ -15,22 +16,22 @@ function saved({ kernel, config }: Visit, table: string | undefined): string {
 }
 
 /** The node's packet filter, whole or one table of it. */
-export const iptablesSaved: Tool = (visit, argv) => ({
-  out: saved(visit, readOptions(argv, 't table').value('t', 'table')),
-});
+export const iptablesSaved = (argv: readonly string[], io: NodeIo): number =>
+  print(io, linesOf(saved(io.world, readOptions(argv, 't table').value('t', 'table'))));
 
 /** `iptables -L` and `-S`, made of what `iptables-save` prints. */
-export const iptables: Tool = (visit, argv) => {
+export function iptables(argv: readonly string[], io: NodeIo): number {
+  const node = io.world;
   const options = readOptions(argv, 't table');
-  if (!options.has('L', 'list', 'S', 'list-rules')) return only('iptables', '-L and -S: kube-proxy alone writes rules');
-  const text = saved(visit, options.value('t', 'table') ?? 'filter');
+  if (!options.has('L', 'list', 'S', 'list-rules')) throw only('-L and -S: kube-proxy alone writes rules');
+  const text = saved(node, options.value('t', 'table') ?? 'filter');
   const [wanted] = options.operands;
   const chains = [...text.matchAll(/^:(\S+) (\S+)/gm)].filter(([, name]) => wanted === undefined || name === wanted);
-  if (wanted !== undefined && chains.length === 0) return failure('iptables: No chain/target/match by that name.');
+  if (wanted !== undefined && chains.length === 0) return fail(io, 'iptables: No chain/target/match by that name.');
   const rules = text.split('\n').filter((line) => line.startsWith('-A '));
   const rulesOf = (chain = ''): string[] => rules.filter((rule) => rule.startsWith(`-A ${chain} `));
   if (options.has('S', 'list-rules'))
-    return lines([
+    return print(io, [
       ...chains.map(([, name, policy]) => (policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`)),
       ...chains.flatMap(([, name]) => rulesOf(name)),
     ]);
@@ -41,8 +42,8 @@ export const iptables: Tool = (visit, argv) => {
     `Chain ${name} (${policy === '-' ? `${rules.filter((rule) => rule.endsWith(`-j ${name}`)).length} references` : `policy ${policy}`})`,
     ...[TITLES, ...rulesOf(name).map((rule) => listed(rule, options.has('n', 'numeric')))].map(numbered),
   ]);
-  return lines(blocks.slice(1));
-};
+  return print(io, blocks.slice(1));
+}
 
 const TITLES = 'target     prot opt source               destination         ';
 const PROTOCOLS: Readonly<Record<string, string>> = { all: '0', tcp: '6', udp: '17', sctp: '132' };
@@ -71,14 +72,15 @@ function listed(rule: string, isNumeric: boolean): string {
 }
 
 /** `nft list`: kube-proxy's table, whole or one chain, map or set of it. */
-export const nft: Tool = ({ kernel, config }, argv) => {
+export function nft(argv: readonly string[], io: NodeIo): number {
+  const { kernel, config } = io.world;
   const [verb, what = '', ...names] = readOptions(argv, '').operands;
-  if (verb !== 'list') return only('nft', 'list: kube-proxy alone writes rules');
+  if (verb !== 'list') throw only('list: kube-proxy alone writes rules');
   const text = nftList(networkOf(kernel, config.name).state?.packetFilter ?? null);
-  if (what === 'ruleset') return { out: text };
-  if (what === 'tables') return lines(text === '' ? [] : ['table ip kube-proxy']);
+  if (what === 'ruleset') return print(io, linesOf(text));
+  if (what === 'tables') return print(io, text === '' ? [] : ['table ip kube-proxy']);
   const [table, name] = names.filter((word) => word !== 'ip');
   const block = text.match(/^\t\w.*\{\n[\s\S]*?^\t\}\n/gm)?.find((one) => one.startsWith(`\t${what} ${name} {`));
   const out = what === 'table' ? text : block && `table ip kube-proxy {\n${block}}\n`;
-  return out && table === 'kube-proxy' ? { out } : failure('Error: No such file or directory');
-};
+  return out && table === 'kube-proxy' ? print(io, linesOf(out)) : fail(io, 'Error: No such file or directory');
+}

@@ -1,18 +1,25 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
-import type { Message } from '../../kernel/types.ts';
+import type { Body } from '../../kernel/types.ts';
 import type { Site } from '../../traffic/packets/site.ts';
-import type { ToolResult } from '../laptop/errands.ts';
+import { Failure } from '../shell/failure.ts';
+import type { Io, ShellWorld } from '../shell/world.ts';
 
-/** Somebody is logged in as root on a machine, and sees all that is on it. */
-export interface Visit extends Site {
+/** A machine as root sees it. */
+export interface NodeWorld extends ShellWorld {
+  readonly kernel: Site['kernel'];
+  readonly site: Site;
   readonly config: MachineConfig;
   /** Says something to a process of the machine, as a consequence of what was typed. */
-  tell<Said extends Message['body']>(component: string, body: Said, afterMs?: number): void;
+  tell(component: string, body: Body, afterMs?: number): void;
 }
 
-export type Tool = (visit: Visit, argv: readonly string[]) => ToolResult;
+export type NodeIo = Io<NodeWorld>;
 
-export const lines = (list: readonly string[]): ToolResult => ({ out: list.map((line) => `${line}\n`).join('') });
-export const failure = (why: string, code = 1): ToolResult => ({ err: `${why}\n`, code });
-/** The honest sentence for the rest of a tool. */
-export const only = (tool: string, what: string): ToolResult => failure(`${tool}: this model has only ${what}.`);
+/** Ends with a line that has no name in front. */
+export function fail(io: Io, why: string, code = 1): number {
+  io.err(why);
+  return code;
+}
+
+/** For the rest of a tool. */
+export const only = (what: string): Failure => new Failure(`this model has only ${what}.`);

@@ -4,21 +4,21 @@ import { archiveTools } from './tools/archives.ts';
 import { basicTools } from './tools/basics.ts';
 import { fileTools } from './tools/files.ts';
 import { baseName, print } from './tools/io.ts';
-import { networkTools } from './tools/network.ts';
+import { directly, networkTools } from './tools/network.ts';
 import { ownerTools } from './tools/owners.ts';
 import { runnerTools } from './tools/runners.ts';
 import { systemTools } from './tools/system.ts';
 import { textTools } from './tools/text.ts';
-import type { ShellWorld, Tools } from './world.ts';
+import type { Program, Programs, ShellWorld } from './world.ts';
 
 /** The commands that come with the shell. */
-export const builtins: Tools = {
+export const builtins: Record<string, Program> = {
   ...basicTools,
   ...textTools,
   ...fileTools,
   ...ownerTools,
   ...archiveTools,
-  ...networkTools,
+  ...networkTools(directly),
   ...runnerTools,
   ...systemTools,
   which: ([, ...names], io) => {
@@ -30,6 +30,11 @@ export const builtins: Tools = {
     return found.length === names.length ? 0 : 1;
   },
 };
+
+/** Adds tools that are too large for the engine's first script. Whoever runs a cluster does so before they are named. */
+export function addTools(tools: Programs): void {
+  Object.assign(builtins, tools);
+}
 
 /** Whether the shell knows what a program of this name does. */
 export const isTool = (path: string): boolean => isShell(path) || Object.hasOwn(builtins, baseName(path));

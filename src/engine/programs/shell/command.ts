@@ -2,14 +2,15 @@ import { builtins, hasTool } from './builtins.ts';
 import { expandFields, expandText } from './expand.ts';
 import { attempt, ioOf } from './io.ts';
 import type { Machine } from './machine.ts';
+import { resumeProgram, startProgram, type Waiting } from './process.ts';
 import type { Command } from './program.ts';
 import { isShell } from './shells.ts';
 import { specials } from './special-builtins.ts';
-import { type Frame, isLastCommand, nothingFollows, type Plan, type ShellWait } from './state.ts';
+import { type Frame, isLastCommand, type Plan, type ShellWait } from './state.ts';
 import { baseName } from './tools/io.ts';
 import { CONNECT } from './tools/network.ts';
 import { runScriptFile, shell } from './tools/sh.ts';
-import type { Answer, Child, Io, Outcome } from './world.ts';
+import type { Answer, Child, Io, Outcome, Program, ShellWorld } from './world.ts';
 
 /** Expands a simple command and starts it; a wait if it is not over at once. */
 export function runCommand(m: Machine, command: Command): ShellWait | undefined {
@@ -26,7 +27,7 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
   const plan: Plan = { depths: m.depths, tested: command.tested, exits: words[0] === 'exec' && !socket, lent };
   const openings = all.filter((opening) => opening !== socket);
   if (openings.length > 0 && !m.streams.redirect(openings, (why) => m.complain(why))) m.finish(1, plan);
-  else if (argv.length > 0) return proceed(m, argv, plan, ioOf(m));
+  else if (argv.length > 0) return proceed(m, argv, plan, (io) => call(m, argv, plan, io));
   // `exec` with nothing but redirections leaves them open.
   else if (plan.exits) s.status = 0;
   // The status of `x=$(cmd)` is that of cmd.
@@ -37,44 +38,71 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
 /** Goes on with the command that waited; a wait if it still does. */
 export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait | undefined {
   if (!m.s.pending) return undefined;
-  const { argv, wait, plan } = m.s.pending;
+  const { argv, wait, plan, progress } = m.s.pending;
   const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
   if (!isOver) return wait;
   m.s.pending = undefined;
-  return proceed(m, argv, plan, ioOf(m, true, answer));
+  const [name = '', ...args] = argv;
+  const find = (): Program => programOf(m.world, argv) ?? (() => 127);
+  return proceed(m, argv, plan, (io) =>
+    progress
+      ? resumeProgram(find, withShortName(argv), io, progress, answer?.reply)
+      : specials[name]?.(m, args, plan, io, answer),
+  );
 }
 
-function proceed(m: Machine, argv: readonly string[], plan: Plan, io: Io): ShellWait | undefined {
-  const outcome = attempt(baseName(argv[0] ?? ''), io, () => call(m, argv, plan, io));
+type Step = (io: Io) => Outcome | Waiting | ShellWait | undefined;
+
+function proceed(
+  m: Machine,
+  argv: readonly string[],
+  plan: Plan,
+  step: Step,
+  carried?: unknown,
+): ShellWait | undefined {
+  const io = ioOf(m, plan, carried);
+  const outcome = attempt(baseName(argv[0] ?? ''), io, () => step(io));
   if (outcome === undefined) return undefined;
   if (typeof outcome === 'number') m.finish(outcome, plan);
+  else if ('again' in outcome) return proceed(m, argv, plan, (next) => run(m, argv, next), outcome.again);
   else if ('script' in outcome) startChild(m, outcome, plan);
   else {
     m.giveBack(plan.lent);
-    m.s.pending = { argv, wait: outcome, plan: { ...plan, lent: [] } };
+    m.s.pending = { argv, ...('wait' in outcome ? outcome : { wait: outcome }), plan: { ...plan, lent: [] } };
   }
   return m.s.pending?.wait;
 }
 
 /** Finds what a command's name stands for and runs it; undefined if that has led the shell elsewhere. */
-function call(m: Machine, argv: readonly string[], plan: Plan, io: Io): Outcome | undefined {
-  const { s, world } = m;
+function call(m: Machine, argv: readonly string[], plan: Plan, io: Io): ReturnType<Step> {
+  const { functions } = m.s;
   const [first = '', ...args] = argv;
-  const own = Object.hasOwn(s.functions, first) && !io.resumed ? s.functions[first] : undefined;
+  const own = Object.hasOwn(functions, first) ? functions[first] : undefined;
   // An alias does not stand for itself.
   if (own && (own.pc > 0 || m.frame?.source !== own.source))
     return void m.pushFrame({ ...own, args, kind: 'function', plan });
   if (Object.hasOwn(specials, first)) return specials[first]?.(m, args, plan, io);
-  const name = baseName(first);
-  const isLast = (): boolean => plan.exits || (s.frames[0]?.pc !== 0 && nothingFollows(s));
   // Most commands are tools, for which `$PATH` is not searched.
-  const mayBeFile = !io.resumed && !Object.hasOwn(builtins, first);
-  const found = (mayBeFile ? runScriptFile(argv, io) : undefined) ?? world.start?.(argv, io, isLast);
-  if (found !== undefined) return found;
-  if (hasTool(world, first)) return isShell(name) ? shell(argv, io) : builtins[name]?.([name, ...args], io);
-  m.complain(`${first}: ${m.get('0')?.endsWith('bash') ? 'command ' : ''}not found`);
+  return (Object.hasOwn(builtins, first) ? undefined : runScriptFile(argv, io)) ?? run(m, argv, io);
+}
+
+function run(m: Machine, argv: readonly string[], io: Io): Outcome | Waiting {
+  const program = programOf(m.world, argv);
+  if (program) return startProgram(program, withShortName(argv), io);
+  m.complain(`${argv[0]}: ${m.get('0')?.endsWith('bash') ? 'command ' : ''}not found`);
   return 127;
 }
+
+function programOf(world: ShellWorld, argv: readonly string[]): Program | undefined {
+  const [path = ''] = argv;
+  const own = world.find?.(argv) as Program | undefined;
+  if (own || !hasTool(world, path)) return own;
+  return isShell(path) ? shell : builtins[baseName(path)];
+}
+
+/** Tools tell by their name what is wanted of them, wherever they are installed. */
+const withShortName = (argv: readonly string[]): readonly string[] =>
+  /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(argv[0] ?? '') ? argv.with(0, baseName(argv[0] ?? '')) : argv;
 
 /** Another process: in a subshell, or in this one's place if that has nothing more to do. */
 function startChild(m: Machine, { script, name, args = [], options = '', timeoutMs }: Child, plan: Plan): void {

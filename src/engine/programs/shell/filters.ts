@@ -24,7 +24,7 @@ export function passOn(m: Machine, { text, filters = [], status: before }: Captu
   const out = (more: string): void => {
     output += m.charged(more);
   };
-  const io = { ...ioOf(m, before !== undefined), isPiped: true, out, setInput: () => {} } satisfies Io;
+  const io = { ...ioOf(m, undefined, before !== undefined), isPiped: true, out, setInput: () => {} } satisfies Io;
   for (const argv of filters) {
     const [name = ''] = argv;
     const input = output;

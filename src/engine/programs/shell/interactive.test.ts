@@ -4,7 +4,7 @@ import { interruptShell, isUnfinished, startInteractive } from './interactive.ts
 import { runShell } from './run.ts';
 import type { ShellState } from './state.ts';
 import { Box } from './test-box.ts';
-import type { Answer, ShellWorld } from './world.ts';
+import type { Answer, Io, Run, ShellWorld } from './world.ts';
 
 const WORLD: ShellWorld = {
   now: 0,
@@ -13,20 +13,21 @@ const WORLD: ShellWorld = {
   hostname: 'laptop',
   ...new Box([], {}).files,
   user: ROOT,
-  start: ([name], io) => {
-    if (name !== 'ask') return undefined;
-    if (io.answer?.for !== 'program') return { for: 'program', id: io.env().join() };
-    for (const { text } of io.answer.said) io.out(text);
-    return io.answer.code ?? { for: 'program', id: '' };
-  },
+  find: ([name]) => (name === 'ask' ? ask : undefined),
 };
+
+/** Prints what it is told, until that ends a line. */
+function* ask(_argv: readonly string[], io: Io): Run {
+  for (let text = ''; !text.endsWith('\n'); io.out(text)) text = String(yield { ask: io.env().join() });
+  return 0;
+}
 
 /** Types lines one after another; what the shell waits for at the end, and what it said. */
 function type(lines: readonly string[], from = startInteractive({}), answers: readonly Answer[] = []) {
   let state: ShellState = from;
   let said: string[] = [];
   let result = runShell(state, WORLD);
-  for (const answer of [...lines.map((text) => ({ for: 'line', text }) as const), ...answers]) {
+  for (const answer of [...lines.map((text) => ({ for: 'line', reply: text }) as const), ...answers]) {
     result = runShell(JSON.parse(JSON.stringify(result.state)) as ShellState, WORLD, answer);
     said = said.concat(result.lines);
   }
@@ -49,16 +50,16 @@ describe('a shell in which somebody types', () => {
   it('lends variables to one command', () => {
     const { wait, state } = type(['A=1 B=$A ask']);
     expect(wait).toEqual({
-      for: 'program',
-      id: 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin,A=1,B=1',
+      for: 'call',
+      call: { ask: 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin,A=1,B=1' },
     });
     expect(state.vars.A).toBeUndefined();
   });
 
   it('captures what a program says piece by piece', () => {
     const answers: Answer[] = [
-      { for: 'program', said: [{ to: 'out', text: 'one ' }] },
-      { for: 'program', said: [{ to: 'out', text: 'two\n' }], code: 0 },
+      { for: 'call', reply: 'one ' },
+      { for: 'call', reply: 'two\n' },
     ];
     expect(type(['echo "[$(ask)]"'], undefined, answers).said).toEqual(['[one two]']);
   });

@@ -2,24 +2,26 @@ import { assumeOutput, complaintOf, NotModelled, SUCCEEDS } from './assumptions.
 import { Failure } from './failure.ts';
 import { signalJob } from './jobs.ts';
 import type { Machine } from './machine.ts';
+import { nothingFollows, type Plan } from './state.ts';
 import { NOWHERE } from './streams.ts';
-import type { Answer, Io } from './world.ts';
+import type { Io } from './world.ts';
 
 const MISSED_KEPT = 20;
 
 /** What a command sees of the shell that runs it. */
-export function ioOf(m: Machine, resumed = false, answer?: Answer): Io {
+export function ioOf(m: Machine, plan?: Plan, carried?: unknown): Io {
   const { s, streams, world } = m;
   return {
     world,
-    resumed,
-    answer,
+    carried,
+    isLast: () => plan?.exits === true || (s.frames[0]?.pc !== 0 && nothingFollows(s)),
     status: s.status,
     env: () => s.exported.filter((name) => name in s.vars).map((name) => `${name}=${s.vars[name]}`),
     get: (name) => m.get(name),
     set: (name, value) => m.set(name, value),
     out: (text) => streams.write(m.charged(text)),
     err: (line) => streams.writeError(line),
+    errText: (text) => streams.writeErrorText(text),
     path: (path) => streams.absolute(path),
     cwd: s.cwd,
     isPiped: s.inputs.length > 0,

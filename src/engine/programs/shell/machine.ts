@@ -9,15 +9,22 @@ import {
   type Mutable,
   type Plan,
   type ShellState,
+  type ShellWait,
   STACKS,
   type Sub,
 } from './state.ts';
 import { Streams } from './streams.ts';
 import { held } from './tools/io.ts';
-import type { Io, Outcome, ShellWorld } from './world.ts';
+import type { Answer, Io, Outcome, ShellWorld } from './world.ts';
 
 /** A command that changes the shell itself. Without an outcome it has led the shell elsewhere. */
-export type Special = (m: Machine, args: readonly string[], plan: Plan, io: Io) => Outcome | undefined;
+export type Special = (
+  m: Machine,
+  args: readonly string[],
+  plan: Plan,
+  io: Io,
+  answer?: Answer,
+) => Outcome | ShellWait | undefined;
 
 const FRAMES_MAX = 200;
 /** Characters that count as much as one instruction. */

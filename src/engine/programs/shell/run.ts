@@ -1,6 +1,7 @@
 import { isRunning, JOBS_MAX } from './jobs.ts';
+import { isQuestion } from './network.ts';
 import { runSlice } from './slice.ts';
-import type { Job, Question, ShellState, ShellWait } from './state.ts';
+import type { Job, ShellState, ShellWait } from './state.ts';
 import type { Answer, ShellWorld } from './world.ts';
 
 export interface ShellResult {
@@ -13,8 +14,6 @@ export interface ShellResult {
 /** Between the end of a job that has only begun and the moment when its shell hears of it. */
 const JOB_END_MS = 10;
 
-const asks = (wait: ShellWait): wait is Question => wait.for === 'lookup' || wait.for === 'http';
-
 /**
  * Runs a script and its jobs until all wait, or the script ends. `answer` is what a look-up or request that it waited
  * for brought; time that has come and signals are found out from the world and the state.
@@ -23,7 +22,7 @@ export function runShell(before: ShellState, world: ShellWorld, answer?: Answer)
   let lines: readonly string[] = [];
   let { lastPid } = before;
   const run = (state: ShellState): Job => {
-    const isMeant = state.pid === (answer?.for === 'line' ? before.pid : before.asker);
+    const isMeant = state.pid === (answer?.for === 'line' || answer?.for === 'call' ? before.pid : before.asker);
     const result = runSlice({ ...state, lastPid }, world, isMeant ? answer : undefined);
     lines = lines.concat(result.lines);
     lastPid = result.state.lastPid;
@@ -42,14 +41,18 @@ export function runShell(before: ShellState, world: ShellWorld, answer?: Answer)
   const next = firstOf(hasNews ? { ...main, wait: { for: 'time', until: 0 } } : main, jobs, before.asker);
   const isLate = next.wait.for === 'time' && next.wait.until <= world.now;
   const wait: ShellWait = isLate ? { for: 'time', until: world.now + JOB_END_MS } : next.wait;
-  return { state: { ...main.state, jobs, lastPid, asker: asks(wait) ? next.state.pid : before.pid }, wait, lines };
+  return {
+    state: { ...main.state, jobs, lastPid, asker: isQuestion(wait) ? next.state.pid : before.pid },
+    wait,
+    lines,
+  };
 }
 
 /** Whose wait is that of all: they ask the network in turns, and else wake with the first. */
 function firstOf(main: Job, jobs: readonly Job[], lastAsker: number): Job {
   const killed = jobs.find(({ wait }) => wait.for === 'exit' && wait.isOutOfMemory);
   if (killed || jobs.length === 0 || main.wait.for === 'exit' || main.wait.for === 'line') return killed ?? main;
-  const asking = [main, ...jobs].filter(({ wait }) => asks(wait));
+  const asking = [main, ...jobs].filter(({ wait }) => isQuestion(wait));
   const dueAt = ({ wait }: Job): number => (wait.for === 'time' ? wait.until : Infinity);
   const earliest = jobs.reduce((first, job) => (dueAt(job) < dueAt(first) ? job : first), main);
   return asking.find(({ state }) => state.pid > lastAsker) ?? asking[0] ?? earliest;

@@ -7,6 +7,7 @@ import { passFinishedLines, passOn } from './filters.ts';
 import { INTERACT, interruptShell } from './interactive.ts';
 import { fork, killedBy } from './jobs.ts';
 import { Machine } from './machine.ts';
+import { isQuestion } from './network.ts';
 import type { Op } from './program.ts';
 import { matchesPattern } from './regex.ts';
 import type { Frame, Job, ShellState, ShellWait } from './state.ts';
@@ -52,8 +53,7 @@ export const deadlineOf = ({ subs }: ShellState): number =>
 function withinDeadline({ s, world }: Machine, wait: ShellWait): ShellWait {
   const until = deadlineOf(s);
   if (until === Infinity) return wait;
-  if (wait.for === 'http' || wait.for === 'lookup')
-    return { ...wait, timeoutMs: Math.min(wait.timeoutMs ?? Infinity, until - world.now) };
+  if (isQuestion(wait)) return { ...wait, timeoutMs: Math.min(wait.timeoutMs ?? Infinity, until - world.now) };
   return wait.for === 'signal' || (wait.for === 'time' && wait.until > until) ? { for: 'time', until } : wait;
 }
 
@@ -125,8 +125,8 @@ function jumps(m: Machine, op: Extract<Op, { to: number }>, frame: Frame): boole
     case 'fork':
       fork(m);
       // A world that runs programs of its own keeps the jobs itself.
-      if (m.world.detach) {
-        m.set('!', m.world.detach((s.jobs.at(-1) as ShellState['jobs'][0]).state));
+      if (m.world.jobs) {
+        m.set('!', m.world.jobs.detach((s.jobs.at(-1) as ShellState['jobs'][0]).state));
         s.jobs = [];
       }
       return true;

@@ -27,12 +27,12 @@ export const specials: Readonly<Record<string, Special>> = {
   eval: (m, args, plan) => enter(m, args.join(' '), 'eval', plan),
   '.': source,
   source,
-  [INTERACT]: (m, _args, plan, { answer }) => {
+  [INTERACT]: (m, _args, plan, _io, answer) => {
     if (answer?.for !== 'line') return { for: 'line' };
-    if (answer.text === undefined) return void m.exit(m.s.status);
+    if (answer.reply === undefined) return void m.exit(m.s.status);
     // What was typed runs, and then this again.
     m.goto(0);
-    return enter(m, answer.text, 'eval', plan);
+    return enter(m, String(answer.reply), 'eval', plan);
   },
   alias: ({ s }, args) => {
     for (const arg of args) {
@@ -76,8 +76,7 @@ export const specials: Readonly<Record<string, Special>> = {
     return cd(m, stack, io) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
   },
   getopts,
-  wait: (m, args, _plan, io) =>
-    m.world.detach ? m.world.start?.(['wait', ...args], io, () => false) : waitForJobs(m, args),
+  wait: (m, args) => m.world.jobs?.wait(args) ?? waitForJobs(m, args),
   command: (m, args, _plan, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
   type: (m, args, _plan, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
 };

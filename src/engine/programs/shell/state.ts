@@ -1,25 +1,10 @@
 import { compile } from './compile.ts';
+import type { Question } from './network.ts';
 
-/** What a script asks of the network. */
-export type Question =
-  | {
-      readonly for: 'lookup';
-      readonly name: string;
-      readonly timeoutMs?: number;
-      readonly type?: 'A' | 'AAAA' | 'SRV' | 'PTR';
-      /** Whom to ask, if not the server of /etc/resolv.conf. */
-      readonly server?: string;
-      /** Without the search list. */
-      readonly isExact?: boolean;
-    }
-  | {
-      readonly for: 'http';
-      readonly url: string;
-      readonly timeoutMs?: number;
-      /** The header `Host`, if it is not the address's. */
-      readonly host?: string;
-      readonly isConnectOnly?: boolean;
-    };
+/** Something that a program wants of its computer beside files and the network. The laptop has such calls. */
+export interface SystemCall {
+  readonly ask: string;
+}
 
 /** What a script waits for when its slice ends. */
 export type ShellWait =
@@ -28,8 +13,7 @@ export type ShellWait =
   /** Until a signal. `isBusy`: it computes meanwhile. */
   | { readonly for: 'signal'; readonly running?: object; readonly isBusy?: true }
   | Question
-  /** Until a program that its world runs says something or ends. */
-  | { readonly for: 'program'; readonly id: string }
+  | { readonly for: 'call'; readonly call: SystemCall }
   /** For the next command that somebody types. */
   | { readonly for: 'line' }
   | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true };
@@ -130,10 +114,25 @@ export interface Plan {
   readonly lent: readonly (readonly [name: string, before: string | null, wasExported: boolean])[];
 }
 
+/** A program that waits, as plain data: all that it has been told since it began, in one list for each turn. */
+export interface Progress {
+  readonly turns: readonly (readonly Told[])[];
+  /** What it has left for itself when it began again. */
+  readonly carried?: unknown;
+}
+
+/** One value that a program has got, or the failure that it got instead. */
+export interface Told {
+  readonly value?: unknown;
+  readonly failure?: readonly [message: string, code: number];
+}
+
 export interface Pending {
   readonly argv: readonly string[];
   readonly wait: ShellWait;
   readonly plan: Plan;
+  /** How far a program has come; absent for the shell's own commands, which are simply called again. */
+  readonly progress?: Progress;
 }
 
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -185,7 +184,10 @@ export const END_WITH = '%end-with';
 /** Ends the program that the script runs in the foreground, with its exit code. */
 export function endForeground(state: ShellState, code: number): ShellState {
   if (!state.pending) return state;
-  return { ...state, pending: { ...state.pending, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } } };
+  return {
+    ...state,
+    pending: { plan: state.pending.plan, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } },
+  };
 }
 
 /** Whether the command in the foreground runs in the shell's own place: after `exec`, or as the last of `sh -c`. */

@@ -51,9 +51,13 @@ export class Streams {
   }
 
   writeError(line: string): void {
+    this.writeErrorText(`${line}\n`);
+  }
+
+  writeErrorText(text: string): void {
     const to = this.outs[2];
-    if (to === 'log' || to === 'error' || to === NOWHERE || typeof to !== 'string') this.write(`${line}\n`, to);
-    else this.world.writeFile(to, `${line}\n`, true);
+    if (to === 'log' || to === 'error' || to === NOWHERE || typeof to !== 'string') this.write(text, to);
+    else this.world.writeFile(to, text, true);
   }
 
   /** What the script wrote without a line end is a line too when it is over. */

@@ -3,7 +3,7 @@ import { defineDisk, directories, treeOf } from './disk.ts';
 import { type FileSystem, fileSystem, type Place, ROOT } from './file-system.ts';
 import { runShell } from './run.ts';
 import { type ShellState, startShell } from './state.ts';
-import type { Answer, ShellWorld } from './world.ts';
+import type { Answer, Run, ShellWorld } from './world.ts';
 
 const newDisk = defineDisk('test/files');
 const TREE = treeOf({
@@ -11,6 +11,13 @@ const TREE = treeOf({
   '/etc/passwd': 'root:x:0:0\n',
   '/etc/group': 'root:x:0\n',
 });
+
+function* server(): Run {
+  yield { for: 'signal' };
+  return 0;
+}
+
+const replyOf = (name: string, records: readonly string[]) => ({ records, ...(records.length > 0 && { name }) });
 
 /** A container with a few files in memory; time moves to wherever the script waits. */
 export class Box {
@@ -44,7 +51,7 @@ export class Box {
       ...this.files,
       user: ROOT,
       isBusybox: true,
-      start: (argv) => (argv[0] === 'nginx' ? { for: 'signal' } : undefined),
+      find: (argv) => (argv[0] === 'nginx' ? server : undefined),
     };
   }
 
@@ -61,7 +68,7 @@ export class Box {
       this.lines.push(...result.lines);
       const { wait } = result;
       if (wait.for === 'exit') return { code: wait.code, wait: 'exit' };
-      if (wait.for === 'lookup') answer = { for: 'lookup', addresses: this.lookup(wait.name) };
+      if (wait.for === 'lookup') answer = { for: 'lookup', reply: replyOf(wait.name, this.lookup(wait.name)) };
       else if (wait.for === 'time' && wait.until <= untilMs) this.now = wait.until;
       else return { wait: wait.for };
     }

@@ -1,5 +1,6 @@
 import type { FileSystem, User } from './file-system.ts';
-import type { ShellState, ShellWait } from './state.ts';
+import type { Question, ReplyTo } from './network.ts';
+import type { ShellState, ShellWait, SystemCall } from './state.ts';
 
 /** The computer or container around a script. Nothing here takes time. */
 export interface ShellWorld extends FileSystem {
@@ -9,13 +10,10 @@ export interface ShellWorld extends FileSystem {
   readonly hostname: string;
   /** In [0, 1). */
   random(): number;
-  /**
-   * Runs a program of the world's own, before all tools; undefined: it has none of that name. `isLast`: the script has
-   * nothing to do after it.
-   */
-  readonly start?: (argv: readonly string[], io: Io, isLast: () => boolean) => Outcome | undefined;
-  /** Runs the copy of the shell that `&` has made, and gives its process id. */
-  readonly detach?: (job: ShellState) => string;
+  /** A program of the world's own, which comes before the tools of the same name. */
+  readonly find?: (argv: readonly string[]) => Program<never> | undefined;
+  /** A world that keeps the jobs itself: `detach` runs the copy of the shell that `&` has made, and gives its process id. */
+  readonly jobs?: { detach(job: ShellState): string; wait(args: readonly string[]): number | ShellWait };
   /** How much a pipe or a `$(...)` takes. */
   readonly captureMax?: number;
   /** After how many slices in a row a loop is slowed down further. */
@@ -38,6 +36,9 @@ export interface ShellWorld extends FileSystem {
   readonly startedAt?: number;
   readonly user: User;
   readonly processes?: () => readonly Process[];
+  readonly devices?: () => readonly Device[];
+  /** As `ip route` prints them. */
+  readonly routes?: () => readonly string[];
   /** False if there is no such process. */
   readonly signal?: (pid: number, signal: string) => boolean;
 }
@@ -57,37 +58,29 @@ export interface Process {
   readonly argv: readonly string[];
 }
 
-/** The headers of an HTTP answer, spelled as they are sent. */
-export type Headers = Readonly<Record<string, string>>;
-
-/** What a name or a web address was answered with. */
-export type Answer =
-  /** `isLost`: no server has answered. */
-  | {
-      readonly for: 'lookup';
-      readonly addresses: readonly string[];
-      readonly name?: string;
-      readonly ttl?: number;
-      readonly isLost?: true;
-    }
-  /** Without `status` the connection failed, and `body` says why. */
-  | { readonly for: 'http'; readonly status?: number; readonly body: string; readonly headers?: Headers }
-  /** With `code` the program has ended. */
-  | { readonly for: 'program'; readonly said: readonly Said[]; readonly code?: number }
-  /** Without `text` nobody will type any more. */
-  | { readonly for: 'line'; readonly text?: string };
-
-/** What a program wrote at once, to standard output or standard error. */
-export interface Said {
-  readonly to: 'out' | 'err';
-  readonly text: string;
+/** A network device. */
+export interface Device {
+  readonly name: string;
+  /** With the length of its prefix. */
+  readonly address: string;
+  readonly mac: string;
+  /** The network namespace at its other end. */
+  readonly peer?: string;
 }
 
-export interface Io {
-  readonly world: ShellWorld;
-  /** Called again after the wait that it asked for. */
-  readonly resumed: boolean;
-  readonly answer: Answer | undefined;
+/** What a wait was for, and what has come of it. For a line that is its text, or nothing when nobody will type any more. */
+export interface Answer {
+  readonly for: ShellWait['for'];
+  readonly reply?: unknown;
+}
+
+/** All that a program knows and can do at once. */
+export interface Io<World extends ShellWorld = ShellWorld> {
+  readonly world: World;
+  /** What the program has left for itself when it began again; true for a filter that has had lines before. */
+  readonly carried: unknown;
+  /** Whether the script has nothing to do after it. */
+  isLast(): boolean;
   readonly status: number;
   readonly cwd: string;
   env(): string[];
@@ -95,6 +88,8 @@ export interface Io {
   set(name: string, value: string): void;
   out(text: string): void;
   err(line: string): void;
+  /** To standard error, without a line end. */
+  errText(text: string): void;
   path(path: string): string;
   /** Whether a pipe or file is its input, or takes its output. */
   readonly isPiped: boolean;
@@ -119,7 +114,18 @@ export interface Child {
   readonly timeoutMs?: number;
 }
 
-/** What a command comes to: its exit code, something to wait for, or another script. */
-export type Outcome = number | ShellWait | Child;
-export type Builtin = (argv: readonly string[], io: Io) => Outcome;
-export type Tools = Readonly<Record<string, Builtin>>;
+/** How a program ends: with an exit code, by becoming a script, or by beginning again with nothing but that value. */
+export type Outcome = number | Child | { readonly again: unknown };
+
+/** A program, or a part of one, that waits: it yields what for, and is resumed with what has come of it. */
+export type Run<Result = Outcome> = Generator<ShellWait | SystemCall, Result, unknown>;
+
+/**
+ * Every command of the laptop, a node or a container. One that waits is a generator function. That may use nothing but
+ * its arguments and `io`, because it is replayed from what those have told it (process.ts).
+ */
+export type Program<World extends ShellWorld = ShellWorld> = (argv: readonly string[], io: Io<World>) => Outcome | Run;
+export type Programs<World extends ShellWorld = ShellWorld> = Readonly<Record<string, Program<World>>>;
+
+/** A world's way to the network. */
+export type Network = <Q extends Question>(io: Io, question: Q) => Run<ReplyTo<Q>>;

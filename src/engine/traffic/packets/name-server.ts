@@ -1,6 +1,6 @@
 import type { LookUp } from '../../../model/views/users.ts';
 import { hasSynced } from '../../api/client/index.ts';
-import { isOwnName, recordsOf } from '../../components/coredns/records.ts';
+import { aliasesOf, isOwnName, recordsOf } from '../../components/coredns/records.ts';
 import { shuffled } from '../../components/coredns/shuffle.ts';
 import type { CoreDnsState } from '../../components/coredns/state.ts';
 import type { RecordType } from '../../components/network/messages.ts';
@@ -29,8 +29,10 @@ export function askNameServer(kernel: Kernel, machine: string, { server, names, 
     const kept = isOwnName(name) ? { ttl: TTL_MS / 1000 } : throughCache(state, `${type} ${name}`, kernel.now);
     answer = { ...answer, queries: i + 1, ...kept };
     const records = recordsOf(state.client, name, type);
-    if (records !== undefined)
-      return { ...answer, name, records: shuffled(records, () => kernel.randomOf(`dns@${machine}`)) };
+    if (records === undefined) continue;
+    const aliases = type === 'CNAME' ? [] : aliasesOf(state.client, name);
+    const found = shuffled(records, () => kernel.randomOf(`dns@${machine}`));
+    return { ...answer, name, records: found, ...(aliases.length > 0 && { aliases }) };
   }
   return answer;
 }

@@ -9,6 +9,7 @@ import { listenerOf } from '../../components/runtime/processes.ts';
 import type { Container, ContainerdState } from '../../components/runtime/state.ts';
 import { countAnswer } from '../../components/runtime/usage.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { STAND_IN } from '../../programs/shell/network.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */
@@ -18,8 +19,10 @@ export interface Asked {
   readonly port: number;
   /** Where it comes from, as the process sees it. */
   readonly client: string;
-  /** The program that asks; only such requests stand in an access log. */
-  readonly agent?: string;
+  /** Of a program's request; those of users have none, and stand in no access log. */
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
 }
 
 /** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
@@ -41,9 +44,10 @@ const idOf = (server: string): string => server.slice(0, server.indexOf(' '));
 const PROXY = 'kube-proxy';
 /** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
 const WORLD = 'world';
-const STAND_IN: HttpAnswer = {
+const OF_WORLD: HttpAnswer = {
   status: 200,
   body: '# A stand-in: this simulated cluster does not reach the internet.\n',
+  headers: STAND_IN,
 };
 
 /** Whether that very process still runs. */
@@ -72,7 +76,7 @@ export function routeAt(
 
 /** What it says to an HTTP request; undefined when it has ended. */
 export function answerOf(kernel: Kernel, machine: string, server: string, request: Asked): HttpAnswer | undefined {
-  if (server === WORLD) return STAND_IN;
+  if (server === WORLD) return OF_WORLD;
   if (!isServing(kernel, machine, server)) return undefined;
   const id = idOf(server);
   if (id === PROXY)

@@ -17,7 +17,7 @@ import { isOn } from '../packets/wires.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
 import { answeredWith, arrivedAs, askedBy, newRequest, placesOf } from './request.ts';
-import { answerScript, targetOfScript, usersOfScript } from './scripts.ts';
+import { answerPing, answerScript, targetOfScript, usersOfScript } from './scripts.ts';
 import type { Due, Request, Users, UsersState } from './state.ts';
 import { type Target, targetOf } from './target.ts';
 import { isOpenFor } from './waiting.ts';
@@ -109,10 +109,17 @@ export class RequestRunner {
   take(message: Message<Connect>): void {
     const { now } = this.kernel;
     const { id: cause, periodic, body } = message;
+    if (body.isPing) {
+      answerPing(this.site, message);
+      return;
+    }
     const users = usersOfScript(this.usersState, body, now);
     if (users) countSent(users, now);
     const request = newRequest(this.usersState, users, targetOfScript(message), now, body.patienceMs);
-    this.begin({ ...request, script: { requestId: body.requestId, cause, periodic } });
+    this.begin({
+      ...request,
+      script: { requestId: body.requestId, cause, periodic, ...(body.http && { sent: body.http.request }) },
+    });
   }
 
   private begin(request: Request): void {

@@ -52,7 +52,8 @@ export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).
 export function askedBy(request: Request): Asked {
   const { source, sourcePort, port } = arrivedAs(request);
   const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
-  return request.script ? { ...asked, agent: 'Wget' } : asked;
+  const sent = (request.outer ?? request).script?.sent;
+  return sent ? { ...sent, ...asked } : asked;
 }
 
 /** The places of its way, the sender's first. */

@@ -3,6 +3,8 @@ import type { Connect, ConnectAnswer } from '../../components/network/messages.t
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../packets/machine-network.ts';
+import { ping } from '../packets/ping.ts';
+import type { Site } from '../packets/site.ts';
 import { newUsers, type Request, type Users, type UsersState } from './state.ts';
 import { DNS_PORT, type Target } from './target.ts';
 
@@ -16,11 +18,21 @@ const LATELY_MS = 15_000;
 export const isAskingAt = ({ isAsking, script, total }: Users, now: number): boolean =>
   isAsking || (script !== undefined && total.sent >= OFTEN && now - script.lastAt < LATELY_MS);
 
+const hostIn = ({ http, lookUp, address = '' }: Connect): string =>
+  http ? (http.request.headers.host?.split(':')[0] ?? lookUp?.name ?? address) : '';
+
 /** Where the request of a program in a container goes first. */
 export function targetOfScript({ to, body }: Message<Connect>): Target {
   const { pod, source, http, address = '', lookUp } = body;
   const machine = hostOf(to);
-  const common = { sender: pod, from: machine, first: machine, source, host: http?.host ?? '', path: http?.path ?? '' };
+  const common = {
+    sender: pod,
+    from: machine,
+    first: machine,
+    source,
+    host: hostIn(body),
+    path: http?.request.path ?? '',
+  };
   if (lookUp === undefined) return { ...common, destination: address, port: http?.port ?? 0 };
   const { server, name, searches, type } = lookUp;
   const question = { server, names: candidates(name, searches), type };
@@ -28,9 +40,10 @@ export function targetOfScript({ to, body }: Message<Connect>): Target {
 }
 
 /** The pod among the users, under its key; undefined for a mere look-up, and when too many pods ask. */
-export function usersOfScript(usersState: UsersState, { pod, http }: Connect, now: number): Users | undefined {
+export function usersOfScript(usersState: UsersState, body: Connect, now: number): Users | undefined {
+  const { pod, http } = body;
   if (http === undefined) return undefined;
-  const spec = { name: pod, from: pod, to: `http://${http.host.split(':')[0]}:${http.port}${http.path}` };
+  const spec = { name: pod, from: pod, to: `http://${hostIn(body)}:${http.port}${http.request.path}` };
   let users = usersState.users.find(({ name, script }) => name === pod && script !== undefined);
   if (users === undefined) {
     if (!makeRoom(usersState, now)) return undefined;
@@ -70,4 +83,13 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     ...(lookUp && { lookUp }),
   };
   kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);
+}
+
+/** A ping is answered, or lost, at once. */
+export function answerPing(site: Site, { id, to, from, body, periodic }: Message<Connect>): void {
+  const { kernel } = site;
+  const { requestId, source, address = '' } = body;
+  const reply = ping(site, source, address, hostOf(to));
+  const answer: ConnectAnswer = { type: 'connectAnswer', reply: true, requestId, outcome: 'answered', ping: reply };
+  kernel.post(to, from, answer, kernel.now, id, periodic);
 }

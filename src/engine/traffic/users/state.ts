@@ -1,6 +1,7 @@
 import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
 import type { Failure, LookUp, RequestEnd, Tally, UsersSpec } from '../../../model/views/users.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
+import type { HttpRequest } from '../../programs/shell/network.ts';
 import type { Target } from './target.ts';
 
 /** A tally that is counted on. */
@@ -88,7 +89,12 @@ export interface Request {
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** The message with which a program in a container has asked. */
-  readonly script?: { readonly requestId: number; readonly cause: number; readonly periodic: boolean };
+  readonly script?: {
+    readonly requestId: number;
+    readonly cause: number;
+    readonly periodic: boolean;
+    readonly sent?: HttpRequest;
+  };
   readonly failure?: Failure;
 }
 

@@ -100,7 +100,7 @@ function More({ of }: { readonly of: string }) {
   );
 }
 
-function Containers({ pod: { spec, status } }: { readonly pod: Pod }) {
+function Containers({ pod: { metadata, spec, status } }: { readonly pod: Pod }) {
   const rows = [
     ...list(spec?.initContainers, status?.initContainerStatuses, TEXT.initContainer),
     ...list(spec?.containers, status?.containerStatuses),
@@ -124,11 +124,18 @@ function Containers({ pod: { spec, status } }: { readonly pod: Pod }) {
             </span>
             <code className={styles.image}>{container.image}</code>
             {of !== undefined && <Detail status={of} />}
+            <Assumptions namespace={metadata.namespace ?? ''} pod={metadata.name} container={container.name} />
           </li>
         ))}
       </ul>
     </Section>
   );
+}
+
+/** What the model could not run in a container, and which outcome it has taken instead. */
+function Assumptions(of: { namespace: string; pod: string; container: string }) {
+  const sentences = useAnswer({ ask: 'assumptions', ...of }, Math.floor(useSecond() / 2000));
+  return sentences?.map((sentence) => <Note key={sentence} icon="info">{`${TEXT.assumed} ${sentence}.`}</Note>);
 }
 
 interface Row {

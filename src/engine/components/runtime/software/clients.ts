@@ -1,7 +1,7 @@
 import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
-import { connection } from '../../../programs/shell/tools/connections.ts';
-import { print } from '../../../programs/shell/tools/io.ts';
-import type { Io, Outcome } from '../../../programs/shell/world.ts';
+import { baseName, print } from '../../../programs/shell/tools/io.ts';
+import { connect, directly } from '../../../programs/shell/tools/network.ts';
+import type { Io, Run } from '../../../programs/shell/world.ts';
 import { option, portOf } from './program.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
@@ -53,13 +53,8 @@ const CLIENTS: Readonly<Record<string, Client>> = {
 
 export const isClient = (name: string): boolean => Object.hasOwn(CLIENTS, name);
 
-/** Runs a client; `listensHere` says whether a process of its own pod has a port. */
-export function runClient(
-  name: string,
-  words: readonly string[],
-  io: Io,
-  listensHere: (port: number) => boolean,
-): Outcome {
+export function* runClient(words: readonly string[], io: Io): Run {
+  const name = baseName(words[0] ?? '');
   const {
     port: usual,
     portFlag = 'port',
@@ -74,9 +69,7 @@ export function runClient(
   const host = given?.split(':')[0] || '127.0.0.1';
   const port =
     portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
-  const isHere = /^(127\.|localhost$|\/)/.test(host);
-  if (!isHere && io.answer?.for !== 'http') return connection(host, port);
-  const isUp = io.answer?.for === 'http' ? io.answer.status !== undefined : listensHere(port);
+  const isUp = !(yield* connect(io, directly, host.startsWith('/') ? '127.0.0.1' : host, port));
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
   const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
   if (!isUp) io.err(filled(down));

@@ -8,7 +8,6 @@ import { type Options, readOptions } from '../../../programs/shell/tools/options
 import type { Io } from '../../../programs/shell/world.ts';
 import { neighboursOf, programsOf } from '../processes.ts';
 import type { Container, ContainerdState } from '../state.ts';
-import { addressOf } from '../system-files.ts';
 
 type Report = (
   state: ContainerdState,
@@ -18,11 +17,6 @@ type Report = (
 
 const size = (count: number, { has }: Options): string | number =>
   has('h') ? forHumans(count) : Math.ceil(count / 1024 ** (has('m') ? 2 : 1));
-
-function addressIn(state: ContainerdState, { podSandboxId }: Container): string {
-  const sandbox = state.sandboxes.get(podSandboxId);
-  return sandbox ? addressOf(state, sandbox) : '';
-}
 
 /** The tools with which people look around in a container. Like the real ones they see the whole node. */
 const REPORTS: Readonly<Record<string, Report>> = {
@@ -79,18 +73,6 @@ const REPORTS: Readonly<Record<string, Report>> = {
     const title = format(columns, ['Proto', 'Recv-Q', 'Send-Q', 'Local Address', 'Foreign Address', 'State']);
     return [title, ...addresses.map((address) => format(columns, ['tcp', 0, 0, address, '0.0.0.0:*', 'LISTEN']))];
   },
-  ip: (state, container, { operands: [what = ''] }) => {
-    const address = addressIn(state, container);
-    if (what.startsWith('r')) return [`default via ${address.replace(/\d+$/, '1')} dev eth0`];
-    const eth0 = ['2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500', `    inet ${address}/24 scope global eth0`];
-    return what.startsWith('a')
-      ? ['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    inet 127.0.0.1/8 scope host lo', ...eth0]
-      : undefined;
-  },
-  ifconfig: (state, container) => [
-    'eth0      Link encap:Ethernet',
-    `          inet addr:${addressIn(state, container)}  Mask:255.255.255.0`,
-  ],
 };
 
 /** Runs a small program of the image that is no tool of the shell. */

@@ -1,13 +1,17 @@
+import { sizeOf } from '../../../programs/shell/bulk.ts';
+import { formatDate } from '../../../programs/shell/date.ts';
 import { Failure } from '../../../programs/shell/failure.ts';
+import { statusLine } from '../../../programs/shell/network.ts';
 import { regex } from '../../../programs/shell/regex.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
-import { statusText } from '../../../programs/shell/tools/connections.ts';
 import type { Location, Site } from './nginx-config.ts';
 import { type Program, portOf } from './program.ts';
 
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
+  /** The file that it is. */
+  readonly file?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -24,7 +28,7 @@ export interface Visit {
 
 const errorPage = (status: number): HttpAnswer => ({
   status,
-  body: `<html>\n<head><title>${statusText(status)}</title></head>\n<body>\n<center><h1>${statusText(status)}</h1></center>\n</body>\n</html>\n`,
+  body: `<html>\n<head><title>${statusLine(status)}</title></head>\n<body>\n<center><h1>${statusLine(status)}</h1></center>\n</body>\n</html>\n`,
 });
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */
@@ -37,9 +41,9 @@ export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): Htt
     text.replace(/\$\{?([a-z_]+)\}?/g, (_all, name: string) => visit.values[name] ?? '');
   if (settings.return) {
     const [status, text] = settings.return;
-    return text === undefined && status !== '200'
-      ? errorPage(Number(status) || 302)
-      : { status: Number(status) || 302, body: filled(text ?? '') };
+    const code = Number(status) || 302;
+    if (code >= 301 && code <= 308) return { ...errorPage(code), headers: { Location: filled(text ?? status ?? '') } };
+    return text === undefined && code !== 200 ? errorPage(code) : { status: code, body: filled(text ?? '') };
   }
   if (settings.stub_status) return { status: 200, body: 'Active connections: 1\n' };
   if (settings.pass)
@@ -53,12 +57,45 @@ export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): Htt
   return answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
 }
 
+const TYPES: Readonly<Record<string, string>> = {
+  css: 'text/css',
+  js: 'application/javascript',
+  json: 'application/json',
+  txt: 'text/plain',
+};
+const httpDate = (at: number): string => formatDate(at, '%a, %d %b %Y %T GMT');
+
+/** The answer with the headers that a web server adds; `writtenAt` is for a file. */
+export function withHeaders(
+  { status, body, file = '', headers }: HttpAnswer,
+  server: string,
+  now: number,
+  writtenAt?: number,
+): HttpAnswer {
+  const size = sizeOf(body);
+  const isFile = writtenAt !== undefined;
+  const isHtml = /\.html?$/.test(file) || (!isFile && body.startsWith('<'));
+  const all = {
+    ...(server && { Server: server }),
+    Date: httpDate(now),
+    'Content-Type': isHtml ? 'text/html' : (TYPES[file.replace(/.*\./, '')] ?? 'application/octet-stream'),
+    'Content-Length': String(size),
+    ...(isFile && { 'Last-Modified': httpDate(writtenAt) }),
+    Connection: 'keep-alive',
+    ...(isFile && {
+      ETag: `"${Number(formatDate(writtenAt, '%s')).toString(16)}-${size.toString(16)}"`,
+      'Accept-Ranges': 'bytes',
+    }),
+  };
+  return { status, body, headers: { ...all, ...headers } };
+}
+
 /** `withoutIndex`: the status for a directory that has no index; with 200 its names are listed. */
 function fileAt(given: string, index: readonly string[], withoutIndex: number, { read, list }: Visit): HttpAnswer {
   const path = absolute('/', given);
   for (const name of given.endsWith('/') ? index : ['', ...index]) {
     const body = read(absolute(path, name));
-    if (body !== undefined) return { status: 200, body };
+    if (body !== undefined) return { status: 200, body, file: absolute(path, name) };
   }
   const names = list(path);
   if (names === undefined || withoutIndex !== 200) return errorPage(names ? withoutIndex : 404);

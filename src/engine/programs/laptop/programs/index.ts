@@ -1,10 +1,11 @@
-import type { Program, Programs } from '../program.ts';
-import { curl, wget } from './curl.ts';
+import { Failure } from '../../shell/failure.ts';
+import { quoted } from '../../shell/state.ts';
+import { networkTools } from '../../shell/tools/network.ts';
+import { CLEAR } from '../../shell/tools/watch.ts';
+import type { Program, Programs } from '../../shell/world.ts';
 import { editor } from './editor.ts';
-import { jq } from './jq/index.ts';
-import { openssl } from './openssl.ts';
-import { docker, ssh } from './ssh.ts';
-import { CLEAR, watch } from './watch.ts';
+import { docker, NO_BUILDS, ssh } from './ssh.ts';
+import { fromTerminal } from './transfer.ts';
 
 const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl get pods -A -o wide
@@ -20,40 +21,45 @@ Pipes, loops, curl, jq, grep and watch work.
 Tab completes, ↑ recalls a line, Ctrl-C stops.
 `;
 
-const says = (text: string, code = 0): Program =>
-  // biome-ignore lint/correctness/useYield: every program is a generator, also one that asks for nothing
-  function* (invocation) {
-    if (code === 0) invocation.out(text);
-    else invocation.err(`${invocation.argv[0]}: ${text}\n`);
-    return code;
+const says =
+  (text: string, code = 0): Program =>
+  (_argv, io) => {
+    if (code !== 0) throw new Failure(text, code);
+    io.out(text);
+    return 0;
   };
+
+/** Everybody here may do everything: what follows `sudo` just runs. */
+const sudo: Program = ([, ...args]) => {
+  const at = args.findIndex((arg) => !/^-|^\w+=/.test(arg));
+  return (args[at] ?? 'su') === 'su' ? 0 : { script: quoted(args.slice(at)) };
+};
 
 const noClusters = says('not part of this model: clusters are made from the menu of the page.', 127);
 const noNames = says("the cluster's names are known only inside pods: try kubectl exec POD -- nslookup NAME.", 1);
 
-/** What is installed on the laptop beside kubectl and what every shell has. */
+/** What the laptop has in the place of a node's programs. */
+export const LAPTOP_PROGRAMS: Programs = { dig: noNames, host: noNames, nslookup: noNames };
+
+/** What is installed on the laptop and the nodes beside kubectl and what every shell has. */
 export const PROGRAMS: Programs = {
+  ...networkTools(fromTerminal),
   clear: says(`${CLEAR}\x1b[3J`),
   // Tab works without it, also for aliases.
   complete: says(''),
-  curl,
-  dig: noNames,
   docker,
   emacs: editor,
   helm: says('not part of this model: run helm template elsewhere, and apply what it prints here.', 127),
   help: says(HELP),
-  jq,
   kind: noClusters,
   kubeadm: noClusters,
   minikube: noClusters,
   nano: editor,
-  nslookup: noNames,
-  openssl,
+  podman: says(NO_BUILDS, 127),
   ssh,
+  sudo,
   vi: editor,
   vim: editor,
-  watch: Object.assign(watch, { interrupted: 0 }),
-  wget,
   yq: says(
     'not part of this model: kubectl prints any file as JSON for jq with create --dry-run=client -o json -f FILE.',
     127,

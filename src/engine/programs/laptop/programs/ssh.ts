@@ -1,59 +1,48 @@
+import { Failure } from '../../shell/failure.ts';
 import { quoted } from '../../shell/state.ts';
-import type { ToolResult } from '../errands.ts';
-import { absolute } from '../paths.ts';
-import { errand, type Invocation, type Program, type Run, runCommand, writeFile } from '../program.ts';
+import type { Io } from '../../shell/world.ts';
+import { errand, type Run, runCommand, type TerminalWorld } from '../program.ts';
 
 /** `ssh NODE [COMMAND]`: a shell as root on one of the cluster's machines. */
-export function* ssh(invocation: Invocation, args: readonly string[] = invocation.argv.slice(1)): Run {
+export function* ssh([, ...args]: readonly string[], io: Io): Run {
   const at = args.findIndex((arg, i) => !arg.startsWith('-') && !/^-[ilop]$/.test(args[i - 1] ?? ''));
   const name = args[at]?.replace(/.*@/, '');
   const fail = (why: string): number => {
-    invocation.err(`${why}\n`);
+    io.err(why);
     return 255;
   };
   if (name === undefined) return fail('usage: ssh NODE [command]');
-  const host = yield* errand(invocation, { kind: 'find', name });
+  const host = yield* errand(io.world.wallNow, { kind: 'find', name });
   if (!host) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`);
-  if (!(yield* errand(invocation, { kind: 'find', name }, host)))
+  if (!(yield* errand(io.world.wallNow, { kind: 'find', name }, host)))
     return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
-  const command =
-    args
-      .slice(at + 1)
-      .join(' ')
-      .replace(/^-- |^(\/bin\/)?(ba)?sh$/, '') || invocation.input;
-  if (command === undefined) return (yield { ask: 'login', host }) as number;
-  const { out, code } = yield* runCommand(command, host);
-  invocation.out(out);
+  const command = args
+    .slice(at + 1)
+    .join(' ')
+    .replace(/^-- |^(\/bin\/)?(ba)?sh$/, '');
+  if (command === '' && !io.isPiped) return (yield { ask: 'login', host }) as number;
+  const { out, code } = yield* runCommand(command || io.input(), host);
+  io.out(out);
   return code;
 }
+
+export const NO_BUILDS =
+  'building and running images is not part of this model: use an image that exists, or any name as a stand-in.';
 
 /** `docker exec` is how people get on a node of kind. */
-export function* docker(invocation: Invocation): Run {
-  const [, verb, ...args] = invocation.argv;
+export function* docker([, verb = '', ...args]: readonly string[], io: Io): Run {
   const [node = '', ...command] = args.slice(args.findIndex((arg) => !arg.startsWith('-')));
-  if (verb === 'exec') return yield* ssh(invocation, [node, command.length > 1 ? quoted(command) : command.join()]);
-  invocation.err('docker: only `docker exec -it NODE bash` works here; on a node, crictl shows the containers.\n');
-  return 1;
+  if (verb === 'exec') return yield* ssh(['ssh', node, command.length > 1 ? quoted(command) : command.join()], io);
+  if (/^(build|buildx|tag|push|pull|run|login|images?)$/.test(verb)) throw new Failure(NO_BUILDS);
+  throw new Failure('only `docker exec -it NODE bash` works here; on a node, crictl shows the containers.');
 }
 
-function* runOnNode(invocation: Invocation): Run {
-  const { argv, host } = invocation;
-  const lost: ToolResult = { err: `${host} does not answer; exit leaves it.\n`, code: 255 };
-  const {
-    out = '',
-    err = '',
-    code = 0,
-    files = {},
-  } = (yield* errand(invocation, { kind: 'tool', argv }, host)) ?? lost;
-  for (const [path, text] of Object.entries(files)) {
-    if (yield* writeFile(absolute(invocation, path), text)) continue;
-    invocation.err(`Error: could not open ${path}\n`);
-    return 1;
-  }
-  invocation.out(out);
-  invocation.err(err);
-  return code;
+/** Any program that looks into a node: the node itself runs it. */
+export function* onNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
+  const { host, wallNow } = io.world;
+  const result = yield* errand(wallNow, { kind: 'tool', argv, cwd: io.cwd }, host);
+  if (result === undefined) throw new Failure(`${host} does not answer; exit leaves it.`, 255);
+  io.out(result.out);
+  io.errText(result.err);
+  return result.code;
 }
-
-/** Any tool that looks into a node: the node itself runs it. */
-export const nodeTool: Program = Object.assign(runOnNode, { isOnNodes: true });

@@ -1,23 +1,27 @@
 import type { Answer, Call } from '../../../api/client/messages.ts';
+import {
+  CONNECT_ONLY,
+  type HttpQuestion,
+  type HttpReply,
+  type HttpRequest,
+  type Question,
+  type ReplyTo,
+  type Url,
+} from '../../shell/network.ts';
+import { pause } from '../../shell/tools/basics.ts';
+import type { Io, Network, Run as Waiting } from '../../shell/world.ts';
 import { isApiServer, userIn } from '../credentials.ts';
-import type { HttpReply, HttpRequest } from '../errands.ts';
-import { apiCallOf, apiReplyOf, download } from '../http.ts';
-import { errand, type Identity, type Invocation, next, open, type PortReply, type Run, request } from '../program.ts';
-
-export interface Url {
-  readonly scheme: string;
-  readonly host: string;
-  readonly port: number;
-  readonly path: string;
-}
-
-/** Reads an address as people type it, with or without its scheme. */
-export function urlOf(text: string): Url | undefined {
-  const [, scheme = 'http', host, port, path = ''] =
-    /^(?:(https?):\/\/)?([\w.-]+)(?::(\d*))?([/?].*)?$/.exec(text) ?? [];
-  if (host === undefined || Number(port) > 65_535) return undefined;
-  return { scheme, host, port: Number(port || (scheme === 'https' ? 443 : 80)), path: path.replace(/^\/?/, '/') };
-}
+import { apiCallOf, apiReplyOf, download, NOT_FETCHED, type Output } from '../http.ts';
+import {
+  errand,
+  type Identity,
+  next,
+  open,
+  type PortReply,
+  type Run,
+  request,
+  type TerminalWorld,
+} from '../program.ts';
 
 export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${host}:${port}`;
 
@@ -25,9 +29,32 @@ export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${
 export const isOutside = ({ host }: Url): boolean =>
   /\.[a-z]{2,}$/i.test(host) && !/\.(local|localhost|internal|svc|default|test|example|lan)$/i.test(host);
 
+/** Linux gives up a connection after six more tries. */
+const CONNECT_MS = 130_000;
+
+/** The way to the network from the laptop, or from a node that somebody has logged in to. */
+export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question): Waiting<ReplyTo<Question>> {
+  const { world } = io;
+  if (question.for !== 'http') {
+    const reply = yield* errand(world.wallNow, { kind: 'network', question }, world.host);
+    return reply ?? (question.for === 'ping' ? {} : { records: [], isLost: true });
+  }
+  const { url, request: asked, isTrusting, timeoutMs = CONNECT_MS } = question;
+  if (isOutside(url) && !['GET', 'HEAD'].includes(asked.method))
+    return { failure: 'empty', why: 'Addresses outside the model can only be read' };
+  if (isApiServer(originOf(url)) && !isTrusting)
+    return { failure: 'empty', why: 'SSL certificate problem: unable to get local issuer certificate' };
+  const reply = yield* transfer({ out: io.out, err: io.errText, now: () => world.wallNow }, question, world.host);
+  if ('failure' in reply && reply.failure === 'silence') yield* pause(io, timeoutMs);
+  return reply;
+} as Network;
+
 /** Takes a request to whoever has the address: the API server, a process of this computer, a node, or the web. */
-export function* transfer(invocation: Invocation, url: Url, asked: HttpRequest, certificate?: string): Run<HttpReply> {
+export function* transfer(invocation: Output, question: HttpQuestion, host?: string): Run<HttpReply> {
+  const { url, request: asked, certificate } = question;
   const { host: address, port } = url;
+  if (asked.method === CONNECT_ONLY && isApiServer(originOf({ ...url, scheme: 'https' })))
+    return { status: 200, text: '' };
   if (isApiServer(originOf(url))) {
     const token = asked.headers.authorization?.replace(/^Bearer\s*/, '');
     return yield* askApi(invocation, asked, { user: userIn(token, certificate) });
@@ -35,18 +62,18 @@ export function* transfer(invocation: Invocation, url: Url, asked: HttpRequest, 
   if (isOutside(url)) {
     const place = port === 80 || port === 443 ? address : `${address}:${port}`;
     const answer = yield* download(invocation, `https://${place}${url.path}`);
-    return answer.status === 0 ? { failure: 'empty' } : answer;
+    return answer.status === 0 ? { failure: 'empty', why: NOT_FETCHED } : answer;
   }
   if (/^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address)) {
     const reply = (yield { ask: 'dial', port, request: asked }) as PortReply | undefined;
     if (reply !== undefined) return 'relayAs' in reply ? yield* askApi(invocation, asked, reply.relayAs) : reply;
-    if (invocation.host === undefined) return { failure: 'refused' };
+    if (host === undefined) return { failure: 'refused' };
   }
-  const reply = yield* errand(invocation, { kind: 'http', address, port, request: asked }, invocation.host);
-  return reply ?? { failure: 'silence' };
+  const reply = yield* errand(invocation.now(), { kind: 'network', question }, host);
+  return (reply as HttpReply | undefined) ?? { failure: 'silence' };
 }
 
-function* askApi(invocation: Invocation, asked: HttpRequest, as: Identity): Run<HttpReply> {
+function* askApi(invocation: Output, asked: HttpRequest, as: Identity): Run<HttpReply> {
   const call = apiCallOf(asked);
   const answer = /[?&](watch|follow)\b/.test(asked.path)
     ? yield* followApi(invocation, call, as)
@@ -55,7 +82,7 @@ function* askApi(invocation: Invocation, asked: HttpRequest, as: Identity): Run<
 }
 
 /** Prints what comes in pieces as it comes; gives the answer that ends it, if there is one. */
-export function* followApi(invocation: Invocation, call: Call, as: Identity): Run<Answer | undefined> {
+export function* followApi(invocation: Output, call: Call, as: Identity): Run<Answer | undefined> {
   yield* open(call, as);
   for (;;) {
     const happening = yield* next();

@@ -1,11 +1,11 @@
 import { assume } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
-import type { Io, Tools } from '../world.ts';
+import type { Io, Programs } from '../world.ts';
 import { each, isDirectory, orInput, print, read, tree, write } from './io.ts';
 import { readOptions } from './options.ts';
 
 /** What backups are made with. Nothing gets smaller, and an archive has a form of its own. */
-export const archiveTools: Tools = {
+export const archiveTools: Programs = {
   tar,
   gzip,
   gunzip: (argv, io) => gzip([...argv, '-d'], io),

@@ -5,7 +5,7 @@ import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
 import { regex } from '../regex.ts';
 import { runTest } from '../test-command.ts';
-import type { Io, Outcome, Tools } from '../world.ts';
+import type { Io, Programs, Run } from '../world.ts';
 import { baseName, print } from './io.ts';
 import { amountOf, millisecondsOf, readOptions } from './options.ts';
 
@@ -15,12 +15,14 @@ const WITHOUT_EFFECT = ': true break continue sync stty hash disown logger renic
 const SETTINGS = ['ulimit', 'umask', 'shopt'];
 
 /** What scripts are held together with. */
-export const basicTools: Tools = {
+export const basicTools: Programs = {
   ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, () => 0])),
   ...Object.fromEntries(SETTINGS.map((name) => [name, notModelled])),
   ...{ date, expr, read, sleep },
   false: () => 1,
-  usleep: ([, micros = ''], io) => pause(io, amountOf(micros) / 1000),
+  *usleep([, micros = ''], io) {
+    return yield* pause(io, amountOf(micros) / 1000);
+  },
   test: (argv, io) => runTest(argv.slice(1), io, false),
   '[': (argv, io) => bracket(argv, io, ']'),
   '[[': (argv, io) => bracket(argv, io, ']]'),
@@ -52,17 +54,18 @@ const SHORTEST_SLEEP_MS = 10;
 const LONGEST_SLEEP_MS = 1e12;
 
 /** Waits so long, and then ends well. */
-export function pause(io: Io, ms: number): Outcome {
-  if (io.resumed || ms === 0) return 0;
-  if (ms > LONGEST_SLEEP_MS) return { for: 'signal' };
-  return { for: 'time', until: io.world.now + Math.max(SHORTEST_SLEEP_MS, Math.round(ms)) };
+export function* pause(io: Io, ms: number): Run<number> {
+  if (ms > LONGEST_SLEEP_MS) yield { for: 'signal' };
+  else if (ms > 0) yield { for: 'time', until: io.world.now + Math.max(SHORTEST_SLEEP_MS, Math.round(ms)) };
+  return 0;
 }
 
-function sleep([, ...words]: readonly string[], io: Io): Outcome {
+function* sleep([, ...words]: readonly string[], io: Io): Run {
   if (words.length === 0) throw new Failure('missing operand');
-  return pause(
+  const each = words.map((word) => (/^inf(inity)?$/i.test(word) ? Infinity : millisecondsOf(word)));
+  return yield* pause(
     io,
-    words.reduce((sum, word) => sum + (/^inf(inity)?$/i.test(word) ? Infinity : millisecondsOf(word)), 0),
+    each.reduce((a, b) => a + b),
   );
 }
 
@@ -71,10 +74,9 @@ function bracket(argv: readonly string[], io: Io, close: string): number {
   return runTest(argv.slice(1, -1), io, close === ']]');
 }
 
-function read(argv: readonly string[], io: Io): Outcome {
+function* read(argv: readonly string[], io: Io): Run {
   const { operands, value } = readOptions(argv, 'a d n p t u');
-  if (!io.isPiped && io.world.hasOpenInput && io.answer?.for !== 'line') return { for: 'line' };
-  const typed = io.answer?.for === 'line' ? io.answer.text : undefined;
+  const typed = !io.isPiped && io.world.hasOpenInput ? ((yield { for: 'line' }) as string | undefined) : undefined;
   const text = typed === undefined ? io.input() : `${typed}\n`;
   const end = text.indexOf(value('d') === '' ? '\0' : (value('d') ?? '\n'));
   io.setInput(end < 0 ? '' : text.slice(end + 1));

@@ -1,6 +1,5 @@
 import { firstBytes } from '../bulk.ts';
-import type { ShellWait } from '../state.ts';
-import type { Io } from '../world.ts';
+import type { Io, Run } from '../world.ts';
 import { each, held, orInput, read, warnOfBulk } from './io.ts';
 import { amountOf, readOptions } from './options.ts';
 
@@ -33,7 +32,7 @@ export function head(argv: readonly string[], io: Io): number {
 }
 
 /** Prints the end of files, and with `-f` goes on to print what is appended. */
-export function tail(argv: readonly string[], io: Io): number | ShellWait {
+export function* tail(argv: readonly string[], io: Io): Run {
   const { paths, count, sign, isBytes, has, title } = readCount(argv);
   const show = (path: string): void => {
     const text = held(io.world, read(io, path));
@@ -41,15 +40,17 @@ export function tail(argv: readonly string[], io: Io): number | ShellWait {
     io.out(title(path) + parts.slice(Math.max(0, sign === '+' ? count - 1 : parts.length - count)).join(''));
   };
   if (!has('f', 'F', 'follow') || paths[0] === '-') return each(io, 'tail', paths, show);
-  if (paths.every((path) => path.startsWith('/dev/'))) return { for: 'signal' };
-  for (const path of paths) {
+  if (paths.every((path) => path.startsWith('/dev/'))) yield { for: 'signal' };
+  const before = io.carried as readonly (readonly [length: number, place: string])[] | undefined;
+  const places = paths.map((path, n) => {
     // A file that is followed may come later.
     const text = io.world.readFile(io.path(path)) ?? '';
-    const [length, place]: [number, string] = JSON.parse(io.get(`%tail ${path}`) ?? '[0,""]');
+    const [length = 0, place = ''] = before?.[n] ?? [];
     const at = text.endsWith(place, length) ? length - place.length : text.lastIndexOf(place);
-    if (io.resumed) io.out(at < 0 ? text : text.slice(at + place.length));
+    if (before) io.out(at < 0 ? text : text.slice(at + place.length));
     else if (text !== '') show(path);
-    io.set(`%tail ${path}`, JSON.stringify([text.length, text.slice(-PLACE_LENGTH)]));
-  }
-  return { for: 'time', until: io.world.now + FOLLOW_MS };
+    return [text.length, text.slice(-PLACE_LENGTH)];
+  });
+  yield { for: 'time', until: io.world.now + FOLLOW_MS };
+  return { again: places };
 }

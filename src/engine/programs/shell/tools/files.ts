@@ -1,7 +1,7 @@
 import { isAssumed } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
-import type { Io, Outcome, Tools } from '../world.ts';
+import type { Io, Programs, Run } from '../world.ts';
 import { find } from './find.ts';
 import { baseName, cannot, each, exists, held, isDirectory, NO_SUCH_FILE, print, read, tree, write } from './io.ts';
 import { du, ls, modeOf, stat } from './listing.ts';
@@ -9,7 +9,7 @@ import { amountOf, readOptions } from './options.ts';
 import { changedMode } from './owners.ts';
 
 /** The tools for files and directories. A link is a copy. */
-export const fileTools: Tools = {
+export const fileTools: Programs = {
   ...{ dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
   ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
   install: (argv, io) => (argv.includes('-d') ? mkdir([...argv, '-p'], io) : copy(argv, io)),
@@ -113,14 +113,14 @@ function resize(argv: readonly string[], io: Io): number {
   );
 }
 
-function dd([, ...words]: readonly string[], io: Io): Outcome {
+function* dd([, ...words]: readonly string[], io: Io): Run {
   const given = new Map(words.map((word) => word.split('=', 2) as [string, string]));
   const block = amountOf(given.get('bs') ?? '512') || 1;
   held(io.world, bulk(block));
   const count = given.get('count');
   const text = firstBytes(read(io, given.get('if')), count === undefined ? Infinity : block * amountOf(count));
   const to = given.get('of') ?? '/dev/stdout';
-  if (to === '/dev/null' && sizeOf(text) >= ENDLESS_BYTES) return { for: 'signal', isBusy: true };
+  if (to === '/dev/null' && sizeOf(text) >= ENDLESS_BYTES) yield { for: 'signal', isBusy: true };
   write(io, to, text, given.get('oflag') === 'append', `error writing '${to}'`);
   const records = `${Math.floor(sizeOf(text) / block)}+${Math.sign(sizeOf(text) % block)} records`;
   if (given.get('status') !== 'none') io.err(`${records} in\n${records} out`);

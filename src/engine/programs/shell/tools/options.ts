@@ -65,3 +65,9 @@ export function millisecondsOf(text: string): number {
   if (digits === undefined) throw new Failure(`invalid number '${text}'`);
   return Number(digits) * (UNITS[unit || 's'] as number);
 }
+
+/** The part of a question that says how long it may take; 0 seconds is no limit. */
+export function within(seconds: string | undefined): { timeoutMs?: number } {
+  const timeoutMs = Math.round(millisecondsOf(seconds ?? '0'));
+  return timeoutMs > 0 ? { timeoutMs } : {};
+}

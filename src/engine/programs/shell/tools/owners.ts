@@ -1,12 +1,12 @@
 import { isAssumed, NotModelled } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Stat } from '../file-system.ts';
-import type { Io, Tools } from '../world.ts';
+import type { Io, Programs } from '../world.ts';
 import { each, exists, linesOf, NO_SUCH_FILE, print, tree } from './io.ts';
 import { readOptions } from './options.ts';
 
 /** The tools for users, owners and permissions. */
-export const ownerTools: Tools = {
+export const ownerTools: Programs = {
   ...{ chmod, chown, id },
   chgrp: chown,
   groups: (_argv, io) => id(['id', '-Gn'], io),

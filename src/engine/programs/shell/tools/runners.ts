@@ -1,17 +1,18 @@
 import { Failure } from '../failure.ts';
 import { quoted } from '../state.ts';
-import type { Builtin, Io, Outcome, Tools } from '../world.ts';
+import type { Io, Outcome, Program, Programs } from '../world.ts';
 import { unescaped } from './format.ts';
 import { linesOf, print, read } from './io.ts';
 import { amountOf, millisecondsOf, readOptions } from './options.ts';
+import { watch } from './watch.ts';
 
 /** Runs what follows its options and so many words of its own. */
 const before =
-  (valued: string, words = 0): Builtin =>
+  (valued: string, words = 0): Program =>
   (argv) => ({ script: quoted(readOptions(argv, valued, true).operands.slice(words)) });
 
 /** The tools that run other commands. */
-export const runnerTools: Tools = {
+export const runnerTools: Programs = {
   ...Object.fromEntries(['nohup', 'setsid', 'time', 'busybox', 'tini', 'dumb-init'].map((name) => [name, before('')])),
   nice: before('n'),
   stdbuf: before('o e i'),
@@ -28,10 +29,7 @@ export const runnerTools: Tools = {
     const timeoutMs = Math.round(millisecondsOf(value('t') ?? operands.shift() ?? ''));
     return { script: quoted(operands), ...(timeoutMs > 0 && { timeoutMs }) };
   },
-  watch: (argv) => {
-    const { operands, value } = readOptions(argv, 'n', true);
-    return { script: `while :; do ${operands.join(' ')}; sleep ${millisecondsOf(value('n') ?? '2') / 1000}; done` };
-  },
+  watch,
 };
 
 function env(argv: readonly string[], io: Io): Outcome {

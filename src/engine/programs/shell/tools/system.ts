@@ -1,15 +1,16 @@
 import { Failure } from '../failure.ts';
 import { signalNamed } from '../jobs.ts';
 import { regex } from '../regex.ts';
-import type { Io, Process, Tools } from '../world.ts';
+import type { Io, Process, Programs } from '../world.ts';
 import { format } from './format.ts';
 import { baseName, each, print } from './io.ts';
 import { readOptions } from './options.ts';
+import { nameOf } from './owners.ts';
 
 const KERNEL = '6.8.0-52-generic';
 
 /** The tools that tell of the machine and its processes. */
-export const systemTools: Tools = {
+export const systemTools: Programs = {
   ...{ ps, kill, pkill: kill, killall: kill, pgrep, pidof: pgrep },
   hostname: (argv, io) => {
     const { has } = readOptions(argv);
@@ -33,10 +34,20 @@ function ps(argv: readonly string[], io: Io): number {
   const others = processesOf(io);
   const own = { pid: Math.max(0, ...others.map(({ pid }) => pid)) + 6, uid: io.world.user.uid, argv };
   const isListed = others.some((one) => one.argv.join() === argv.join());
-  const rows = (isListed ? others : [...others, own]).map((one) =>
-    format('%5d %-8s  0:00 %s', [one.pid, one.uid || 'root', one.argv.join(' ').replaceAll('\n', ' ')]),
-  );
-  return print(io, ['PID   USER     TIME  COMMAND', ...rows]);
+  const all = (isListed ? others : [...others, own]).map(({ pid, uid, argv: words }) => ({
+    pid,
+    user: nameOf(io, 'passwd', uid) ?? uid,
+    command: words.join(' ').replaceAll('\n', ' ') || '[not modelled]',
+  }));
+  if (io.world.isBusybox)
+    return print(io, [
+      'PID   USER     TIME  COMMAND',
+      ...all.map(({ pid, user, command }) => format('%5d %-8s  0:00 %s', [pid, user, command])),
+    ]);
+  return print(io, [
+    'USER         PID COMMAND',
+    ...all.map(({ pid, user, command }) => format('%-8s %7d %s', [user, pid, command])),
+  ]);
 }
 
 function pidsOf(tool: string, pattern: string, isWholeLine: boolean, io: Io): number[] {

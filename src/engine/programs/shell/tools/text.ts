@@ -4,7 +4,7 @@ import { sha256Hex } from '../../../kernel/sha256.ts';
 import { assume } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
-import type { Io, Outcome, Tools } from '../world.ts';
+import type { Io, Outcome, Programs, Run } from '../world.ts';
 import { awk } from './awk/index.ts';
 import { column, cut, paste, tr } from './columns.ts';
 import { head, tail } from './ends.ts';
@@ -16,7 +16,7 @@ import { sed } from './sed.ts';
 import { shuf, sort, uniq } from './sort.ts';
 
 /** The tools that make and change text. */
-export const textTools: Tools = {
+export const textTools: Programs = {
   ...{ awk, base64, cat, column, cut, diff, echo, grep, head, paste, printf, sed, seq, shuf, sort, tail, tee, tr },
   ...{ hexdump, uniq, wc, yes, less: cat, more: cat },
   egrep: ([, ...rest], io) => grep(['grep', '-E', ...rest], io),
@@ -77,11 +77,8 @@ function printf(argv: readonly string[], io: Io): number {
 
 function cat(argv: readonly string[], io: Io): Outcome {
   const { operands, has } = readOptions(argv);
-  if (operands.length === 0 && !io.isPiped && io.world.hasOpenInput) {
-    const typed = io.answer?.for === 'line' ? io.answer.text : undefined;
-    if (typed !== undefined) print(io, [typed]);
-    return io.resumed && typed === undefined ? 0 : { for: 'line' };
-  }
+  if (operands.length === 0 && !io.isPiped && io.world.hasOpenInput)
+    return { script: `while IFS= read -r line; do printf '%s\\n' "$line"; done`, name: 'cat' };
   return each(io, 'cat', orInput(operands), (path) => {
     if (has('n'))
       print(
@@ -101,7 +98,7 @@ function tee(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv);
   const text = read(io);
   io.out(text);
-  return each(io, 'tee', operands, (path) => write(io, path, text, has('a', 'append') || io.resumed));
+  return each(io, 'tee', operands, (path) => write(io, path, text, has('a', 'append') || io.carried === true));
 }
 
 function wc(argv: readonly string[], io: Io): number {
@@ -155,9 +152,10 @@ function seq(argv: readonly string[], io: Io): number {
 /** Lines of `yes` that can be read; bulk follows. */
 const YES_LINES = 1_000;
 
-function yes(argv: readonly string[], io: Io): Outcome {
+function* yes(argv: readonly string[], io: Io): Run {
   io.out(`${argv.slice(1).join(' ') || 'y'}\n`.repeat(YES_LINES) + bulk(ENDLESS_BYTES));
-  return io.isDiscarded || !io.isCaptured ? { for: 'signal', isBusy: true } : 0;
+  if (io.isDiscarded || !io.isCaptured) yield { for: 'signal', isBusy: true };
+  return 0;
 }
 
 function base64(argv: readonly string[], io: Io): number {

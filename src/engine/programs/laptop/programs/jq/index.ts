@@ -1,8 +1,9 @@
 import { parseJson } from '../../../../api/json.ts';
 import { EPOCH_SECONDS } from '../../../../api/time.ts';
+import { NotModelled } from '../../../shell/assumptions.ts';
+import { read } from '../../../shell/tools/io.ts';
 import { type Options, readOptions } from '../../../shell/tools/options.ts';
-import { absolute } from '../../paths.ts';
-import { type Invocation, type Run, readFile } from '../../program.ts';
+import type { Io } from '../../../shell/world.ts';
 import { check, evaluate } from './evaluate.ts';
 import { type Filter, parseFilter } from './parse.ts';
 import { compare, fail, isObject, isTrue } from './values.ts';
@@ -10,9 +11,11 @@ import { compare, fail, isObject, isTrue } from './values.ts';
 const MOST_STEPS = 500_000;
 
 /** jq, as far as people use it on what kubectl prints. Source: the jq 1.7 manual */
-export function* jq(invocation: Invocation): Run {
-  const argv = [...invocation.argv];
-  const variables: Record<string, unknown> = { $ENV: invocation.env, $__now: EPOCH_SECONDS + invocation.now() / 1000 };
+export function jq(words: readonly string[], io: Io): number {
+  const argv = [...words];
+  const $ENV = Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2)));
+  const variables: Record<string, unknown> = { $ENV, $__now: EPOCH_SECONDS + io.world.wallNow / 1000 };
+  const input = io.input();
   let filter: Filter | undefined;
   try {
     for (let at = argv.length - 1; at >= 0; at--) {
@@ -25,26 +28,27 @@ export function* jq(invocation: Invocation): Run {
     const program = parseFilter(source);
     check(program);
     filter = program;
-    const inputs = (yield* inputsOf(invocation, options, files)).values();
+    const inputs = inputsOf(io, options, files).values();
     const scope = { variables, inputs, budget: { steps: MOST_STEPS } };
     let last: unknown = null;
     for (const value of options.has('n', 'null-input') ? [null] : inputs)
-      for ({ value: last } of evaluate(filter, { value }, scope)) invocation.out(printed(last, options));
+      for ({ value: last } of evaluate(filter, { value }, scope)) io.out(printed(last, options));
     return options.has('e', 'exit-status') && !isTrue(last) ? 1 : 0;
   } catch (error) {
+    if (error instanceof NotModelled) throw error;
     const { message } = error as Error;
-    const line = (invocation.input ?? '').split('\n').length - 1;
-    invocation.err(
+    const line = input.split('\n').length - 1;
+    io.errText(
       filter ? `jq: error (at <stdin>:${line}): ${message}\n` : `jq: error: ${message}\njq: 1 compile error\n`,
     );
     return filter ? 5 : 3;
   }
 }
 
-function* inputsOf(invocation: Invocation, options: Options, files: readonly string[]): Run<unknown[]> {
-  let text = files.length === 0 ? (invocation.input ?? '') : '';
+function inputsOf(io: Io, options: Options, files: readonly string[]): unknown[] {
+  let text = files.length === 0 ? read(io) : '';
   for (const file of files)
-    text += (yield* readFile(absolute(invocation, file))) ?? fail(`Could not open ${file}: No such file or directory`);
+    text += io.world.readFile(io.path(file)) ?? fail(`Could not open ${file}: No such file or directory`);
   const isWhole = options.has('s', 'slurp');
   if (options.has('R', 'raw-input')) return isWhole ? [text] : text.replace(/\n$/, '').split('\n');
   return isWhole ? [documentsIn(text)] : documentsIn(text);

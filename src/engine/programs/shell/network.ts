@@ -1,0 +1,126 @@
+/** What programs ask of the network, and what they are told. Each world has its own way to the network. */
+
+export interface Url {
+  readonly scheme: string;
+  readonly host: string;
+  readonly port: number;
+  /** With its query. */
+  readonly path: string;
+}
+
+/** Reads an address as people type it, with or without its scheme. */
+export function urlOf(text: string): Url | undefined {
+  const [, scheme = 'http', host, port, path = ''] =
+    /^(?:(https?):\/\/)?(?:[^/@]*@)?([\w.-]+)(?::(\d*))?([/?].*)?$/.exec(text) ?? [];
+  if (host === undefined || Number(port) > 65_535) return undefined;
+  return { scheme, host, port: Number(port || (scheme === 'https' ? 443 : 80)), path: path.replace(/^\/?/, '/') };
+}
+
+export const isAddress = (word: string): boolean => /^\d+(\.\d+){3}$/.test(word);
+
+export type Headers = Readonly<Record<string, string>>;
+
+export interface HttpRequest {
+  /** `CONNECT_ONLY` opens the connection and sends nothing. */
+  readonly method: string;
+  /** With its query. */
+  readonly path: string;
+  /** Names are in lower case. */
+  readonly headers: Headers;
+  readonly body?: string;
+}
+
+export const CONNECT_ONLY = '';
+
+/** Why there is no answer. */
+export type Trouble = 'no-name' | 'refused' | 'silence' | 'empty';
+
+export interface Page {
+  readonly status: number;
+  readonly text: string;
+  /** Spelled as they are sent. */
+  readonly headers?: Headers;
+}
+
+/** `why` is for what only this world can say; `address` is where the request went. */
+export type HttpReply = Page | { readonly failure: Trouble; readonly address?: string; readonly why?: string };
+
+/** The header with which a server says that the model has made its answer up. */
+export const STAND_IN: Headers = { 'X-Orrery': 'stand-in' };
+
+export interface LookupQuestion {
+  readonly for: 'lookup';
+  readonly name: string;
+  readonly type?: 'A' | 'AAAA' | 'SRV' | 'PTR' | 'CNAME';
+  /** Whom to ask, if not the server of /etc/resolv.conf. */
+  readonly server?: string;
+  /** Without the search list. */
+  readonly isExact?: boolean;
+  readonly timeoutMs?: number;
+}
+
+export interface LookupReply {
+  readonly records: readonly string[];
+  /** The full name that exists; absent when there is none. */
+  readonly name?: string;
+  /** The targets of the CNAME records on the way to the others. */
+  readonly aliases?: readonly string[];
+  readonly ttl?: number;
+  /** No server has answered. */
+  readonly isLost?: true;
+}
+
+export interface HttpQuestion {
+  readonly for: 'http';
+  readonly url: Url;
+  readonly request: HttpRequest;
+  readonly timeoutMs?: number;
+  /** The client's certificate. */
+  readonly certificate?: string;
+  /** It takes the server's certificate although no public authority has signed it. */
+  readonly isTrusting?: boolean;
+}
+
+export interface PingQuestion {
+  readonly for: 'ping';
+  readonly address: string;
+  readonly timeoutMs?: number;
+}
+
+/** Without `ms` nothing has come back. */
+export interface PingReply {
+  readonly ms?: number;
+  readonly hops?: number;
+}
+
+export type Question = LookupQuestion | HttpQuestion | PingQuestion;
+
+export type ReplyTo<Q extends Question> = { lookup: LookupReply; http: HttpReply; ping: PingReply }[Q['for']];
+
+export const isQuestion = (wait: { readonly for: string }): wait is Question =>
+  wait.for === 'lookup' || wait.for === 'http' || wait.for === 'ping';
+
+const REASONS: Readonly<Record<number, string>> = {
+  200: 'OK',
+  201: 'Created',
+  202: 'Accepted',
+  204: 'No Content',
+  301: 'Moved Permanently',
+  302: 'Found',
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Method Not Allowed',
+  409: 'Conflict',
+  415: 'Unsupported Media Type',
+  422: 'Unprocessable Entity',
+  429: 'Too Many Requests',
+  500: 'Internal Server Error',
+  502: 'Bad Gateway',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+};
+
+/** `404 Not Found`. */
+export const statusLine = (status: number): string => `${status} ${REASONS[status] ?? ''}`.trimEnd();
