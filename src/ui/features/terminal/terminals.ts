@@ -119,7 +119,8 @@ function take(session: Session, answer: TerminalView, known: TerminalView | unde
 export function followEngine(session: Session): () => void {
   read(session);
   const stops = [
-    session.mirror.subscribe('now', () => read(session)),
+    // With every frame: a download's answer is printed without any time passing.
+    session.playback.subscribe(() => read(session)),
     session.mirror.subscribe('place', () => read(session)),
   ];
   return () => {
