@@ -89,10 +89,14 @@ test('a part that throws says so in its own place, and works after a retry', asy
 test("an embed's player and engine are asked for again, and a diagram that throws is tried again", async ({ page }) => {
   await page.addInitScript(breakResizeObserver);
   await page.goto('embed.html');
-  for (const files of [/embed-player/, /engine\.worker/]) {
+  for (const [files, said] of [
+    [/embed-player/, 'player'],
+    [/engine\.worker/, 'engine'],
+    [/terminal\.worker/, 'a part of'],
+  ] as const) {
     const restore = await lose(page, files);
     await button(page, 'Play').click();
-    await expect(page.getByRole('alert')).toContainText(files.test('embed-player') ? 'player' : 'engine');
+    await expect(page.getByRole('alert')).toContainText(said);
     await restore();
   }
   await page.evaluate('isBroken = true');

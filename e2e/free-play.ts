@@ -8,7 +8,7 @@ export const webService = (page: Page): Locator => button(page, /^Service web, .
 /** Deploys that app, and waits until the tab has kept the run. */
 export async function deployWeb(page: Page): Promise<void> {
   await button(page, 'Deploy a web app').click();
-  await button(page, 'Skip to where all is quiet').click();
+  await button(page, 'Skip to the result').click();
   await webService(page).press('Enter');
   await kept(page, '"selection"');
   await page.keyboard.press('Escape');

@@ -141,6 +141,8 @@ export class RandomUser {
   private async resize(): Promise<void> {
     const [width, height] = this.oneOf(SIZES);
     this.steps.push(`resize to ${width} × ${height}`);
+    // Present mode may have filled the screen, and such a window has no size of its own.
+    await this.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
     await this.page.setViewportSize({ width, height });
   }
 

@@ -1,12 +1,12 @@
 import { createRoot } from 'react-dom/client';
 import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
+import { retryScripts } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { when } from '../../../session/when.ts';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
 import { Embed } from './Embed.tsx';
@@ -22,8 +22,9 @@ export const openPlayer: OpenPlayer = async (opening) => {
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
   const first = await Promise.race([openShow(session, opening), engineFails(session)]).catch((error) => {
-    // The next press of Play starts another.
+    // The next press of Play starts another engine, so nothing may go on waiting for this one's scripts.
     session.close();
+    retryScripts();
     throw error;
   });
   const root = createRoot(document.getElementById('root') as HTMLElement);
@@ -61,10 +62,14 @@ async function openShow(session: Session, { options, bookmark }: Opening): Promi
   return openRunShow(session, await runFromPayload(options.run), options, bookmark);
 }
 
-async function engineFails(session: Session): Promise<never> {
-  const { missing, stopped } = await when(session.playback, (now) => (now.missing ?? now.stopped) !== undefined);
-  throw new Error(missing ?? stopped);
-}
+const engineFails = ({ source }: Session): Promise<never> =>
+  new Promise((_, reject) =>
+    source.subscribe((event) => {
+      if (event.type === 'missing') reject(new Error(event.reason));
+      if (event.type === 'stopped') reject(new Error(event.message));
+      if (event.type === 'scriptMissing') reject(new Error('a part of the engine could not be loaded'));
+    }),
+  );
 
 async function obey(session: Session, show: Show, said: Command, present: (next: Show) => void): Promise<void> {
   switch (said.command) {
