@@ -36,15 +36,15 @@ test('embeds are still pictures until Play; one at a time has an engine, and eac
   await expect(one.getByRole('application').first()).toContainText('You ask for three copies');
   await one.getByRole('button', { name: 'Pause' }).click();
   await one.getByRole('button', { name: 'Next' }).click();
-  await expect(one.getByRole('application').first()).toContainText('on paper');
+  await expect(one.getByRole('application').first()).toContainText('ReplicaSet');
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'act', act: 'kubectl delete deploy web' }, '*')");
   await expect.poll(() => heard.at(-1)?.message).toContain('Acts are refused');
   await other.getByRole('button', { name: 'Play' }).click();
   await expect(other.getByRole('application').first()).toContainText('too-big');
   await expect.poll(() => page.workers().length).toBe(1);
-  await expect(one.getByText('on paper')).toBeVisible();
+  await expect(one.getByText('The ReplicaSet controller')).toBeVisible();
   await one.getByRole('button', { name: 'Go on' }).click();
-  await expect(one.getByRole('application').first()).toContainText('on paper');
+  await expect(one.getByRole('application').first()).toContainText('ReplicaSet');
 });
 
 test("the element plays an author's lesson, follows the theme, and is driven by its page", async ({

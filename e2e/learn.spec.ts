@@ -17,7 +17,7 @@ test('a chapter is finished by keys and the live region alone, and asked about a
     if (!/^(Done|Watch|$)/.test(text)) await page.keyboard.press(text.includes('Press 2 for') ? '2' : 'Enter');
   }
   expect(heard.join('\n')).toMatch(
-    /You were right: The wish is written down.*You said: Never. The answer: After half a minute/s,
+    /You were right: The pod is stored.*You said: Never. The answer: After half a minute/s,
   );
   await page.clock.setFixedTime(Date.now() + 2 * 86_400_000);
   await page.getByRole('link', { name: 'Back to Learn' }).click();
@@ -38,9 +38,9 @@ test('the scheduler answers a control, which stops short of what is asked', asyn
   expect(await findings(page)).toEqual([]);
 });
 
-test('a broken cluster is mended in the terminal, and looking is free', async ({ page }) => {
+test('a broken cluster is fixed in the terminal, and looking is free', async ({ page }) => {
   await page.goto('learn/no-answer.html#1');
-  await page.getByRole('button', { name: 'The way' }).click();
+  await page.getByRole('button', { name: 'The solution' }).click();
   const way = await page.getByText(/^kubectl set selector/).textContent();
   await page.getByRole('textbox').pressSequentially(`kubectl get pods\n${way}\n`);
   await expect(page.getByRole('heading', { name: 'Fixed in 1 move.' })).toBeVisible({ timeout: 60_000 });
