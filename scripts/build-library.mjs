@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { engineId } from './engine-id.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -26,6 +27,7 @@ async function bundle() {
     logLevel: 'warn',
     ssr: { noExternal: true },
     define: {
+      ORRERY_ENGINE_ID: JSON.stringify(engineId(root)),
       'process.env.NODE_ENV': '"production"',
       // ws would look for native helpers, which no bundle has.
       'process.env.WS_NO_BUFFER_UTIL': 'true',

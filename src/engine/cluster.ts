@@ -35,6 +35,8 @@ import { lineOf } from './api/line-of.ts';
 import { readManifests, withRemarks } from './api/manifests.ts';
 import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
+import { holdsAtLeast } from './components/apiserver/capacity.ts';
+import type { ApiServerProcess } from './components/apiserver/state.ts';
 import type { Store } from './components/etcd/state.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
@@ -101,9 +103,15 @@ const USERS = 'users@outside';
 /** A request that is not answered by then never will be: every client gives up before. */
 const MAX_WAIT_MS = 120_000;
 
-/** With `choices` it generates the names and addresses that a saved run had. */
-export const createCluster = (options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster =>
-  new SimulatedCluster(...newParts(options, choices));
+/** At about 20 kB for each pod, this leaves a tab enough memory for the run's past. */
+const PAGE_OBJECT_LIMIT = 10_000;
+
+/** A cluster for a page. With `choices` it generates the names and addresses that a saved run had. */
+export function createCluster(options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster {
+  const cluster = new SimulatedCluster(...newParts(options, choices));
+  cluster.kernel.objectLimit = PAGE_OBJECT_LIMIT;
+  return cluster;
+}
 
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));
 
@@ -151,6 +159,16 @@ export class SimulatedCluster implements ActTarget {
 
   get faults(): readonly ActiveFault[] {
     return this.inputs.faults;
+  }
+
+  /** Whether the API server refuses new pods because the cluster has reached `kernel.objectLimit`. */
+  get isFull(): boolean {
+    const { objectLimit, processes } = this.kernel;
+    if (objectLimit === undefined || (this.store()?.keys.size ?? 0) < objectLimit) return false;
+    return [...processes.values()].some(
+      ({ component, state }) =>
+        component === 'apiserver' && holdsAtLeast((state as ApiServerProcess).server, objectLimit),
+    );
   }
 
   get settled(): boolean {
@@ -517,7 +535,7 @@ export class SimulatedCluster implements ActTarget {
   }
 
   snapshot(): PackedSnapshot {
-    return pack(takeSnapshot(this.kernel, this.inputs));
+    return pack(takeSnapshot(this.kernel, this.inputs, { withDisks: true }));
   }
 
   /** This moment, in memory: far cheaper than a snapshot, and `continueFrom` goes on from it. */

@@ -20,8 +20,9 @@ import type {
 import type { WatchEvent } from './api/client/messages.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
 import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
+import { restartedParts } from './inputs/setup/restart.ts';
 import type { Moment } from './kernel/moment.ts';
-import type { PackedSnapshot } from './kernel/pack.ts';
+import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import {
   type ActiveFault,
   activeFault,
@@ -153,8 +154,14 @@ loadTerminal();
 export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
   new SimulatedCluster(...newParts(options));
 
-/** Continues a snapshot exactly as the original would. Throws an `EngineError` for a snapshot it cannot read. */
-export const restore = (snapshot: PackedSnapshot): SimulatedCluster => new SimulatedCluster(...snapshotParts(snapshot));
+/**
+ * Continues a snapshot of this engine exactly as the original would. One of another engine comes back with its objects and
+ * disks, and its machines boot again. Throws an `EngineError` for a snapshot that it cannot read.
+ */
+export function restore(snapshot: PackedSnapshot): SimulatedCluster {
+  const isForeign = snapshot.version === 2 && snapshot.engine !== ENGINE_ID;
+  return new SimulatedCluster(...(isForeign ? restartedParts(unpack(snapshot)) : snapshotParts(snapshot)));
+}
 
 /** Continues from a moment exactly as the original cluster would. */
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...momentParts(moment));

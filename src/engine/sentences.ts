@@ -41,7 +41,11 @@ export interface Trace extends model.Trace {
   readonly spans: readonly Span[];
 }
 
-export interface FaultKind extends model.FaultKind {
+export interface FaultKind extends Omit<model.FaultKind, 'on'> {
+  /** What its target is. Programs switch over this, so the list never grows: see `narrowedTo`. */
+  readonly on: 'machine' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'cluster';
+  /** A fault on the `cluster` that also takes a target of this kind. */
+  readonly narrowedTo?: 'balancer';
   /** What it does, as on a button. */
   readonly title: string;
   /** What it is expected to show, in one or two plain sentences. */
@@ -129,5 +133,6 @@ export const frame = ({ health, ...of }: model.Frame): Frame => ({
 
 export function faultKind(name: string, kind: model.FaultKind): FaultKind {
   const { title = '', expect = '' } = ENGLISH.faults[name as FaultName] ?? {};
-  return { ...kind, title, expect };
+  const { on } = kind;
+  return { ...kind, ...(on === 'balancer' ? { on: 'cluster', narrowedTo: on } : { on }), title, expect };
 }

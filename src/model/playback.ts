@@ -4,6 +4,8 @@ import type { Told } from './story.ts';
 export type Speed = number | 'story';
 
 export interface Playback {
+  /** The cluster has as many objects as the page can hold. */
+  readonly isFull?: boolean;
   readonly playing: boolean;
   readonly speed: Speed;
   /** Virtual per real time just now; 0 while time stands still. */

@@ -318,7 +318,10 @@ export class Host {
         type: 'frame',
         epoch,
         frame: this.bridgeClients.slowReplay.over(frame),
-        playback: (this.follower ?? this.player).playback(this.history as History),
+        playback: {
+          ...(this.follower ?? this.player).playback(this.history as History),
+          ...(cluster.isFull && { isFull: true }),
+        },
         place,
       } as const;
       this.post(first === undefined ? message : { ...message, record: first });

@@ -14,6 +14,7 @@ import type { Definitions } from './types.ts';
 export interface Moment {
   readonly dump: Omit<Snapshot, 'shared'>;
   readonly log: KeptLog;
+  readonly objectLimit: number | undefined;
   readonly choices: Pick<Choices, 'saved' | 'last'>;
   /** About how much memory it takes beside the moment before it. */
   readonly bytes: number;
@@ -29,17 +30,24 @@ export function takeMoment(kernel: Kernel, more: unknown): Moment {
   const dump = dumpOf(kernel, more, copier.transfer);
   const log = kernel.log.keep(kernel.nextMessageId);
   const choices = { saved: kernel.choices.saved, last: kernel.choices.last };
-  return { dump, log, choices, bytes: copier.bytes + dump.queue.length * 8 + dump.links.length * 100 };
+  return {
+    dump,
+    log,
+    choices,
+    objectLimit: kernel.objectLimit,
+    bytes: copier.bytes + dump.queue.length * 8 + dump.links.length * 100,
+  };
 }
 
 /** A kernel that goes on from a moment exactly as the original did. */
 export function continueMoment(
   definitions: Definitions,
-  { dump, log, choices }: Moment,
+  { dump, log, choices, objectLimit }: Moment,
 ): { kernel: Kernel; more: unknown } {
   const continued = kernelOf(definitions, dump, new Copier().transfer);
   continued.kernel.log = MessageLog.of(log);
   continued.kernel.choices = new Choices(continued.kernel, choices.saved, choices.last);
+  continued.kernel.objectLimit = objectLimit;
   return continued;
 }
 

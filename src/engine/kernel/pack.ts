@@ -7,6 +7,8 @@ import { assert } from './types.ts';
  */
 export interface PackedSnapshot {
   readonly version: Snapshot['version'];
+  /** Which engine wrote it. The first two releases did not say. */
+  readonly engine?: string;
   readonly seed: number;
   readonly now: number;
   readonly shapes: readonly (readonly string[])[];
@@ -15,6 +17,10 @@ export interface PackedSnapshot {
 }
 
 type Packed = readonly [number, ...unknown[]];
+
+declare const ORRERY_ENGINE_ID: string | undefined;
+/** The build of the package puts a hash of the engine's sources here. */
+export const ENGINE_ID = typeof ORRERY_ENGINE_ID === 'string' ? ORRERY_ENGINE_ID : 'unbuilt';
 
 const ARRAY = -1;
 const SHARED = -2;
@@ -56,7 +62,7 @@ export function pack({ version, seed, now, ...content }: Snapshot): PackedSnapsh
     return packed;
   };
   const written = write(content);
-  return { version, seed, now, shapes: names, texts: [...texts.keys()], content: written };
+  return { version, engine: ENGINE_ID, seed, now, shapes: names, texts: [...texts.keys()], content: written };
 }
 
 /** The snapshot as it was before it was packed. Throws an `EngineError` for one that is damaged. */

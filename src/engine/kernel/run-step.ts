@@ -114,6 +114,10 @@ class StepEnv implements Env {
     this.periodic = message.periodic;
   }
 
+  get objectLimit(): number | undefined {
+    return this.kernel.objectLimit;
+  }
+
   get choices(): Chooser {
     return this.kernel.choices;
   }

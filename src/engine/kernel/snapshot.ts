@@ -35,6 +35,8 @@ export interface Snapshot {
   readonly disturbances?: unknown;
   /** What the layer above the kernel adds: inputs, faults. */
   readonly more: unknown;
+  /** By address, what each running process would leave on its disk. Another engine cannot work that out. */
+  readonly disks?: readonly (readonly [string, unknown])[];
 }
 
 /** How values are written into a snapshot, and read again: as JSON, or for a moment in memory (moment.ts). */
@@ -44,10 +46,16 @@ export interface Transfer {
   message(message: unknown): unknown;
 }
 
-export function takeSnapshot(kernel: Kernel, more: unknown): Snapshot {
+export function takeSnapshot(kernel: Kernel, more: unknown, { withDisks = false } = {}): Snapshot {
   const writer = new Writer();
   const value = (of: unknown): unknown => writer.write(of);
-  return { ...dumpOf(kernel, more, { value, message: value }), shared: writer.shared };
+  const dump = dumpOf(kernel, more, { value, message: value });
+  if (!withDisks) return { ...dump, shared: writer.shared };
+  const disks = [...kernel.processes.values()].flatMap(({ address, component, state }) => {
+    const disk = kernel.definition(component).save?.(state);
+    return disk === undefined ? [] : [[address, value(disk)] as const];
+  });
+  return { ...dump, disks, shared: writer.shared };
 }
 
 export function restoreSnapshot(definitions: Definitions, snapshot: Snapshot): { kernel: Kernel; more: unknown } {
@@ -222,7 +230,7 @@ function isEmpty(value: object): boolean {
 const escaped = (name: string): string => (name.charCodeAt(0) === 36 ? `$${name}` : name);
 
 class Reader {
-  private readonly shared: readonly unknown[];
+  protected readonly shared: readonly unknown[];
   private readonly done: unknown[] = [];
 
   constructor(shared: readonly unknown[]) {
@@ -240,7 +248,7 @@ class Reader {
     return this.value(dump);
   }
 
-  private value(dump: unknown): unknown {
+  protected value(dump: unknown): unknown {
     if (!isObject(dump) || Array.isArray(dump)) return this.read(dump);
     if (typeof dump.$table === 'string') {
       const table = tableOfKind(dump.$table);
@@ -252,6 +260,35 @@ class Reader {
     const copy: Record<string, unknown> = {};
     for (const name in dump) copy[name[0] === '$' ? name.slice(1) : name] = this.read(dump[name]);
     return copy;
+  }
+}
+
+/** Reads the parts of another engine's snapshot that are asked for. The rest may be unreadable. */
+export class ForeignReader extends Reader {
+  /** One field of an object, still unread. */
+  field(dump: unknown, name: string): unknown {
+    return this.fieldsOf(dump)[name];
+  }
+
+  /** An object whose fields are read when they are used. */
+  lazily<T>(dump: unknown): T {
+    const object = {};
+    for (const [name, value] of Object.entries(this.fieldsOf(dump)))
+      Object.defineProperty(object, name, { get: () => this.read(value), enumerable: true });
+    return object as T;
+  }
+
+  private fieldsOf(dump: unknown): Record<string, unknown> {
+    if (!isObject(dump)) return {};
+    return typeof dump.$ === 'number' ? this.fieldsOf(this.shared[dump.$]) : dump;
+  }
+
+  /** The indexes of a table may have changed, so they are built anew. */
+  protected override value(dump: unknown): unknown {
+    if (!isObject(dump) || typeof dump.$table !== 'string') return super.value(dump);
+    const table = tableOfKind(dump.$table);
+    for (const [key, row] of dump.rows as [string, unknown][]) table.set(key, this.read(row));
+    return table;
   }
 }
 

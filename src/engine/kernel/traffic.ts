@@ -31,6 +31,8 @@ export class Traffic {
   nextMessageId = 1;
   /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();
+  /** How many objects the cluster may hold; undefined for no limit. */
+  objectLimit: number | undefined;
   choices: Choices = new Choices(this);
   /** The id of the message or act that is being handled, and so the cause of what is sent now; 0 when there is none. */
   current = 0;

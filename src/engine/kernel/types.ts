@@ -150,6 +150,8 @@ export interface Env {
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
   /** For `choose` in choices.ts. A component that is tested by itself has none. */
   readonly choices?: Chooser;
+  /** How many objects the cluster may hold, if there is a limit. */
+  readonly objectLimit?: number | undefined;
 }
 
 export type Step<State, B extends Body = Body> = (state: State, message: Message<B>, env: Env) => Effect[];

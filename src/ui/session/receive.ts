@@ -68,6 +68,7 @@ function receiveFrame(session: Session, { frame, epoch, playback: state, place, 
     ...state,
     told,
     led: state.led,
+    isFull: state.isFull,
     skips: skipped ? [...skips.slice(-KEPT_SKIPS), skipped] : skips,
     ...at,
   });

@@ -24,6 +24,7 @@ import type { Admission } from './admission/plugin.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForCreate } from './allocation.ts';
 import { escalationRefusal } from './authorization/escalation.ts';
+import { refusalWhenFull } from './capacity.ts';
 import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import {
@@ -91,6 +92,8 @@ export function namespaceMismatch({ info }: Handling, object: KubernetesObject):
  * Source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (create)
  */
 export function createObject(handling: Handling, sent: KubernetesObject, track: boolean): Result {
+  const full = refusalWhenFull(handling, sent);
+  if (full !== undefined) return refuse(full);
   const make = (): Result => tryToCreate(handling, sent, track);
   return handling.env.choices?.tentatively(make, ({ type }) => type === 'write') ?? make();
 }

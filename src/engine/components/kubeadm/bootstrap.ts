@@ -31,9 +31,7 @@ export function bootstrap(
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
-  const pods = withAddons ? installed(layout, options) : [];
-  const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
-  kernel.spawn('kubeadm', LAPTOP, { server, objects }, undefined, '');
+  startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
   for (const machine of layout.machines) kernel.powerOn(machine.name);
   if (ready) kernel.advanceTo(0);
@@ -48,4 +46,10 @@ function installed({ server, podSubnet, serviceSubnet }: MachineLayout, options:
     ...configMaps({ endpoint: `${server.split('@')[1]}:6443`, podSubnet, serviceSubnet, dnsIP }),
     ...(options.profile === 'cloud' ? [] : localPathAddon()),
   ];
+}
+
+export function startKubeadm(kernel: Kernel, layout: MachineLayout, options: ClusterOptions): void {
+  const pods = (options.addons ?? true) ? installed(layout, options) : [];
+  const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
+  kernel.spawn('kubeadm', LAPTOP, { server: layout.server, objects }, undefined, '');
 }

@@ -20,6 +20,7 @@ export function Notices({ addressProblems }: { readonly addressProblems: readonl
       <Address problems={addressProblems} />
       <Loading />
       <Making />
+      <Full />
       <Fallback />
       <Refused />
       <Said />
@@ -101,6 +102,17 @@ function Address({ problems }: { readonly problems: readonly string[] }) {
         <p key={problem}>{problem}</p>
       ))}
     </Notice>
+  );
+}
+
+function Full() {
+  const isFull = usePlayback((state) => state.isFull);
+  return (
+    isFull === true && (
+      <Notice icon="warning" isBad>
+        {TEXT.clusterFull}
+      </Notice>
+    )
   );
 }
 
