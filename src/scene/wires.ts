@@ -91,7 +91,7 @@ export function withFaults(scene: Scene, { faults }: ClusterState, hasControls: 
     if (broken.length === 0) return wire;
     const middle = point((own[0].x + own[1].x) / 2, (own[0].y + own[1].y) / 2);
     badges.push(badge(wire.id, middle, broken, SIGNS[broken[0]?.fault.kind ?? ''], hasControls));
-    return { ...wire, colour: BAD, width: 2, isDashed: true, end: 'plug', start: undefined };
+    return { ...wire, colour: BAD, width: 2, isDashed: true, start: undefined, end: undefined };
   });
   const byId = new Map(scene.boxes.map((box) => [box.id, box]));
   const boxOf = (fault: ActiveFault): Box | undefined =>

@@ -36,7 +36,8 @@ export function shorten(text: string, type: Type, width: number, isName = false)
   if (textWidth(text, type) <= width) return text;
   const fits = (shorter: string): boolean => textWidth(shorter, type) <= width;
   const last = isName ? text.lastIndexOf('-') : -1;
-  const tail = last > 0 && text.length - last <= 9 ? text.slice(last) : isName ? text.slice(-3) : '';
+  const tail =
+    last > 0 && text.length - last <= 9 ? text.slice(last) : isName ? (/\d{1,3}$/.exec(text)?.[0] ?? '') : '';
   const before = text.lastIndexOf('-', last - 1);
   if (before > 0 && fits(`${text.slice(0, before)}-…${tail}`)) return `${text.slice(0, before)}-…${tail}`;
   const most = Math.min(text.length - tail.length - 1, Math.floor(width / (type.size * 0.25)));

@@ -46,7 +46,9 @@ export function placesIn({ state }: Context, { control, hasSidebar, balancer }: 
   const cloudHeight = control.width < NARROW ? 40 : isInCloud && inner.height >= 170 ? 58 : isRoomy ? 42 : 30;
   // kubectl's wire passes above etcd, unless it goes to a load balancer.
   const above = hasSidebar && balancer === undefined ? (isRoomy ? 38 : 22) : 0;
-  const upper = Math.round((inner.height - between) * (isReplicated ? 0.54 : inner.height < 130 ? 0.5 : 0.6));
+  const upper = Math.round(
+    (inner.height - between) * (isReplicated ? 0.54 : inner.height < 130 && control.width >= NARROW ? 0.5 : 0.6),
+  );
   const x = right(hub) + gap;
   return {
     hub,
@@ -157,7 +159,7 @@ function machineChip(context: Context, name: string, area: Rect, isAlone: boolea
       [
         optional(5, icon('machine', undefined, 14)),
         isAlone && role === 'control-plane' && optional(6, text(TEXT.node.kind, { size: SMALL })),
-        text(name, { colour: INK, isBold: true, isName: true, size: SMALL }),
+        area.width >= 70 && text(name, { colour: INK, isBold: true, isName: true, size: SMALL }),
       ],
       [statusItem(status, SMALL)],
       5,

@@ -34,6 +34,8 @@ import { paragraph, partBoxes } from './part.ts';
 /** What a controller is working on. */
 interface Work {
   readonly controller: string;
+  /** It acts in the current step. */
+  readonly acts: boolean;
   readonly object?: KubernetesObject;
   readonly name?: string;
   readonly figures: readonly (readonly [count: number, word: string])[];
@@ -104,7 +106,7 @@ function workOf(context: Context, component: string): Work | undefined {
   const reconciled = kindOfController(message.actor);
   const object = candidates.find(({ kind }) => kind === reconciled) ?? candidates[0];
   const name = object?.metadata.name ?? (written[0] && splitKey(written[0]).name);
-  return { controller: message.actor, object, name, ...stateOf(context, object) };
+  return { controller: message.actor, acts: true, object, name, ...stateOf(context, object) };
 }
 
 function ownersOf({ state }: Context, { metadata }: KubernetesObject): KubernetesObject[] {
@@ -118,7 +120,7 @@ function restingWork(context: Context): Work | undefined {
   const controller = object && controllerOfKind(object.kind);
   return controller === undefined
     ? undefined
-    : { controller, object, name: object?.metadata.name, ...stateOf(context, object) };
+    : { controller, acts: false, object, name: object?.metadata.name, ...stateOf(context, object) };
 }
 
 function stateOf({ state, apps }: Context, object: KubernetesObject | undefined): Pick<Work, 'figures' | 'pods'> {
@@ -187,21 +189,24 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
   const glyphs = pods.slice(0, 12).map((one) => pod(apps.styleOf(one), glyph));
   const small = pods.slice(0, 12).map((one) => pod(apps.styleOf(one), 12));
   const all = pods.length > 0 && pods.length <= 12 && optional(3, group(glyphs), group(small, 2));
-  if (counts.length === 0 || room.height < 38) {
-    if (counts.length === 0)
-      return [
-        ...row(from, to, room.y + 9, [who]),
-        ...(room.height < 38 ? [] : row(from, to, room.y + 29, [code(name, { size })])),
-      ];
+  const short = title(controllerTitle(controller).replace(/ controller$/, ''), size, hueOf(component));
+  // The sentence names the controller that acts, so in a single line its name comes before the figures.
+  if (room.height < 38) {
+    const left = work.acts || counts.length === 0 ? [either(1, who, short)] : [optional(2, who)];
     return row(
       from,
       to,
       room.y + 9,
-      [optional(2, who), ...counts.map((count, i) => (i > 0 ? optional(1, count) : count))],
+      [...left, ...counts.map((count, i) => (work.acts || i > 0 ? optional(1 + Number(work.acts), count) : count))],
       [],
       8,
     );
   }
+  if (counts.length === 0)
+    return [
+      ...row(from, to, room.y + 9, [either(1, who, short)]),
+      ...row(from, to, room.y + 29, [code(name, { size })]),
+    ];
   if (room.width < 130) return counts.flatMap((count, i) => row(from, to, room.y + 9 + 17 * i, [count]));
   return [
     ...row(from, to, room.y + (isLarge ? 14 : 9), [who], what),

@@ -22,8 +22,8 @@ export interface Entry {
   readonly label: string;
   readonly colour?: Colour;
   readonly app?: App;
-  /** Where a Service is reached. */
-  readonly address?: string;
+  /** Where a Service is reached, from inside and from outside. */
+  readonly addresses?: readonly string[];
 }
 
 /** The short names that kubectl accepts. */
@@ -99,7 +99,7 @@ function serviceEntry({ state, apps }: Context, key: string): Entry {
   const app = apps.of(key);
   return {
     ...{ key, list: 'services', name, namespace, app },
-    address: outside === undefined ? address : `${address} · ${outside}`,
+    addresses: [address, outside].flatMap((one) => one ?? []),
     kinds: [isHeadless ? TEXT.lists.headless : type],
     colour: app?.colour ?? (isSystemKey(key) ? SYSTEM_COLOUR : undefined),
     summary: {

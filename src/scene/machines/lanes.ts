@@ -45,7 +45,9 @@ export function lanes(
   const app = apps.of(users.service) ?? apps.of(destinations[0]?.pod);
   const colour = laneColour(app?.colour);
   const { height, width: cardWidth } = grid.cards[0] ?? layout;
-  const width = height >= 230 && cardWidth >= 220 ? 5 : height >= 100 ? 3.5 : 2;
+  const isBusy = isBalanced || destinations.length > MOST_BRANCHES;
+  const isRoomy = height >= 230 && cardWidth >= 220 && !isBusy;
+  const width = isRoomy ? 5 : grid.cards.length <= 6 && height >= 150 ? 3 : 2;
   const lane = (from: string, to: string, points: readonly Point[], own: Colour = colour): Wire => ({
     ...{
       id: `requests ${from} ${to}`,
@@ -87,12 +89,14 @@ export function lanes(
         continue;
       const box = target.pods.boxes.find(({ id }) => id === destination.pod) ?? target.pods.group;
       if (box === undefined && !destination.isBad) continue;
-      const x = filter.segments.get(destination.endpoint.replace(/:\d+$/, '')) ?? centre(filter).x;
-      const start = point(Math.round(x), node.filter?.y ?? node.laneY);
+      const segment = isBusy ? undefined : filter.segments.get(destination.endpoint.replace(/:\d+$/, ''));
+      const x =
+        segment ?? (target.pods.areRows ? centre(box ?? filter).x - target.card.x + node.card.x : centre(filter).x);
+      const start = point(Math.round(clamp(x, filter.x + 4, right(filter) - 4)), node.filter?.y ?? node.laneY);
       const points = [
         start,
         ...across(start, node, target, grid),
-        ...toPod(box, target, target === node ? start.x : undefined),
+        ...toPod(box, target, target === node && !isBusy ? start.x : undefined),
       ];
       const own = laneColour(apps.of(destination.pod)?.colour ?? app?.colour);
       add(
@@ -108,6 +112,9 @@ export function lanes(
     first && !isBalanced ? riser(source, first, first.filter ?? first.card, layout, grid)[1]?.x : undefined;
   return { boxes, wires: users.isAsking ? all : all.map((wire) => ({ ...wire, colour: OUTLINE })), riserX };
 }
+
+/** With more pods than this, their lanes leave the filter as one. */
+const MOST_BRANCHES = 6;
 
 const laneColour = (colour: Colour = SYSTEM_COLOUR): Colour => mix(colour, 92, 'var(--ink)');
 

@@ -61,7 +61,9 @@ export function layoutOf(context: Context, room: Size): Layout {
   const usersHeight = hasUsers && !hasSidebar ? 44 + (hasCloud ? 14 : 0) : 0;
   const below = laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud ? 6 : top);
   const controlTop = top + youHeight + listsHeight;
-  const free = room.height - controlTop - balancerGap - below;
+  // The sidebar needs room for a few lines between its buttons and the users.
+  const given = Math.max(room.height, hasSidebar && hasUsers ? 372 : 0);
+  const free = given - controlTop - balancerGap - below;
 
   const controlHeight = controlHeightOf(context, band(0, free), nodes.length);
   const leastWorkers = nodes.length === 0 ? 0 : leastHeightOf(nodes.length, band(0, 0).width);
@@ -74,7 +76,7 @@ export function layoutOf(context: Context, room: Size): Layout {
   const control = band(controlTop + (hasSidebar ? spare : 0), controlHeight);
   const workers = nodes.length === 0 ? undefined : band(bottom(control) + balancerGap, workersHeight);
   const end = workers === undefined ? bottom(control) + balancerGap : bottom(workers);
-  const height = Math.max(room.height, end + below);
+  const height = Math.max(given, end + below);
   const cloud = hasCloud ? band(end + laneHeight, cloudHeight) : undefined;
   const middle = Math.round(control.x + control.width / 2);
 

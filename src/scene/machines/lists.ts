@@ -281,15 +281,17 @@ const MOST_SHAPES = 12;
 /** The open workload shows its pods by revision, and the open Service its address. */
 function details(
   context: Context,
-  { key, app, list, address, summary }: Entry,
+  { key, app, list, addresses = [], summary }: Entry,
   pitch: number,
   isMerged: boolean,
 ): Line[] {
   const { apps, hasControls } = context;
-  if (list === 'services')
-    return key === context.service && address && !isMerged
-      ? [plainLine(`address/${key}`, 20, 23, [code(address, { size: SMALL, colour: FAINT, isName: false })])]
-      : [];
+  if (list === 'services') {
+    const shown = key === context.service && !isMerged ? addresses : [];
+    return shown.map((address, i) =>
+      plainLine(`address/${i}`, 20, 23, [code(address, { size: SMALL, colour: FAINT, isName: false })]),
+    );
+  }
   if (app === undefined || app !== context.app || app.object.kind === 'Pod') return [];
   const shapes = (pods: App['pods'], rank: number): Item => {
     const count = text(TEXT.pods(pods.length), { size: SMALL });

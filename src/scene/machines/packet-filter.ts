@@ -67,10 +67,14 @@ export function packetFilter(context: Context, node: string, area: Rect): Filter
   const by =
     isProxyDown && machine?.powered
       ? either(1, text(TEXT.filter.proxyDown, { size, colour: BAD }), icon('warning', BAD, 13))
-      : optional(acts ? 1 : 4, text(TEXT.filter.by, { size }));
+      : optional(acts ? 1 : 3, text(TEXT.filter.by, { size }));
   const heading = [optional(5, icon('filter', hue, size + 2)), title(TEXT.filter.title, size, isGrey ? SOFT : INK), by];
   const end = [
-    service && optional(3, text(TEXT.named('Service', name, 'default'), { size }), text(name, { size })),
+    service && {
+      ...text(TEXT.named('Service', name, 'default'), { size }),
+      rank: 6,
+      fallback: optional(2, text(name, { size })),
+    },
     number !== undefined && optional(2, stepNumber(number, hue, undefined, 16)),
   ];
   const paint = !machine?.powered

@@ -50,7 +50,7 @@ export function partBoxes(context: Context, area: Rect, part: Part): Box[] {
   const end = strip === undefined ? area.height - 6 : strip.y - area.y - 3;
   const room = rect(pad, heading.height, area.width - 2 * pad, end - heading.height);
   const isDownSaid = [icon('warning', BAD, 14), text(TEXT.notRunning, { colour: BAD, isBold: true, size: SMALL })];
-  const inside = room.height < 16 ? [] : (part.boxes?.({ ...room, x: area.x + room.x, y: area.y + room.y }) ?? []);
+  const inside = room.height < 8 ? [] : (part.boxes?.({ ...room, x: area.x + room.x, y: area.y + room.y }) ?? []);
   const content =
     room.height < 16 || inside.length > 0
       ? []

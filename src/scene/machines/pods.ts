@@ -17,7 +17,7 @@ import {
   text,
   versionTag,
 } from '../drawing/row.ts';
-import { type Rect, rect } from '../geometry.ts';
+import { columns, type Rect, rect } from '../geometry.ts';
 import type { Box, Colour, Mark } from '../scene.ts';
 import { podLabel } from '../status.ts';
 import { TEXT } from '../text.ts';
@@ -34,6 +34,8 @@ export interface PodCells {
 const SHAPES = [26, 22, 18, 14, 10];
 /** Below each line of shapes there is room for the requests that reach them. */
 export const SHAPE_GAP = 6;
+/** In a wide and low room, pods with their names stand side by side. */
+const [NAMED_WIDTH, NAMED_PITCH] = [104, 26];
 
 /** `most`: the room is divided as for so many pods, so that neighbouring nodes look alike. */
 export function podCells(context: Context, pods: readonly Pod[], room: Rect, most: number, owner: string): PodCells {
@@ -43,6 +45,17 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
     const height = pitch - (pitch >= 44 ? 6 : 2);
     const boxes = pods.map((pod, i) => podRow(context, pod, rect(room.x, room.y + i * pitch, room.width, height)));
     return { boxes, areRows: true };
+  }
+  const across = [2, 3, 4].find(
+    (count) => room.width / count >= NAMED_WIDTH && Math.ceil(most / count) * NAMED_PITCH <= room.height + SHAPE_GAP,
+  );
+  if (across !== undefined) {
+    const cells = columns({ ...room, height: NAMED_PITCH - SHAPE_GAP }, across, 4);
+    const place = (i: number): Rect => ({
+      ...(cells[i % across] as Rect),
+      y: room.y + Math.floor(i / across) * NAMED_PITCH,
+    });
+    return { boxes: pods.map((pod, i) => podRow(context, pod, place(i))), areRows: false };
   }
   const perLine = (size: number): number => Math.floor((room.width + 3) / (size + 3));
   const holds = (size: number): number =>
@@ -128,7 +141,7 @@ function podRow(context: Context, pod: Pod, area: Rect): Box {
         [
           where && optional(4, where),
           colour === FAINT ? !isPlain && optional(3, status) : status,
-          tag && (area.width >= 170 ? tag : optional(2, tag)),
+          tag && (area.width >= 170 ? tag : optional(5, tag)),
         ],
       );
   return podBox(context, pod, area, [
@@ -172,7 +185,7 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
     text(`${pods.length}`, { size: SMALL, colour: INK }),
   );
   const hasWords = area.height >= 12 && area.width >= 50;
-  const barWidth = hasWords ? area.width - Math.min(count.width, area.width / 2) - 5 : area.width;
+  const barWidth = hasWords ? area.width - Math.min(count.width, area.width / 2) - 8 : area.width;
   const height = Math.min(12, area.height);
   let x = 0;
   const bar = [...shares].map(([fill, share]): Mark => {
@@ -190,7 +203,7 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
   const scheduler = state.addresses().find((address) => address.startsWith('scheduler@')) ?? '';
   return {
     ...{ id: `pods/${owner}`, layer: 'item', ...area },
-    marks: [...bar, ...(hasWords ? row(barWidth + 4, area.width, area.height / 2, [], [count]) : [])],
+    marks: [...bar, ...(hasWords ? row(barWidth + 4, area.width - 3, area.height / 2, [], [count]) : [])],
     label: TEXT.pod.counted(pods.length, owner),
     selects: isNode
       ? { type: 'object', key: `Node//${owner}` }

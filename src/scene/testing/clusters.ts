@@ -1,6 +1,7 @@
 /** Clusters for the tests of views: made to order, or at random. */
 import fc from 'fast-check';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../engine/index.ts';
+import type { Service } from '../../model/api/generated/types.ts';
 import { Mirror } from '../../ui/session/mirror.ts';
 import type { Focus } from '../focus.ts';
 
@@ -99,7 +100,9 @@ export function clusterOf({ options, apps, trouble, afterMs }: ClusterSpec): Wat
   cluster.apply(apps.flatMap(manifestsOf));
   cluster.advance(options.profile === 'cloud' ? 60_000 : 10_000);
   const service = state.keysOfKind('Service').find((key) => !/kubernetes$|kube-dns$/.test(key));
-  if (service !== undefined) cluster.ask({ to: service, perSecond: 5 });
+  const isInside = state.object<Service>(service ?? '')?.spec?.type === 'ClusterIP';
+  const from = isInside ? state.keysOfKind('Pod').find((key) => key.startsWith('Pod/default/')) : undefined;
+  if (service !== undefined) cluster.ask({ to: service, perSecond: 5, from });
   cluster.advance(3_000);
   const [first = '', ...others] = state.machineNames();
   const worker = others.find((name) => state.machine(name)?.role === 'worker') ?? first;
