@@ -19,7 +19,7 @@ export interface InputState extends FaultState {
 }
 
 /** What a cluster is made of. */
-export type ClusterParts = [kernel: Kernel, layout: MachineLayout, more: InputState];
+export type ClusterParts = [kernel: Kernel, layout: MachineLayout, inputs: InputState];
 
 /** The parts of a new cluster. */
 export function newParts(options: ClusterOptions, choices?: SavedChoices): ClusterParts {
