@@ -1,5 +1,6 @@
 import type { Deployment, Event, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { traitsOf } from '../../../model/kinds.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
@@ -241,7 +242,7 @@ const hasCopies = (object: KubernetesObject | undefined): object is Deployment =
   object !== undefined && ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(object.kind);
 
 export const isWorkload = (key: string): boolean =>
-  /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Pod|Job|CronJob)\//.test(key);
+  key.startsWith('Pod/') || traitsOf(key.slice(0, key.indexOf('/'))).pods !== undefined;
 
 /** The cluster's own parts live there. */
 export const isSystem = (namespace: string | undefined): boolean =>

@@ -1,8 +1,8 @@
 import { splitKey } from '../../../model/keys.ts';
+import { compareKinds } from '../../../model/kinds.ts';
 import { useSession } from '../../session/context.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
-import { compareKinds } from '../kinds/index.ts';
 import { Folded, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import styles from './panels.module.css';

@@ -42,7 +42,7 @@ import { storageClass } from './storageclass.tsx';
 import { volumeAttachment } from './volumeattachment.tsx';
 import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
 
-/** Every kind that the API server serves, in the order of lists: first what people look for. */
+/** The inspector's page for every kind that the API server serves. */
 const KINDS: Readonly<Record<KindName, KindPage>> = {
   Deployment: deployment,
   ReplicaSet: replicaSet,
@@ -89,18 +89,6 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   VolumeAttachment: volumeAttachment,
 };
 
-const ORDER = Object.keys(KINDS);
-
 export function kindPage(kind: string): KindPage {
   return (KINDS as Readonly<Record<string, KindPage | undefined>>)[kind] ?? customResource;
-}
-
-/** For `sort`: kinds that the page does not know come last, by name. */
-export function compareKinds(a: string, b: string): number {
-  return placeOf(a) - placeOf(b) || (a < b ? -1 : 1);
-}
-
-function placeOf(kind: string): number {
-  const place = ORDER.indexOf(kind);
-  return place < 0 ? ORDER.length : place;
 }

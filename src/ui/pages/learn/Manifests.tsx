@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { splitKey } from '../../../model/keys.ts';
+import { kindsWhere } from '../../../model/kinds.ts';
 import { Yaml } from '../../features/inspector/YamlView.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
@@ -9,9 +10,7 @@ import styles from './playing.module.css';
 import { TEXT } from './text.ts';
 
 const KINDS = [
-  'Deployment',
-  'StatefulSet',
-  'DaemonSet',
+  ...kindsWhere(({ hasRollouts }) => hasRollouts),
   'Service',
   'ConfigMap',
   'NetworkPolicy',

@@ -1,6 +1,7 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { isSystemKey, splitKey } from '../../../../model/keys.ts';
+import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -17,16 +18,15 @@ export interface Apps {
   readonly lines: readonly AppLine[];
 }
 
-const copiesOf = ({ spec, status }: Counted) => [spec?.replicas ?? 1, status?.readyReplicas ?? 0] as const;
+/** The workloads whose pods should keep running. Each is an app, unless another object has created it. */
+const LONG_RUNNING = kindsWhere(({ pods }) => pods === 'replicas' || pods === 'per-node');
+const FINISHING = kindsWhere(({ pods }) => pods === 'to-completion');
 
-/** Kinds that stand for an app, unless something else has made them; how many pods they want and have. */
-const WORKLOADS: Readonly<Record<string, (object: Counted) => readonly [wanted: number, ready: number]>> = {
-  Deployment: copiesOf,
-  ReplicaSet: copiesOf,
-  ReplicationController: copiesOf,
-  StatefulSet: copiesOf,
-  DaemonSet: ({ status }) => [status?.desiredNumberScheduled ?? 0, status?.numberReady ?? 0],
-};
+function countsOf(kind: string, { spec, status }: Counted): readonly [wanted: number, ready: number] {
+  return traitsOf(kind).pods === 'per-node'
+    ? [status?.desiredNumberScheduled ?? 0, status?.numberReady ?? 0]
+    : [spec?.replicas ?? 1, status?.readyReplicas ?? 0];
+}
 
 interface Counted {
   readonly spec?: { readonly replicas?: number };
@@ -48,19 +48,19 @@ export function appsOf(mirror: Mirror): Apps {
   const around = surroundingsIn(mirror);
   const lines: AppLine[] = [];
   let count = 0;
-  for (const [kind, countsOf] of Object.entries(WORKLOADS)) {
+  for (const kind of LONG_RUNNING) {
     for (const key of mirror.keysOfKind(kind)) {
       const object = mirror.object(key) as KubernetesObject & Counted;
       if (isSystemKey(key) || isMade(object)) continue;
       count += 1;
-      const [wanted, ready] = countsOf(object);
+      const [wanted, ready] = countsOf(kind, object);
       if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
       else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
     }
   }
   const own = (kind: string): string[] =>
     mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !isMade(mirror.object(key) as KubernetesObject));
-  const jobs = [...own('Job'), ...own('CronJob')];
+  const jobs = FINISHING.flatMap(own);
   count += jobs.length;
   lines.push(...jobs.flatMap((key) => jobLine(key, nameOf(key), mirror, around) ?? []));
   lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));

@@ -1,4 +1,5 @@
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
+import { WORKLOAD_KINDS } from '../../../../model/kinds.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact } from './line.ts';
 
@@ -17,14 +18,13 @@ export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact |
     Object.entries(selector).every(([key, value]) => labels[key] === value);
   if (pods.some((pod) => pod.metadata.namespace === namespace && isMeant(pod))) return undefined;
   // What makes such pods is there: they come.
-  const isPromised = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job'].some(
-    (kind) =>
-      mirror.keysOfKind(kind).some((key) => {
-        const { metadata: own, spec: desired } = mirror.object<Deployment>(key) as Deployment;
-        return (
-          own.namespace === namespace && isMeant({ metadata: { labels: desired?.template?.metadata?.labels } } as Pod)
-        );
-      }),
+  const isPromised = WORKLOAD_KINDS.some((kind) =>
+    mirror.keysOfKind(kind).some((key) => {
+      const { metadata: own, spec: desired } = mirror.object<Deployment>(key) as Deployment;
+      return (
+        own.namespace === namespace && isMeant({ metadata: { labels: desired?.template?.metadata?.labels } } as Pod)
+      );
+    }),
   );
   if (isPromised) return undefined;
   const elsewhere = pods.find(isMeant);

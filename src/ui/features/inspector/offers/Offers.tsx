@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../model/api/generated/types.ts';
 import { splitKey } from '../../../../model/keys.ts';
+import { traitsOf } from '../../../../model/kinds.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
@@ -22,16 +23,12 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   useSlowMirror('revision', () => session.mirror.etcdRevision);
   const offers = offersFor(objectKey, session.mirror);
   if (object === undefined || offers.length === 0) return null;
-  const { kind } = splitKey(objectKey);
+  const { isScaled, hasRollouts } = traitsOf(splitKey(objectKey).kind);
   return (
     <Section title={T.title}>
       <ul className={styles.offers}>
-        {['Deployment', 'StatefulSet', 'ReplicationController'].includes(kind) && (
-          <Scale objectKey={objectKey} deployment={object as Deployment} />
-        )}
-        {['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && (
-          <Image objectKey={objectKey} workload={object as Deployment | DaemonSet} />
-        )}
+        {isScaled && <Scale objectKey={objectKey} deployment={object as Deployment} />}
+        {hasRollouts && <Image objectKey={objectKey} workload={object as Deployment | DaemonSet} />}
         {offers.map(({ id, label, effect, line, isDanger, acts }) => (
           <Row key={id} line={line}>
             <Button

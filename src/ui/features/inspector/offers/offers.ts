@@ -2,6 +2,7 @@ import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generate
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import { splitKey } from '../../../../model/keys.ts';
+import { traitsOf } from '../../../../model/kinds.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { apiTime } from '../../panel/api-time.ts';
@@ -21,21 +22,16 @@ export function offersFor(key: string, mirror: Mirror): readonly Offer[] {
   switch (object.kind) {
     case 'Deployment':
       return [restart(ref, mirror.now), ...undo(ref, object as Deployment, mirror), remove(ref, T.deletesPods)];
-    case 'Job':
-    case 'CronJob':
-    case 'ReplicationController':
-      return [...own, remove(ref, T.deletesPods)];
-    case 'StatefulSet':
-    case 'DaemonSet':
-      return [restart(ref, mirror.now), remove(ref, T.deletesPods)];
     case 'Node':
       return nodeOffers(ref, object, mirror);
     case 'Pod':
       if (own.length > 0) return own;
       return [...askForLess(object as Pod, mirror), remove(ref, isMade(object) ? T.nextPod : T.noNextPod)];
-    default:
-      return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
   }
+  const { pods, isScaled, hasRollouts } = traitsOf(object.kind);
+  if (hasRollouts) return [restart(ref, mirror.now), remove(ref, T.deletesPods)];
+  if (isScaled || pods === 'to-completion') return [...own, remove(ref, T.deletesPods)];
+  return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
 }
 
 export function refOf(key: string, object: KubernetesObject): ObjectRef {
