@@ -49,6 +49,7 @@ function writeTypes() {
   const all = mkdtempSync(join(root, 'node_modules/.types-'));
   const declarations = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', 'src'];
   run('typescript/bin/tsc', '-p', 'tsconfig.engine.json', ...declarations, '--outDir', all);
+  openBodies(join(all, 'engine/kernel/types.d.ts'));
   const found = new Set([join(all, 'engine/index.d.ts')]);
   // A set may grow while it is walked.
   for (const file of found) {
@@ -60,6 +61,17 @@ function writeTypes() {
     writeFileSync(target, text);
   }
   rmSync(all, { recursive: true });
+}
+
+/**
+ * Inside the engine, `Body` is the union of all message bodies. The package publishes only some of the files that add
+ * to it, and the bodies may change between versions, so programs get a body with any `type`.
+ */
+function openBodies(file) {
+  const union = 'export type Body = Bodies[keyof Bodies];';
+  const text = readFileSync(file, 'utf8');
+  if (!text.includes(union)) throw new Error(`${file} does not declare "${union}"`);
+  writeFileSync(file, text.replace(union, 'export type Body = BaseBody;'));
 }
 
 function run(program, ...args) {

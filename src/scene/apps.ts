@@ -1,24 +1,15 @@
 /** Which workload each pod belongs to, with the colour and the version that every view gives it. */
+
 import type { ControllerRevision, Node, Pod, ReplicaSet, Service, StatefulSet } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
+import { WORKLOAD_KINDS } from '../model/kinds.ts';
 import { podState } from '../model/pod-status.ts';
 import { viewOf } from '../model/views/components.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
 import type { PodStyle } from './drawing/row.ts';
 import type { Colour } from './scene.ts';
-
-/** The kinds that make pods, directly or through another of them. */
-export const WORKLOAD_KINDS: readonly string[] = [
-  'Deployment',
-  'StatefulSet',
-  'DaemonSet',
-  'CronJob',
-  'Job',
-  'ReplicaSet',
-  'ReplicationController',
-];
 
 /** A workload that no other workload owns, or a pod that has no workload. */
 export interface App {

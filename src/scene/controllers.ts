@@ -1,87 +1,48 @@
 import english from '../languages/en/controller-names.json';
+import { kindsWhere, traitsOf } from '../model/kinds.ts';
 import { catalogue } from '../words/catalogue.ts';
 import { TEXT } from './text.ts';
 
 const NAMES = catalogue('controller-names', english);
 
-interface Controller {
-  readonly label: string;
-  /** The kind of the objects that it reconciles. */
-  readonly kind?: string;
-  /** Its part of the diagram: `controller/<name>`. */
-  readonly part: string;
-  /** The service account under which it speaks, when that is another than its name. */
-  readonly speaksAs?: string;
-}
+/** A controller is labelled with the kind that it reconciles (model/kinds.ts), unless it has a label here. */
+const LABELS: Readonly<Partial<Record<string, string>>> = {
+  'endpointslice-controller': NAMES.endpointSlice,
+  'node-lifecycle-controller': NAMES.nodeLifecycle,
+  'taint-eviction-controller': NAMES.taintEviction,
+  'garbage-collector-controller': NAMES.garbageCollector,
+  'node-ipam-controller': NAMES.nodeIPAM,
+  'serviceaccount-controller': NAMES.serviceAccount,
+  'resourcequota-controller': NAMES.quota,
+  'pod-garbage-collector-controller': NAMES.podGC,
+  'horizontal-pod-autoscaler-controller': NAMES.autoscaler,
+  'persistentvolume-controller': NAMES.volumes,
+};
 
-/** The controllers that the diagram names, in the order in which a Deployment meets them. */
-export const CONTROLLERS: readonly Controller[] = [
-  { label: NAMES.deployment, kind: 'Deployment', part: 'controller/deployment-controller' },
-  { label: NAMES.replicaSet, kind: 'ReplicaSet', part: 'controller/replicaset-controller' },
-  { label: NAMES.endpointSlice, kind: 'Service', part: 'controller/endpointslice-controller' },
-  {
-    label: NAMES.nodeLifecycle,
-    kind: 'Node',
+/** A message names a controller by its service account, which for these differs from the controller's name. */
+const BY_SERVICE_ACCOUNT: Readonly<Partial<Record<string, string>>> = {
+  'node-controller': 'node-lifecycle-controller',
+  'generic-garbage-collector': 'garbage-collector-controller',
+  'service-account-controller': 'serviceaccount-controller',
+  'pod-garbage-collector': 'pod-garbage-collector-controller',
+  'horizontal-pod-autoscaler': 'horizontal-pod-autoscaler-controller',
+  'persistent-volume-binder': 'persistentvolume-controller',
+  'replication-controller': 'replicationcontroller-controller',
+};
 
-    part: 'controller/node-lifecycle-controller',
-    speaksAs: 'node-controller',
-  },
-  { label: NAMES.taintEviction, part: 'controller/taint-eviction-controller' },
-  { label: NAMES.daemonSet, kind: 'DaemonSet', part: 'controller/daemon-set-controller' },
-  {
-    label: NAMES.garbageCollector,
+const controllerOf = (actor: string): string => BY_SERVICE_ACCOUNT[actor] ?? actor;
 
-    part: 'controller/garbage-collector-controller',
-    speaksAs: 'generic-garbage-collector',
-  },
-  { label: NAMES.namespace, kind: 'Namespace', part: 'controller/namespace-controller' },
-  { label: NAMES.nodeIPAM, part: 'controller/node-ipam-controller' },
-  {
-    label: NAMES.serviceAccount,
+/** The part of the diagram for the actor of a message: `controller/<name>`. */
+export const controllerPart = (actor: string): string => `controller/${controllerOf(actor)}`;
 
-    part: 'controller/serviceaccount-controller',
-    speaksAs: 'service-account-controller',
-  },
-  { label: NAMES.quota, part: 'controller/resourcequota-controller' },
-  {
-    label: NAMES.podGC,
-
-    part: 'controller/pod-garbage-collector-controller',
-    speaksAs: 'pod-garbage-collector',
-  },
-  { label: NAMES.statefulSet, kind: 'StatefulSet', part: 'controller/statefulset-controller' },
-  { label: NAMES.job, kind: 'Job', part: 'controller/job-controller' },
-  { label: NAMES.cronJob, kind: 'CronJob', part: 'controller/cronjob-controller' },
-  {
-    label: NAMES.autoscaler,
-    kind: 'HorizontalPodAutoscaler',
-
-    part: 'controller/horizontal-pod-autoscaler-controller',
-    speaksAs: 'horizontal-pod-autoscaler',
-  },
-  {
-    label: NAMES.volumes,
-    kind: 'PersistentVolumeClaim',
-
-    part: 'controller/persistentvolume-controller',
-    speaksAs: 'persistent-volume-binder',
-  },
-];
-
-/** The part of whoever speaks as that in the controller manager. */
-export const controllerPart = (actor: string): string =>
-  CONTROLLERS.find(({ part, speaksAs }) => part === `controller/${actor}` || speaksAs === actor)?.part ??
-  `controller/${actor}`;
-
-/** The kind that a controller reconciles, by the name under which it speaks. */
+/** The kind that the actor of a message reconciles. */
 export const kindOfController = (actor: string): string | undefined =>
-  CONTROLLERS.find(({ part }) => part === controllerPart(actor))?.kind;
+  kindsWhere(({ controller }) => controller === controllerOf(actor))[0];
 
-export const controllerOfKind = (kind: string): string | undefined =>
-  CONTROLLERS.find((controller) => controller.kind === kind)?.part.slice('controller/'.length);
+export const controllerOfKind = (kind: string): string | undefined => traitsOf(kind).controller;
 
-/** `ReplicaSet controller`. One that the table lacks keeps the name under which it speaks. */
+/** `ReplicaSet controller`. A controller with neither a kind nor a label keeps the actor's name. */
 export function controllerTitle(actor: string): string {
-  const label = CONTROLLERS.find(({ part }) => part === controllerPart(actor))?.label;
+  const label = LABELS[controllerOf(actor)] ?? kindOfController(actor);
   return label === undefined ? actor : TEXT.controllers.named(label);
 }

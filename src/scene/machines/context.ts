@@ -1,10 +1,12 @@
 /** What every part of the Machines view needs to know: the cluster, and what the story is about. */
+
 import { componentOf } from '../../model/address.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { type App, Apps, byAge, keyOfObject, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
@@ -34,7 +36,7 @@ const IMPLIED_BY: Readonly<Partial<Record<string, readonly string[]>>> = {
   workers: ['control-planes', 'kubelet', 'containerd', 'cni', 'kube-proxy', 'dns', 'node', 'Pod', 'users'],
   'kube-proxy': ['services', 'users', 'Service'],
   services: ['dns', 'Service'],
-  workloads: ['kubectl', 'controller-manager', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'],
+  workloads: ['kubectl', 'controller-manager', ...WORKLOAD_KINDS],
 };
 
 /** These are drawn only when a lesson names them. */
