@@ -192,11 +192,12 @@ export class SimulatedCluster implements ActTarget {
     return { objects: objects as KubernetesObject[], sources: [] };
   }
 
-  /** Hands objects to kubectl without waiting; ask `applied` for the results. */
-  submitApply(objects: readonly KubernetesObject[], namespace: string): number {
+  /** Hands objects to kubectl without waiting; ask `applied` for the results. `line` is the command that does the same. */
+  submitApply(objects: readonly KubernetesObject[], namespace: string, line?: string): number {
     const id = this.inputs.nextCommand++;
     const names = objects.map((object) => `${object.kind?.toLowerCase()}/${object.metadata?.name}`);
-    const text = `kubectl apply ${names.slice(0, 3).join(' ')}${names.length > 3 ? ` and ${names.length - 3} inputs` : ''}`;
+    const text =
+      line ?? `kubectl apply ${names.slice(0, 3).join(' ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`;
     const message = this.kernel.submit(KUBECTL, { type: 'apply', id, objects, namespace, text });
     this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: message.id });
     return id;

@@ -21,10 +21,15 @@ type Acts = { readonly [Name in Act['act']]: ActKind<Extract<Act, { readonly act
 const ACTS: Acts = {
   apply: {
     line: ({ title, namespace }) => `kubectl apply -f ${title ?? '-'}${namespace ? ` -n ${namespace}` : ''}`,
-    start: (cluster, { text, namespace = 'default' }) => {
+    start: (cluster, act) => {
+      const { text, namespace = 'default', title = '' } = act;
       const read = cluster.parse(text);
       if ('error' in read) return { error: read.error };
-      const command = cluster.submitApply(read.objects, namespace);
+      const command = cluster.submitApply(
+        read.objects,
+        namespace,
+        /^\S+\.(ya?ml|json)$/.test(title) ? commandLineOf(act) : undefined,
+      );
       return (asked) => {
         const applied = asked.applied(command);
         if (applied === undefined) return undefined;

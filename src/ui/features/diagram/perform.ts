@@ -11,7 +11,7 @@ export function perform(session: Session, action: Action): void {
   const { view } = session;
   switch (action.do) {
     case 'create':
-      showTab(session, 'yaml');
+      view.setState({ dialog: 'create' });
       break;
     case 'terminal':
       showTab(session, 'terminal');

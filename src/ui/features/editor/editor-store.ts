@@ -63,7 +63,7 @@ export async function applyText(session: Session, text: string, title?: string):
     return;
   }
   if (text.trim() === '') {
-    show(session, { error: { message: TEXT.nothing } });
+    showOutcome(session, { error: { message: TEXT.nothing } });
     return;
   }
   editorStore(session).setState({ isApplying: true, pane: 'result', outcome: undefined, remarks: [], next: undefined });
@@ -72,7 +72,7 @@ export async function applyText(session: Session, text: string, title?: string):
   const { run } = session.mirror;
   const outcome = await session.source.input({ act: 'apply', text, title });
   if (turn !== applies.asked) return;
-  show(session, outcome);
+  showOutcome(session, outcome);
   const { next } = editorStore(session).getState();
   if (next === undefined) return;
   editorStore(session).setState({ next: undefined });
@@ -80,7 +80,8 @@ export async function applyText(session: Session, text: string, title?: string):
   if (session.mirror.run === run) await applyText(session, next.text, next.title);
 }
 
-function show(session: Session, outcome: InputResult): void {
+/** Shows what came of an apply beside the editor's text. */
+export function showOutcome(session: Session, outcome: InputResult): void {
   editorStore(session).setState(({ seq }) => ({
     isApplying: false,
     pane: 'result',

@@ -1,4 +1,4 @@
-import { lazy, useEffect, useId, useState } from 'react';
+import { lazy, type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import firstVisit from '../../../lessons/first-visit.yaml?lesson';
 import { translated } from '../../../lessons/overlay.ts';
@@ -10,6 +10,7 @@ import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
 import { useIsReady } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
+import { hasNextBeat } from '../../session/story.ts';
 import { Follower } from '../lesson/following.ts';
 import { Said } from '../lesson/Said.tsx';
 import styles from './Guide.module.css';
@@ -63,24 +64,51 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   const { reachedAt, names, answers, acts } = useStore(follower.store);
   const list = useStore(session.story, (state) => state.list);
   const isOver = index < reachedAt.length || stop.until === undefined;
+  // One thing at a time asks for attention: what comes next waits until the story has been told.
+  const isTelling = useStore(session.story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const isWaiting = isTelling && index >= reachedAt.length && (stop.do ? !acts : stop.until === undefined);
+  const hasVerdict = isOver && stop.question !== undefined && index in answers;
   const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
   const { intro, say, question } = filled(stop, names);
+  const skip = (
+    <button type="button" className={styles.skip} onClick={() => session.source.runUntilIdle()}>
+      {TEXT.hurry}
+    </button>
+  );
+  const told = <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />;
+  if (isWaiting)
+    return (
+      <>
+        {told}
+        {skip}
+      </>
+    );
   return (
     <>
       {isKnown && <Said text={intro} />}
       {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
-      <Told beats={list.filter((beat) => stopOfBeat(lesson.stops, reachedAt, beat) === index)} />
-      {!isOver && (acts || !stop.do) && (
-        <button type="button" className={styles.skip} onClick={() => session.source.runUntilIdle()}>
-          {TEXT.hurry}
-        </button>
-      )}
-      <Boundary>
-        {isOver && question && index in answers && <Verdict question={question} choice={answers[index]} />}
-      </Boundary>
+      {told}
+      {!isOver && (acts || !stop.do) && skip}
+      <Boundary>{hasVerdict && question && <Verdict question={question} choice={answers[index]} />}</Boundary>
       {isOver && <Said text={say} />}
+      {hasVerdict && reachedAt.length === index + 1 && <Continue />}
       <Boundary>{index === lesson.stops.length - 1 && <Next />}</Boundary>
     </>
+  );
+}
+
+/** The story waits while the reader learns whether their guess was right. */
+function Continue(): ReactNode {
+  const { source, playback } = useSession();
+  const isPlaying = useStore(playback, (state) => state.playing);
+  useEffect(() => {
+    if (playback.getState().speed === 'story') source.pause();
+  }, [source, playback]);
+  if (isPlaying) return null;
+  return (
+    <Button look="primary" className={styles.primary} onClick={() => source.play()}>
+      {TEXT.continue}
+    </Button>
   );
 }
 

@@ -247,6 +247,9 @@ function OnPhone({ stage }: ArrangementProps) {
             {label}
           </Button>
         ))}
+        <a className={styles.phoneLink} href="learn/index.html">
+          {TEXT.learn}
+        </a>
       </nav>
     </div>
   );

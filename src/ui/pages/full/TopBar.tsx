@@ -40,7 +40,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         <h1 className={styles.name}>
           <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session)}>
             <Logo />
-            <span className={isPhone ? 'visually-hidden' : undefined}>{TEXT.product}</span>
+            {TEXT.product}
             <Icon name="chevronDown" size={12} />
           </MenuButton>
         </h1>

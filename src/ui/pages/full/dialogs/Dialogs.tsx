@@ -3,6 +3,9 @@ import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 
+const CreateDialog = lazy(() =>
+  import('../../../features/create/CreateDialog.tsx').then(({ CreateDialog }) => ({ default: CreateDialog })),
+);
 const BreakDialog = lazy(() =>
   import('../../../features/faults/BreakDialog.tsx').then(({ BreakDialog }) => ({ default: BreakDialog })),
 );
@@ -33,6 +36,7 @@ export function Dialogs() {
   if (dialog === null) return null;
   return (
     <Boundary isFloating resetKey={dialog} onClose={() => view.setState({ dialog: null })}>
+      {dialog === 'create' && <CreateDialog />}
       {dialog === 'break' && <BreakDialog />}
       {dialog === 'new-cluster' && <NewClusterDialog />}
       {dialog === 'history' && <HistoryDialog />}

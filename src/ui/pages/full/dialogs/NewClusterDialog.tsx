@@ -1,6 +1,7 @@
-import { type FormEvent, type InputHTMLAttributes, useId, useRef, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
+import { Choice, Field } from '../../../kit/Field.tsx';
 import parts from '../../../kit/Form.module.css';
 import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
@@ -10,6 +11,8 @@ import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
 import { TEXT } from './new-cluster-text.ts';
 
 const close = (session: Session): void => session.view.setState({ dialog: null });
+
+const PROFILES = ['kind', 'ha'] as const;
 
 type Switch = 'addons' | 'cloud' | 'cloudController' | 'nftables';
 
@@ -59,7 +62,14 @@ export function NewClusterDialog() {
   return (
     <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={() => close(session)}>
       <form ref={element} noValidate onSubmit={onSubmit} className={parts.form}>
-        <Profile value={form.profile} onValue={(profile) => change({ profile })} />
+        <Choice
+          name="profile"
+          label={TEXT.profile}
+          options={[TEXT.profiles.kind, TEXT.profiles.ha]}
+          values={PROFILES}
+          chosen={PROFILES.indexOf(form.profile)}
+          onChoose={(at) => change({ profile: PROFILES[at] })}
+        />
         {check('cloud')}
         {form.cloud && check('cloudController')}
         <Field
@@ -92,65 +102,5 @@ export function NewClusterDialog() {
         </div>
       </form>
     </Dialog>
-  );
-}
-
-interface ProfileProps {
-  readonly value: NewClusterForm['profile'];
-  onValue(profile: NewClusterForm['profile']): void;
-}
-
-function Profile({ value, onValue }: ProfileProps) {
-  const id = useId();
-  return (
-    <div className={parts.field}>
-      <label htmlFor={id}>{TEXT.profile}</label>
-      <select
-        id={id}
-        name="profile"
-        className={parts.input}
-        value={value}
-        onChange={(event) => onValue(event.target.value === 'ha' ? 'ha' : 'kind')}
-      >
-        <option value="kind">{TEXT.profiles.kind}</option>
-        <option value="ha">{TEXT.profiles.ha}</option>
-      </select>
-    </div>
-  );
-}
-
-interface FieldProps extends Pick<InputHTMLAttributes<HTMLInputElement>, 'placeholder' | 'inputMode'> {
-  readonly name: string;
-  readonly label: string;
-  readonly value: string;
-  readonly error?: string;
-  readonly hint?: string;
-  onValue(value: string): void;
-}
-
-function Field({ name, label, error, hint, onValue, ...rest }: FieldProps) {
-  const id = useId();
-  const note = error ?? hint;
-  return (
-    <div className={parts.field}>
-      <label htmlFor={id}>{label}</label>
-      <div>
-        <input
-          id={id}
-          name={name}
-          className={parts.input}
-          autoComplete="off"
-          aria-invalid={error !== undefined}
-          aria-describedby={note === undefined ? undefined : `${id}-note`}
-          onChange={(event) => onValue(event.target.value)}
-          {...rest}
-        />
-        {note !== undefined && (
-          <p id={`${id}-note`} className={error === undefined ? parts.note : parts.error}>
-            {note}
-          </p>
-        )}
-      </div>
-    </div>
   );
 }
