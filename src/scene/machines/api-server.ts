@@ -61,7 +61,13 @@ function objectCard(context: Context, area: Rect): Mark[] {
   const [from, to] = [area.x + pad, right(area) - pad];
   const { key, answer } = inHand(context);
   if (key === undefined)
-    return [paper, ...paragraph(TEXT.apiServer.idle, rect(from, area.y + 6, to - from, area.height - 8))];
+    return [
+      paper,
+      ...paragraph(
+        area.width < 150 ? TEXT.apiServer.checks : TEXT.apiServer.idle,
+        rect(from, area.y + 6, to - from, area.height - 8),
+      ),
+    ];
   const { kind, namespace, name } = splitKey(key);
   const object = state.object(key);
   const isRefused = answer?.failed === true;

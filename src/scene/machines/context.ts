@@ -86,7 +86,8 @@ function isReached(part: string, reached: readonly string[], users: UsersView | 
   if (part === 'workloads' || part === 'services') return reached.length > 0;
   // A new pod is in the scheduler's queue before a sentence says so.
   if (part === 'scheduler' && apps.all.some(({ isSystem, pods }) => !isSystem && pods.length > 0)) return true;
-  return reached.includes(part);
+  // The runtime is the one that pulls and starts for the kubelet, so they appear together.
+  return reached.includes(part === 'containerd' ? 'kubelet' : part);
 }
 
 /** The names of the machines that have a role. */

@@ -61,6 +61,9 @@ function keys(context: Context, room: Rect): Mark[] {
 /** These are written all the time, and would push the story's keys out of sight. */
 const NOISE = ['Event', 'Lease'];
 
+/** Cluster-wide objects, and what every namespace has by itself. */
+const ROUTINE = /^\w+\/\/|^ServiceAccount\/.*\/default$|\/kube-root-ca\.crt$/;
+
 /** The objects that were written last, oldest first. The system's objects and the nodes' reports give way to all others. */
 export function newestObjects({ state, roles }: Context, count: number): (readonly [string, KubernetesObject])[] {
   const newest: { key: string; object: KubernetesObject; rank: number }[] = [];
@@ -68,7 +71,7 @@ export function newestObjects({ state, roles }: Context, count: number): (readon
     if (NOISE.includes(kind)) continue;
     for (const key of state.keysOfKind(kind)) {
       const object = state.object(key) as KubernetesObject;
-      const isRoutine = kind === 'Node' ? !roles.concerns(`node/${object.metadata.name}`) : isSystemKey(key);
+      const isRoutine = !roles.concerns(key.replace('Node//', 'node/')) && (isSystemKey(key) || ROUTINE.test(key));
       const rank = Number(object.metadata.resourceVersion) - (isRoutine ? 1e12 : 0);
       if (newest.length === count && rank <= (newest[0]?.rank ?? 0)) continue;
       newest.push({ key, object, rank });

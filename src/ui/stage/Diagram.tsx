@@ -1,11 +1,12 @@
 /** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, useEffect, useId, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Size } from '../../scene/geometry.ts';
 import type { Action, Scene } from '../../scene/scene.ts';
+import { Boundary } from '../kit/failures/Boundary.tsx';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
@@ -63,6 +64,7 @@ export function Diagram({
   const size = useSize(element);
   const isReady = useIsReady();
   const request = useFollowed();
+  const address = useView((state) => state.address);
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
@@ -73,9 +75,9 @@ export function Diagram({
     <ReactFlowProvider>
       <div className={styles.stage} data-stage="">
         <div ref={element} className={styles.room} inert={request !== null}>
-          <Suspense fallback={starting}>
+          <Boundary fallback={starting} resetKey={address}>
             {isReady && size !== undefined ? <Flow size={size} isEmbedded={isEmbedded} perform={perform} /> : starting}
-          </Suspense>
+          </Boundary>
         </div>
         {hasWords && (
           <Band isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
@@ -151,7 +153,7 @@ function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
         <ViewportPortal>
           <TrailLayer scene={scene} />
           {hasControls && !isDrawing && <Scissors scene={scene} />}
-          <Suspense>{isDrawing && <Sides scene={scene} />}</Suspense>
+          <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
         </ViewportPortal>
         <MotionLayer scene={scene} />
         {showsMap && <Overview scene={scene} />}

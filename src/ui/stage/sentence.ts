@@ -13,6 +13,8 @@ export interface Sentence {
   readonly lines: readonly Line[];
   /** The components that the lines are about, in the order of their numbers. */
   readonly numbered: readonly string[];
+  /** All the components that it names. */
+  readonly named: readonly string[];
 }
 
 export interface Line {
@@ -27,7 +29,7 @@ export function useSentence(): Sentence | undefined {
   const says = useStore(session.direction, (state) => state.says);
   return useMemo(() => {
     if (says === undefined) return beat && sentenceOf(beat);
-    return { lines: [says.lead, says.rest ?? ''].filter(Boolean).map((text) => ({ text })), numbered: [] };
+    return { lines: [says.lead, says.rest ?? ''].filter(Boolean).map((text) => ({ text })), numbered: [], named: [] };
   }, [beat, says]);
 }
 
@@ -52,5 +54,7 @@ export function sentenceOf(beat: Beat): Sentence {
     { text: lead, component: first },
     { text: rest, component: second },
   ].filter(({ text }) => text !== '');
-  return { beat, lines, numbered: lines.flatMap(({ component }) => component ?? []) };
+  const said = `${lead} ${rest}`.toLowerCase();
+  const named = NUMBERED.split(' ').filter((component) => said.includes(componentName(component).toLowerCase()));
+  return { beat, lines, named, numbered: lines.flatMap(({ component }) => component ?? []) };
 }

@@ -22,14 +22,11 @@ export function useScene(size: Size, hasControls: boolean): Scene {
 
 const loading = new Map<string, View | Promise<View>>();
 
-/** Suspends while the view's code is on its way. A load that failed is tried again at the next attempt. */
+/** Suspends while the view's code is on its way.  */
 function useCurrentView(): View {
   const address = useView((state) => state.address);
   const view = loading.get(address) ?? loadView(address);
-  if (!loading.has(address)) {
-    loading.set(address, view);
-    if (view instanceof Promise) view.catch(() => setTimeout(() => loading.delete(address), 1000));
-  }
+  loading.set(address, view);
   return view instanceof Promise ? use(view) : view;
 }
 
@@ -56,7 +53,7 @@ function useFocus(hasControls: boolean): Focus {
 function reachedIn({ story, told }: StoryState): string {
   const steps = story?.beats.slice(0, (told?.beat ?? -1) + 1) ?? [];
   // Every write ends in etcd, whether the sentence says so or not.
-  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).numbered]);
+  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).named]);
   return [...new Set(reached)].join(' ');
 }
 

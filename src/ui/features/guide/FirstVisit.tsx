@@ -66,7 +66,9 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   const isOver = index < reachedAt.length || stop.until === undefined;
   // One thing at a time asks for attention: what comes next waits until the story has been told.
   const isTelling = useStore(session.story, (state) => hasNextBeat(state) || state.told?.isShown === false);
-  const isWaiting = isTelling && index >= reachedAt.length && (stop.do ? !acts : stop.until === undefined);
+  const isAfterVerdict = useStore(session.playback, ({ playing }) => !playing) && index - 1 in answers;
+  const asksForMore = stop.do ? !acts : stop.until === undefined;
+  const isWaiting = isTelling && index >= reachedAt.length && (asksForMore || isAfterVerdict);
   const hasVerdict = isOver && stop.question !== undefined && index in answers;
   const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
   const { intro, say, question } = filled(stop, names);

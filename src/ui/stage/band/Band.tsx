@@ -6,8 +6,9 @@ import { Button } from '../../kit/Button.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { durationText } from '../../kit/time.ts';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { useView } from '../../session/selectors.ts';
+import { usePreferences, useView } from '../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { type Sentence, useSentence } from '../sentence.ts';
 import { TEXT } from '../text.ts';
@@ -86,6 +87,9 @@ function Keys(): ReactNode {
   const session = useSession();
   const state = useStore(session.story);
   const { story, told } = state;
+  // On a phone the guide has made way for the story. When that is over, the large button brings it back.
+  const isGuided = usePreferences(({ visited }) => !visited);
+  const leadsToGuide = useMedia(PHONE) && isGuided && told?.isShown === true && !hasNextBeat(state);
   return (
     <>
       <Button
@@ -99,8 +103,8 @@ function Keys(): ReactNode {
         icon="arrowRight"
         label={STORY_TEXT.next}
         data-label={STORY_TEXT.next}
-        disabled={!hasNextBeat(state)}
-        onClick={() => nextBeat(session)}
+        disabled={!hasNextBeat(state) && !leadsToGuide}
+        onClick={() => (leadsToGuide ? session.view.setState({ sheet: 'guide' }) : nextBeat(session))}
       />
       <span>{TEXT.step((told?.beat ?? 0) + 1, story?.isWhole ? story.beats.length : undefined)}</span>
     </>
