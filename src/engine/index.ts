@@ -3,6 +3,7 @@
  * sentence to each fact.
  */
 
+import type { CustomResourceDefinition } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { RestRequest, RestResponse } from '../model/api/rest.ts';
 import type {
@@ -17,7 +18,9 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
+import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
+import { KINDS } from './api/kinds/index.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
 import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
 import { restartedParts } from './inputs/setup/restart.ts';
@@ -40,6 +43,8 @@ import {
 } from './sentences.ts';
 import { loadTerminal } from './terminal.ts';
 
+export type { RelationType } from '../model/references.ts';
+export type { Relation, Relations } from '../model/relations.ts';
 export * from './cluster.ts';
 // The names under which these were first released.
 export { Lookahead as Look, type OutcomePoll as Take, ReadOnlyCall as Aside } from './cluster.ts';
@@ -116,6 +121,25 @@ export class SimulatedCluster extends Wordless implements Cluster {
   override message(id: number) {
     const found = super.message(id);
     return found && withSentence(found);
+  }
+
+  /** What an object uses, and what uses it. The object need not exist: a missing Secret has its users too. */
+  relations({ kind, namespace = 'default', name }: ObjectRef): Relations {
+    const definitions = this.list('CustomResourceDefinition') as CustomResourceDefinition[];
+    const kinds = [
+      ...KINDS,
+      ...definitions.map(({ spec }) => ({
+        kind: `${spec.names.kind}.${spec.group}`,
+        namespaced: spec.scope === 'Namespaced',
+      })),
+    ];
+    const isNamespaced = kinds.find((one) => one.kind === kind || one.kind.startsWith(`${kind}.`))?.namespaced ?? true;
+    const ref = { kind, namespace: isNamespaced ? namespace : '', name };
+    return relations(
+      this,
+      kinds.map((one) => one.kind),
+      ref,
+    );
   }
 
   /** Runs a command in a terminal and waits for the next prompt. Returns the output and the exit status. */

@@ -2,6 +2,7 @@
 
 import type { ControllerRevision, Node, Pod, ReplicaSet, Service, StatefulSet } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
+import { type Template, templateOf } from '../model/api/pod-template.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
 import { WORKLOAD_KINDS } from '../model/kinds.ts';
@@ -133,14 +134,7 @@ function colourFor(name: string, taken: Set<Colour>): Colour {
   return colour;
 }
 
-type Template = Pick<Pod, 'spec'> & { readonly metadata?: Partial<Pod['metadata']> };
-
-/** What a workload's pods are made from; a pod is its own template. */
-export function templateOf(object: KubernetesObject): Template | undefined {
-  if (object.kind === 'Pod') return object as Pod;
-  const { spec } = object as { spec?: { template?: Template; jobTemplate?: { spec?: { template?: Template } } } };
-  return spec?.template ?? spec?.jobTemplate?.spec?.template;
-}
+export { templateOf };
 
 /** Whether a Service's selector matches the pods that an app has or would make. */
 export function selects({ metadata, spec }: Service, { object, pods }: App): boolean {

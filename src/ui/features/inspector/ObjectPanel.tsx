@@ -14,6 +14,7 @@ import { Why } from '../panel/Why.tsx';
 import { Preemptor } from '../preemption/Preemption.tsx';
 import { ObjectEvents } from './Events.tsx';
 import { Offers } from './offers/Offers.tsx';
+import { RelatedObjects } from './RelatedObjects.tsx';
 import { Yaml } from './YamlView.tsx';
 
 /** One API object. */
@@ -40,6 +41,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
         <>
           {Body !== undefined && <Body of={objectKey} />}
           <Offers objectKey={objectKey} />
+          <RelatedObjects objectKey={objectKey} />
           <Why target={ref} version={object.metadata.resourceVersion} />
           <Effects target={ref} version={object.metadata.resourceVersion} />
           <BreakIt target={target} />
@@ -63,6 +65,7 @@ function Gone({ objectKey }: { readonly objectKey: string }) {
         <Note icon="info">{TEXT.gone}</Note>
         {machine !== undefined && <Facts rows={[[TEXT.power, machine.powered ? TEXT.on : TEXT.off]]} />}
       </Section>
+      <RelatedObjects objectKey={objectKey} />
       <Preemptor of={objectKey} />
       <BreakIt target={{ type: 'object', key: objectKey }} />
     </>

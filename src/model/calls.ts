@@ -1,0 +1,142 @@
+/**
+ * Which Services an app calls. Kubernetes does not know that, so it is inferred from the host names in a pod template
+ * and its ConfigMaps. Secrets are never read.
+ */
+import type { ConfigMap, Container, Service } from './api/generated/types.ts';
+import type { KubernetesObject } from './api/object.ts';
+import { containersOf, type Template } from './api/pod-template.ts';
+import { keyOf } from './keys.ts';
+import type { ObjectStore } from './object-store.ts';
+import { podTemplateOf, referencesOf } from './references.ts';
+import { selectsLabels } from './relations.ts';
+
+export interface InferredCall {
+  /** The key of the Service. */
+  readonly service: string;
+  /** False when the name can only mean a Service, and there is none. */
+  readonly exists: boolean;
+  /** As it is written, which is what the app would look up. */
+  readonly host: string;
+  readonly port?: number;
+  readonly source: CallSource;
+}
+
+export interface CallSource {
+  /** `CART_SERVICE_ADDR=cartservice:7070`. It has only the address, because the rest of a URL may hold a password. */
+  readonly text: string;
+  readonly in: 'env' | 'command' | 'file';
+  /** The name of the ConfigMap that has it. */
+  readonly configMap?: string;
+}
+
+/** The calls of a workload or a pod, each Service once. Its own Services are left out: apps name those to say who they are. */
+export function inferCalls(store: ObjectStore, workload: KubernetesObject): InferredCall[] {
+  const template = podTemplateOf(workload);
+  if (template === undefined) return [];
+  const namespace = workload.metadata.namespace ?? 'default';
+  const calls = new Map<string, InferredCall>();
+  for (const { value, name, ...source } of settingsOf(store, workload, template)) {
+    for (const { host, port, isCertain } of mentionsIn(value, name, source.in)) {
+      const named = serviceNamed(store, host, namespace);
+      if (named === undefined) continue;
+      const found = store.get('Service', ...named) as Service | undefined;
+      const isOwn = found && named[0] === namespace && selectsLabels(found, template.metadata?.labels);
+      const service = keyOf('Service', ...named);
+      if (isOwn || calls.has(service) || (found === undefined && !isCertain)) continue;
+      const address = port === undefined ? host : `${host}:${port}`;
+      const text = source.in === 'env' ? `${name}=${address}` : `${name}: ${address}`;
+      calls.set(service, { service, exists: found !== undefined, host, port, source: { text, ...source } });
+    }
+  }
+  return [...calls.values()];
+}
+
+interface Setting extends Omit<CallSource, 'text'> {
+  readonly name: string;
+  readonly value: string;
+}
+
+function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Template): Setting[] {
+  const dataOf = (name = ''): Readonly<Record<string, string>> =>
+    (store.get('ConfigMap', workload.metadata.namespace ?? 'default', name) as ConfigMap | undefined)?.data ?? {};
+  const files = referencesOf(workload)
+    .filter(({ kind, field }) => kind === 'ConfigMap' && field === 'volumes')
+    .flatMap(({ name: configMap }) =>
+      Object.entries(dataOf(configMap)).map(([name, value]): Setting => ({ name, value, in: 'file', configMap })),
+    );
+  // The app's own containers come first, so that an init container that only waits for a Service is not the source.
+  const containers = containersOf(template).toReversed();
+  return [...containers.flatMap((container) => settingsOfContainer(container, dataOf)), ...files];
+}
+
+function settingsOfContainer(
+  { env = [], envFrom = [], command = [], args = [] }: Container,
+  dataOf: (configMap?: string) => Readonly<Record<string, string>>,
+): Setting[] {
+  const variables = new Map<string, Setting>();
+  const expand = (value: string): string =>
+    value.replace(/\$\((\w+)\)/g, (whole, name: string) => variables.get(name)?.value.slice(0, 253) ?? whole);
+  for (const { configMapRef, prefix = '' } of envFrom)
+    for (const [key, value] of Object.entries(dataOf(configMapRef?.name)))
+      variables.set(prefix + key, { name: prefix + key, value, in: 'env', configMap: configMapRef?.name });
+  for (const { name, value = '', valueFrom } of env) {
+    const from = valueFrom?.configMapKeyRef;
+    const data = from && dataOf(from.name);
+    if (from && data && Object.hasOwn(data, from.key))
+      variables.set(name, { name, value: data[from.key] ?? '', in: 'env', configMap: from.name });
+    else variables.set(name, { name, value: expand(value), in: 'env' });
+  }
+  return [...variables.values(), { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' }];
+}
+
+interface Mention {
+  readonly host: string;
+  readonly port?: number;
+  /** It can be nothing but a host name. Otherwise it counts only if a Service has that name. */
+  readonly isCertain: boolean;
+}
+
+const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
+const AFTER_SCHEME = /[a-z]:\/\/(?:[^\s/@]*@)?$/i;
+const AFTER_CLIENT =
+  /(?:\b(?:curl|wget|nc|ping|nslookup|dig|telnet)\s(?:[^;|&\n]*\s)?|\s-h\s+|host(?:name)?["']?\s*[=: ]\s*["']?)$/i;
+/** How much of the text before a word can say that it is a host. */
+const CONTEXT = 120;
+const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|hostname|addr|address)$/i;
+const MAY_NAME_A_HOST = /host|addr|server|endpoint|url|uri|broker|backend|upstream|(?:service|svc)$/i;
+const NAMES_NO_PEER = /no_proxy|allowed|origin|listen|bind|image/i;
+
+function* mentionsIn(value: string, name: string, where: CallSource['in']): Generator<Mention> {
+  const isVariable = where === 'env';
+  if (isVariable && NAMES_NO_PEER.test(name)) return;
+  for (const { 0: word, index } of value.matchAll(WORD)) {
+    const before = value.slice(Math.max(0, index - CONTEXT), index);
+    const [host = '', digits] = word.split(':');
+    // What comes before an `@` is a user and a password.
+    if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
+    const port = digits === undefined ? undefined : Number(digits);
+    const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
+    const isSpelledOut = /\.svc(?:\.|$)/.test(host);
+    const isInUrl = AFTER_SCHEME.test(before);
+    if (before.endsWith('/') && !isInUrl) continue;
+    // A file has comments and examples, so a name in it is never certain.
+    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
+    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : !isVariable && AFTER_CLIENT.test(before);
+    if (isCertain || isSpelledOut || isInUrl || isLikely || port !== undefined) yield { host, port, isCertain };
+  }
+}
+
+const LABEL = /^[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
+const NO_SERVICES = ['localhost', 'true', 'false', 'none'];
+
+/** The Service that a pod's resolver would find: `db`, `db.shop`, `db-0.db` or `db-0.db.shop.svc.cluster.local`. */
+function serviceNamed(store: ObjectStore, host: string, own: string): [namespace: string, name: string] | undefined {
+  const short = host.replace(/\.svc(?:\.cluster(?:\.local\.?)?)?$/, '');
+  const labels = short.split('.');
+  const [last = '', beforeLast = ''] = labels.toReversed();
+  if (labels.length === 1) return LABEL.test(host) && !NO_SERVICES.includes(host) ? [own, host] : undefined;
+  if (labels.length > 3 || !LABEL.test(beforeLast)) return undefined;
+  if (short !== host || store.get('Namespace', '', last) !== undefined) return [last, beforeLast];
+  const headless = labels.length === 2 ? (store.get('Service', own, last) as Service | undefined) : undefined;
+  return headless?.spec.clusterIP === 'None' ? [own, last] : undefined;
+}

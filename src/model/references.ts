@@ -1,0 +1,136 @@
+/** The objects that one object names in its own fields, whether they exist or not. */
+import type * as Api from './api/generated/types.ts';
+import type { KubernetesObject } from './api/object.ts';
+import { containersOf, type Template, templateOf } from './api/pod-template.ts';
+import { WORKLOAD_KINDS } from './kinds.ts';
+
+/** How the object at the start of a relation is tied to the one at its end. */
+export type RelationType =
+  /** An owner to its dependent. */
+  | 'owns'
+  /** A Service, PodDisruptionBudget or NetworkPolicy to a pod, and to a workload whose template has the labels. */
+  | 'selects'
+  /** An Ingress to a Service. */
+  | 'routes'
+  | 'uses'
+  /** An autoscaler to its target. */
+  | 'scales'
+  /** A ServiceAccount to a binding that has it as a subject. */
+  | 'bound-by'
+  /** A binding to its role. */
+  | 'grants';
+
+export interface Reference {
+  readonly type: RelationType;
+  readonly kind: string;
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string;
+  readonly name: string;
+  /** The field that names it: `envFrom`, `volumes`, `scaleTargetRef`. */
+  readonly field: string;
+  /** A pod starts without it. */
+  readonly isOptional?: boolean;
+}
+
+type Named = readonly [kind: string, name: string | undefined, field: string, isOptional?: boolean];
+
+const CLUSTER_SCOPED = ['PersistentVolume', 'StorageClass', 'IngressClass', 'ClusterRole', 'PriorityClass'];
+
+const TYPE_BY_FIELD: Readonly<Partial<Record<string, RelationType>>> = {
+  backend: 'routes',
+  scaleTargetRef: 'scales',
+  roleRef: 'grants',
+};
+
+const ofBinding = ({ roleRef }: Api.RoleBinding): Named[] => [[roleRef.kind, roleRef.name, 'roleRef']];
+
+const NAMED_BY: Readonly<Record<string, (object: never) => Named[]>> = {
+  Ingress: ({ spec }: Api.Ingress) => [
+    ...[
+      spec?.defaultBackend,
+      ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map((path) => path.backend)),
+    ].map((backend): Named => ['Service', backend?.service?.name, 'backend']),
+    ...(spec?.tls ?? []).map(({ secretName }): Named => ['Secret', secretName, 'tls']),
+    ['IngressClass', spec?.ingressClassName, 'ingressClassName'],
+  ],
+  HorizontalPodAutoscaler: ({ spec: { scaleTargetRef } }: Api.HorizontalPodAutoscaler) => [
+    [scaleTargetRef.kind, scaleTargetRef.name, 'scaleTargetRef'],
+  ],
+  // Once a claim has its volume, the class is only a name that both have in common.
+  PersistentVolumeClaim: ({ spec }: Api.PersistentVolumeClaim) => [
+    ['PersistentVolume', spec?.volumeName, 'volumeName'],
+    ['StorageClass', spec?.storageClassName, 'storageClassName', Boolean(spec?.volumeName)],
+  ],
+  PersistentVolume: ({ spec }: Api.PersistentVolume) => [
+    ['StorageClass', spec?.storageClassName, 'storageClassName', true],
+  ],
+  RoleBinding: ofBinding,
+  ClusterRoleBinding: ofBinding,
+};
+
+/** A custom resource may have the kind of a built-in one, but its group is a domain of its own. */
+export const isBuiltIn = ({ apiVersion }: KubernetesObject): boolean =>
+  !apiVersion.includes('.') || apiVersion.includes('.k8s.io/');
+
+/** A custom resource has no pod template, whatever its fields are called. */
+export function podTemplateOf(object: KubernetesObject): Template | undefined {
+  const hasPods = object.kind === 'Pod' || WORKLOAD_KINDS.includes(object.kind);
+  return hasPods && isBuiltIn(object) ? templateOf(object) : undefined;
+}
+
+const known = new WeakMap<KubernetesObject, readonly Reference[]>();
+
+/** Each object once. Where several fields name it, the first that cannot do without it counts. */
+export function referencesOf(object: KubernetesObject): readonly Reference[] {
+  const before = known.get(object);
+  if (before !== undefined) return before;
+  const found = new Map<string, Reference>();
+  for (const [kind, name, field, isOptional] of namedBy(object)) {
+    const first = found.get(`${kind}/${name}`);
+    if (!name || (first !== undefined && (isOptional || !first.isOptional))) continue;
+    const namespace = CLUSTER_SCOPED.includes(kind) ? '' : (object.metadata.namespace ?? '');
+    const type = TYPE_BY_FIELD[field] ?? 'uses';
+    found.set(`${kind}/${name}`, { type, kind, namespace, name, field, ...(isOptional && { isOptional }) });
+  }
+  const all = [...found.values()];
+  known.set(object, all);
+  return all;
+}
+
+function namedBy(object: KubernetesObject): Named[] {
+  const template = podTemplateOf(object);
+  if (template !== undefined) return namedByPod(template, object.kind === 'Pod' ? object.metadata.name : undefined);
+  return isBuiltIn(object) && Object.hasOwn(NAMED_BY, object.kind)
+    ? (NAMED_BY[object.kind]?.(object as never) ?? [])
+    : [];
+}
+
+function namedByPod(template: Template, podName: string | undefined): Named[] {
+  const { volumes = [], imagePullSecrets = [], serviceAccountName, priorityClassName } = template.spec;
+  const sourcesOf = ({ configMap, secret }: Api.VolumeProjection): Named[] => [
+    ['ConfigMap', configMap?.name, 'volumes', configMap?.optional],
+    ['Secret', secret?.name, 'volumes', secret?.optional],
+  ];
+  return [
+    ...containersOf(template).flatMap(({ env = [], envFrom = [] }) => [
+      ...env.flatMap(({ valueFrom: { configMapKeyRef, secretKeyRef } = {} }): Named[] => [
+        ['ConfigMap', configMapKeyRef?.name, 'env', configMapKeyRef?.optional],
+        ['Secret', secretKeyRef?.name, 'env', secretKeyRef?.optional],
+      ]),
+      ...envFrom.flatMap(({ configMapRef, secretRef }): Named[] => [
+        ['ConfigMap', configMapRef?.name, 'envFrom', configMapRef?.optional],
+        ['Secret', secretRef?.name, 'envFrom', secretRef?.optional],
+      ]),
+    ]),
+    ...volumes.flatMap(({ name, configMap, secret, projected, persistentVolumeClaim, ephemeral }): Named[] => [
+      ...sourcesOf({ configMap, secret: secret && { name: secret.secretName, optional: secret.optional } }),
+      ...(projected?.sources ?? []).flatMap(sourcesOf),
+      ['PersistentVolumeClaim', persistentVolumeClaim?.claimName, 'volumes'],
+      ['PersistentVolumeClaim', ephemeral && podName && `${podName}-${name}`, 'volumes'],
+    ]),
+    // The kubelet warns of a missing pull secret, and pulls without it.
+    ...imagePullSecrets.map(({ name }): Named => ['Secret', name, 'imagePullSecrets', true]),
+    ['ServiceAccount', serviceAccountName || 'default', 'serviceAccountName'],
+    ['PriorityClass', priorityClassName, 'priorityClassName'],
+  ];
+}
