@@ -3,6 +3,7 @@
 import { Refusal } from '../model/act.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { RestRequest, RestResponse } from '../model/api/rest.ts';
+import type { SavedChoices } from '../model/choices.ts';
 import type {
   ActiveFault,
   ApplyResult,
@@ -27,7 +28,6 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
-import type { SavedChoices } from '../model/run.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
@@ -92,6 +92,7 @@ export { OptionsError } from './inputs/setup/options.ts';
 export { type Choice, choicesUpTo } from './kernel/choices.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
+export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 

@@ -1,4 +1,5 @@
 import type { Act } from './act.ts';
+import type { SavedChoices } from './choices.ts';
 import type { Caption, Mark, MessageView } from './frame.ts';
 import type { ClusterOptions } from './options.ts';
 import type { SecondTally } from './views/users.ts';
@@ -30,12 +31,6 @@ export interface Run {
   /** How the page showed the run. The worker only looks for generated names in it. */
   readonly sight?: object;
 }
-
-/**
- * Random choices that a saved run wants made again. For each key, such as `name Pod/default/web-55f6bd99f5-`, it says what
- * was chosen the first time (0), the second time (1), and so on.
- */
-export type SavedChoices = Readonly<Record<string, Readonly<Record<number, string>>>>;
 
 /** What the key of a generated name is about. `name` is the prefix; only the pod of a DaemonSet has a `node`. */
 export function objectOfChoice(key: string): { kind: string; namespace: string; name: string; node?: string } {

@@ -1,6 +1,6 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
-import type { SavedChoices } from '../model/run.ts';
+import type { SavedChoices } from '../model/choices.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Follower } from './follower.ts';

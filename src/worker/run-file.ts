@@ -1,4 +1,4 @@
-import type { SavedChoices } from '../model/run.ts';
+import type { SavedChoices } from '../model/choices.ts';
 import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 

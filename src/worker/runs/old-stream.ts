@@ -2,7 +2,7 @@
  * How the engines that saved runs without `choices` drew random values. This file describes the past: it must not follow
  * changes to the engine.
  */
-import { hash32, mix } from '../../engine/kernel/random.ts';
+import { hash32, mix } from '../../engine/cluster.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 
 const STEP = 0x6d2b79f5;

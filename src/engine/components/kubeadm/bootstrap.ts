@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { SavedChoices } from '../../../model/choices.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { SavedChoices } from '../../../model/run.ts';
 import { localPathAddon } from '../../api/local-path-addon.ts';
 import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';

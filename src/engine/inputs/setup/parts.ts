@@ -1,5 +1,5 @@
+import type { SavedChoices } from '../../../model/choices.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { SavedChoices } from '../../../model/run.ts';
 import { definitions } from '../../components/index.ts';
 import { bootstrap } from '../../components/kubeadm/bootstrap.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

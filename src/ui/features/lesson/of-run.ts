@@ -1,6 +1,7 @@
+import type { SavedChoices } from '../../../model/choices.ts';
 import type { Mark } from '../../../model/cluster.ts';
 import type { Finding, Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
-import { objectOfChoice, type SavedChoices } from '../../../model/run.ts';
+import { objectOfChoice } from '../../../model/run.ts';
 import type { BeatText } from '../../../words/language.ts';
 import type { Input, Run } from '../../../worker/protocol.ts';
 import { TEXT } from './text.ts';
