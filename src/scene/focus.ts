@@ -18,6 +18,8 @@ export interface Focus {
   readonly choices?: Readonly<Record<string, string>>;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
+  /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
+  readonly answers?: Readonly<Record<string, unknown>>;
 }
 
 export type Step = Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages' | 'isOfRequests'>;

@@ -1,6 +1,7 @@
 /** What a view returns: boxes, the marks inside them, and wires, as plain data. See "Views" in ARCHITECTURE.md. */
 import type { ClusterState } from '../model/cluster-state.ts';
 import type { PodLook } from '../model/pod-status.ts';
+import type { Query } from '../model/query.ts';
 import type { Link, Selection } from '../model/selection.ts';
 import type { IconName } from './drawing/icons.ts';
 import type { Focus } from './focus.ts';
@@ -12,6 +13,8 @@ export type View = (state: ClusterState, focus: Focus, size: Size) => Scene;
 export interface Scene extends Size {
   readonly boxes: readonly Box[];
   readonly wires: readonly Wire[];
+  /** What the view needs to know beyond the state: see questions.ts. */
+  readonly queries?: readonly Query[];
 }
 
 /** A CSS colour that follows the theme: see colours.ts. */

@@ -15,3 +15,6 @@ export function parseViewAddress(address: string): { readonly view: ViewName; re
 }
 
 export const isViewAddress = (address: string): boolean => parseViewAddress(address) !== undefined;
+
+/** Whether a view shows the inside of something, and so has a way out. */
+export const isInside = (address: string): boolean => /^(node\/|pod\/|control-plane)/.test(address);

@@ -31,6 +31,8 @@ export interface View {
   readonly selection: Selection | null;
   /** The view that the stage shows, such as `machines`: see src/scene/view-addresses.ts. */
   readonly address: string;
+  /** The view to which the way out of a node, a pod or the control plane leads. */
+  readonly outer: string;
   /** What the reader has folded, unfolded or paged to in that view. */
   readonly choices: Readonly<Record<string, string>>;
   /** On a first visit the picture begins nearly empty, and each part appears when the first story reaches it. */
@@ -55,6 +57,7 @@ export interface View {
 export const INITIAL_VIEW: View = {
   selection: null,
   address: 'machines',
+  outer: 'machines',
   choices: {},
   isIntroducing: false,
   dockTab: 'yaml',

@@ -1,5 +1,6 @@
 import { splitKey } from '../../model/keys.ts';
 import type { Link, Selection } from '../../model/selection.ts';
+import { isInside } from '../../scene/view-addresses.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
 import type { DockTab } from './view-state.ts';
@@ -60,7 +61,8 @@ export function showTab(session: Session, dockTab: DockTab): void {
 
 /** Shows another view of the same run. Time, the selection and the current step stay as they are. */
 export function openView(session: Session, address: string): void {
-  if (session.view.getState().address === address) return;
-  session.view.setState({ address, choices: {}, contextMenu: null });
+  const { address: before, outer } = session.view.getState();
+  if (before === address) return;
+  session.view.setState({ address, outer: isInside(before) ? outer : before, choices: {}, contextMenu: null });
   session.camera.setState({}, true);
 }

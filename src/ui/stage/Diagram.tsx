@@ -9,15 +9,18 @@ import type { Action, Scene } from '../../scene/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
+import { leaveView } from '../session/inside.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useIsReady, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
+import { Breadcrumb } from './Breadcrumb.tsx';
 import { Band } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
 import { Scissors } from './cutting/Scissors.tsx';
 import styles from './Diagram.module.css';
 import { type FlowGraph, toFlow } from './flow.ts';
+import { LookInside } from './LookInside.tsx';
 import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
 import { TrailLayer } from './TrailLayer.tsx';
@@ -28,7 +31,7 @@ import { useScene } from './use-scene.ts';
 import { useSize } from './use-size.ts';
 import { WireEdge } from './WireEdge.tsx';
 
-export { Band };
+export { Band, Breadcrumb };
 
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 
@@ -44,6 +47,8 @@ export interface DiagramProps {
   readonly isEmbedded?: boolean;
   /** Whether the band with the story's sentence stands below the picture. */
   readonly hasWords?: boolean;
+  /** False where the top bar has it. */
+  readonly hasBreadcrumb?: boolean;
   /** What the band says while no story is told. */
   readonly caption?: ReactNode;
 }
@@ -55,6 +60,7 @@ const PHONE_WIDTH = 600;
 export function Diagram({
   isEmbedded = false,
   hasWords = true,
+  hasBreadcrumb = true,
   caption,
   perform,
   renderFollowed,
@@ -70,10 +76,20 @@ export function Diagram({
   useEffect(() => {
     if (isPhone && isTelling) session.view.setState({ sheet: null });
   }, [session, isPhone, isTelling]);
+  useEffect(() => {
+    // The full page has its own table of keys.
+    if (!isEmbedded) return;
+    const leave = ({ key, defaultPrevented }: KeyboardEvent): void => {
+      if (key === 'Escape' && !defaultPrevented) leaveView(session);
+    };
+    addEventListener('keydown', leave);
+    return () => removeEventListener('keydown', leave);
+  }, [session, isEmbedded]);
   const starting = <p className={styles.starting}>{TEXT.starting}</p>;
   return (
     <ReactFlowProvider>
       <div className={styles.stage} data-stage="">
+        {hasBreadcrumb && <Breadcrumb />}
         <div ref={element} className={styles.room} inert={request !== null}>
           <Boundary fallback={starting} resetKey={address}>
             {isReady && size !== undefined ? <Flow size={size} isEmbedded={isEmbedded} perform={perform} /> : starting}
@@ -152,6 +168,7 @@ function Flow({ size, isEmbedded, perform }: FlowProps): ReactNode {
       >
         <ViewportPortal>
           <TrailLayer scene={scene} />
+          {!isDrawing && <LookInside scene={scene} />}
           {hasControls && !isDrawing && <Scissors scene={scene} />}
           <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
         </ViewportPortal>

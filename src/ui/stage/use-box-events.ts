@@ -36,7 +36,8 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
     return scene.boxes.find((box) => box.id === id);
   };
   const open = (box: Box | undefined): boolean => {
-    const isOpened = box?.opens !== undefined && isViewAddress(box.opens);
+    const isOpened =
+      box?.opens !== undefined && box.opens !== session.view.getState().address && isViewAddress(box.opens);
     if (isOpened) openView(session, box.opens);
     return isOpened;
   };

@@ -4,20 +4,25 @@ import { useStore } from 'zustand';
 import { componentOf } from '../../model/address.ts';
 import type { Focus } from '../../scene/focus.ts';
 import type { Size } from '../../scene/geometry.ts';
+import type { Answers } from '../../scene/questions.ts';
 import type { Scene, View } from '../../scene/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
 import type { StoryState } from '../session/story.ts';
 import { sentenceOf, useSentence } from './sentence.ts';
+import { useAnswers } from './use-answers.ts';
 
 export function useScene(size: Size, hasControls: boolean): Scene {
   const { mirror } = useSession();
   const view = useCurrentView();
   const focus = useFocus(hasControls);
   const frames = useFrameCount();
+  const [answers, setAnswers] = useState<Answers>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the mirror changes in place, and the count stands for it.
-  return useMemo(() => view(mirror, focus, size), [view, mirror, focus, size, frames]);
+  const scene = useMemo(() => view(mirror, { ...focus, answers }, size), [view, mirror, focus, answers, size, frames]);
+  useAnswers(scene.queries ?? [], frames, setAnswers);
+  return scene;
 }
 
 const loading = new Map<string, View | Promise<View>>();

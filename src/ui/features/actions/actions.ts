@@ -1,5 +1,6 @@
 import type { Selection } from '../../../model/selection.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
+import { insideOf, leaveView } from '../../session/inside.ts';
 import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
@@ -117,11 +118,15 @@ const VIEW: readonly Action[] = [
     group: 'view',
     enabled: always,
     run: (session) => {
-      const { contextMenu, dialog } = session.view.getState();
+      const { contextMenu, dialog, sheet, selection, address } = session.view.getState();
       if (contextMenu !== null) session.view.setState({ contextMenu: null });
       else if (dialog !== null) session.view.setState({ dialog: null });
       else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
-      else session.view.setState({ sheet: null, selection: null });
+      else {
+        session.view.setState({ sheet: null, selection: null });
+        // Going into a box selects it, so that selection does not take an Escape of its own.
+        if (sheet === null && (selection === null || insideOf(selection) === address)) leaveView(session);
+      }
     },
   },
   {

@@ -9,6 +9,7 @@ import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
 import { selectComponent, selectObject } from '../../session/view.ts';
+import { LookInside } from './LookInside.tsx';
 import styles from './parts.module.css';
 import { TEXT } from './text.ts';
 
@@ -33,6 +34,7 @@ export function Head({ kicker, title, component, badge, children }: HeadProps) {
         {badge}
       </div>
       {children}
+      <LookInside />
     </header>
   );
 }

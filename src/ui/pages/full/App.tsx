@@ -21,7 +21,7 @@ import { Dialogs } from './dialogs/Dialogs.tsx';
 import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
 import { Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
-import { TopBar } from './TopBar.tsx';
+import { TopBar, WITH_BREADCRUMB } from './TopBar.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
@@ -190,7 +190,11 @@ const closeDetails = (session: Session): void => session.view.setState({ sheet: 
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
-  return <Late resetKey={isComparing}>{isComparing ? <Compare /> : <ClusterDiagram />}</Late>;
+  const isPresenting = useView((state) => state.presenting);
+  const hasBreadcrumb = !useMedia(WITH_BREADCRUMB) || isPresenting;
+  return (
+    <Late resetKey={isComparing}>{isComparing ? <Compare /> : <ClusterDiagram hasBreadcrumb={hasBreadcrumb} />}</Late>
+  );
 }
 
 /** The sides of a cut, while it is being drawn. */

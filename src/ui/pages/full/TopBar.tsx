@@ -22,9 +22,13 @@ import { preferences, THEMES } from '../../session/preferences.ts';
 import { useFaults, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { openBreak } from '../../session/view.ts';
+import { Breadcrumb } from '../../stage/Diagram.tsx';
 import { TEXT } from './parts/text.ts';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
+
+/** In a narrower window the breadcrumb stands on the stage. */
+export const WITH_BREADCRUMB = '(min-width: 1400px)';
 
 const Connected = lazy(() =>
   import('../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
@@ -34,6 +38,7 @@ const Connected = lazy(() =>
 export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
   const session = useSession();
   const isPhone = useMedia(PHONE);
+  const hasBreadcrumb = useMedia(WITH_BREADCRUMB);
   return (
     <header className={styles.bar}>
       <div className={styles.home}>
@@ -64,6 +69,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         {!isPhone && <ClassButton />}
       </div>
       <TimeControls />
+      {hasBreadcrumb && <Breadcrumb isInBar />}
       <div className={styles.end}>
         <Health />
         <AppsHealth />

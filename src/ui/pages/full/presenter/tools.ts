@@ -1,8 +1,10 @@
+import { isInside } from '../../../../scene/view-addresses.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { isPressable, isWriting } from '../../../features/actions/shortcuts.ts';
 import { MOVE_KEYS } from '../../../features/teach/notes-line.ts';
 import { type Wall, wallStore } from '../../../features/teach/wall.ts';
 import type { IconName } from '../../../kit/icons.tsx';
+import { leaveView } from '../../../session/inside.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
@@ -54,6 +56,7 @@ function topmost(session: Session): (() => void) | undefined {
   if (wallStore(session).getState().tool !== undefined) return () => take(session, undefined);
   if (selection ?? dialog ?? contextMenu ?? drawingStore(session).getState().form)
     return () => runAction(session, 'clear-selection');
+  if (isInside(session.view.getState().address)) return () => leaveView(session);
   return preferences.getState().dockOpen ? closeDock : undefined;
 }
 

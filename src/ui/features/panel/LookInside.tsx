@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
+import { insideOf } from '../../session/inside.ts';
+import { useView } from '../../session/selectors.ts';
+import { openView } from '../../session/view.ts';
+import { TEXT } from './text.ts';
+
+/** Opens the view that shows the inside of what is selected, unless it is open already. */
+export function LookInside(): ReactNode {
+  const session = useSession();
+  const inside = useView(({ selection }) => insideOf(selection));
+  const address = useView((state) => state.address);
+  if (inside === undefined || inside === address) return null;
+  return (
+    <p>
+      <Button small icon="search" onClick={() => openView(session, inside)}>
+        {TEXT.lookInside}
+      </Button>
+    </p>
+  );
+}

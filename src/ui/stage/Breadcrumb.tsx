@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+import { Button } from '../kit/Button.tsx';
+import { Icon } from '../kit/icons.tsx';
+import { useSession } from '../session/context.ts';
+import { leaveView, pathToView } from '../session/inside.ts';
+import { useMirror, useView } from '../session/selectors.ts';
+import { openView } from '../session/view.ts';
+import styles from './inside.module.css';
+import { TEXT } from './text.ts';
+
+const NAMES: Readonly<Partial<Record<string, string>>> = TEXT.views;
+
+/** `kind-worker`, `web-0`, or `shop/web-0` outside the default namespace. */
+const nameOf = (address: string): string => NAMES[address] ?? address.replace(/^(node|pod\/default|pod)\//, '');
+
+/** Where the reader is, and the way out. In the top bar, the switch of views before it stands for the outermost one. */
+export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }): ReactNode {
+  const session = useSession();
+  const address = useView((state) => state.address);
+  const path = useMirror('frame', () => pathToView(session).join(' ')).split(' ');
+  if (path.length < 2) return null;
+  return (
+    <nav aria-label={TEXT.breadcrumb} className={isInBar ? styles.inBar : styles.onStage}>
+      <Button look="word" icon="arrowLeft" label={TEXT.goOut} onClick={() => leaveView(session)} />
+      <ol className={styles.crumbs}>
+        {path.slice(isInBar ? 1 : 0).map((one, i) => (
+          <li key={one}>
+            {i > 0 && <Icon name="chevronRight" size={12} />}
+            <button
+              type="button"
+              aria-current={one === address ? 'location' : undefined}
+              onClick={() => openView(session, one)}
+            >
+              {nameOf(one)}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
+}

@@ -1,0 +1,61 @@
+import { useStore } from '@xyflow/react';
+import { type ReactNode, useEffect, useState } from 'react';
+import type { Box, Scene } from '../../scene/scene.ts';
+import { isViewAddress } from '../../scene/view-addresses.ts';
+import { Icon } from '../kit/icons.tsx';
+import { useSession } from '../session/context.ts';
+import { useView } from '../session/selectors.ts';
+import { openView } from '../session/view.ts';
+import styles from './inside.module.css';
+import { isShownBy } from './keyboard.ts';
+import { TEXT } from './text.ts';
+
+/** On a narrower box the button has no words, which would cover its neighbours. */
+const WITH_WORDS = 160;
+
+/** A button on the box under the pointer, or else on the selected one, that opens it. */
+export function LookInside({ scene }: { readonly scene: Scene }): ReactNode {
+  const session = useSession();
+  const address = useView((state) => state.address);
+  const selection = useView((state) => state.selection);
+  const hovered = useHoveredId();
+  const canOpen = ({ opens }: Box): boolean => opens !== undefined && opens !== address && isViewAddress(opens);
+  const box =
+    scene.boxes.find((one) => one.id === hovered && canOpen(one)) ??
+    scene.boxes.find((one) => isShownBy(one, selection) && canOpen(one));
+  if (box?.opens === undefined) return null;
+  const { opens, x, y, width, layer } = box;
+  const hasWords = width >= WITH_WORDS && (layer !== 'item' || isShownBy(box, selection));
+  return (
+    <button
+      type="button"
+      data-look-inside=""
+      className={`nopan ${styles.lookInside}`}
+      style={{ left: x + width, top: y }}
+      aria-label={TEXT.lookInside}
+      title={TEXT.lookInside}
+      // The keyboard goes in with Enter.
+      tabIndex={-1}
+      onClick={() => openView(session, opens)}
+    >
+      <Icon name="search" size={14} />
+      {hasWords && TEXT.lookInside}
+    </button>
+  );
+}
+
+function useHoveredId(): string | undefined {
+  const stage = useStore(({ domNode }) => domNode);
+  const [id, setId] = useState<string>();
+  useEffect(() => {
+    const listening = new AbortController();
+    const enter = ({ target }: PointerEvent): void => {
+      if (target instanceof Element && target.closest('[data-look-inside]') === null)
+        setId(target.closest<HTMLElement>('.react-flow__node')?.dataset.id);
+    };
+    stage?.addEventListener('pointerover', enter, listening);
+    stage?.addEventListener('mouseleave', () => setId(undefined), listening);
+    return () => listening.abort();
+  }, [stage]);
+  return id;
+}
