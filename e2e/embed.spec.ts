@@ -30,10 +30,10 @@ test('embeds are still pictures until Play; one at a time has an engine, and eac
     `<iframe id="${name}" sandbox="allow-scripts" width="620" height="520" src="${baseURL}embed.html?scenario=${name}"></iframe>`;
   const heard = await inDocs(page, frame('deploy') + frame('too-big'));
   const [one, other] = [page.frameLocator('#deploy'), page.frameLocator('#too-big')];
-  await expect(one.getByText('You ask for three copies')).toBeVisible();
+  await expect(one.getByText('You apply web with 3 replicas')).toBeVisible();
   expect(asked.filter((url) => /player|worker|font/.test(url))).toEqual([]);
   await one.getByRole('button', { name: 'Play' }).click();
-  await expect(one.getByRole('application').first()).toContainText('You ask for three copies');
+  await expect(one.getByRole('application').first()).toContainText('You apply web with 3 replicas');
   await one.getByRole('button', { name: 'Pause' }).click();
   await one.getByRole('button', { name: 'Next' }).click();
   await expect(one.getByRole('application').first()).toContainText('ReplicaSet');

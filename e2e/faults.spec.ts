@@ -55,7 +55,7 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
   await plan();
   await page.keyboard.press('.');
   await expect(page.getByRole('button', { name: '1 fault' })).toBeVisible();
-  await told('kind-control-plane loses its power.');
+  await told('kind-control-plane loses power.');
   await told('30 s later');
   // What comes with a seek knows nothing of what was there before.
   await page.getByRole('slider', { name: 'Playhead: the whole run' }).focus();

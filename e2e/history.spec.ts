@@ -127,7 +127,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   // What was shown when a link was copied is what it opens.
   const steps = page.getByRole('list', { name: 'Steps of the guide' });
   await steps.getByRole('button', { name: /^Deploy a web app/ }).click();
-  await steps.getByRole('button', { name: /A place for each pod/ }).click();
+  await steps.getByRole('button', { name: /The pods are scheduled/ }).click();
   await expect(page.getByText('3 of 9')).toBeVisible();
   await choose(page, 'Copy a link to this moment');
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);

@@ -21,9 +21,9 @@ test('first visit, by mouse: a web app, a node without power, and healing', asyn
   await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, No power, API: NotReady`) })).toBeVisible();
   // What was read is still there, and can be opened again.
   const steps = page.getByRole('list', { name: 'Steps of the guide' });
-  await expect(steps.getByText(`${node} loses its power`)).toBeVisible();
+  await expect(steps.getByText(`${node} loses power`)).toBeVisible();
   await steps.getByRole('button', { name: /^Deploy a web app/ }).click();
-  await steps.getByRole('button', { name: /The wish is kept/ }).click();
+  await steps.getByRole('button', { name: /Desired state is stored/ }).click();
   await expect(page.getByRole('region', { name: 'In the past' })).toBeVisible();
 });
 

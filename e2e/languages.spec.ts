@@ -5,7 +5,7 @@ test('the chosen language tells the story, and is remembered by Learn', async ({
   await page.getByRole('button', { name: 'Orrery' }).click();
   await page.getByRole('menuitemradio', { name: /Deutsch.*machine-translated/ }).click();
   await page.getByRole('button', { name: 'Web-App starten' }).click();
-  await expect(page.locator('[data-stage]')).toContainText('Du willst drei Kopien von web.');
+  await expect(page.locator('[data-stage]')).toContainText('Du wendest web mit 3 Replicas an.');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 
   await page.goto('learn/index.html');
@@ -16,5 +16,5 @@ test('the chosen language tells the story, and is remembered by Learn', async ({
 
 test('an embed speaks its language before Play', async ({ page }) => {
   await page.goto('embed.html?scenario=deploy&lang=es');
-  await expect(page.getByText(/tres copias de web/)).toBeVisible();
+  await expect(page.getByText(/Aplicas web con 3 réplicas/)).toBeVisible();
 });

@@ -56,7 +56,7 @@ test('a word of the trade is explained by pointer, keyboard and tap', async ({ p
   const word = page.getByRole('button', { name: 'API server', exact: true });
   const explanation = page.getByRole('tooltip');
   await word.hover();
-  await expect(explanation).toContainText('The one door to the cluster.');
+  await expect(explanation).toContainText('The front end of the control plane.');
   await page.mouse.move(5, 400);
   await expect(explanation).toBeHidden();
   await word.focus();

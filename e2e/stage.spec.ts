@@ -46,11 +46,11 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
 test('a pulled plug costs one request in three, and a lost one is followed to the fault', async ({ page }) => {
   await deploy(page);
   await button(page, /^Pull the plug of kind-worker$/).click();
-  await expect(stage(page)).toContainText('kind-worker loses its power');
+  await expect(stage(page)).toContainText('kind-worker loses power');
   await button(page, /^Next$/)
     .first()
     .click();
-  await expect(stage(page)).toContainText('One request in three gets no answer');
+  await expect(stage(page)).toContainText('One request in 3 gets no answer');
   await expect(stage(page)).toContainText('still listed as ready');
   await page.locator('[data-strand="bad"] circle').click();
   const request = page.getByRole('region', { name: 'One request' });

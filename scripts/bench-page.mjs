@@ -63,7 +63,7 @@ async function firstAct(page) {
       return deploy?.disabled === false;
     });
     const moved = await visitor.waitForFunction(
-      () => document.body.textContent.includes('You ask for three copies of web') && performance.now(),
+      () => document.body.textContent.includes('You apply web with 3 replicas') && performance.now(),
     );
     times.push(await moved.jsonValue());
     await context.close();
@@ -184,16 +184,16 @@ async function costOfRequests(page) {
     await page.goto(new URL('index.html', base).href);
     await shown(page, /API server, running/);
     await apply(app);
-    await shown(page, /You ask for three copies of web/);
+    await shown(page, /You apply web with 3 replicas/);
     await page.keyboard.press('End');
-    await shown(page, /turns the list into rules/);
+    await shown(page, /updates the packet filter/);
     if (hasUsers) {
       await page.getByRole('button', { name: 'Let them in' }).click();
       await shown(page, /100 % answered/);
     }
     await apply(app.replace('nginx:1.27', 'nginx:1.28'));
     const before = await used();
-    await shown(page, /One old pod of web ends/);
+    await shown(page, /is scaled down by 1 pod/);
     costs.push((await used()) - before);
   }
   return (costs[1] / costs[0] - 1) * 100;

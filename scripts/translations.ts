@@ -1,11 +1,9 @@
 /** Holds a language against the English of today. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { sentencesOf } from '../src/lessons/overlay.ts';
-import { ENGLISH } from '../src/words/en/index.ts';
-import type { Translation, TranslationScope } from '../src/words/spoken.ts';
+import type { Translation, TranslationScope } from '../src/words/catalogue.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 
-const TEXTS = import.meta.glob<Record<string, unknown>>('../src/{ui,lessons}/**/{text,*-text,misconceptions}.ts');
 const FOLDERS = import.meta.glob('../src/languages/*/index.ts');
 const loaded = new Map<string, Translation>();
 
@@ -32,18 +30,3 @@ export function englishPhrases(): Map<string, readonly string[]> {
   for (const path of lessonPaths()) files.set(path.replace(/^.*\/|\.yaml$/g, ''), fresh(sentencesOf(lessonAt(path))));
   return files;
 }
-
-/** Every entry of the English tables, as `app.menu.run`. */
-export async function englishKeys(): Promise<string[]> {
-  const rows = readFileSync('src/languages/tables.ts', 'utf8').matchAll(
-    /([\w/-]+)'?: typeof import\('\.\.(.*)'\)\.(\w+)/g,
-  );
-  const tables: Record<string, unknown> = { words: ENGLISH };
-  for (const [, name = '', file, table = ''] of rows) tables[name] = (await TEXTS[`../src${file}`]?.())?.[table];
-  return keysOf(tables);
-}
-
-export const keysOf = (table: object): string[] =>
-  Object.entries(table).flatMap(([key, words]) =>
-    typeof words === 'object' && !Array.isArray(words) ? keysOf(words).map((inner) => `${key}.${inner}`) : key,
-  );

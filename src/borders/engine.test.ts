@@ -37,7 +37,7 @@ describe('imports below the page', () => {
     ['engine/observe/health.ts', "import { say } from '../../words';", 'itself'],
     ['engine/observe/health.ts', "import { frame } from '../sentences';", 'facts'],
     ['worker/host.ts', "import { say } from '../words/index.ts';", 'sentences'],
-    ['words/en/news.ts', "import type { Message } from '../../engine/kernel/types.ts';", 'words'],
+    ['words/steps.ts', "import type { Message } from '../../engine/kernel/types.ts';", 'words'],
     ['engine/api/lists.ts', "import { informer } from './client/informer';", 'api'],
     ['engine/api/lists.ts', "import { KINDS } from './kinds';", 'no kind'],
     [

@@ -71,12 +71,10 @@ const RULES: Readonly<Record<string, Rule>> = {
   engine: whyWrongInEngine,
 };
 
-function whyWrongInWorker(file: string, { specifier, target, isType }: Import): string | undefined {
+function whyWrongInWorker(_file: string, { specifier, target, isType }: Import): string | undefined {
   if (target === undefined)
     return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
   if (isAmong(target, 'worker', 'model', 'lessons') || FACTS.has(target)) return undefined;
-  // The digests of saved runs contain English.
-  if (target === 'words/en/faults' && file === 'worker/digest.ts') return undefined;
   if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';
   if (!isIn(target, 'engine')) return 'the worker does not know ui';
   // The terminal is a script of its own, loaded when it is needed.

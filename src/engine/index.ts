@@ -18,6 +18,7 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
+import { faultInDigest } from '../model/fault-in-digest.ts';
 import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
@@ -35,7 +36,6 @@ import {
   type FaultKind,
   type Frame,
   faultKind,
-  faultSentence,
   frame,
   type Trace,
   trace,
@@ -165,7 +165,7 @@ export class SimulatedCluster extends Wordless implements Cluster {
   }
 
   override digest(): string {
-    return super.digest(faultSentence);
+    return super.digest(faultInDigest);
   }
 
   override observe(listener: (frame: Frame) => void): () => void {

@@ -1,7 +1,7 @@
 import type * as model from '../model/cluster.ts';
-import { ENGLISH } from '../words/en/index.ts';
+import { NO_TRANSLATION } from '../words/catalogue.ts';
 import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
-import { sentenceIn } from '../words/say.ts';
+import { languageOf } from '../words/language.ts';
 
 /**
  * What the engine says in facts, with the English sentence beside each: for programs. A sentence is made when it is read.
@@ -65,13 +65,13 @@ export interface Frame extends model.Frame {
   readonly health?: readonly HealthLine[];
 }
 
-const say = (fact: Fact): string => sentenceIn(ENGLISH, fact);
+const ENGLISH = languageOf(NO_TRANSLATION);
+const say = ENGLISH.sentence;
 
 /** What a rule of a packet filter means. */
 export const ruleSentence = (fact: RuleFact): string => say(fact);
 
-/** What is broken, in the words that digests of runs count in. */
-export const faultSentence = (fault: FaultValues): string => ENGLISH.faults[fault.kind as FaultName].begun(fault);
+const faultSentence = (fault: FaultValues): string => ENGLISH.faults[fault.kind as FaultName].begun(fault);
 
 function withText<T extends { readonly fact: Fact }>(told: T): T & { readonly text: string } {
   return {
@@ -120,7 +120,8 @@ export function trace(of: model.Trace): Trace {
   };
 }
 
-export const healthLine = (line: model.HealthLine): HealthLine => withText({ ...line, title: ENGLISH.health[line.id] });
+export const healthLine = (line: model.HealthLine): HealthLine =>
+  withText({ ...line, title: ENGLISH.health[line.id].title });
 
 export const frame = ({ health, ...of }: model.Frame): Frame => ({
   ...of,

@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { englishKeys, englishPhrases, keysOf, translationOf } from '../../scripts/translations.ts';
+import { englishPhrases, translationOf } from '../../scripts/translations.ts';
 import { createCluster, Lookahead } from '../engine/cluster.ts';
 import { finderFor } from '../ui/kit/terms/find.ts';
-import { GLOSSARY } from '../words/en/glossary.ts';
-import { ENGLISH } from '../words/en/index.ts';
-import type { Language } from '../words/language.ts';
+import { NO_TRANSLATION } from '../words/catalogue.ts';
+import { type Language, languageOf } from '../words/language.ts';
 import { LANGUAGES } from '../words/languages.ts';
-import { wordsOf } from '../words/say.ts';
 
-const keys = new Set(await englishKeys());
+const ENGLISH = languageOf(NO_TRANSLATION);
 const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
@@ -17,19 +15,19 @@ cluster.apply(readFileSync('src/ui/features/examples/nginx-deployment.yaml', 'ut
 const look = new Lookahead(cluster, 'parts', cluster.now + 20_000);
 while (!look.goOn(() => false));
 
-const told = ({ beats }: Language): string[] =>
-  look.beats.map(({ fact }) => wordsOf(beats, fact)).map(({ lead, rest }) => `${lead} ${rest}`);
+const told = ({ step }: Language): string[] =>
+  look.beats.map(({ fact }) => step(fact)).map(({ lead, rest }) => `${lead} ${rest}`);
 
 /** What the engine fills in, and what people type. */
 const literals = (text: string): string[] => (text.match(/\$\w+|`[^`]*`/g) ?? []).toSorted();
 
 for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
-  const { tables, phrases } = await translationOf(code);
-  const { words } = tables as { words: Language };
+  const translation = await translationOf(code);
+  const { phrases } = translation;
+  const words = languageOf(translation);
 
   describe(`language ${code}`, () => {
     it('has nothing that English no longer says', () => {
-      expect(keysOf(tables).filter((key) => !keys.has(key))).toEqual([]);
       expect(Object.keys(phrases).filter((english) => !sentences.has(english))).toEqual([]);
     });
 
@@ -49,7 +47,7 @@ for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
 
     it('explains every term, and knows the parts of the diagram by their English names', async () => {
       const glossary = await words.glossary();
-      expect(Object.keys(glossary)).toHaveLength(Object.keys(GLOSSARY).length);
+      expect(Object.keys(glossary)).toHaveLength(Object.keys(await ENGLISH.glossary()).length);
       const parts = ['API server', 'controller', 'controller manager', 'cloud controller manager', 'load balancer'];
       expect(parts.filter((part) => finderFor(glossary).named(part) === undefined)).toEqual([]);
     });

@@ -16,7 +16,7 @@ stops:
       - { objects: Deployment/web, where: { status.conditions.Progressing.reason: NewReplicaSetAvailable } }
       - { objects: Service/web }
       - { rules: web }
-    notes: Nobody gives orders here. Each part sees a change at the API server, and does its one job.
+    notes: No component gives orders here. Each sees a change at the API server, and does its one job.
 
   - name: Cut a node’s power
     let:
@@ -38,7 +38,7 @@ stops:
     do:
       - break: { kind: node-power-off, target: $node }
     until: { objects: Node, where: { status.conditions.Ready.status: Unknown } }
-    say: Nobody told the cluster. It missed the node’s reports, and after 50 seconds it marked the node as lost.
+    say: Nobody told the cluster. It noticed that the node’s heartbeats had stopped, and after 50 seconds it marked the node as not ready.
 
   - name: Patience
     intro: The node might come back, so the cluster waits five minutes. Then it looks for a worker that has power.

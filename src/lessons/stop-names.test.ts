@@ -13,6 +13,8 @@ it.each([
   ['chapters/api-server', 'Three checks at the door', 1],
   ['chapters/cni', 'Walls are a wish too', 4],
   ['paths/apply', 'The wish is kept', 0],
+  ['paths/apply', 'Pods on paper', 1],
+  ['chapters/api-server', 'Whoever was away catches up', 4],
   ['paths/request', 'In by any door', 0],
   ['scenarios/scale', 'From three copies to six', 0],
 ])('in %s, the stop %j of an address is found at %i, also by a name that it had in a release', (file, name, index) => {

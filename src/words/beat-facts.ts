@@ -86,8 +86,8 @@ export interface PodFacts {
 
   // Only when every part is told.
   'rules-renewed': { nodes: readonly string[] };
-  'set-made': { app: string; copies: number };
-  'set-scaled': { app: string; before: number; now: number };
+  'set-made': { app: string; set: string; copies: number };
+  'set-scaled': { app: string; set: string; before: number; now: number };
   'copies-counted': { app: string; available: number; wanted: number };
   'addresses-given': { addresses: readonly string[] };
   'endpoints-listed': { services: readonly string[]; ready: number; before: number };

@@ -1,6 +1,6 @@
 /**
- * What can be said: by key, the values that its sentence needs. The engine says facts; a folder beside this file makes
- * sentences of them, one for each language. Values are names, numbers, and what Kubernetes itself has written.
+ * What can be said: by key, the values that its sentence needs. The engine says facts; the messages in src/languages make
+ * sentences of them. Values are names, numbers, and what Kubernetes itself has written.
  */
 
 import type { CloudFaultName, CloudMessageFacts } from './cloud-facts.ts';

@@ -1,31 +1,28 @@
 import type { BeatFact } from './beat-facts.ts';
-import { ENGLISH } from './en/index.ts';
+import { PAGE_TRANSLATION } from './catalogue.ts';
 import type { Fact, FaultName, FaultValues, HealthName, MessageFact } from './facts.ts';
-import type { BeatText, FaultWords, Glossary, Language } from './language.ts';
-import { sentenceIn, wordsOf } from './say.ts';
-import { spoken } from './spoken.ts';
+import { type BeatText, type FaultWords, type Glossary, languageOf } from './language.ts';
 
 /** What the page speaks. */
-const language: Language = spoken('words', ENGLISH);
+const language = languageOf(PAGE_TRANSLATION);
 
 /** The sentence of a fact, or two. */
-export const say = (fact: Fact): string => sentenceIn(language, fact);
+export const say = (fact: Fact): string => language.sentence(fact);
 
 /** What a message says, in a few words. */
-export const messageLabel = (fact: MessageFact): string => wordsOf(language.labels, fact);
+export const messageLabel = (fact: MessageFact): string => language.label(fact);
 
 /** The sentence of a beat. */
-export const beatText = (fact: BeatFact): BeatText => wordsOf(language.beats, fact);
+export const beatText = (fact: BeatFact): BeatText => language.step(fact);
 
 /** What a kind of fault is called, and what is said of it. */
 export const faultWords = (kind: string): FaultWords => language.faults[kind as FaultName];
 
 /** What a line of a cluster's health is about. */
-export const healthTitle = (line: HealthName): string => language.health[line];
+export const healthTitle = (line: HealthName): string => language.health[line].title;
 
 /** What is wrong with it, in a few words. */
-export const healthTrouble = (line: HealthName, state: 'degraded' | 'stopped'): string =>
-  language.troubles[line][state];
+export const healthTrouble = (line: HealthName, state: 'degraded' | 'stopped'): string => language.health[line][state];
 
 /** What is broken, by a fault that goes on or is planned. */
 export const brokenText = ({ fault }: { readonly fault: FaultValues }): string => faultWords(fault.kind).begun(fault);

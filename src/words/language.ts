@@ -1,8 +1,22 @@
-import type { BeatFacts } from './beat-facts.ts';
-import type { ComesBack, Facts, FaultName, FaultValues, HealthName, MessageFacts } from './facts.ts';
-
-/** How each fact of a map is said: a key without its words does not compile. */
-export type Words<Facts, Said = string> = { readonly [Key in keyof Facts]: (values: Facts[Key]) => Said };
+import englishHealth from '../languages/en/cluster/health.json';
+import type { BeatFact } from './beat-facts.ts';
+import { catalogue, type Translation } from './catalogue.ts';
+import type {
+  ComesBack,
+  Fact,
+  Facts,
+  FaultName,
+  FaultValues,
+  HealthName,
+  MessageFact,
+  MilestoneFacts,
+} from './facts.ts';
+import { faultsIn } from './faults.ts';
+import { labelsIn } from './labels.ts';
+import { namesIn } from './names.ts';
+import { sentencesIn } from './sentences.ts';
+import { stepsIn } from './steps.ts';
+import { sayWith } from './values.ts';
 
 /** What a beat says: `title` in the list of what was told; `lead`, the half that stands out, and `rest` beside the action. */
 export interface BeatText {
@@ -34,17 +48,39 @@ export interface GlossaryEntry {
 
 export type Glossary = Readonly<Record<string, GlossaryEntry>>;
 
-/** All that a folder of a language has. */
+/** What one language says about a cluster. */
 export interface Language {
-  readonly facts: Words<Facts>;
-  /** The same of a message in a few words, for the diagram: as one says it to somebody, never a name of the code. */
-  readonly labels: Words<MessageFacts>;
+  /** The sentence of a fact, or two. */
+  readonly sentence: (fact: Fact) => string;
+  /** What a message says, in a few words. */
+  readonly label: (fact: MessageFact) => string;
+  readonly step: (fact: BeatFact) => BeatText;
   readonly faults: Readonly<Record<FaultName, FaultWords>>;
-  /** What each line of a cluster's health is about. */
-  readonly health: Readonly<Record<HealthName, string>>;
-  /** What is wrong with it, in a few words. */
-  readonly troubles: Readonly<Record<HealthName, Readonly<Record<'degraded' | 'stopped', string>>>>;
-  readonly beats: Words<BeatFacts, BeatText>;
+  /** What each line of a cluster's health is about, and what may be wrong with it. */
+  readonly health: Readonly<Record<HealthName, Readonly<Record<'title' | 'degraded' | 'stopped', string>>>>;
   /** Loaded when somebody first asks. */
   readonly glossary: () => Promise<Glossary>;
+}
+
+/** Joins a translation's messages, in src/languages/…/cluster, with the code that prepares their values. */
+export function languageOf(translation: Translation): Language {
+  const names = namesIn(translation);
+  const faults = faultsIn(translation, names);
+  const sentences = sentencesIn(translation, names, faults);
+  const sentence = (fact: Fact): string => {
+    if (fact.say in sentences)
+      return sayWith<Omit<Facts, keyof MilestoneFacts>, string>(sentences, fact as never, names);
+    // A milestone is a step of a story as well, and has the same words there.
+    const { lead, rest } = step({ ...fact, more: 0 } as BeatFact);
+    return `${lead} ${rest}`.trim();
+  };
+  const step = stepsIn(translation, names, { faults, sentence });
+  return {
+    sentence,
+    label: labelsIn(translation, names),
+    step,
+    faults,
+    health: catalogue('cluster/health', englishHealth, translation),
+    glossary: async () => (await import('./glossary.ts')).glossaryIn(translation),
+  };
 }

@@ -1,8 +1,4 @@
 /** German. Translated by a language model; nobody who speaks it has read it yet. */
 import { install } from '../install.ts';
 
-install(
-  'de',
-  import.meta.glob('./**/*.json', { eager: true, import: 'default' }),
-  import.meta.glob('./tables/*.ts', { eager: true, import: 'TABLES' }),
-);
+install('de', import.meta.glob('./**/*.json', { eager: true, import: 'default' }));

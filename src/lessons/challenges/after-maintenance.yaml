@@ -13,15 +13,15 @@ stops:
       - kubectl delete pods -l app=shop
       - wait: { requests: unanswered, count: 40.. }
     show: [kubectl, apiserver, workers, services, users]
-    intro: The workers were serviced last night. They are all up again. The shop is not.
+    intro: The workers were serviced last night. They are all up again, but the shop is still down.
     goal:
       text: All requests answered for 10 s
       seconds: 10
       hints:
         - text: Run `kubectl get nodes`.
           mark: 'SchedulingDisabled'
-        - text: A node that was drained or cordoned takes no new pods until somebody opens it again.
-        - text: Open the workers.
+        - text: A node that was drained or cordoned takes no new pods until it is uncordoned.
+        - text: Uncordon the workers.
       solution:
         - kubectl uncordon kind-worker kind-worker2 kind-worker3
-    say: The nodes were still cordoned. As soon as one opened, the scheduler tried the waiting pods again.
+    say: The nodes were still cordoned. As soon as one was uncordoned, the scheduler tried the pending pods again.

@@ -13,7 +13,7 @@ stops:
       - kubectl set image deployment/shop nginx=nginx:1.72
       - wait: { requests: unanswered, count: 40.. }
     show: [kubectl, apiserver, workers, services, users]
-    intro: A colleague released a new version and went home. The shop has been dark since.
+    intro: A colleague released a new version and went home. The shop has been down ever since.
     goal:
       text: All requests answered for 10 s
       seconds: 10

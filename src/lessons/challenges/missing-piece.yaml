@@ -1,6 +1,6 @@
 lesson: 1
 title: Something is missing
-description: The image is there, and the containers are never made.
+description: The image is there, but the containers are never created.
 stops:
   - name: Something is missing
     prepare:

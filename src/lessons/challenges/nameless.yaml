@@ -1,6 +1,6 @@
 lesson: 1
 title: Nobody by that name
-description: Pods, Service and endpoints are all as they should be.
+description: The pods, the Service and its endpoints are all as they should be.
 stops:
   - name: Nobody by that name
     prepare:
@@ -24,4 +24,4 @@ stops:
         - text: Bring the name server back.
       solution:
         - kubectl scale deployment coredns -n kube-system --replicas=2
-    say: Without CoreDNS no name leads anywhere. When your own namespace looks right, look at the cluster’s.
+    say: Without CoreDNS no name can be resolved. When your own namespace looks right, look at kube-system.

@@ -23,7 +23,7 @@ stops:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Readiness probe failed'
         - text: A pod gets requests only while its readiness probe passes. This server has a page at `/`, and no other.
-        - text: Let the probe ask for a page that exists, with `kubectl edit deployment shop` or in one line.
+        - text: Point the probe at a page that exists, with `kubectl edit deployment shop` or in one line.
       solution:
         - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'
     say: The app was fine, and the probe was wrong. Kubernetes believes the probe.

@@ -23,8 +23,8 @@ stops:
       hints:
         - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets`.
           mark: 'failed quota'
-        - text: Where a quota counts CPU requests, the API server refuses every pod that names none.
-        - text: Say what the pods need.
+        - text: When a quota limits CPU requests, the API server rejects every pod that does not specify one.
+        - text: Give the pods a CPU request.
       solution:
         - kubectl set resources deployment shop --requests=cpu=100m
     say: The API server rejected the pods, so there was no pod to describe. When something is missing, describe its owner.

@@ -21,7 +21,7 @@ stops:
         - text: Run `kubectl describe pods`. What does the scheduler say?
           mark: 'Insufficient'
         - text: A pod has to fit on one node with all that it requests. `100m` is a tenth of a CPU; `100` is a hundred of them.
-        - text: Ask for what was meant.
+        - text: Request the amount that was intended.
       solution:
         - kubectl set resources deployment shop --requests=cpu=100m
-    say: One missing letter asked for a hundred CPUs. A Pending pod says in its events why no node would do.
+    say: One missing letter asked for a hundred CPUs. The events of a Pending pod say why no node fits.

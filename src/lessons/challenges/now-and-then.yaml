@@ -25,4 +25,4 @@ stops:
         - text: Give the cache a label of its own.
       solution:
         - kubectl label pod cache app=cache --overwrite
-    say: The cache wore the shop’s label, and got a quarter of its customers. When a fixed share fails, look for one odd endpoint.
+    say: The cache had the shop’s label, so it got a quarter of the requests. When a fixed share fails, look for one endpoint that does not belong.

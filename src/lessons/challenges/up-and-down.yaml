@@ -21,8 +21,8 @@ stops:
       hints:
         - text: Run `kubectl logs deployment/shop`.
           mark: 'DATABASE'
-        - text: CrashLoopBackOff only says that the program keeps ending. The reason is in its log, and the cure belongs in the Deployment.
+        - text: CrashLoopBackOff only says that the program keeps exiting. The reason is in its log, and the fix belongs in the Deployment.
         - text: Give the app what it asks for.
       solution:
         - kubectl set env deployment/shop DATABASE=db.example.com
-    say: The app ended for lack of a setting. Events tell what Kubernetes did; logs tell what the app did.
+    say: The app exited because a setting was missing. Events show what Kubernetes did; logs show what the app did.

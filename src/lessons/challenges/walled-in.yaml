@@ -30,8 +30,8 @@ stops:
       hints:
         - text: Run `kubectl get networkpolicy shop -o yaml`. Who is let in?
           mark: 'access'
-        - text: Once a NetworkPolicy selects a pod, only what some policy allows gets in. All else is dropped without a word.
+        - text: Once a NetworkPolicy selects a pod, only what some policy allows gets in. Everything else is silently dropped.
         - text: Give the caller the label that the policy asks for.
       solution:
         - kubectl label pod front access=shop
-    say: The policy let in only pods with a label that front lacked. “Refused” means that nobody listens; silence often means a wall.
+    say: The policy only let in pods with a label that front lacked. “Refused” means that nothing listens; a timeout often means that packets are dropped.

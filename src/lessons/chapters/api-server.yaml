@@ -1,13 +1,13 @@
 lesson: 1
 title: API server
 tagline: Why does everything go through the API server?
-description: The parts of Kubernetes do not give each other orders. They read and write at the API server, which checks every request and tells everyone who watches.
+description: The components of Kubernetes do not give each other orders. They read and write through the API server, which checks every request and notifies everyone who watches.
 minutes: 5
 parts: [apiserver]
 stops:
   - name: Everything is an object
     show: [kubectl, apiserver]
-    intro: The API server is the cluster’s front desk. All that the cluster knows is a record there, called an object. The simplest is a ConfigMap, which holds a few settings.
+    intro: The API server is the cluster’s front end. Everything that the cluster knows is stored as an object. The simplest is a ConfigMap, which holds a few settings.
     button: Write one, and read it back
     do:
       - kubectl create configmap greeting --from-literal=text=hello
@@ -20,15 +20,15 @@ stops:
       - kubectl label namespace strict pod-security.kubernetes.io/enforce=baseline
     intro: 'The API server knows who is calling. Before it stores anything it asks: is the caller authorized, is the object valid, and does admission allow it?'
     control:
-      label: Who wants what
+      label: The request
       choices:
         - label: You label a node
           do:
             - kubectl label node kind-worker2 disk=fast
-        - label: A stranger does
+        - label: A stranger labels a node
           do:
             - kubectl label node kind-worker2 disk=fast --as=mallory
-        - label: Minus one replicas
+        - label: A negative number of replicas
           do:
             - kubectl create deployment web --image=nginx:1.27 --replicas=-1
         - label: A pod with all privileges
@@ -41,10 +41,10 @@ stops:
       seconds: 0
       figures: [chain, terminal]
       readings:
-        - { label: Permitted, output: 'cannot ', count: 0 }
-        - { label: Well formed, output: Invalid value, count: 0 }
-        - { label: Within the rules, output: forbidden, count: 0 }
-        - { label: Kept, objects: Node, where: { metadata.labels.disk: fast } }
+        - { label: Authorized, output: 'cannot ', count: 0 }
+        - { label: Valid, output: Invalid value, count: 0 }
+        - { label: Admitted, output: forbidden, count: 0 }
+        - { label: Stored, objects: Node, where: { metadata.labels.disk: fast } }
     question:
       ask: With the credentials of one node, somebody tries to change another node. Does it work?
       answers:
@@ -57,7 +57,7 @@ stops:
     say: The cluster’s own components pass the same checks as you. With a single entry point, there is only one place to secure.
     notes: The names are authentication, authorization, validation and admission. Mutating admission runs before validation, validating admission after it.
 
-  - name: News travels by itself
+  - name: Changes arrive through watches
     show: [kubectl, apiserver, scheduler, workers]
     intro: The scheduler picks a node for each new pod. But first it has to hear of it.
     question:
@@ -72,9 +72,9 @@ stops:
     do:
       - kubectl run first --image=nginx:1.27
     until: { pods: first, are: placed }
-    say: 'The scheduler asked once, long ago: “tell me of every change to pods”. That open request is a watch, and every part keeps some.'
+    say: 'The scheduler asked once to be told of every change to pods. That open request is a watch, and every component has some.'
 
-  - name: Nobody calls anybody
+  - name: Components never call each other
     prepare:
       - wait: { pods: first, are: ready }
     show: [kubectl, apiserver, scheduler, workers, kubelet]
@@ -94,7 +94,7 @@ stops:
     until: { pods: second, are: ready }
     say: Those wires were never used, so the picture has none. The scheduler writes its choice at the API server, and the kubelet sees it in its own watch.
 
-  - name: Whoever was away catches up
+  - name: After an outage
     prepare:
       - heal: all
       - break: { kind: kubelet-stop, target: kind-worker }
@@ -113,4 +113,4 @@ stops:
     do:
       - heal: all
     until: { pods: third, are: ready }
-    say: There are no orders to miss. A part that starts reads what should be, and watches from there. So any part may crash and return.
+    say: There are no orders to miss. A component that starts reads the desired state, and watches from there. So any component can crash and recover.

@@ -1,7 +1,7 @@
 lesson: 1
 title: Cloud controller
 tagline: Who orders a load balancer?
-description: Kubernetes has no load balancers and no machines of its own. The cloud controller manager asks the cloud about both, and reports back.
+description: Kubernetes has no load balancers or machines of its own. The cloud controller manager gets both from the cloud provider, and reports back.
 minutes: 4
 parts: [cloud]
 cluster: { profile: cloud }
@@ -24,9 +24,9 @@ stops:
       - kubectl expose deployment web --port=80 --type=LoadBalancer
       - kubectl get service web
     until: { objects: Service/web }
-    say: Pending. Kubernetes has no public addresses to give. One has just been ordered from the cloud, and that takes a while.
+    say: It is pending. Kubernetes has no public addresses to give out. One has just been ordered from the cloud, and that takes a while.
 
-  - name: The go-between
+  - name: Between cluster and cloud
     intro: The cloud controller manager watches for such Services. It speaks to the API server on one side, and to the cloud on the other.
     button: Wait for the cloud
     until: { objects: Service/web, where: { status.loadBalancer.ingress: '*' } }
@@ -60,13 +60,13 @@ stops:
         - text: Create the Service again
           misconception: A manifest is carried out once, like a script.
           happens: { objects: Service/second, where: { status.loadBalancer.ingress: '*' }, count: 0 }
-        - text: Only wait
+        - text: Just wait
           right: true
           happens: { objects: Service/second, where: { status.loadBalancer.ingress: '*' } }
     say: The controller tries again until it works. Without such a controller, as in a cluster on a laptop, the address stays pending for ever.
 
   - name: A machine vanishes
-    intro: The cluster gives a silent node almost six minutes, as it might come back. Now the cloud deletes a worker’s machine.
+    intro: The cluster gives an unreachable node almost six minutes, because it might come back. Now the cloud deletes a worker’s machine.
     question:
       ask: The cloud deletes a node’s machine. When is its pod replaced?
       answers:
@@ -82,7 +82,7 @@ stops:
     do:
       - break: { kind: cloud-vm-gone, target: kind-worker }
     until: [{ pods: app=web, are: new }, { pods: app=web, are: ready, count: 3 }]
-    say: When the node fell silent, the controller asked the cloud. The machine was gone for good, so it deleted the Node, and the waiting was cut short.
+    say: When the heartbeats stopped, the controller asked the cloud. The machine was gone for good, so it deleted the Node without waiting.
 
   - name: Leave nothing behind
     intro: A load balancer costs money for as long as it exists.
@@ -99,4 +99,4 @@ stops:
       - kubectl delete service web --wait=false
       - kubectl get service web
     until: { objects: Service/web, count: 0 }
-    say: 'kubectl still listed it, because the controller had put a finalizer on it: “not before I have cleaned up”. It went seconds later, after its load balancer.'
+    say: 'kubectl still listed it, because a finalizer delays the deletion until the controller has cleaned up. It went seconds later, after its load balancer.'

@@ -1,7 +1,7 @@
 lesson: 1
 title: CNI
 tagline: Who gives out addresses?
-description: Every pod has an address of its own, and can reach every other pod. The network plugin on each node makes it so.
+description: Every pod has its own IP address, and can reach every other pod. The network plugin on each node makes this work.
 minutes: 4
 parts: [cni]
 files:
@@ -38,7 +38,7 @@ stops:
     let:
       address: { pods: app=web, take: status.podIP }
     show: [apiserver, workers, kubelet, cni, kube-proxy]
-    intro: Back to one pod. Replace it, while kube-proxy, the other network part of each worker, is stopped.
+    intro: Back to one pod. Replace it while kube-proxy, the other networking component on each worker, is stopped.
     question:
       ask: A pod is replaced while kube-proxy is stopped. What address does the new one get?
       answers:
@@ -87,7 +87,7 @@ stops:
     say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
 
   - name: Isolation has to be declared
-    intro: If you want a wall, ask for one. This NetworkPolicy lets in only pods of your own namespace.
+    intro: If you want isolation, you have to declare it. This NetworkPolicy only lets in pods from your own namespace.
     button: Apply the policy
     do:
       - kubectl apply -f closed.yaml

@@ -1,7 +1,7 @@
 lesson: 1
 title: containerd
 tagline: What is a container?
-description: A container is an ordinary process, started from an image and fenced in. containerd fetches the image, starts the process, and says when it ends.
+description: A container is an ordinary process, started from an image and isolated from others. containerd pulls the image, starts the process, and reports when it exits.
 minutes: 5
 parts: [containerd]
 files:
@@ -23,12 +23,12 @@ files:
 stops:
   - name: From image to process
     show: [apiserver, workers, kubelet, containerd]
-    intro: The kubelet decides what has to run. For the running itself it calls containerd, on the same node.
+    intro: The kubelet decides what has to run. To run it, the kubelet calls containerd on the same node.
     button: Start a pod
     do:
       - apply: app.yaml
     until: { pods: app, are: ready }
-    say: containerd fetched the image, a package of files, and started one program from it. That fenced-in process is the container.
+    say: containerd pulled the image, a package of files, and started one program from it. That isolated process is the container.
 
   - name: It lives as long as its process
     intro: When the process ends, the container is over, and the kubelet asks for another. Choose how long this program lasts before it fails.

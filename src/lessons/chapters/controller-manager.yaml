@@ -1,7 +1,7 @@
 lesson: 1
 title: Controller manager
 tagline: Who keeps three replicas running?
-description: A controller compares what you asked for with what is there, and closes the gap, for ever. Take pods away and watch it count.
+description: A controller keeps comparing the desired state with the actual state, and closes the gap. Take pods away and watch it reconcile.
 minutes: 5
 parts: [controller-manager]
 stops:
@@ -71,18 +71,18 @@ stops:
     do:
       - kubectl delete pod $pod
     until: { pods: app=web, are: ready, count: 3 }
-    say: Three wanted, two found, one made. A pod is never moved or revived. It is replaced.
+    say: The ReplicaSet wanted three pods, found two, and created one. A pod is never moved or revived. It is replaced.
 
-  - name: Nobody was looking
+  - name: While the controller is down
     prepare:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=web
       - wait: { objects: Pod, count: 0 }
-    intro: The controller manager has crashed, and all three pods were deleted behind its back. Nobody replaces them. The Deployment still says “3 of 3 ready”, because nobody counts.
+    intro: The controller manager has crashed, and all three pods were deleted meanwhile. Nothing replaces them. The Deployment still says “3 of 3 ready”, because its status is not updated.
     question:
       ask: Pods were deleted while the controller manager was down. What does it do when it is back?
       answers:
-        - text: It makes three new ones
+        - text: It creates three new ones
           right: true
           happens: { pods: app=web, are: new, count: 3 }
         - text: 'Nothing: nobody told it'
@@ -91,5 +91,5 @@ stops:
     do:
       - heal: all
     until: { pods: app=web, are: ready, count: 3 }
-    say: A controller need not know what happened. It looks at what is, and at what should be. Dozens of such loops are most of Kubernetes.
+    say: A controller does not need to know what happened. It compares the actual state with the desired state. Most of Kubernetes is dozens of such loops.
     notes: This is called level-triggered, as opposed to edge-triggered.

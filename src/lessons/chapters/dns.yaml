@@ -79,7 +79,7 @@ stops:
         - text: A restart
           misconception: order-matters
           happens: { requests: answered, count: 0 }
-        - text: Only to keep trying
+        - text: Just to keep retrying
           right: true
           happens: [{ requests: answered }, { restarts: client, count: 0 }]
     do:
@@ -104,4 +104,4 @@ stops:
     do:
       - kubectl exec client -- curl -sSI $address | head -1
     until: { requests: ended, count: 5.. }
-    say: Calls by name still fail, but curl got “200 OK” from the address. Only the phone book is gone, not the lines. When you see this, look at CoreDNS.
+    say: Calls by name still fail, but curl got “200 OK” from the address. Only name resolution is broken, not the network. When you see this, look at CoreDNS.

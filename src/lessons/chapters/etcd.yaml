@@ -1,12 +1,12 @@
 lesson: 1
 title: etcd
 tagline: What does the cluster remember?
-description: All that a cluster knows is kept in etcd, on several computers that have to agree. Take its members away, and see what stops and what goes on.
+description: Everything that a cluster knows is stored in etcd, on several computers that have to agree. Take its members away, and see what stops and what keeps working.
 minutes: 5
 parts: [etcd]
 cluster: { etcdMembers: 3, workers: 2 }
 stops:
-  - name: The only memory
+  - name: The only data store
     show: [kubectl, apiserver, etcd]
     intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members. They are the band across the three machines.
     button: Write something
@@ -47,7 +47,7 @@ stops:
     say: 'A write counts once more than half of the members have it. That majority is the quorum: two of three. One alone refuses.'
     notes: Any two majorities share a member. That is why nothing that was confirmed can be forgotten.
 
-  - name: Who may read the memory?
+  - name: Who talks to etcd?
     show: [kubectl, apiserver, etcd, workers, kubelet]
     intro: Now cut every wire between etcd and the workers.
     question:

@@ -9,7 +9,7 @@ stops:
     prepare:
       - kubectl create deployment web --image=nginx:1.27 --replicas=3
     show: [apiserver, workers, kube-proxy, services]
-    intro: 'Pods come and go, so callers use one steady address: a Service. Somebody has to make that address lead to the pods.'
+    intro: 'Pods come and go, so callers use one stable address: a Service. Something has to make that address lead to the pods.'
     button: Create a Service
     do:
       - kubectl expose deployment web --port=80 --type=NodePort
@@ -21,9 +21,9 @@ stops:
       - users: { to: Service/default/web, perSecond: 5 }
       - wait: { requests: answered, count: 40.. }
     show: [apiserver, workers, kube-proxy, services, users]
-    intro: Users come in by kind-worker2, and its rules spread them over the pods.
+    intro: Users come in through kind-worker2, and its rules spread them over the pods.
     question:
-      ask: kube-proxy stops on the node by which users come in. What happens to their requests?
+      ask: kube-proxy stops on the node where users come in. What happens to their requests?
       answers:
         - text: They all fail
           misconception: through-kube-proxy
@@ -48,7 +48,7 @@ stops:
       seconds: 20
       figures: [rules, requests]
     question:
-      ask: Users come in by a node whose kube-proxy is stopped. You go from three ready pods to five. How many answer them?
+      ask: Users come in through a node whose kube-proxy is stopped. You go from three ready pods to five. How many answer them?
       answers:
         - text: Three
           right: true
@@ -70,7 +70,7 @@ stops:
     do:
       - heal: all
     until: [{ rules: web, node: kind-worker2, count: 2 }, { requests: answered, count: 80.. }]
-    say: kube-proxy read the present list and wrote its rules anew. It is one more loop that compares and corrects.
+    say: kube-proxy read the current endpoints and rewrote its rules. It is one more loop that compares and corrects.
 
   - name: Whose turn is it?
     prepare:
@@ -90,4 +90,4 @@ stops:
     do:
       - users: { to: Service/default/web, perSecond: 5, keepAlive: true }
     until: { requests: ended, count: 30.. }
-    say: The rules roll a die once for each connection. All that follows on it goes to the same pod.
+    say: The rules pick a pod at random once for each connection. Every later request on that connection goes to the same pod.

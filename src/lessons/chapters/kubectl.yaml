@@ -64,8 +64,8 @@ stops:
       figures: [chain, terminal]
       readings:
         - { label: Sent, messages: kubectl to apiserver }
-        - { label: Written down, pods: trial }
-        - { label: Given a node, pods: trial, are: placed }
+        - { label: Stored, pods: trial }
+        - { label: Scheduled, pods: trial, are: placed }
         - { label: Running, pods: trial, are: ready }
     question:
       ask: You ask for nginx:99, which does not exist. What does kubectl say?

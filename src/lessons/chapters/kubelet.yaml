@@ -1,7 +1,7 @@
 lesson: 1
 title: kubelet
 tagline: Who starts containers?
-description: The kubelet is the cluster’s agent on each node. It runs the pods that have its name on them, checks on them, and reports that it is alive.
+description: The kubelet is the cluster’s agent on each node. It runs the pods that are assigned to its node, checks on them, and sends heartbeats.
 minutes: 6
 parts: [kubelet]
 files:
@@ -16,14 +16,14 @@ files:
           image: nginx:1.27
           readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
 stops:
-  - name: A pod with my name on it
+  - name: Pods assigned to this node
     show: [apiserver, workers, kubelet]
     intro: 'Every node runs a kubelet. It watches for one thing: pods that are assigned to its own node.'
     button: Assign a pod to kind-worker
     do:
       - apply: app.yaml
     until: { pods: app, are: ready }
-    say: The kubelet had the container started, and reported back. What `kubectl get pods` says of a running pod is that report.
+    say: The kubelet started the container, and reported its status. What `kubectl get pods` shows for a running pod is that report.
 
   - name: A crash
     show: [apiserver, controller-manager, workers, kubelet]
@@ -45,7 +45,7 @@ stops:
       - break: { kind: container-crash, target: default/app }
       - sleep 10; kubectl get pod app
     until: [{ restarts: app }, { pods: app, are: ready }]
-    say: The kubelet restarts containers by itself, on the spot. The pod keeps its name and its address. Only a counter goes up.
+    say: The kubelet restarts containers by itself, in place. The pod keeps its name and its address. Only the restart count goes up.
 
   - name: Are you ready?
     prepare:
@@ -69,7 +69,7 @@ stops:
       - break: { kind: probe-fail, target: default/app, probe: readiness }
       - sleep 15; kubectl get pod app
     until: { pods: app, are: unready }
-    say: 'Running, but 0/1 ready: the pod lives, and is to get no requests. Restarting is what a failed liveness probe does. The one restart here is from the crash before.'
+    say: 'It is Running, but 0/1 ready, so it gets no requests. Only a failed liveness probe causes a restart. The one restart here is from the earlier crash.'
 
   - name: Still here
     prepare:

@@ -1,7 +1,7 @@
 lesson: 1
 title: Scheduler
 tagline: Which node gets the pod?
-description: The scheduler filters out the nodes that have no room, scores the rest, and writes down one name. Drag a pod’s CPU request and see it decide.
+description: The scheduler filters out the nodes that have no room, scores the rest, and binds the pod to the best one. Drag a pod’s CPU request and see it decide.
 minutes: 6
 parts: [scheduler]
 cluster: { nodeResources: { cpu: '4', memory: 8Gi } }
@@ -42,7 +42,7 @@ files:
           nodeName: kind-worker3
           containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2, memory: 2Gi } } }]
 stops:
-  - name: A pod without a place
+  - name: A pod without a node
     show: [kubectl, apiserver, scheduler, workers]
     intro: A new pod belongs to no node. The scheduler watches for such pods.
     question:
@@ -91,7 +91,7 @@ stops:
         - text: 'It waits: no node gets it'
           right: true
           happens: { pods: new, are: unplaced }
-    say: A pod has to fit on one node, and what counts is what the others asked for, not what they use. It stays Pending until there is room.
+    say: A pod has to fit on one node, and what counts is the other pods’ requests, not what they use. It stays Pending until there is room.
     notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: Keep out
@@ -111,16 +111,16 @@ stops:
     do:
       - kubectl apply -f guest.yaml
     until: { pods: guest, are: placed }
-    say: A toleration is a key, not a magnet. The tainted node passed the filter, and lost on score. To ask for a node, use a node selector.
+    say: A toleration allows a node, but does not prefer it. The tainted node passed the filter, and lost on score. To ask for a node, use a node selector.
 
   - name: Closed for new pods
     prepare:
       - kubectl taint node kind-worker gpu-
-    intro: Before you service a node you close it, which is called cordoning. kind-worker runs two pods.
+    intro: Before maintenance you mark a node as unschedulable, which is called cordoning. kind-worker runs two pods.
     question:
       ask: You cordon a node. What happens to its pods?
       answers:
-        - text: They are sent away
+        - text: They are evicted
           misconception: cordon-evicts
           happens: { pods: all, node: kind-worker, count: ..1 }
         - text: They stay
@@ -135,9 +135,9 @@ stops:
     prepare:
       - kubectl delete pods --all
       - kubectl create deployment web --image=nginx:1.27 --replicas=6
-    intro: We deleted all the old pods and made six new ones. None went to kind-worker, which is still closed. Open it again, and give the cluster two minutes.
+    intro: We deleted all the old pods and created six new ones. None went to kind-worker, which is still cordoned. Uncordon it, and give the cluster two minutes.
     question:
-      ask: Two nodes run three pods each, and an empty node opens. How many does it get?
+      ask: Two nodes run three pods each, and an empty node is uncordoned. How many does it get?
       answers:
         - text: Two, so that all have the same
           misconception: rebalances
@@ -149,4 +149,4 @@ stops:
       - kubectl uncordon kind-worker
       - sleep 120
     look: [node/kind-worker]
-    say: The scheduler decides once for each pod, and never looks back. The empty node gets its share when new pods are made.
+    say: The scheduler decides once for each pod, and never rebalances. The empty node gets its share when new pods are created.

@@ -1,7 +1,7 @@
 lesson: 1
 title: Service
 tagline: How can one address mean many pods?
-description: 'A Service is a steady address and a question: which ready pods have this label? Change a label and watch the answer change.'
+description: 'A Service is a stable address and a question: which ready pods have this label? Change a label and watch the answer change.'
 minutes: 5
 parts: [services]
 files:
@@ -41,7 +41,7 @@ stops:
     until: { rules: web, count: 3 }
     say: 'A Service is an address and a list of pods, its endpoints. There is no process that could crash: only rules on every node.'
 
-  - name: Who is on the list?
+  - name: Which pods are endpoints?
     prepare:
       - kubectl run stray --image=nginx:1.27 --labels=app=test
     let:
@@ -66,7 +66,7 @@ stops:
       seconds: 8
       figures: [pods, terminal]
     question:
-      ask: A pod that is no part of the Deployment gets the label that the Service selects. Will it get requests?
+      ask: A pod that does not belong to the Deployment gets the label that the Service selects. Will it get requests?
       answers:
         - text: Yes, like the others
           right: true
@@ -74,9 +74,9 @@ stops:
         - text: No, the Service belongs to the Deployment
           misconception: selects-deployments
           happens: { endpoints: web, count: 3 }
-    say: A Service knows nothing of Deployments. Whoever wears the label is on the list, and a typo in the selector empties it without an error.
+    say: A Service knows nothing about Deployments. Every pod with the label is an endpoint, and a typo in the selector leaves it with none, without an error.
 
-  - name: Only those who are ready
+  - name: Endpoints and readiness
     prepare:
       - kubectl delete pod stray
       - users: { to: Service/default/web, perSecond: 5 }
@@ -95,7 +95,7 @@ stops:
     do:
       - break: { kind: probe-fail, target: default/$pod, probe: readiness }
     until: [{ rules: web, count: 2 }, { requests: ended, count: 80.. }]
-    say: Label and readiness together decide. The pod is left in peace, and is listed again as soon as its probe passes.
+    say: The label and readiness decide together. The pod is left alone, and gets requests again as soon as its probe passes.
 
   - name: Ready, and wrong
     prepare:
@@ -105,7 +105,7 @@ stops:
     question:
       ask: A pod passes its probe, but serves nonsense. What does Kubernetes do?
       answers:
-        - text: It takes the pod off the list
+        - text: It removes the pod from the endpoints
           misconception: heals-app
           happens: { endpoints: web, count: 2 }
         - text: It restarts the container
@@ -117,4 +117,4 @@ stops:
     do:
       - kubectl exec $pod -- sh -c 'echo nonsense > /usr/share/nginx/html/index.html'
     until: { requests: ended, count: 100.. }
-    say: Nobody reads the answers. Kubernetes knows of your app’s health exactly what your probe tells it.
+    say: Kubernetes does not read the responses. All that it knows about your app’s health is what your probe tells it.

@@ -21,17 +21,17 @@ stops:
     until: { objects: Deployment/web }
     say: The API server checked the desired state, and etcd stores it. Your part is over. From here on, each component reacts to the one before it.
 
-  - name: Pods on paper
+  - name: Pods are created
     show: [kubectl, apiserver, etcd, controller-manager]
     until: { pods: app=web, count: 3 }
-    say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. So far they are only records.
+    say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. So far they are only objects in etcd.
 
-  - name: A place for each
+  - name: Pods are scheduled
     show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers]
     until: { pods: app=web, are: placed, count: 3 }
-    say: The scheduler wrote a node’s name on each pod. Not even a second has passed.
+    say: The scheduler assigned each pod to a node. Not even a second has passed.
 
-  - name: From paper to process
+  - name: From object to process
     show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers, kubelet, containerd, cni]
     intro: Three pods have a node, and still nothing runs.
     question:
@@ -47,17 +47,17 @@ stops:
           right: true
           happens: { messages: kubelet to containerd }
     until: { pods: app=web, are: ready, count: 3 }
-    say: Each kubelet saw a pod with its own node’s name, and had it started. Most of the time went into fetching the image.
+    say: Each kubelet saw a pod assigned to its own node, and started it. Most of the time went into pulling the image.
 
-  - name: The way in
+  - name: Endpoints and rules
     show: [all]
     until: { rules: web, count: 3 }
-    say: The ready pods are on the Service’s list, and kube-proxy has made rules of it on every node.
+    say: The ready pods are the Service’s endpoints, and kube-proxy has turned them into rules on every node.
 
   - name: The first request
-    intro: All is in place.
+    intro: Everything is in place.
     button: Let users in
     do:
       - users: { to: Service/default/web, perSecond: 5 }
     until: { requests: answered, count: 20.. }
-    say: Nobody directed this. Each part saw one change at the API server, did one small thing, and wrote the result back.
+    say: Nothing coordinated this. Each component saw one change at the API server, did one small thing, and wrote the result back.

@@ -25,7 +25,7 @@ stops:
     do:
       - break: { kind: node-power-off, target: kind-control-plane }
     until: { requests: ended, count: 50.. }
-    say: Containers and rules are on the workers, and stay as they are. The control plane is needed for change.
+    say: Containers and rules are on the workers, and stay as they are. The control plane is only needed to change things.
 
   - name: A crash in the dark
     intro: With the control plane still off, one of the web servers crashes.
@@ -46,7 +46,7 @@ stops:
   - name: One failure too many
     intro: Now a worker loses its power as well. Normally requests would avoid it within a minute.
     question:
-      ask: A worker dies while the control plane is down. How are things two minutes later?
+      ask: A worker dies while the control plane is down. What is the situation two minutes later?
       answers:
         - text: The other nodes have routed around it
           misconception: Nodes check on each other.
@@ -57,7 +57,7 @@ stops:
     do:
       - break: { kind: node-power-off, target: kind-worker }
     until: { requests: ended, count: 600.. }
-    say: Nobody is there to miss the heartbeats or to change the list. Without its control plane a cluster runs, but does not heal.
+    say: No controller is there to notice the missing heartbeats or to update the endpoints. Without its control plane a cluster runs, but does not heal.
 
   - name: Lights on
     intro: Give both computers their power back.

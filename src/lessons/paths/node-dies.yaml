@@ -1,6 +1,6 @@
 lesson: 1
 title: A node dies
-description: A computer that fails says no goodbye. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
+description: A computer that fails cannot announce it. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
 minutes: 5
 parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
 stops:
@@ -25,7 +25,7 @@ stops:
     do:
       - break: { kind: partition, target: kind-worker }
     until: { rules: web, node: kind-worker2, count: 2 }
-    say: After 50 seconds without a heartbeat the node counted as lost, and its pod left the list. Until then a third of the requests went nowhere.
+    say: After 50 seconds without a heartbeat the node was marked as not ready, and its pod left the endpoints. Until then a third of the requests were lost.
 
   - name: Dead, or only silent?
     prepare:
@@ -46,8 +46,8 @@ stops:
     look: [node/kind-worker]
     say: They run, and nobody can tell them to stop. From outside a pulled cable and a burnt-out computer look the same. So the cluster waits.
 
-  - name: Given up
-    intro: The patience lasts five minutes.
+  - name: Eviction
+    intro: The cluster waits for five minutes.
     question:
       ask: A lost node had a Deployment’s pod and a hand-made pod. Which are replaced?
       answers:
@@ -61,7 +61,7 @@ stops:
           misconception: pods-move
           happens: { pods: app=web, are: old, count: 3 }
     until: { rules: web, node: kind-worker2, count: 3 }
-    say: Both pods were marked for deletion. The ReplicaSet counted two and made a third. Nobody counts hand-made pods.
+    say: Both pods were marked for deletion. The ReplicaSet counted two and created a third. No controller replaces a pod that was made by hand.
 
   - name: The node returns
     intro: Plug the cable back in.
@@ -77,4 +77,4 @@ stops:
     do:
       - heal: all
     until: [{ pods: all, are: leaving, count: 0 }, { objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }]
-    say: Its kubelet learnt that the pods were given up, and stopped them. The node stays empty until new pods are made.
+    say: Its kubelet learnt that the pods had been evicted, and stopped them. The node stays empty until new pods are created.

@@ -58,7 +58,7 @@ stops:
       - break: { kind: partition, target: [kind-etcd2, kind-etcd3] }
       - sleep 5; kubectl create configmap third
     until: { faults: partition }
-    say: There cannot be two majorities, whatever the size. An even group is just as safe. It only stands still more often.
+    say: There cannot be two majorities, whatever the size. An even number of members is just as safe, but loses its quorum more often.
 
   - name: Together again
     intro: Fix the network, and try once more.
@@ -67,4 +67,4 @@ stops:
       - heal: all
       - sleep 30; kubectl create configmap fourth
     until: { objects: ConfigMap/fourth }
-    say: There was nothing to merge, for nobody had written. The majority keeps the data safe. The odd number saves you a computer.
+    say: There was nothing to merge, because nothing had been written. The majority keeps the data safe. The odd number saves you a computer.

@@ -1,6 +1,6 @@
 lesson: 1
 title: Where does my request go
-description: Follow requests from a user into a node, through its rules and across the pod network, and see which parts they never meet.
+description: Follow requests from a user into a node, through its rules and across the pod network, and see which components they never meet.
 minutes: 3
 parts: [services, kube-proxy, cni, containerd]
 stops:
@@ -27,13 +27,13 @@ stops:
     until: { requests: ended, count: 15.. }
     say: Every node has the rules. They change the packet’s destination to the pod’s address, and the pod network carries it there.
 
-  - name: A die for each connection
+  - name: A random pick for each connection
     intro: With more pods, the rules have a choice.
     button: Add two pods
     do:
       - kubectl scale deployment web --replicas=3
     until: [{ requests: pods, count: 3 }, { requests: ended, count: 100.. }]
-    say: The rules pick a pod by chance. They know nothing of load, and do not even prefer the pod on their own node.
+    say: The rules pick a pod at random. They know nothing about load, and do not even prefer the pod on their own node.
 
   - name: What is on the way?
     intro: To find out what a request needs, take things away.
@@ -66,4 +66,4 @@ stops:
         - text: They are all answered
           right: true
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
-    say: A request meets Linux on one or two nodes, and your app. Kubernetes lays the tracks beforehand, and is not on the train.
+    say: A request only meets Linux on one or two nodes, and your app. Kubernetes sets up the rules beforehand, and is not in the request’s path.

@@ -30,11 +30,11 @@ stops:
       - users: { to: Service/default/web, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     show: [apiserver, controller-manager, workers, services, users]
-    intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, news takes two seconds to reach kube-proxy here.
+    intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, changes take two seconds to reach kube-proxy here.
     question:
       ask: In a rolling update three pods are ready at all times. Can requests be lost?
       answers:
-        - text: No, a pod is unlisted before it stops
+        - text: No, a pod leaves the endpoints before it stops
           misconception: endpoint-first
           happens: { requests: unanswered, count: 0 }
         - text: Yes, some
@@ -48,7 +48,7 @@ stops:
   - name: Stay a little longer
     prepare:
       - users: stop
-    intro: A preStop hook lets a pod serve on for a while after it was told to go. Find the pause with which a rollout loses nothing.
+    intro: A preStop hook lets a pod keep serving for a while after it is deleted. Find the pause with which a rollout loses no request.
     control:
       label: Pause before stopping
       slider: { from: 0, to: 5, unit: s }
@@ -72,7 +72,7 @@ stops:
     do:
       - kubectl set image deployment/web nginx=nginx:1.29
     until: [{ pods: app=web, are: old, count: 0 }, { pods: app=web, are: leaving, count: 0 }, { requests: unanswered, count: 0 }]
-    say: Every request was answered. The readiness probe guards a pod’s arrival, and the pause its departure.
+    say: Every request was answered. The readiness probe protects requests when a pod starts, and the pause protects them when it stops.
 
   - name: A bad version
     prepare:
@@ -104,7 +104,7 @@ stops:
         - text: Both
           misconception: undo-restores-config
           happens: { objects: ConfigMap/settings, where: { data.COLOUR: blue } }
-    intro: Take the release back.
+    intro: Roll the release back.
     do:
       - kubectl rollout undo deployment web
       - kubectl get configmap settings -o custom-columns=COLOUR:data.COLOUR

@@ -8,4 +8,4 @@ stops:
       node: { pods: app=web, take: spec.nodeName }
     do:
       - break: { kind: node-power-off, target: $node }
-    say: No pod moved. The lost one was given up, and a new one took its place.
+    say: No pod moved. The lost one was evicted, and a new one replaced it.

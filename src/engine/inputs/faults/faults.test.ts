@@ -447,7 +447,7 @@ describe('every kind of fault', () => {
     'component-slow': 'The API server on kind-control-plane is as quick as before.',
     partition: 'kind-worker and everything else reach each other again.',
     'link-latency': 'Messages between kind-worker and the API server on kind-control-plane are as quick as before.',
-    'message-drop': 'What travels between kubelet on kind-worker and kind-control-plane is not lost any more.',
+    'message-drop': 'What travels between the kubelet on kind-worker and kind-control-plane is not lost any more.',
     'etcd-slow-disk': 'The disk of etcd on kind-control-plane is as quick as before.',
     'image-pull-error': 'The image registry answers again.',
     'probe-fail': 'Probes of default/p say again what its containers answer.',
@@ -491,9 +491,9 @@ describe('every kind of fault', () => {
     cluster.publish();
     expect(captions.slice(-4)).toEqual([
       'kubelet on kind-worker starts again once kind-worker has power.',
-      'Healed, but another fault does the same: kind-worker has no power.',
+      'Fixed, but another fault has the same effect: kind-worker has no power.',
       'kind-worker has power again, and boots.',
-      'kind-worker and everything else reach each other again, as far as other faults allow.',
+      'kind-worker and everything else reach each other again. Other faults still apply.',
     ]);
   });
 

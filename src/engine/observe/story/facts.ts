@@ -217,11 +217,12 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   // --- every part ---
   sets: ({ list }, scene) => {
     const { before, object } = list.at(-1) as Happening;
-    const app = appOf(list, scene).name;
+    const app = appOf(list.slice(-1), scene).name;
+    const set = object?.metadata.name ?? '';
     const copies = copiesOf(object) ?? 0;
     return before === undefined
-      ? { say: 'set-made', app, copies }
-      : { say: 'set-scaled', app, before: copiesOf(before) ?? 0, now: copies };
+      ? { say: 'set-made', app, set, copies }
+      : { say: 'set-scaled', app, set, before: copiesOf(before) ?? 0, now: copies };
   },
   counted: ({ list }, scene) => {
     const { spec, status } = (list.at(-1) as Happening).object as Deployment;

@@ -30,6 +30,7 @@ describe('what is told of', () => {
     );
     const { beats } = lookAhead(cluster, 'gist');
     expect(beats.length).toBeLessThanOrEqual(MOST[name]?.gist ?? Number.POSITIVE_INFINITY);
+    check(beats, cluster.now);
     expect(disagreements(cluster, beats)).toEqual([]);
   });
 });
@@ -43,6 +44,8 @@ function check(beats: readonly Beat[], since: number): void {
     expect(beat.to).toBeGreaterThanOrEqual(beat.from);
     until = beat.to;
     expect(wordsOf(beat).split(/\s+/).length, wordsOf(beat)).toBeLessThanOrEqual(25);
+    // Two lines of the band hold about 130 characters; names of any length come on top of that.
+    expect(wordsOf(beat).replaceAll(/\S{16,}/g, 'a-long-name').length, wordsOf(beat)).toBeLessThanOrEqual(140);
     expect(wordsOf(beat)).not.toMatch(/undefined|NaN|\[object/);
     for (const { id } of beat.messages) {
       expect(told.has(id)).toBe(false);

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { GLOSSARY } from '../../../words/en/glossary.ts';
+import { glossary } from '../../../words/index.ts';
 import { finderFor } from './find.ts';
 
+const GLOSSARY = await glossary();
 const { split, named } = finderFor(GLOSSARY);
 const marked = (text: string): readonly string[] =>
   split(text).flatMap(({ text: piece, term }) => (term === undefined ? [] : [`${piece}: ${term}`]));

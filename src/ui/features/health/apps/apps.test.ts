@@ -64,7 +64,7 @@ describe('the apps', () => {
         'waits',
         'big waits, 0 of 1',
         expect.stringMatching(
-          /^No node takes big-\S+: 3 have too little CPU free, 1 keeps it away with a taint\.$/,
+          /^No node can take big-\S+: 3 have too little CPU free, 1 keeps it away with a taint\.$/,
         ) as string,
       ],
     ]);
@@ -82,7 +82,11 @@ describe('the apps', () => {
   it('have Services that nobody is behind, and labels that would do', () => {
     const text = app('shop', 'image: nginx') + service('web', 'app: web') + service('shop', 'app: shop');
     expect(seenIn(30, text)).toEqual([
-      ['fails', 'nobody behind web', 'It looks for pods with app=web, and there are none. Pods with app=shop exist.'],
+      [
+        'fails',
+        'web has no endpoints',
+        'It looks for pods with app=web, and there are none. Pods with app=shop exist.',
+      ],
     ]);
   });
 
@@ -105,7 +109,7 @@ describe('the apps', () => {
     expect(seenIn(120, '')).toContainEqual([
       'waits',
       'old rules on kind-worker',
-      'kind-worker cannot hear the API server: its rules stay as they are, and may send requests to pods that are gone.',
+      'kind-worker cannot reach the API server. Its rules stay as they are, and may send requests to pods that are gone.',
     ]);
   });
 
@@ -139,14 +143,14 @@ describe('the apps', () => {
     expect(seenIn(5, app('late', 'image: nginx'))).toContainEqual([
       'waits',
       'late waits, 0 of 1',
-      'No scheduler works, so nobody gives its pods a place.',
+      'No scheduler is working, so its pods get no node.',
     ]);
   });
 
   it('are closed when a Service names a port that no pod has', () => {
     const named = service('web', 'app: web').replace('port: 80', 'port: 80, targetPort: http');
     expect(seenIn(30, app('web', 'image: nginx') + named)).toEqual([
-      ['fails', 'web leads nowhere', 'It sends requests to a port named http, and none of its pods has one.'],
+      ['fails', 'web has no matching port', 'It sends requests to a port named http, and none of its pods has one.'],
     ]);
   });
 });

@@ -3,11 +3,9 @@ import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import { translationOf } from '../../../../../scripts/translations.ts';
 import { createCluster, Lookahead } from '../../../../engine/cluster.ts';
 import { filled } from '../../../../model/lessons/lesson.ts';
-import { ENGLISH } from '../../../../words/en/index.ts';
-import type { Language } from '../../../../words/language.ts';
+import { NO_TRANSLATION, type Translation } from '../../../../words/catalogue.ts';
+import { languageOf } from '../../../../words/language.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
-import { wordsOf } from '../../../../words/say.ts';
-import type { Translation } from '../../../../words/spoken.ts';
 import { groundOf, Performer } from '../../../../worker/lessons/performer.ts';
 import { enter } from '../../../../worker/lessons/stops.ts';
 import { Mirror } from '../../../session/mirror.ts';
@@ -30,10 +28,10 @@ function firstBeatOf(name: string) {
   const mirror = new Mirror();
   ground.cluster.observe((frame) => mirror.apply(frame, 1));
   ground.cluster.publish();
-  return ({ tables, phrases }: Translation) => {
-    const { beats } = (tables as { words: Language }).words;
+  return (translation: Translation) => {
+    const { phrases } = translation;
     const said = (english = '') => phrases[english] ?? english;
-    const words = beat ? wordsOf(beats, beat.fact) : { lead: said(stop.say), rest: '' };
+    const words = beat ? languageOf(translation).step(beat.fact) : { lead: said(stop.say), rest: '' };
     return pictureOf(mirror, { ...words, title: said(title) }, beat?.parts ?? []);
   };
 }
@@ -42,7 +40,7 @@ it('before Play a scenario shows the first beat that the engine tells', async ()
   const scenarios = SCENARIO_NAMES.map((name) => [name, firstBeatOf(name)] as const);
   const pictures: Record<string, unknown> = {};
   for (const code of Object.keys(LANGUAGES)) {
-    const language = code === 'en' ? { tables: { words: ENGLISH }, phrases: {} } : await translationOf(code);
+    const language = code === 'en' ? NO_TRANSLATION : await translationOf(code);
     pictures[code] = Object.fromEntries(scenarios.map(([name, pictureIn]) => [name, pictureIn(language)]));
   }
   await expect(`${JSON.stringify(pictures)}\n`).toMatchFileSnapshot('./generated/pictures.json');

@@ -1,0 +1,73 @@
+import english from '../languages/en/cluster/names.json';
+import { catalogue, type Translation } from './catalogue.ts';
+import type { Speaker } from './facts.ts';
+import { span } from './span.ts';
+
+/**
+ * A name in the forms that a sentence may need: `Who` begins a sentence, `whoObject` is a direct object, and `whoTo` and
+ * `whoOf` stand for "to" and "of" with the name, where a language declines or contracts them.
+ */
+export type Forms<Role extends string> = Readonly<
+  Record<Role | Capitalize<Role> | `${Role}${'Object' | 'To' | 'Of'}`, string>
+>;
+
+/** How one language names components, lists and durations. */
+export interface Names {
+  /** Of one or several, in all forms. */
+  forms<Role extends string>(role: Role, speakers: readonly Speaker[], withMachine?: boolean): Forms<Role>;
+  /** `a, b and c`; of more than `most`, only how many more there are. */
+  list(names: readonly string[], most?: number): string;
+  duration(ms: unknown): string;
+  decimal(value: number): string;
+}
+
+export function namesIn(translation: Translation): Names {
+  const text = catalogue('cluster/names', english, translation);
+  const components: Readonly<Record<string, string>> = text.components;
+  const decimal = (value: number | string): string =>
+    `${value}`.replace('.', (1.5).toLocaleString(translation.code).charAt(1));
+
+  function list(names: readonly string[], most = 3): string {
+    if (names.length > most)
+      return text.andMore({ first: names.slice(0, most - 1).join(', '), count: names.length - most + 1 });
+    const last = names.at(-1) ?? '';
+    return names.length < 2 ? last : text.and({ first: names.slice(0, -1).join(', '), last });
+  }
+
+  function nameOf(speaker: Speaker, withMachine: boolean): string {
+    const [process = '', host] = speaker.split('@');
+    if (process === 'machine') return host === '*' ? text.everythingElse : (host ?? '');
+    if (host === undefined) {
+      const controller = process.replace(/-controller$/, '');
+      return components[controller] ?? text.otherController({ name: controller.replaceAll('-', ' ') });
+    }
+    const name = components[process] ?? process;
+    return withMachine ? text.onMachine({ name, host }) : name;
+  }
+
+  function inForm(form: keyof typeof text.forms, name: string): string {
+    const [article = '', ...noun] = name.split(' ');
+    return text.forms[form]({ article, noun: noun.join(' ') }).trim();
+  }
+
+  function forms<Role extends string>(role: Role, speakers: readonly Speaker[], withMachine = true): Forms<Role> {
+    const names = [...new Set(speakers.map((speaker) => nameOf(speaker, withMachine)))];
+    const all = (form?: keyof typeof text.forms): string =>
+      list(form === undefined ? names : names.map((name) => inForm(form, name)), names.length);
+    return {
+      [role]: all(),
+      [role.charAt(0).toUpperCase() + role.slice(1)]: inForm('start', all()),
+      [`${role}Object`]: all('object'),
+      [`${role}To`]: all('to'),
+      [`${role}Of`]: all('of'),
+    } as Forms<Role>;
+  }
+
+  return { forms, list, decimal, duration: (ms) => decimal(span(ms)) };
+}
+
+/** The keys of an ICU `select` cannot contain a hyphen. */
+export const selectKey = (value: string): string => value.replaceAll('-', '_');
+
+/** What Kubernetes says, without its full stop: the sentence around it has its own. */
+export const withoutStop = (message: string): string => message.replace(/[.\s]+$/, '');
