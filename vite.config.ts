@@ -4,7 +4,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
-import { compiledMessages } from './scripts/compiled-messages.ts';
+import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
@@ -70,6 +70,7 @@ export default defineConfig(({ command }) => ({
   plugins: [
     react(),
     compiledMessages(),
+    languageScripts(),
     contentSecurityPolicy(),
     lessonFiles(),
     learnPages(),

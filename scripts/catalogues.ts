@@ -1,7 +1,10 @@
 /** Reads the message catalogues in src/languages, and checks them against English. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
-import { type Catalogue, isGroup, signatureOf } from '../src/words/catalogue.ts';
+import { sentencesOf } from '../src/lessons/overlay.ts';
+import { type Catalogue, isGroup, signatureOf, type Translation } from '../src/words/catalogue.ts';
+import { lessonAt, lessonPaths } from './lesson-files.ts';
 
 type Catalogues = Readonly<Record<string, Catalogue>>;
 
@@ -13,12 +16,36 @@ const filesIn = (folder: string): string[] =>
 export const languageFolders = (): string[] =>
   readdirSync('src/languages', { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
 
+/** All that a language's folder holds. */
+export function translationOf(code: string): Translation {
+  const folder = `src/languages/${code}`;
+  if (!languageFolders().includes(code)) throw new Error(`There is no folder ${folder}.`);
+  const catalogues: Record<string, Catalogue> = {};
+  const phrases = {};
+  for (const file of filesIn(folder).filter((name) => name.endsWith('.json'))) {
+    const content = readJson(`${folder}/${file}`);
+    if (file.startsWith('phrases/')) Object.assign(phrases, content);
+    else catalogues[file.slice(0, -'.json'.length)] = content;
+  }
+  return { code, catalogues, phrases };
+}
+
+function readJson(file: string): Catalogue {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch (error) {
+    throw new Error(`${file} is not valid JSON: ${error}`);
+  }
+}
+
 /** A language's catalogues, by name. */
-export function cataloguesOf(code: string): Catalogues {
-  const files = filesIn(`src/languages/${code}`).filter((file) => /^(?!phrases\/).*\.json$/.test(file));
-  return Object.fromEntries(
-    files.map((file) => [file.slice(0, -5), JSON.parse(readFileSync(`src/languages/${code}/${file}`, 'utf8'))]),
-  );
+export const cataloguesOf = (code: string): Catalogues => translationOf(code).catalogues;
+
+/** The sentences of the lessons, by their file in a language's `phrases/`; each is in the first that has it. */
+export function englishPhrases(): Map<string, readonly string[]> {
+  const seen = new Set<string>();
+  const fresh = (all: readonly string[]): string[] => all.filter((one) => !seen.has(one) && seen.add(one));
+  return new Map(lessonPaths().map((path) => [basename(path, '.yaml'), fresh(sentencesOf(lessonAt(path)))]));
 }
 
 /** Every message, by a path such as `trace › kinds › wait`. */

@@ -6,9 +6,6 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { EnvironmentOptions, Plugin } from 'vite';
-import { LANGUAGES } from '../src/words/languages.ts';
-
-const OTHER_LANGUAGES = Object.keys(LANGUAGES).filter((code) => code !== 'en');
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
@@ -16,9 +13,6 @@ export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   embed: classic('embed.html'),
   element: classic('src/ui/pages/embed/element.ts', 'kube-orrery.js'),
   boot: classic('src/boot.ts', 'boot.js'),
-  ...Object.fromEntries(
-    OTHER_LANGUAGES.map((code) => [code, classic(`src/languages/${code}/index.ts`, `languages/${code}.js`)]),
-  ),
   offline: classic('src/worker/offline.worker.ts', 'offline.js'),
 };
 

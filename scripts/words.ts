@@ -1,15 +1,25 @@
-// `npm run words -- de`: what a language lacks, and what it has of sentences that English no longer says.
-import { cataloguesOf, messagesOf } from './catalogues.ts';
-import { englishPhrases, translationOf } from './translations.ts';
+// `npm run words -- de`: the messages and lesson sentences that a language lacks, and those that English no longer has.
+import { cataloguesOf, englishPhrases, languageFolders, messagesOf, translationOf } from './catalogues.ts';
 
-const { catalogues, phrases } = await translationOf(process.argv[2] ?? '');
-const english = englishPhrases();
-const said = new Set([...english.values()].flat());
-const has = messagesOf(catalogues);
-const lacking = [...english].map(([file, all]) => [file, all.filter((one) => !Object.hasOwn(phrases, one))] as const);
+const code = process.argv[2] ?? '';
+if (!languageFolders().includes(code)) {
+  console.error(
+    `usage: npm run words -- CODE, where CODE is a folder in src/languages: ${languageFolders().join(', ')}`,
+  );
+  process.exit(2);
+}
+const { catalogues, phrases } = translationOf(code);
+const own = messagesOf(catalogues);
+const messages = messagesOf(cataloguesOf('en'));
+const lessons = englishPhrases();
+const sentences = new Set([...lessons.values()].flat());
+const lacking = [...lessons].map(([file, all]) => [file, all.filter((one) => !phrases[one])] as const);
 const report = {
-  keys: [...messagesOf(cataloguesOf('en')).keys()].filter((key) => !has.has(key)),
+  keys: [...messages].filter(([key, english]) => english !== '' && !own.get(key)).map(([key]) => key),
   phrases: Object.fromEntries(lacking.filter(([, all]) => all.length > 0)),
-  unused: Object.keys(phrases).filter((one) => !said.has(one)),
+  unused: [
+    ...[...own.keys()].filter((key) => !messages.has(key)),
+    ...Object.keys(phrases).filter((one) => !sentences.has(one)),
+  ],
 };
 console.log(JSON.stringify(report, null, 1));

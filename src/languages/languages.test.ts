@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { englishPhrases, translationOf } from '../../scripts/translations.ts';
+import { englishPhrases, translationOf } from '../../scripts/catalogues.ts';
 import { createCluster, Lookahead } from '../engine/cluster.ts';
 import { finderFor } from '../ui/kit/terms/find.ts';
 import { NO_TRANSLATION } from '../words/catalogue.ts';
@@ -8,6 +8,7 @@ import { type Language, languageOf } from '../words/language.ts';
 import { LANGUAGES } from '../words/languages.ts';
 
 const ENGLISH = languageOf(NO_TRANSLATION);
+const COMPLETE = ['de', 'es'];
 const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
@@ -22,7 +23,7 @@ const told = ({ step }: Language): string[] =>
 const literals = (text: string): string[] => (text.match(/\$\w+|`[^`]*`/g) ?? []).toSorted();
 
 for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
-  const translation = await translationOf(code);
+  const translation = translationOf(code);
   const { phrases } = translation;
   const words = languageOf(translation);
 
@@ -34,6 +35,9 @@ for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
     it('keeps $names and commands', () => {
       for (const [english, own] of Object.entries(phrases)) expect(literals(own), own).toEqual(literals(english));
     });
+
+    // Another language may leave any part to English.
+    if (!COMPLETE.includes(code)) return;
 
     it('tells an apply in its own words, in which its glossary finds terms', async () => {
       const story = told(words).join(' ');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { translationOf } from '../../../../../scripts/catalogues.ts';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
-import { translationOf } from '../../../../../scripts/translations.ts';
 import { createCluster, Lookahead } from '../../../../engine/cluster.ts';
 import { filled } from '../../../../model/lessons/lesson.ts';
 import { NO_TRANSLATION, type Translation } from '../../../../words/catalogue.ts';
@@ -40,7 +40,7 @@ it('before Play a scenario shows the first beat that the engine tells', async ()
   const scenarios = SCENARIO_NAMES.map((name) => [name, firstBeatOf(name)] as const);
   const pictures: Record<string, unknown> = {};
   for (const code of Object.keys(LANGUAGES)) {
-    const language = code === 'en' ? NO_TRANSLATION : await translationOf(code);
+    const language = code === 'en' ? NO_TRANSLATION : translationOf(code);
     pictures[code] = Object.fromEntries(scenarios.map(([name, pictureIn]) => [name, pictureIn(language)]));
   }
   await expect(`${JSON.stringify(pictures)}\n`).toMatchFileSnapshot('./generated/pictures.json');

@@ -1,4 +1,0 @@
-/** German. Translated by a language model; nobody who speaks it has read it yet. */
-import { install } from '../install.ts';
-
-install('de', import.meta.glob('./**/*.json', { eager: true, import: 'default' }));
