@@ -128,6 +128,7 @@ export interface RuntimeImage {
 
 export interface PullImage extends BaseBody {
   readonly type: 'pullImage';
+  readonly description?: string;
   readonly requestId: number;
   readonly image: string;
 }
@@ -154,12 +155,15 @@ export interface ContainerConfig {
   /** Restart count: number of earlier containers of this name in the pod. */
   readonly attempt: number;
   readonly image: string;
+  /** What a user has said that the image does, as JSON. Not in CRI. */
+  readonly description?: string;
   /** Overrides of entrypoint and cmd, with `$(VAR)` expanded; empty for the image's own. */
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly workingDir: string;
   readonly envs: readonly EnvVariable[];
   readonly mounts: readonly Mount[];
+  /** The ports that it declares, and with those the ones that its probes and arguments name. */
   readonly ports: readonly number[];
   readonly stopSignal: string;
   readonly terminationMessagePath: string;

@@ -7,6 +7,7 @@ import type {
   PullProgress,
 } from '../cri/messages.ts';
 import { backOffEnd, goDuration, nextBackOff } from './backoff.ts';
+import { descriptionOf } from './image-hints.ts';
 import { callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
 import { containerOf } from './resources.ts';
 import { imagesChanged } from './runtime-link.ts';
@@ -86,7 +87,12 @@ function nextPull(k: Kubelet): void {
   if (key === undefined || pull === undefined) return;
   k.state.pulls.set(key, { ...pull, startedAt: k.env.now });
   const { uid, container, image } = pull;
-  callRuntime<PullImage>(k, { type: 'pullImage', image: withTag(image) }, { uid, container });
+  const pod = k.state.pods.get(uid)?.pod;
+  callRuntime<PullImage>(
+    k,
+    { type: 'pullImage', image: withTag(image), ...(pod && descriptionOf(pod, container)) },
+    { uid, container },
+  );
 }
 
 /** The first in the queue is the one that runs. */

@@ -12,6 +12,7 @@ import type {
 } from '../cri/messages.ts';
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
+import { descriptionOf, portsOf } from './image-hints.ts';
 import { after, callRuntime, type Kubelet, podEvent, podRef, update } from './kubelet.ts';
 import { networkTarget } from './probes.ts';
 import { cgroupOf } from './resize.ts';
@@ -85,7 +86,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   const { envs, value } = environment;
   const problem = subPathProblem(container, value);
   if (problem !== undefined) return problem;
-  const { command, args, ports, stdin, stdinOnce } = container;
+  const { command, args, stdin, stdinOnce } = container;
   const { pod } = worker;
   const storageBytes = lowestStorageLimit(pod);
   const seesProcessesOf = pod.spec.shareProcessNamespace ? '*' : (container as EphemeralContainer).targetContainerName;
@@ -96,12 +97,13 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     name: container.name,
     attempt: run ? run.attempt + 1 : 0,
     image: container.image ?? '',
+    ...descriptionOf(pod, container.name),
     command: command ? command.map((word) => expand(word, value)) : NO_WORDS,
     args: args ? args.map((word) => expand(word, value)) : NO_WORDS,
     workingDir: container.workingDir ?? '',
     envs,
     mounts: mountsOf(k, worker, container, value),
-    ports: ports?.map(({ containerPort }) => containerPort) ?? [],
+    ports: portsOf(container),
     stopSignal: container.lifecycle?.stopSignal ?? '',
     terminationMessagePath: container.terminationMessagePath ?? '/dev/termination-log',
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',

@@ -2,7 +2,7 @@ import type { Status } from '../../../model/api/generated/types.ts';
 import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
 import { cancel, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import { baseName } from '../../programs/shell/tools/io.ts';
-import { imageNamed } from './images.ts';
+import { imageFor } from './images.ts';
 import { appendLog } from './logs.ts';
 import { launchOf } from './programs.ts';
 import { installerOf } from './software/installers.ts';
@@ -16,7 +16,7 @@ const TRIES_THAT_MATTER = 12;
 
 /** Whether the container's program makes Secrets or certificates for others when it starts. */
 export const hasChore = ({ program, config }: Container): boolean =>
-  program.isUnknown && installerOf(imageNamed(config.image).name) !== undefined;
+  program.isUnknown && installerOf(imageFor(config).name) !== undefined;
 
 /** Makes the first call of a program's chore, as its pod's service account. */
 export function beginChore(state: ContainerdState, row: Container, env: Env): Effect[] {

@@ -21,7 +21,7 @@ import { chosenId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
-import { account, outOfMemory } from './memory.ts';
+import { account, leak, leakLater, outOfMemory } from './memory.ts';
 import { askNetwork } from './network.ts';
 import { layerOf } from './node-files.ts';
 import { memoryOf } from './processes.ts';
@@ -145,6 +145,7 @@ function startProcess(state: ContainerdState, row: Container): Effect[] {
   state.containers.set(id, row);
   if (hasChore(row)) effects.push(timer(`chore/${id}`, SCRIPT_START_MS, { periodic: false }));
   else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
+  effects.push(...leakLater(row));
   const component = componentOf(state, row);
   // CoreDNS is the one that may have two replicas on a node: they share one process here.
   // Of metrics-server the newest counts, which may have other flags.
@@ -182,6 +183,8 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
       return finish(state, row, row.program.exitCode, env);
     case 'chore':
       return beginChore(state, row, env);
+    case 'leak':
+      return leak(state, row);
     case 'oom':
       return finish(state, row, KILLED, env, 'OOMKilled');
     case 'stop':
@@ -210,7 +213,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
   else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
-  if (isQuestion(wait)) effects.push(...askNetwork(state, after, wait, { for: 'script', containerId: id }, env));
+  if (isQuestion(wait)) effects.push(...askNetwork(state, after, wait, { for: 'script', key: id }, env));
   return [...effects, ...signals.flatMap((signal) => deliver(state, signal))];
 }
 
@@ -228,7 +231,7 @@ export function finish(state: ContainerdState, row: Container, exitCode: number,
   };
   const component = row.program.component === undefined ? undefined : row.program.component;
   state.containers.set(row.id, done);
-  const effects: Effect[] = ['run', 'end', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
+  const effects: Effect[] = ['run', 'end', 'leak', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
   if (component !== undefined && state.containers.keysBy('component', component).size === 0) {
     const process = componentOf(state, row);
     if (process) effects.push({ effect: 'stopProcess', component: process.component });

@@ -4,7 +4,7 @@ import { OutOfMemory } from '../../programs/shell/failure.ts';
 import { type FileSystem, fileSystem, type Place, type User } from '../../programs/shell/file-system.ts';
 import type { Mount } from '../cri/messages.ts';
 import { canHave, imageTree } from './image-content.ts';
-import { imageNamed } from './images.ts';
+import { imageFor } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';
 import { processTable } from './process-table.ts';
 import { programsOf } from './processes.ts';
@@ -20,15 +20,16 @@ const WRITABLE = /^\/(home|data|var\/lib)(\/|$)/;
 /** /var/run is a link to /run. */
 const resolved = (path: string): string => path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
 
-export function userOf({ config: { security, image } }: Container): User {
-  const { user, accounts } = imageNamed(image);
+export function userOf({ config }: Container): User {
+  const { security } = config;
+  const { user, accounts } = imageFor(config);
   const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
   return { uid, gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0), groups };
 }
 
 /** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
 export function filesOf(state: ContainerdState, container: Container, now = 0): FileSystem {
-  const { security, image } = container.config;
+  const { security } = container.config;
   return fileSystem({
     disk: state.files,
     user: userOf(container),
@@ -36,7 +37,7 @@ export function filesOf(state: ContainerdState, container: Container, now = 0): 
     now,
     place: (path) => placeOf(state, container, resolved(path)),
     mayHave: (path) => mayHave(state, container, resolved(path)),
-    makesDirectory: (path) => imageNamed(image).system === undefined && !mountAt(container, resolved(path)),
+    makesDirectory: (path) => imageFor(container.config).system === undefined && !mountAt(container, resolved(path)),
   });
 }
 
@@ -102,7 +103,7 @@ const namesBelow = (prefix: string, paths: readonly string[]): string[] =>
 
 function placeInImage(state: ContainerdState, container: Container, path: string): Place {
   const { security, terminationMessagePath } = container.config;
-  const image = imageNamed(container.config.image);
+  const image = imageFor(container.config);
   const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;
   // Nobody knows the owners in an image that is not described, so nothing is refused there.
   const isUsers = isDevice || image.system === undefined || WRITABLE.test(path);
@@ -171,10 +172,10 @@ function mayHave(state: ContainerdState, container: Container, path: string): bo
     return sharers.some(
       (one) =>
         hasUnknown(one) ||
-        (one.state === 'EXITED' && one.config.name !== container.config.name && !imageNamed(one.config.image).known),
+        (one.state === 'EXITED' && one.config.name !== container.config.name && !imageFor(one.config).known),
     );
   }
   if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
     return true;
-  return !imageNamed(container.config.image).known && !path.startsWith('/tmp/');
+  return !imageFor(container.config).known && !path.startsWith('/tmp/');
 }

@@ -1,180 +1,148 @@
-import type { FileSystem } from '../../programs/shell/file-system.ts';
-import { CONNECT_ONLY, STAND_IN } from '../../programs/shell/network.ts';
+import { CONNECT_ONLY, type HttpQuestion, type HttpReply, STAND_IN, urlOf } from '../../programs/shell/network.ts';
+import type { Route } from '../cri/image-description.ts';
 import { filesOf } from './files.ts';
-import { parseImageReference } from './image-reference.ts';
-import type { Image } from './images.ts';
-import { imageNamed, versionOf } from './images.ts';
-import { logRequest, noteAssumption } from './logs.ts';
+import { imageFor } from './images.ts';
+import { appendLog, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
-import { option, type Program } from './software/program.ts';
-import { type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
-import type { Container, ContainerdState } from './state.ts';
-import { addressOf } from './system-files.ts';
-
-export interface HttpRequest {
-  readonly path: string;
-  /** Absent for the requests of users, which are too many for an access log. */
-  readonly method?: string;
-  readonly host: string;
-  readonly port: number;
-  readonly body?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-  /** Address and port that the request comes from, as the process sees it. */
-  readonly client?: string;
-}
-
-/** What the answer depends on besides the request. */
-export interface Serving {
-  readonly image: Image;
-  readonly tag: string;
-  readonly program: Program;
-  readonly hostname: string;
-  readonly ip: string;
-  readonly namespace: string;
-  /** How long it has been serving. */
-  readonly upMs: number;
-  readonly wallNow: number;
-  readonly files: FileSystem;
-}
+import { COMMAND } from './software/database-command.ts';
+import { answerCommand } from './software/databases.ts';
+import type { Program } from './software/program.ts';
+import { errorPage, type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
+import type { Container, ContainerdState, Incoming } from './state.ts';
+import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
 
 export type { HttpAnswer };
 
-/** agnhost's `liveness` answers well for this long, then fails: the documented example. */
-const AGNHOST_HEALTHY_MS = 10_000;
+/** One request while it is answered. */
+interface Exchange {
+  readonly state: ContainerdState;
+  readonly row: Container;
+  readonly program: Program;
+  readonly request: Incoming;
+  readonly upMs: number;
+  /** By the container's clock. */
+  readonly at: number;
+  readonly upstream: HttpReply | undefined;
+}
 
-/** One HTTP request to a container that listens. */
-export function answerHttp(state: ContainerdState, row: Container, request: HttpRequest, now: number): HttpAnswer {
+/**
+ * One HTTP request to a container that listens. If the answer has `forward`, the caller sends that from the container's
+ * pod, and asks again with what came of it as `upstream`.
+ */
+export function answerHttp(
+  state: ContainerdState,
+  row: Container,
+  request: Incoming,
+  now: number,
+  upstream?: HttpReply,
+): HttpAnswer {
   const found = serving(row, request.port, now, true);
-  const sandbox = state.sandboxes.get(row.podSandboxId);
-  if (!found || !sandbox) return { status: 503, body: '' };
-  if (request.method === CONNECT_ONLY) return ok('');
-  const parsed = parseImageReference(row.config.image);
+  if (!found || !state.sandboxes.has(row.podSandboxId)) return { status: 503, body: '' };
+  const { program, since } = found;
   const at = row.startedAt + now - row.upSince;
-  const answer = httpAnswer(
-    {
-      image: imageNamed(row.config.image),
-      tag: parsed.ok ? parsed.reference.tag : '',
-      program: found.program,
-      hostname: sandbox.config.hostname,
-      ip: addressOf(state, sandbox),
-      namespace: sandbox.config.namespace,
-      upMs: now - found.since,
-      wallNow: at,
-      files: filesOf(state, row),
-    },
-    request,
-  );
-  if (answer.headers === STAND_IN && !found.program.isUnknown)
-    noteAssumption(state, row.id, at, {
-      unknown: `what ${row.config.image} answers over HTTP`,
-      outcome: 'every request gets status 200',
-    });
-  if (request.method && found.program.docRoot !== '') {
-    const { client = '', method, path, headers = {} } = request;
-    const agent = headers['user-agent'] ?? '-';
-    const line = `${client.split(':')[0]} - - [{date}] "${method} ${path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;
-    logRequest(
-      state,
-      row.id,
-      at,
-      found.program.sites ? `${line} "-" "${agent}" "-"` : line,
-      agent.startsWith('kube-probe'),
-    );
-  }
-  return answer;
-}
-
-/** What a program of the catalogue answers to one HTTP request. */
-function httpAnswer(serving: Serving, request: HttpRequest): HttpAnswer {
-  const { image, program, hostname } = serving;
-  const path = request.path.split('?')[0] as string;
-  switch (program.http) {
-    case 'files':
-    case 'listing':
-      return file(serving, request, path);
-    case 'hello':
-      return ok(`Hello, world!\nVersion: ${versionOf(image, serving.tag) || '1.0'}.0\nHostname: ${hostname}\n`);
-    case 'node-hello':
-      return ok('Hello Kubernetes!');
-    case 'ok':
-      return program.isUnknown ? standIn('OK!') : ok('OK!');
-    case 'page':
-      return textOr(option(program.argv, 'text'), `<html><head><title>${image.name}</title></head></html>\n`);
-    case 'health':
-      if (image.component === 'kube-apiserver' && path.startsWith('/api'))
-        return {
-          status: 501,
-          body: 'In this model scripts in pods cannot use the API: try kubectl --token in the terminal.\n',
-        };
-      return ok('ok');
-    case 'agnhost':
-      return agnhost(serving, path, request.client);
-    case 'echo':
-      return echo(serving, request);
-    default:
-      return standIn('');
-  }
-}
-
-function ok(body: string): HttpAnswer {
-  return { status: 200, body };
+  if (request.method === CONNECT_ONLY) return { status: 200, body: '' };
+  if (request.method === COMMAND) return answerCommand(state, row, program, request, at) ?? standIn('');
+  const exchange = { state, row, program, request, upMs: now - since, at, upstream };
+  if (program.http) return fromFiles(exchange);
+  if (program.routes) return fromRoutes(exchange, program.routes);
+  if (program.isUnknown) return standIn('OK!');
+  noteAssumption(state, row.id, at, {
+    unknown: `what ${row.config.image} answers over HTTP`,
+    outcome: 'every request gets status 200',
+  });
+  return standIn(`<html><head><title>${imageFor(row.config).name}</title></head></html>\n`);
 }
 
 const standIn = (body: string): HttpAnswer => ({ status: 200, body, headers: STAND_IN });
-const textOr = (text: string | undefined, page: string): HttpAnswer =>
-  text === undefined ? standIn(page) : ok(`${text}\n`);
+
+const agentOf = ({ headers }: Incoming): string => headers?.['user-agent'] ?? '-';
+const isProbe = (request: Incoming): boolean => agentOf(request).startsWith('kube-probe');
+
+function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
+  const { state, row, request, upMs, at, upstream } = exchange;
+  const isCounted =
+    !isProbe(request) && routes.some(({ every, body, log }) => every || `${body}${log}`.includes('{requests}'));
+  const requests = (row.requests ?? 0) + (isCounted && !upstream ? 1 : 0);
+  if (requests !== (row.requests ?? 0)) state.containers.set(row.id, { ...row, requests });
+  const path = request.path.replace(/\?.*/, '');
+  const route = routes.find(
+    ({ path: wanted = '*', afterMs = 0, every, calls }) =>
+      (wanted.endsWith('*') ? path.startsWith(wanted.slice(0, -1)) : path === wanted) &&
+      upMs >= afterMs &&
+      (upstream ? calls !== undefined : !every || (isCounted && requests % every === 0)),
+  );
+  if (route === undefined) return { status: 404, body: '404 page not found\n' };
+  const response = upstream && 'text' in upstream ? upstream.text : '';
+  const placeholders = {
+    ...placeholdersOf(state, row, at),
+    ...placeholdersFor(request),
+    requests: () => requests,
+    response: () => response,
+  };
+  const fill = (text: string): string => filled(text, row, placeholders);
+  const { status = 200, calls, body = calls ? '{response}' : '', log } = route;
+  if (calls && !upstream) return forwarded(fill(calls), { method: 'GET', hops: request.hops });
+  // The requests of users are too many for a log.
+  if (log && request.method) appendLog(state, row.id, at, [fill(log)]);
+  if (upstream && ('failure' in upstream || upstream.status >= 400))
+    return {
+      status: 502,
+      body: `calling ${fill(calls ?? '')} has failed: ${'failure' in upstream ? TROUBLES[upstream.failure] : `status ${upstream.status}`}\n`,
+    };
+  return { status, body: fill(body) };
+}
+
+const TROUBLES = { 'no-name': 'no such host', refused: 'connection refused', silence: 'timeout', empty: 'empty reply' };
+
+/** A request that has been passed on so often goes in a circle. */
+const HOPS_MAX = 10;
+const FORWARD_TIMEOUT_MS = 4_000;
+
+function forwarded(address: string, { method = 'GET', headers, body, hops = 0 }: Partial<Incoming>): HttpAnswer {
+  const url = urlOf(address);
+  if (url === undefined || hops >= HOPS_MAX) return errorPage(502);
+  const request = {
+    method,
+    path: url.path,
+    headers: { ...headers, host: url.host },
+    hops: hops + 1,
+    ...(body && { body }),
+  };
+  const forward: HttpQuestion = { for: 'http', url, request, timeoutMs: FORWARD_TIMEOUT_MS };
+  return { ...errorPage(502), forward };
+}
 
 const MADE_BY_ANOTHER = 'This stands in for a file that another container of the pod has written.\n';
 
-function file(
-  { program, files, hostname, ip, image, tag, wallNow }: Serving,
-  request: HttpRequest,
-  path: string,
-): HttpAnswer {
-  const { host, port, client = '' } = request;
+function fromFiles({ state, row, program, request, at, upstream }: Exchange): HttpAnswer {
+  const { host, port, client = '', method } = request;
+  const path = request.path.replace(/\?.*/, '');
+  const files = filesOf(state, row);
+  const fill = (text: string): string => filled(text, row, placeholdersOf(state, row, at));
+  const sandbox = state.sandboxes.get(row.podSandboxId);
+  const remote = client.split(':')[0] as string;
   const values = {
-    uri: path,
-    request_uri: request.path,
-    host,
-    hostname,
-    server_addr: ip,
-    server_port: String(port),
-    remote_addr: client.split(':')[0] as string,
+    ...{ uri: path, request_uri: request.path, host, server_port: String(port), remote_addr: remote },
+    ...{
+      hostname: sandbox?.config.hostname ?? '',
+      server_addr: sandbox?.ip || state.config.internalIP,
+      scheme: 'http',
+    },
   };
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
-  const answer = serveFiles(program, { path, host, port, values, read, list: files.list });
-  if (request.method === undefined) return answer;
-  const version = versionOf(image, tag);
-  const server = program.sites
-    ? `nginx/${version}`
-    : image.docRoot.includes('apache')
-      ? `Apache/${version} (Unix)`
-      : '';
-  return withHeaders(answer, server, wallNow, answer.file === undefined ? undefined : files.stat(answer.file).at);
+  const own = serveFiles(program, { path, host, port, values, read, list: files.list });
+  if ('passTo' in own && !upstream) return forwarded(own.passTo, request);
+  const answer = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
+  if (method === undefined) return answer;
+  const line = `${remote} - - [{date}] "${method} ${request.path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;
+  logRequest(state, row.id, at, program.sites ? `${line} "-" "${agentOf(request)}" "-"` : line, isProbe(request));
+  const isApache = imageFor(row.config).docRoot.includes('apache');
+  const server = program.sites ? 'nginx/{version}' : isApache ? 'Apache/{version} (Unix)' : '';
+  return withHeaders(answer, fill(server), at, answer.file === undefined ? undefined : files.stat(answer.file).at);
 }
 
-function agnhost({ program, hostname, upMs }: Serving, path: string, client = ''): HttpAnswer {
-  const mode = program.argv[1];
-  if (mode === 'liveness' || program.argv[0]?.endsWith('server')) {
-    const healthy = upMs < AGNHOST_HEALTHY_MS;
-    if (path === '/healthz') return healthy ? ok('ok') : { status: 500, body: `error: ${upMs / 1000}` };
-    return ok(String(Math.floor(upMs / 1000)));
-  }
-  if (mode === 'netexec') {
-    if (path === '/hostname' || path === '/hostName') return ok(hostname);
-    if (path === '/clientip') return ok(client);
-    if (path === '/' || path === '/healthz') return ok('NOW: up');
-    return { status: 404, body: '404 page not found\n' };
-  }
-  return ok(hostname);
-}
-
-function echo({ hostname, ip, namespace, program }: Serving, request: HttpRequest): HttpAnswer {
-  const headers = Object.entries({ host: request.host, ...request.headers }).map(
-    ([name, value]) => `\t${name}=${value}`,
-  );
-  return ok(
-    `\n\nHostname: ${hostname}\n\nPod Information:\n\tpod name:\t${hostname}\n\tpod namespace:\t${namespace}\n\tpod IP:\t${ip}\n\nRequest Information:\n\tmethod=${request.method ?? 'GET'}\n\treal path=${request.path}\n\trequest_port=${program.ports[0] ?? 80}\n\nRequest Headers:\n${headers.join('\n')}\n\n`,
-  );
-}
+const passedOn = (reply: HttpReply): HttpAnswer =>
+  'failure' in reply
+    ? errorPage(reply.failure === 'silence' ? 504 : 502)
+    : { status: reply.status, body: reply.text, ...(reply.headers && { headers: reply.headers }) };

@@ -1,5 +1,6 @@
-/** What one image does when it runs. The catalogue is a model, not the image's content. */
-export interface Image {
+import type { ImageDescription } from '../cri/image-description.ts';
+/** What one image does when it runs: its description, with what only the catalogue can say. It is a model, not the image's content. */
+export interface Image extends Pick<ImageDescription, 'exitAfterMs' | 'exitCode' | 'leakMiBPerMinute' | 'routes'> {
   /** Short name: `nginx`, `registry.k8s.io/pause`. */
   readonly name: string;
   /** Compressed, as the registry transfers it and the kubelet reports it. */
@@ -28,15 +29,17 @@ export interface Image {
   readonly tls: readonly number[];
   /** Those of the ports that answer gRPC health checks. */
   readonly grpc: readonly number[];
-  /** What answers HTTP on the ports; none: TCP only. */
+  /** It serves the files of `docRoot`, with or without lists of directories. */
   readonly http: HttpKind | undefined;
+  /** The commands of which database it understands. */
+  readonly speaks?: 'redis' | 'mysql' | 'postgres';
   /** Directory whose files it serves. */
   readonly docRoot: string;
   /** Exit code after SIGTERM; undefined: as process 1 it ignores the signal and waits for SIGKILL. */
   readonly onTerm: number | undefined;
   readonly cpuMillis: number;
   readonly memoryBytes: number;
-  /** Lines written at the start; `{time}`, `{iso}`, `{version}`, `{hostname}` and `{ip}` are filled in. */
+  /** Lines written at the start, with the placeholders of `templates.ts`. */
   readonly logs: readonly string[];
   /** Whom it runs as, a number or a name; undefined: root. */
   readonly user: string | undefined;
@@ -50,17 +53,20 @@ export interface Image {
   readonly known: boolean;
 }
 
-export type HttpKind = 'files' | 'listing' | 'echo' | 'hello' | 'node-hello' | 'agnhost' | 'ok' | 'page' | 'health';
+export type HttpKind = 'files' | 'listing';
 
 const MB = 1_000_000;
 const MIB = 1_048_576;
 
-export type Row = Partial<Omit<Image, 'name' | 'known' | 'sizeBytes' | 'memoryBytes'>> & { mb: number; mib?: number };
+export type Row = Partial<Omit<Image, 'name' | 'known' | 'sizeBytes' | 'memoryBytes'>> & {
+  sizeMB: number;
+  memoryMiB?: number;
+};
 
 const NO_STRINGS: readonly string[] = [];
 
 /** An image of what is special about it. */
-export function make(name: string, { mb, mib = 8, ...row }: Row, known: boolean): Image {
+export function make(name: string, { sizeMB, memoryMiB = 8, ...row }: Row, known: boolean): Image {
   return {
     startMs: 100,
     versions: '',
@@ -86,14 +92,14 @@ export function make(name: string, { mb, mib = 8, ...row }: Row, known: boolean)
     component: undefined,
     ...row,
     name,
-    sizeBytes: Math.round(mb * MB),
-    memoryBytes: mib * MIB,
+    sizeBytes: Math.round(sizeMB * MB),
+    memoryBytes: memoryMiB * MIB,
     known,
   };
 }
 
 // A Go program as process 1 that does not handle SIGTERM exits 2.
-export const GO: Row = { mb: 12, hasShell: false, onTerm: 2, mib: 12 };
+export const GO: Row = { sizeMB: 12, hasShell: false, onTerm: 2, memoryMiB: 12 };
 
 /** What an image that is not in the catalogue does: it runs until it is stopped, and not as root. */
-export const UNKNOWN_IMAGE = make('', { mb: 60, mib: 24, startMs: 300, user: '65532' }, false);
+export const UNKNOWN_IMAGE = make('', { sizeMB: 60, memoryMiB: 24, startMs: 300, user: '65532' }, false);

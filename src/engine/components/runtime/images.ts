@@ -1,10 +1,13 @@
 import { sha256Hex } from '../../kernel/sha256.ts';
+import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
+import { readDescription } from '../cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
-import { type Image, UNKNOWN_IMAGE } from './image.ts';
+import { type Image, make, type Row, UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
 import { canBeRepository, canBeTag } from './registry.ts';
+import { OLD_ECHO } from './routes.ts';
 
 export type { HttpKind, Image } from './image.ts';
 
@@ -23,6 +26,7 @@ export function imageOf(reference: ImageReference): Image {
     if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
     if (/^(alpine|debian|ubuntu)$/.test(name) && /^(\d|latest)/.test(tag))
       return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
+    if (name.endsWith('/echoserver') && /^1\.[0-4]$/.test(tag)) return { ...image, routes: OLD_ECHO, logs: [] };
     return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;
   });
 }
@@ -111,6 +115,42 @@ export function imageNamed(text: string): Image {
     return parsed.ok ? imageOf(parsed.reference) : UNKNOWN_IMAGE;
   });
 }
+
+/** The image of a container: as its user has described it, or as the catalogue has it. */
+export function imageFor({
+  image,
+  description,
+}: {
+  readonly image: string;
+  readonly description?: string | undefined;
+}): Image {
+  if (description === undefined) return imageNamed(image);
+  return remembered(description, () => {
+    const read = readDescription(description);
+    if (typeof read === 'string')
+      return make(
+        image,
+        {
+          ...USERS_IMAGE,
+          logs: [`${OWN_PREFIX}the description of this image is wrong: ${read}`],
+          exitAfterMs: 0,
+          exitCode: 1,
+        },
+        true,
+      );
+    const { image: name, ...row } = read;
+    return make(name, { ...USERS_IMAGE, ...row }, true);
+  });
+}
+
+/** What a user's image is like where its description says nothing. */
+const USERS_IMAGE: Row = {
+  sizeMB: 20,
+  system: 'alpine',
+  tools: ['curl'],
+  cmd: ['app'],
+  routes: [{ body: 'Hello from {hostname}\n' }],
+};
 
 /** `1.27` of a tag `v1.27-alpine`, the newest known version for `latest`. */
 export function versionOf(image: Image, tag: string): string {

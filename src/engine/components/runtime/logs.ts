@@ -1,11 +1,9 @@
-import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
+import { toRFC3339Micro } from '../../api/time.ts';
 import { OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
 import { formatDate } from '../../programs/shell/date.ts';
 import type { Assumption } from '../../programs/shell/world.ts';
-import { parseImageReference } from './image-reference.ts';
-import { imageNamed, versionOf } from './images.ts';
 import type { Container, ContainerdState, LogChunk, RepeatedLine } from './state.ts';
-import { addressOf } from './system-files.ts';
+import { filled, placeholdersOf } from './templates.ts';
 
 const CHUNK_LINES = 50;
 /** Older lines are dropped, as rotation does. */
@@ -132,18 +130,8 @@ const FALLBACK_BYTES = 2048;
 /** Lines of a program of the catalogue, as it writes them at that time. */
 export function filledIn(state: ContainerdState, container: Container, lines: readonly string[], at: number): string[] {
   if (lines.length === 0) return [];
-  const sandbox = state.sandboxes.get(container.podSandboxId);
-  const parsed = parseImageReference(container.config.image);
-  const iso = toRFC3339(at);
-  const values: Readonly<Record<string, string>> = {
-    time: `${iso.slice(0, 10).replaceAll('-', '/')} ${iso.slice(11, 19)}`,
-    iso,
-    klog: `I${iso.slice(5, 7)}${iso.slice(8, 10)} ${toRFC3339Micro(at).slice(11, -1)}       1`,
-    version: parsed.ok ? versionOf(imageNamed(container.config.image), parsed.reference.tag) : '',
-    hostname: sandbox?.config.hostname ?? '',
-    ip: sandbox ? addressOf(state, sandbox) : '',
-  };
-  return lines.map((line) => line.replaceAll(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all));
+  const placeholders = placeholdersOf(state, container, at);
+  return lines.map((line) => filled(line, container, placeholders));
 }
 
 function stamp(at: number): string {

@@ -1,6 +1,7 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import { type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import type { ListPodStats, ListPodStatsResponse, MemoryNotification } from '../cri/messages.ts';
+import { imageFor } from './images.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
 
@@ -19,6 +20,21 @@ export function outOfMemory(row: Container): Effect[] {
   const limit = row.config.linux.memoryLimitBytes;
   const afterMs = row.program.kind === 'exit' ? Math.min(OOM_AFTER_MS, row.program.afterMs) : OOM_AFTER_MS;
   return limit > 0 && memoryOf(row) > limit ? [timer(`oom/${row.id}`, afterMs, { periodic: false })] : [];
+}
+
+const LEAK_EVERY_MS = 5_000;
+
+export const leakLater = ({ id, config, program }: Container): Effect[] =>
+  imageFor(config).leakMiBPerMinute && program.kind !== 'shell'
+    ? [timer(`leak/${id}`, LEAK_EVERY_MS, { periodic: true })]
+    : [];
+
+/** The process of an image that leaks has grown. */
+export function leak(state: ContainerdState, before: Container): Effect[] {
+  const more = Math.round(((imageFor(before.config).leakMiBPerMinute ?? 0) * 1_048_576 * LEAK_EVERY_MS) / 60_000);
+  const row = { ...before, program: { ...before.program, memoryBytes: before.program.memoryBytes + more } };
+  state.containers.set(row.id, row);
+  return [...account(state, more), ...outOfMemory(row), ...leakLater(row)];
 }
 
 /** The node uses so many bytes more; tells the kubelet when that crosses the threshold, in either direction. */

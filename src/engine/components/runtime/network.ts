@@ -5,7 +5,7 @@ import type { Connect, ConnectAnswer } from '../network/messages.ts';
 import { answerHttp } from './http-answers.ts';
 import { listenerOf, neighboursOf, serving } from './processes.ts';
 import { isLoopback } from './software/program.ts';
-import type { Ask, Container, ContainerdState, Sandbox } from './state.ts';
+import type { Ask, Asker, Container, ContainerdState, Sandbox } from './state.ts';
 import { addressOf } from './system-files.ts';
 
 /** Time-outs of the resolver and of web clients. */
@@ -21,18 +21,16 @@ export function askNetwork(
   state: ContainerdState,
   container: Container,
   question: Question,
-  asker: { for: 'script'; containerId: string } | { for: 'exec'; key: string },
+  asker: Asker,
   env: Env,
 ): Effect[] {
   const sandbox = state.sandboxes.get(container.podSandboxId);
   if (!sandbox) return [];
   const requestId = state.nextId++;
   const body = requestOf(state, sandbox, question, requestId);
-  const key = asker.for === 'script' ? asker.containerId : asker.key;
   const said = askOwnPod(state, container, question, env);
   state.asks.set(String(requestId), {
-    for: asker.for,
-    key,
+    asker,
     question,
     ...(said && { said }),
     ...(body.address && { address: body.address }),
@@ -53,7 +51,8 @@ function askOwnPod(state: ContainerdState, container: Container, question: Quest
   return row && !serving(row, port, now) ? answerHttp(state, row, request, now) : undefined;
 }
 
-function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question, requestId: number): Connect {
+/** What the machine is handed for a question from a pod. */
+export function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question, requestId: number): Connect {
   const { config } = sandbox;
   const source = addressOf(state, sandbox);
   const patienceMs = question.timeoutMs || (question.for === 'http' ? HTTP_TIMEOUT_MS : DNS_TIMEOUT_MS);
@@ -73,7 +72,12 @@ function requestOf(state: ContainerdState, sandbox: Sandbox, question: Question,
   });
   if (question.for === 'lookup') return { ...common, ...lookUpOf(question) };
   const { host, port } = question.url;
-  const to = isAddress(host) ? { address: own(host) } : lookUpOf({ for: 'lookup', name: host });
+  const to =
+    host === 'localhost'
+      ? { address: own(LOOPBACK) }
+      : isAddress(host)
+        ? { address: own(host) }
+        : lookUpOf({ for: 'lookup', name: host });
   return { ...common, ...to, http: { port, request: question.request } };
 }
 
@@ -82,7 +86,7 @@ const LOOPBACK = '127.0.0.1';
 /** What is to be done when a question is over, and its answer for the script that waits. */
 export interface NetworkStep {
   readonly effects: Effect[];
-  readonly answered?: { readonly asker: Ask; readonly answer: Answer };
+  readonly answered?: { readonly asker: Asker; readonly answer: Answer };
 }
 
 type Heard = Omit<ConnectAnswer, 'type' | 'reply' | 'requestId'>;
@@ -93,7 +97,7 @@ export function networkAnswered(state: ContainerdState, requestId: number, heard
   if (ask === undefined) return { effects: [] };
   const reply = replyOf(ask, heard ?? { outcome: 'timeout', address: ask.address, ...ask.said });
   const answer = { for: ask.question.for, reply };
-  return { effects: [cancel(`net/${requestId}`)], answered: { asker: ask, answer } };
+  return { effects: [cancel(`net/${requestId}`)], answered: { asker: ask.asker, answer } };
 }
 
 function replyOf(

@@ -1,6 +1,6 @@
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
-import type { PortForward, PortForwardResponse } from '../cri/messages.ts';
-import { answerHttp } from './http-answers.ts';
+import type { PortForward } from '../cri/messages.ts';
+import { answerKubelet } from './kubelet-requests.ts';
 import { listenerOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';
 
@@ -13,16 +13,8 @@ export function portForward(
 ): Effect[] {
   const { port } = http;
   const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, true);
-  const outcome = row
-    ? {
-        page: answerHttp(
-          state,
-          row,
-          { ...http, client: '127.0.0.1', headers: { 'user-agent': 'curl/8.14.1' } },
-          env.now,
-        ),
-      }
-    : { error: `dial tcp4 127.0.0.1:${port}: connect: connection refused` };
-  const answer: PortForwardResponse = { type: 'portForwardResponse', reply: true, requestId, ...outcome };
-  return [send(from, answer)];
+  const request = { ...http, client: '127.0.0.1', headers: { 'user-agent': 'curl/8.14.1' } };
+  if (row) return answerKubelet(state, row, { for: 'portForward', key: row.id, request, from, requestId }, env);
+  const error = `dial tcp4 127.0.0.1:${port}: connect: connection refused`;
+  return [send(from, { type: 'portForwardResponse', reply: true, requestId, error })];
 }

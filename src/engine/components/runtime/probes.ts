@@ -1,9 +1,9 @@
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
-import { answerHttp } from './http-answers.ts';
+import { answerKubelet } from './kubelet-requests.ts';
 import { listenerOf, serving } from './processes.ts';
 import { isLoopback } from './software/program.ts';
-import type { Asked, Container, ContainerdState } from './state.ts';
+import type { Asked, Container, ContainerdState, Incoming } from './state.ts';
 
 /** A probe's or hook's connection from the node to the pod. */
 export function networkProbe(state: ContainerdState, request: NetworkProbe, message: Message, env: Env): Effect[] {
@@ -19,6 +19,10 @@ export function networkProbe(state: ContainerdState, request: NetworkProbe, mess
     return [send(peer, { type: 'apiRequest', requestId: id, ...question } as Body)];
   }
   const result = probeResult(state, request, env.now);
+  if ('row' in result) {
+    const asker = { for: 'probe', key: result.row.id, request: result.request, from: message.from, requestId } as const;
+    return answerKubelet(state, result.row, asker, env);
+  }
   return [send(message.from, { type: 'networkProbeResponse', reply: true, requestId, ...result } as Body)];
 }
 
@@ -56,7 +60,12 @@ export function endProbes(state: ContainerdState, peer: Address): Effect[] {
 
 type ProbeResult = Omit<NetworkProbeResponse, 'type' | 'reply' | 'requestId'>;
 
-function probeResult(state: ContainerdState, request: NetworkProbe, now: number): ProbeResult {
+/** How a probe ends, or the container that is to answer its request. */
+function probeResult(
+  state: ContainerdState,
+  request: NetworkProbe,
+  now: number,
+): ProbeResult | { row: Container; request: Incoming } {
   const { containerId, port, handler, probe, host } = request;
   const probed = state.containers.get(containerId);
   if (!probed) return { outcome: 'timeout' };
@@ -81,13 +90,7 @@ function probeResult(state: ContainerdState, request: NetworkProbe, now: number)
   const agent = `kube-${probe ? 'probe' : 'lifecycle'}/${state.config.kubeletVersion.replace(/^v|\.\d+$/g, '')}`;
   const headers = { 'user-agent': agent, ...Object.fromEntries(given) };
   const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
-  const { status, body } = answerHttp(
-    state,
-    row,
-    { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client },
-    now,
-  );
-  return { outcome: 'connected', statusCode: status, body };
+  return { row, request: { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client } };
 }
 
 /** Whether a fault makes this probe of the container fail. */

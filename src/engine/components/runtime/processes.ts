@@ -14,8 +14,16 @@ export function programsOf({ program, upSince, processes = [] }: Container): Run
 export function serving(container: Container, port: number, now: number, isLoopback = false): Running | undefined {
   if (container.state !== 'RUNNING') return undefined;
   return programsOf(container).find(({ program, since }) => {
-    if (program.kind !== 'serve' || now < since + program.startMs) return false;
-    return program.isUnknown || (program.ports.includes(port) && (isLoopback || !program.local?.includes(port)));
+    const isOver = program.kind !== 'serve' && (program.kind === 'shell' || program.ports.length === 0);
+    if (isOver || now < since + program.startMs) return false;
+    const { ports: declared, envs } = container.config;
+    if (program.isUnknown)
+      return (
+        declared.length === 0 ||
+        declared.includes(port) ||
+        envs.some(({ key, value }) => /^(HTTP_)?PORT$/.test(key) && value === String(port))
+      );
+    return program.ports.includes(port) && (isLoopback || !program.local?.includes(port));
   });
 }
 

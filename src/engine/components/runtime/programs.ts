@@ -6,7 +6,7 @@ import { baseName } from '../../programs/shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../../programs/shell/tools/sh.ts';
 import { filesOf } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
-import { imageNamed, versionOf } from './images.ts';
+import { imageFor, versionOf } from './images.ts';
 import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import { isClient } from './software/clients.ts';
@@ -23,7 +23,7 @@ export const INSTALLED_MARK = '/tmp/.installed';
 
 /** The variables that a process of the container begins with. */
 export function environmentOf(state: ContainerdState, { config, podSandboxId }: Container): Record<string, string> {
-  const image = imageNamed(config.image);
+  const image = imageFor(config);
   const all: Record<string, string> = {
     PATH: DEFAULT_PATH,
     HOSTNAME: state.sandboxes.get(podSandboxId)?.config.hostname ?? '',
@@ -38,12 +38,13 @@ export function environmentOf(state: ContainerdState, { config, podSandboxId }: 
 /** The start of the container's own process, with the image's defaults for what the pod leaves out. */
 export function launchOf(state: ContainerdState, container: Container): Launch {
   const { command, args, envs, workingDir, isTask, linux, security } = container.config;
-  const image = imageNamed(container.config.image);
+  const image = imageFor(container.config);
   const { readFile: read, list, refusal } = filesOf(state, container);
   return {
     image,
     argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
     cwd: workingDir || '/',
+    declaredPorts: container.config.ports,
     taskMs: isTask ? TASK_MS : undefined,
     memoryLimit: linux.memoryLimitBytes,
     security,
@@ -82,7 +83,8 @@ export function startProblem(files: FileSystem, launch: Launch): string | undefi
 
 /** What the container's own process does; a string says why it cannot be started. */
 export function programOf(state: ContainerdState, container: Container): Program | string {
-  const { image, command, args, mounts, envs, security, workingDir, isTask, linux } = container.config;
+  const { image, description, ports, command, args, mounts, envs, security, workingDir, isTask, linux } =
+    container.config;
   // An image that runs as it comes does the same each time: a thousand replicas read its configuration once.
   const isAsItComes =
     command.length + args.length === 0 &&
@@ -90,7 +92,7 @@ export function programOf(state: ContainerdState, container: Container): Program
     freeDiskBytes(state) > 0 &&
     neighboursOf(state, container).length === 0;
   if (!isAsItComes) return findProgram(state, container);
-  return remembered([image, envs, security, workingDir, isTask, linux.memoryLimitBytes], () =>
+  return remembered([image, description, ports, envs, security, workingDir, isTask, linux.memoryLimitBytes], () =>
     findProgram(state, container),
   );
 }

@@ -1,7 +1,7 @@
 import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../cri/messages.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
-import { imageOf, pullError, registryDown } from './images.ts';
+import { imageFor, pullError, registryDown } from './images.ts';
 import { type ContainerdState, type Pull, storeImage } from './state.ts';
 
 /** Time to ask the registry what a tag means. */
@@ -29,9 +29,13 @@ export function imageStatus(
 }
 
 /** Starts a pull; the answer comes when the image is unpacked or the registry has refused. */
-export function pullImage(state: ContainerdState, { requestId, image }: PullImage, message: Message): Effect[] {
+export function pullImage(
+  state: ContainerdState,
+  { requestId, image, description }: PullImage,
+  message: Message,
+): Effect[] {
   const key = String(state.nextId++);
-  state.pulls.set(key, { from: message.from, requestId, image, quarter: -1 });
+  state.pulls.set(key, { from: message.from, requestId, image, quarter: -1, ...(description && { description }) });
   return [timer(`pull/${key}`, RESOLVE_MS, { periodic: false })];
 }
 
@@ -47,15 +51,15 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
   const full = canonicalName(reference);
   if (pull.quarter < 0) {
     const down = state.registryFaults.some((fault) => fault === '*' || fault === full);
-    const refused = down ? registryDown(reference) : pullError(reference);
+    const refused = down ? registryDown(reference) : pull.description === undefined && pullError(reference);
     if (refused) return end(state, key, pull, { code: refused.code, error: refused.message });
     const present = state.images.get(full);
-    if (present) return end(state, key, pull, { image: present });
+    if (present && pull.description === undefined) return end(state, key, pull, { image: present });
   }
-  const { sizeBytes: total, known } = imageOf(reference);
+  const { sizeBytes: total, known } = imageFor(pull);
   const quarter = pull.quarter + 1;
   if (quarter === QUARTERS) {
-    const image = storeImage(state.images, pull.image);
+    const image = storeImage(state.images, pull.image, pull.description);
     return [...end(state, key, pull, known ? { image } : { image, note: noteOf(pull.image) }), ...statusEffects(state)];
   }
   state.pulls.set(key, { ...pull, quarter });

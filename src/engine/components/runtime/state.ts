@@ -4,7 +4,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
 import type { ErrandDone } from '../../programs/laptop/errands.ts';
 import { type Disk, defineDisk } from '../../programs/shell/disk.ts';
-import type { Question } from '../../programs/shell/network.ts';
+import type { HttpRequest, Question } from '../../programs/shell/network.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
 import type { CniConfig, CniResult } from '../cri/cni.ts';
 import type { DiskContent, DiskMount, DiskRead } from '../cri/disks.ts';
@@ -20,7 +20,7 @@ import type {
 import type { MachineConfig } from '../machine/messages.ts';
 import type { ConnectAnswer } from '../network/messages.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
-import { imageDigest, imageOf } from './images.ts';
+import { imageDigest, imageFor } from './images.ts';
 import type { Program } from './software/program.ts';
 
 /** A pod's shared namespaces, held by its pause container. Rows are never changed in place. */
@@ -58,6 +58,8 @@ export interface Container {
   readonly wait?: ShellWait;
   /** What the model has taken for granted while it ran, beside what its program says of itself. */
   readonly assumed?: readonly string[];
+  /** How many requests it has answered, where its answers depend on that. */
+  readonly requests?: number;
   /** How often the script has waited. */
   readonly waits: number;
   /** What its own script and those of execs are running. */
@@ -132,6 +134,7 @@ export interface Pull {
   readonly from: Address;
   readonly requestId: number;
   readonly image: string;
+  readonly description?: string;
   /** Quarters downloaded; -1 while the registry is asked. */
   readonly quarter: number;
 }
@@ -209,11 +212,29 @@ export type Asked =
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
 
-/** A script's question to the network, on its way. */
+/** Who waits for the network: a script, an exec, or a request that a server has passed on. */
+export type Asker =
+  | { readonly for: 'script' | 'exec' /** Id of the container, or key of the exec. */; readonly key: string }
+  | {
+      readonly for: 'probe' | 'portForward';
+      readonly key: string;
+      readonly request: Incoming;
+      readonly from: Address;
+      readonly requestId: number;
+    };
+
+/** An HTTP request as a process gets it. */
+export interface Incoming extends Partial<HttpRequest> {
+  readonly path: string;
+  readonly host: string;
+  readonly port: number;
+  /** Address and port that it comes from, as the process sees it. */
+  readonly client?: string;
+}
+
+/** A question to the network, on its way. */
 export interface Ask {
-  readonly for: 'script' | 'exec';
-  /** Id of the container, or key of the exec. */
-  readonly key: string;
+  readonly asker: Asker;
   readonly question: Question;
   /** Where it goes, when no name server is needed for that. */
   readonly address?: string;
@@ -348,15 +369,15 @@ export function forgetProcesses(state: ContainerdState, now: number): void {
 }
 
 /** Adds an image under its full name; the text must be a valid reference. */
-export function storeImage(images: Table<RuntimeImage>, name: string): RuntimeImage | undefined {
+export function storeImage(images: Table<RuntimeImage>, name: string, description?: string): RuntimeImage | undefined {
   const parsed = parseImageReference(name);
   if (!parsed.ok) return undefined;
   const { reference } = parsed;
   const full = canonicalName(reference);
   const known = images.get(full);
-  if (known) return known;
+  if (known && description === undefined) return known;
   const digest = imageDigest(reference);
-  const { sizeBytes, user } = imageOf(reference);
+  const { sizeBytes, user } = imageFor({ image: name, description });
   const image: RuntimeImage = {
     // The digests of an image's configuration and of its manifest differ; ours are the same, rotated.
     id: `sha256:${digest.slice(8)}${digest[7] ?? '0'}`,

@@ -10,6 +10,7 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
+import type { HttpReply } from '../../programs/shell/network.ts';
 import type { RuntimeFault } from '../cri/faults.ts';
 import { beginChore, choreAnswered } from './chores.ts';
 import {
@@ -26,7 +27,8 @@ import { flushDisks, takeDiskMessage } from './disks.ts';
 import { etcdctlDone, execEtcdctl } from './etcdctl.ts';
 import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
-import { listPodStats } from './memory.ts';
+import { answerKubelet } from './kubelet-requests.ts';
+import { leakLater, listPodStats } from './memory.ts';
 import { type NetworkStep, networkAnswered } from './network.ts';
 import { measure, measureTimer } from './node-files.ts';
 import { portForward } from './port-forward.ts';
@@ -155,6 +157,7 @@ function start(state: ContainerdState, env: Env): Effect[] {
   if (state.rebooted) forgetProcesses(state, env.wallNow);
   // The shims kept the processes running while containerd was away; its timers are gone.
   for (const row of state.containers.by('running', 'yes')) {
+    effects.push(...leakLater(row));
     if (row.wait?.for === 'time') effects.push(waitTimer(`run/${row.id}`, row.wait, row.waits, env));
     else if (row.chore) effects.push(...beginChore(state, row, env));
     else if (row.program.kind === 'shell') effects.push(...containerTimer(state, 'run', row.id, env));
@@ -191,6 +194,7 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
   const { asker, answer } = answered;
   if (asker.for === 'exec') return [...effects, ...resumeExec(state, asker.key, env, answer)];
   const row = state.containers.get(asker.key);
+  if ('request' in asker) return [...effects, ...answerKubelet(state, row, asker, env, answer.reply as HttpReply)];
   return row?.state === 'RUNNING' ? [...effects, ...advance(state, row, env, answer)] : effects;
 }
 

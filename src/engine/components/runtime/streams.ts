@@ -9,7 +9,8 @@ import type { Line, Session } from './state.ts';
 export const INTERRUPT = '\x03';
 
 /** `/ # ` in busybox and alpine, `# ` where sh is dash, `root@web-0:/# ` in bash. */
-export function promptOf(image: string, { vars, cwd, frames }: ShellState): string {
+export function promptOf(image: string, { vars, cwd, frames, pending }: ShellState): string {
+  if (pending?.wait.for === 'line' && pending.wait.prompt) return pending.wait.prompt;
   const name = (frames[0]?.name ?? 'sh').replace(/.*\//, '');
   if (name === 'bash') return `root@${vars.HOSTNAME ?? ''}:${cwd}# `;
   return /busybox|alpine/.test(`${image} ${imageNamed(image).name}`) ? `${cwd} # ` : '# ';

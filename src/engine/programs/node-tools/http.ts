@@ -3,9 +3,9 @@ import { errorPage } from '../../components/ingress-nginx/routes.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { NODE_NAME_SERVER } from '../../components/network/outside-names.ts';
 import { isPublic } from '../../traffic/packets/cloud-network.ts';
-import { askNameServer, askOutside } from '../../traffic/packets/name-server.ts';
+import { askNameServer, askOutside, type Question as NameQuestion } from '../../traffic/packets/name-server.ts';
 import { ping } from '../../traffic/packets/ping.ts';
-import { answerOf, routeAt, serverAt } from '../../traffic/packets/servers.ts';
+import { answerOf, connectFor, routeAt, serverAt } from '../../traffic/packets/servers.ts';
 import type { Site } from '../../traffic/packets/site.ts';
 import { machineOf, openWay } from '../../traffic/packets/way.ts';
 import { DNS_PORT, targetOf } from '../../traffic/users/target.ts';
@@ -48,12 +48,21 @@ function lookUpFrom(
   const question = { server, names: [name.replace(/\.$/, '')], type };
   if (server === NODE_NAME_SERVER)
     return machine && type === 'A' ? { name, records: [machine.internalIP] } : askOutside(question);
-  const source = from && machineNamed(site, from)?.internalIP;
-  const way =
-    source &&
-    openWay(site, { protocol: 'udp', source, sourcePort: FIRST_PORT, destination: server, port: DNS_PORT }, from, from);
-  const answer = way && way.obstacle === undefined && askNameServer(site.kernel, machineOf(way), question);
-  return answer || { records: [], isLost: true };
+  return from === undefined ? LOST : askAt(site, from, machineNamed(site, from)?.internalIP ?? '', question);
+}
+
+const LOST: LookupReply = { records: [], isLost: true };
+
+function askAt(site: Site, from: string, source: string, question: NameQuestion): LookupReply {
+  const packet: Packet = {
+    protocol: 'udp',
+    source,
+    sourcePort: FIRST_PORT,
+    destination: question.server,
+    port: DNS_PORT,
+  };
+  const way = openWay(site, packet, from, from);
+  return (way.obstacle === undefined && askNameServer(site.kernel, machineOf(way), question)) || LOST;
 }
 
 /** One request from a node, or from outside: the way that those of users go, over the rules as they are just now. */
@@ -94,7 +103,10 @@ function connect(
   const asked = { ...page, port, client: source };
   const route = isRelayed ? undefined : routeAt(kernel, machine, server, asked);
   if (route === undefined) {
-    const answer = answerOf(kernel, machine, server, asked);
+    const first = answerOf(kernel, machine, server, asked);
+    const upstream =
+      first?.forward && passOn(site, connectFor(kernel, machine, server, first.forward).pod, first.forward);
+    const answer = upstream ? answerOf(kernel, machine, server, asked, upstream) : first;
     return answer === undefined
       ? { failure: 'empty' }
       : { status: answer.status, text: answer.body, ...(answer.headers && { headers: answer.headers }) };
@@ -105,6 +117,18 @@ function connect(
   const onward = { ...packet, source: destination, destination: pod, port: Number(at) };
   const reply = connect(site, onward, { from: machine, first: machine }, page, true);
   return 'status' in reply ? reply : ownAnswer(reply.failure === 'silence' ? 504 : 502);
+}
+
+/** The request that a server sends from its pod before it answers. */
+function passOn(site: Site, pod: string, { url: { host, port }, request }: HttpQuestion): HttpReply {
+  const target = targetOf({ to: `http://${host.replace(/^localhost$/, '127.0.0.1')}:${port}`, from: pod }, site);
+  if ('because' in target) return { failure: 'no-name' };
+  const { source, question, from } = target;
+  const [found] = question ? askAt(site, from, source, question).records : [target.destination];
+  if (found === undefined) return { failure: 'no-name' };
+  const destination = found.startsWith('127.') ? source : found;
+  const packet: Packet = { protocol: 'tcp', source, sourcePort: FIRST_PORT, destination, port };
+  return connect(site, packet, target, { ...request, host }, false);
 }
 
 const ownAnswer = (status: number): HttpReply => ({ status, text: errorPage(status) });

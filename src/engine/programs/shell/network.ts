@@ -28,6 +28,8 @@ export interface HttpRequest {
   /** Names are in lower case. */
   readonly headers: Headers;
   readonly body?: string;
+  /** How many servers have passed it on. */
+  readonly hops?: number | undefined;
 }
 
 export const CONNECT_ONLY = '';

@@ -15,7 +15,7 @@ export type ShellWait =
   | Question
   | { readonly for: 'call'; readonly call: SystemCall }
   /** For the next command that somebody types. */
-  | { readonly for: 'line' }
+  | { readonly for: 'line'; readonly prompt?: string }
   | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true };
 
 export interface Frame {

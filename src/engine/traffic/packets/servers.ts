@@ -2,14 +2,15 @@ import { type Route, routeOf } from '../../components/ingress-nginx/routes.ts';
 import type { IngressNginxState } from '../../components/ingress-nginx/state.ts';
 import { healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
+import type { Connect } from '../../components/network/messages.ts';
 import { WORLD_ADDRESS } from '../../components/network/outside-names.ts';
 import { answerHttp, type HttpAnswer } from '../../components/runtime/http-answers.ts';
-import { containersAt } from '../../components/runtime/network.ts';
+import { containersAt, requestOf } from '../../components/runtime/network.ts';
 import { listenerOf } from '../../components/runtime/processes.ts';
-import type { Container, ContainerdState } from '../../components/runtime/state.ts';
+import type { Container, ContainerdState, Sandbox } from '../../components/runtime/state.ts';
 import { countAnswer } from '../../components/runtime/usage.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import { STAND_IN } from '../../programs/shell/network.ts';
+import { type HttpQuestion, type HttpReply, STAND_IN } from '../../programs/shell/network.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */
@@ -23,6 +24,7 @@ export interface Asked {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
+  readonly hops?: number | undefined;
 }
 
 /** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
@@ -75,13 +77,26 @@ export function routeAt(
 }
 
 /** What it says to an HTTP request; undefined when it has ended. */
-export function answerOf(kernel: Kernel, machine: string, server: string, request: Asked): HttpAnswer | undefined {
+export function answerOf(
+  kernel: Kernel,
+  machine: string,
+  server: string,
+  request: Asked,
+  upstream?: HttpReply,
+): HttpAnswer | undefined {
   if (server === WORLD) return OF_WORLD;
   if (!isServing(kernel, machine, server)) return undefined;
   const id = idOf(server);
   if (id === PROXY)
     return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
-  countAnswer(runtime, id);
-  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now);
+  if (!upstream) countAnswer(runtime, id);
+  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now, upstream);
+}
+
+/** The request that a server sends from its own pod before it answers. */
+export function connectFor(kernel: Kernel, machine: string, server: string, question: HttpQuestion): Connect {
+  const runtime = networkOf(kernel, machine).runtime as ContainerdState;
+  const { podSandboxId } = runtime.containers.get(idOf(server)) as Container;
+  return requestOf(runtime, runtime.sandboxes.get(podSandboxId) as Sandbox, question, 0);
 }

@@ -8,16 +8,18 @@ import { DueHeap } from '../../kernel/heap.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { nearestTick } from '../../kernel/time.ts';
 import type { Message } from '../../kernel/types.ts';
+import { hostOf } from '../../kernel/types.ts';
+import type { HttpReply } from '../../programs/shell/network.ts';
 import { outageAt } from '../packets/cloud-network.ts';
 import { askNameServer, askOutside, type Question } from '../packets/name-server.ts';
-import { answerOf, routeAt, serverAt } from '../packets/servers.ts';
+import { answerOf, connectFor, routeAt, serverAt } from '../packets/servers.ts';
 import type { Site } from '../packets/site.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../packets/way.ts';
 import { isOn } from '../packets/wires.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
 import { answeredWith, arrivedAs, askedBy, newRequest, placesOf } from './request.ts';
-import { answerPing, answerScript, targetOfScript, usersOfScript } from './scripts.ts';
+import { answerPing, answerScript, replyTo, targetOfScript, usersOfScript } from './scripts.ts';
 import type { Due, Request, Users, UsersState } from './state.ts';
 import { type Target, targetOf } from './target.ts';
 import { isOpenFor } from './waiting.ts';
@@ -107,19 +109,20 @@ export class RequestRunner {
 
   /** A program in a container has handed its machine a request. */
   take(message: Message<Connect>): void {
-    const { now } = this.kernel;
     const { id: cause, periodic, body } = message;
     if (body.isPing) {
       answerPing(this.site, message);
       return;
     }
+    this.sendFromPod(hostOf(message.to), body, { requestId: body.requestId, cause, periodic });
+  }
+
+  private sendFromPod(machine: string, body: Connect, script: NonNullable<Request['script']>): void {
+    const { now } = this.kernel;
     const users = usersOfScript(this.usersState, body, now);
     if (users) countSent(users, now);
-    const request = newRequest(this.usersState, users, targetOfScript(message), now, body.patienceMs);
-    this.begin({
-      ...request,
-      script: { requestId: body.requestId, cause, periodic, ...(body.http && { sent: body.http.request }) },
-    });
+    const request = newRequest(this.usersState, users, targetOfScript(machine, body), now, body.patienceMs);
+    this.begin({ ...request, script: { ...script, ...(body.http && { sent: body.http.request }) } });
   }
 
   private begin(request: Request): void {
@@ -236,7 +239,8 @@ export class RequestRunner {
     }
   }
 
-  private serve(request: Request): void {
+  /** `upstream` is what the server has heard from another one that it has asked for this request. */
+  private serve(request: Request, upstream?: HttpReply): void {
     const { kernel } = this;
     const machine = machineOf(request.way);
     const back = isOn(kernel, machine)
@@ -253,8 +257,11 @@ export class RequestRunner {
       this.relay(served, machine, route);
       return;
     }
-    const answer = answerOf(kernel, machine, request.server, asked);
-    if (answer !== undefined)
+    const answer = answerOf(kernel, machine, request.server, asked, upstream);
+    if (answer?.forward) {
+      const connect = connectFor(kernel, machine, request.server, answer.forward);
+      this.sendFromPod(machine, connect, { requestId: 0, cause: 0, periodic: true, waiting: served });
+    } else if (answer !== undefined)
       this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body, answer.headers));
     else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }
@@ -359,6 +366,7 @@ export class RequestRunner {
       else if (users.connection?.server === server && request.packet.protocol === 'tcp') users.connection = null;
     }
     answerScript(this.kernel, request, users);
+    if (request.script?.waiting) this.serve(request.script.waiting, replyTo(request));
     if (request.users === 0) return;
     const { over } = this.usersState;
     over.set(String(request.id), { ...request, endsAt: now });

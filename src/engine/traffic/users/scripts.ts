@@ -2,6 +2,7 @@ import { candidates } from '../../components/coredns/search-list.ts';
 import type { Connect, ConnectAnswer } from '../../components/network/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
+import type { HttpReply } from '../../programs/shell/network.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import { ping } from '../packets/ping.ts';
 import type { Site } from '../packets/site.ts';
@@ -22,9 +23,8 @@ const hostIn = ({ http, lookUp, address = '' }: Connect): string =>
   http ? (http.request.headers.host?.split(':')[0] ?? lookUp?.name ?? address) : '';
 
 /** Where the request of a program in a container goes first. */
-export function targetOfScript({ to, body }: Message<Connect>): Target {
+export function targetOfScript(machine: string, body: Connect): Target {
   const { pod, source, http, address = '', lookUp } = body;
-  const machine = hostOf(to);
   const common = {
     sender: pod,
     from: machine,
@@ -72,6 +72,7 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     const [service] = services?.keysBy('address', packet.destination) ?? [];
     users.script = { lastAt: users.script.lastAt, ...(service && { service }) };
   }
+  if (script.waiting) return;
   const answer: ConnectAnswer = {
     type: 'connectAnswer',
     reply: true,
@@ -83,6 +84,12 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     ...(lookUp && { lookUp }),
   };
   kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);
+}
+
+/** What came of a request that is over, for the server that has sent it. */
+export function replyTo({ status, body = '', headers, end }: Request): HttpReply {
+  if (status !== null) return { status, text: body, ...(headers && { headers }) };
+  return { failure: end === 'lost' ? 'silence' : 'refused' };
 }
 
 /** A ping is answered, or lost, at once. */

@@ -94,6 +94,8 @@ export interface Request {
     readonly cause: number;
     readonly periodic: boolean;
     readonly sent?: HttpRequest;
+    /** The request that a server answers once this one of its own is over. */
+    readonly waiting?: Request;
   };
   readonly failure?: Failure;
 }

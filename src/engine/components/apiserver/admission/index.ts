@@ -5,6 +5,7 @@ import { certificates, signerPermissions } from './certificates.ts';
 import { defaultIngressClass } from './default-ingress-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { featureGates } from './feature-gates.ts';
+import { imageDescriptions } from './image-descriptions.ts';
 import { limitRangerChecks, limitRangerDefaults } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
@@ -35,6 +36,7 @@ const MUTATING: readonly Plugin[] = [
   certificates,
   featureGates,
   defaultIngressClass,
+  imageDescriptions,
 ];
 
 /** Plugins that look at the object as it would be stored; ResourceQuota comes after them, with the write. */

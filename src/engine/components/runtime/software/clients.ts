@@ -2,6 +2,7 @@ import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
 import { baseName, print } from '../../../programs/shell/tools/io.ts';
 import { connect, directly } from '../../../programs/shell/tools/network.ts';
 import type { Io, Run } from '../../../programs/shell/world.ts';
+import { mysql, psql, redisCli, type Server } from './database-clients.ts';
 import { option, portOf } from './program.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
@@ -14,6 +15,8 @@ interface Client {
   readonly up?: string;
   readonly down?: string;
   readonly code?: number;
+  /** What it does once it has reached its server. */
+  readonly session?: (argv: readonly string[], io: Io, server: Server) => Run<number>;
 }
 
 const POSTGRES: Client = {
@@ -34,13 +37,26 @@ const MONGO: Client = { port: 27_017, up: '{ ok: 1 }', down: 'MongoNetworkError:
 const REDIS: Client = {
   port: 6379,
   portFlag: 'p',
-  up: 'PONG',
+  session: redisCli,
   down: 'Could not connect to Redis at @: Connection refused',
 };
 
 const CLIENTS: Readonly<Record<string, Client>> = {
-  ...{ 'redis-cli': REDIS, 'valkey-cli': REDIS, psql: POSTGRES, pg_dump: POSTGRES, mongosh: MONGO, mongo: MONGO },
-  ...{ mysql: MYSQL, mariadb: MYSQL, mysqldump: MYSQL, mysqladmin: MYSQL_ADMIN, 'mariadb-admin': MYSQL_ADMIN },
+  ...{
+    'redis-cli': REDIS,
+    'valkey-cli': REDIS,
+    psql: { ...POSTGRES, session: psql },
+    pg_dump: POSTGRES,
+    mongosh: MONGO,
+    mongo: MONGO,
+  },
+  ...{
+    mysql: { ...MYSQL, session: mysql },
+    mariadb: { ...MYSQL, session: mysql },
+    mysqldump: MYSQL,
+    mysqladmin: MYSQL_ADMIN,
+    'mariadb-admin': MYSQL_ADMIN,
+  },
   pg_isready: { ...POSTGRES, up: '@ - accepting connections', down: '@ - no response' },
   'healthcheck.sh': { port: 3306 },
   cqlsh: { port: 9042 },
@@ -62,6 +78,7 @@ export function* runClient(words: readonly string[], io: Io): Run {
     up,
     down = 'Could not connect to @: Connection refused',
     code = 1,
+    session,
   } = CLIENTS[name] as Client;
   const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
   const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:-]+)/.exec(argv.join(' '))?.[1];
@@ -69,7 +86,13 @@ export function* runClient(words: readonly string[], io: Io): Run {
   const host = given?.split(':')[0] || '127.0.0.1';
   const port =
     portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`))) ?? portOf(given) ?? usual;
-  const isUp = !(yield* connect(io, directly, host.startsWith('/') ? '127.0.0.1' : host, port));
+  const server = {
+    host: host.startsWith('/') ? '127.0.0.1' : host,
+    port,
+    isLocal: /^(127\.|localhost$|\/)/.test(host),
+  };
+  const isUp = !(yield* connect(io, directly, server.host, port));
+  if (isUp && session) return yield* session(words, io, server);
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
   const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
   if (!isUp) io.err(filled(down));

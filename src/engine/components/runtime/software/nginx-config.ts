@@ -94,10 +94,22 @@ export function sitesOf(config: readonly Directive[]): Site[] {
       return {
         listens: listens.length > 0 ? listens : [['80']],
         names,
-        locations: locationsOf([''], block, section.block),
+        locations: locationsOf([''], block, section.block).map((location) => withUpstream(location, section.block)),
       };
     }),
   );
+}
+
+/** `proxy_pass` to an `upstream` block goes to the first server in it. */
+function withUpstream(location: Location, section: readonly Directive[]): Location {
+  const [address] = location.settings.proxy_pass ?? [];
+  const serverOf = (name: string): string =>
+    named(named(section, 'upstream').find(({ args }) => args[0] === name)?.block ?? [], 'server')[0]?.args[0] ?? name;
+  if (address === undefined) return location;
+  return {
+    ...location,
+    settings: { ...location.settings, proxy_pass: [address.replace(/(?<=:\/\/)[^/]+/, serverOf)] },
+  };
 }
 
 function locationsOf(match: readonly string[], block: readonly Directive[], outer: readonly Directive[]): Location[] {
@@ -105,7 +117,7 @@ function locationsOf(match: readonly string[], block: readonly Directive[], oute
     ...named(outer, 'root', 'index', 'autoindex', 'return'),
     ...block.filter(({ name }) => SETTINGS.test(name)),
   ];
-  const settings = Object.fromEntries(all.map(({ name, args }) => [name.replace(/^\w+_pass$/, 'pass'), args]));
+  const settings = Object.fromEntries(all.map(({ name, args }) => [name.replace(/^(?!proxy)\w+_pass$/, 'pass'), args]));
   return [
     ...named(block, 'location').flatMap((inner) => locationsOf(inner.args, inner.block, all)),
     { match, settings },

@@ -1,5 +1,6 @@
 import { SUCCEEDS } from '../../../programs/shell/assumptions.ts';
 import type { Assumption } from '../../../programs/shell/world.ts';
+import type { Route } from '../../cri/image-description.ts';
 import type { ContainerConfig } from '../../cri/messages.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
@@ -11,7 +12,7 @@ export interface Program {
   /** Arguments with the image's defaults applied. */
   readonly argv: readonly string[];
   readonly ports: readonly number[];
-  /** Nobody has described it: it listens on whatever port is asked, and may have made any file. */
+  /** Nobody has described it: it listens on the ports that its container declares, or on all, and may have made any file. */
   readonly isUnknown: boolean;
   /** What the model takes for granted about it. */
   readonly assumption?: Assumption;
@@ -21,6 +22,7 @@ export interface Program {
   readonly grpc: readonly number[];
   readonly http: HttpKind | undefined;
   readonly docRoot: string;
+  readonly routes?: readonly Route[] | undefined;
   /** The servers of nginx's configuration. */
   readonly sites?: readonly Site[];
   /** It goes into the background, and the command ends at once. */
@@ -42,6 +44,7 @@ export interface Launch {
   readonly image: Image;
   readonly argv: readonly string[];
   readonly cwd: string;
+  readonly declaredPorts?: readonly number[];
   /** What a pipe or a file brings to it. */
   readonly input?: string;
   /** Somebody waits for its end: so long takes a program that nobody has described. Undefined: it goes on. */
@@ -70,21 +73,29 @@ export const LEAST_BYTES = 1_048_576;
 export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Program {
   const { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component } = image;
   const given = { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component };
-  return { kind: 'serve', argv, isUnknown: false, ...given, exitCode: 0, afterMs: 0 };
+  const { routes, exitAfterMs, exitCode = 0 } = image;
+  const kind = exitAfterMs === undefined ? 'serve' : 'exit';
+  return { kind, argv, isUnknown: false, ...given, ...(routes && { routes }), exitCode, afterMs: exitAfterMs ?? 0 };
 }
 
 /** Another program of the image, which runs until it is stopped. */
-export const serves = (
+export function serves(
   launch: Pick<Launch, 'image' | 'argv'>,
   ports: readonly number[] = [],
-  http?: HttpKind,
-): Program => ({
-  ...main(launch),
-  ports,
-  http,
-  component: undefined,
-  logs: [],
-});
+  routes?: readonly Route[],
+): Program {
+  const { routes: _own, ...program } = main(launch);
+  return {
+    ...program,
+    kind: 'serve',
+    ports,
+    http: undefined,
+    ...(routes && { routes }),
+    component: undefined,
+    logs: [],
+    afterMs: 0,
+  };
+}
 
 /** A program that says something and ends. */
 export const exits = (
@@ -106,11 +117,12 @@ const UNKNOWN_BYTES = 24 * LEAST_BYTES;
 /** A program that nobody has described does its work: it ends well or goes on, within the limit that it was given. */
 export function unknown(launch: Launch, what = `the program ${launch.argv[0]}`): Program {
   const { taskMs, memoryLimit } = launch;
-  const outcome = taskMs === undefined ? 'it is assumed to keep running and to answer "OK!"' : SUCCEEDS;
+  const where = launch.declaredPorts?.length ? `port ${launch.declaredPorts.join(', ')}` : 'every port';
+  const outcome = taskMs === undefined ? `it is assumed to keep running and to answer "OK!" on ${where}` : SUCCEEDS;
   const assumption = { unknown: what, outcome };
   const memoryBytes = Math.max(LEAST_BYTES, Math.min(UNKNOWN_BYTES, Math.floor(memoryLimit / 2) || Infinity));
   if (taskMs !== undefined) return { ...exits(launch, 0, [], taskMs), isUnknown: true, assumption };
-  return { ...serves(launch, [], 'ok'), isUnknown: true, assumption, onTerm: 0, memoryBytes };
+  return { ...serves(launch), isUnknown: true, assumption, onTerm: 0, memoryBytes };
 }
 
 /** The value of `-name value` or `--name=value`, for one of these names. */

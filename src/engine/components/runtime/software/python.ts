@@ -10,7 +10,8 @@ export function python(launch: Launch): Program {
     const ports = [portOf(argv.find((word) => /^\d+$/.test(word))) ?? 8000];
     const local = isLoopback(option(argv, 'bind', 'b')) ? ports : [];
     return {
-      ...serves(launch, ports, 'listing'),
+      ...serves(launch, ports),
+      http: 'listing',
       local,
       docRoot: absolute(cwd, option(argv, 'directory', 'd') ?? '.'),
     };

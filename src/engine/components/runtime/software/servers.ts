@@ -1,4 +1,5 @@
 import { absolute } from '../../../programs/shell/streams.ts';
+import { HOSTNAME, LIVENESS, NETEXEC } from '../routes.ts';
 import { nginx } from './nginx.ts';
 import {
   exits,
@@ -30,6 +31,8 @@ const PORT_OPTIONS = [
 export function server(launch: Launch, address?: string, bind?: string): Program {
   const { image, argv, env } = launch;
   const program = main(launch);
+  // An image that a user has described without ports has those that its pod declares.
+  if (image.ports.length === 0 && image.routes) return { ...program, ports: launch.declaredPorts ?? [] };
   const [usual, ...others] = image.ports;
   const given = option(argv, ...PORT_OPTIONS) ?? address ?? env(image.portVariable);
   const port = portOf(given) ?? usual;
@@ -39,7 +42,7 @@ export function server(launch: Launch, address?: string, bind?: string): Program
 }
 
 /** The last value of a setting in a file with `name value`, `name = value` or `name: value` on each line. */
-const setting = (text: string | undefined, name: string): string | undefined =>
+export const setting = (text: string | undefined, name: string): string | undefined =>
   [...(text ?? '').matchAll(new RegExp(`^[ \\t]*${name}[ \\t=:]+['"]?([^'"#\\n]*)`, 'gm'))].at(-1)?.[1]?.trim();
 
 const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undefined =>
@@ -49,6 +52,16 @@ const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undef
 export const servers: Software = {
   ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, agnhost },
   ...{ 'redis-server': redis, 'redis-sentinel': redis, 'httpd-foreground': apache, httpd: apache },
+  'http-echo': (launch) => {
+    const text = option(launch.argv, 'text') ?? launch.env('ECHO_TEXT') ?? 'hello-world';
+    return { ...server(launch), routes: [{ path: '/health', body: '{"status":"ok"}\n' }, { body: `${text}\n` }] };
+  },
+  'metrics-server': (launch) => {
+    const program = server(launch);
+    return launch.argv.some((word) => /^--kubelet-insecure-tls(=true)?$/.test(word))
+      ? program
+      : { ...program, logs: [...program.logs, NO_IP_SANS] };
+  },
   memcached: (launch) => server(launch, option(launch.argv, 'p'), option(launch.argv, 'l')),
   mongod: (launch) => {
     const file = fileOf(launch, option(launch.argv, 'config', 'f'));
@@ -60,6 +73,10 @@ export const servers: Software = {
     );
   },
 };
+
+/** The kubelets of kind sign their own certificates, which name no address. */
+const NO_IP_SANS =
+  '{klogError} scraper.go:149] "Failed to scrape node" err="Get \\"https://{nodeIP}:10250/metrics/resource\\": tls: failed to verify certificate: x509: cannot validate certificate for {nodeIP} because it doesn\'t contain any IP SANs" node="{node}"';
 
 function redis(launch: Launch): Program {
   const { argv } = launch;
@@ -101,19 +118,25 @@ function agnhost(launch: Launch): Program {
   const port = (fallback: number, name = 'http-port'): number => portOf(option(launch.argv, name)) ?? fallback;
   switch (launch.argv[1]) {
     case 'liveness':
-      return serves(launch, [8080], 'agnhost');
+      return serves(launch, [8080], LIVENESS);
     case 'netexec':
-      return serves(launch, [port(8080), port(8081, 'udp-port')], 'agnhost');
+      return {
+        ...serves(launch, [port(8080), port(8081, 'udp-port')], NETEXEC),
+        logs: [
+          `{klog} log.go:245] Started HTTP server on port ${port(8080)}`,
+          `{klog} log.go:245] Started UDP server on port  ${port(8081, 'udp-port')}`,
+        ],
+      };
     case 'serve-hostname':
-      return serves(launch, [port(9376, 'port')], 'agnhost');
+      return serves(launch, [port(9376, 'port')], HOSTNAME);
     case 'test-webserver':
-      return serves(launch, [port(80, 'port')], 'page');
+      return serves(launch, [port(80, 'port')]);
     case 'guestbook':
-      return serves(launch, [port(3000)], 'page');
+      return serves(launch, [port(3000)]);
     case 'webhook':
-      return { ...serves(launch, [port(443, 'port')], 'ok'), tls: [port(443, 'port')] };
+      return { ...serves(launch, [port(443, 'port')]), tls: [port(443, 'port')] };
     case 'grpc-health-checking':
-      return { ...serves(launch, [port(5000, 'port'), port(8080)], 'agnhost'), grpc: [port(5000, 'port')] };
+      return { ...serves(launch, [port(5000, 'port'), port(8080)], HOSTNAME), grpc: [port(5000, 'port')] };
     default:
       return launch.taskMs === undefined || launch.argv[1] === 'pause'
         ? serves(launch)

@@ -1,7 +1,7 @@
 import { sizeOf } from '../../../programs/shell/bulk.ts';
 import { formatDate } from '../../../programs/shell/date.ts';
 import { Failure } from '../../../programs/shell/failure.ts';
-import { statusLine } from '../../../programs/shell/network.ts';
+import { type HttpQuestion, STAND_IN, statusLine } from '../../../programs/shell/network.ts';
 import { regex } from '../../../programs/shell/regex.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
 import type { Location, Site } from './nginx-config.ts';
@@ -10,6 +10,8 @@ import { type Program, portOf } from './program.ts';
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
+  /** What the server has to ask another one before it can answer. */
+  readonly forward?: HttpQuestion;
   /** The file that it is. */
   readonly file?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -26,13 +28,13 @@ export interface Visit {
   list(path: string): readonly string[] | undefined;
 }
 
-const errorPage = (status: number): HttpAnswer => ({
+export const errorPage = (status: number): HttpAnswer => ({
   status,
   body: `<html>\n<head><title>${statusLine(status)}</title></head>\n<body>\n<center><h1>${statusLine(status)}</h1></center>\n</body>\n</html>\n`,
 });
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */
-export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): HttpAnswer {
+export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): HttpAnswer | { readonly passTo: string } {
   if (sites === undefined)
     return fileAt(`${docRoot}/${visit.path}`, ['index.html'], http === 'listing' ? 200 : 404, visit);
   const { settings = {} } = locationOf(sites, visit) ?? {};
@@ -46,8 +48,18 @@ export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): Htt
     return text === undefined && code !== 200 ? errorPage(code) : { status: code, body: filled(text ?? '') };
   }
   if (settings.stub_status) return { status: 200, body: 'Active connections: 1\n' };
+  if (settings.proxy_pass) {
+    // With a path of its own it replaces the part of the request's that the location has matched.
+    const [, origin, own] = /^(\w+:\/\/[^/]*)(.*)/.exec(filled(settings.proxy_pass[0] ?? '')) ?? [];
+    const matched = own ? (locationOf(sites, visit)?.match.at(-1)?.length ?? 0) : 0;
+    return { passTo: `${origin}${own}${visit.values.request_uri?.slice(matched)}` };
+  }
   if (settings.pass)
-    return { status: 200, body: `The simulated nginx does not pass requests on to ${settings.pass[0]}.\n` };
+    return {
+      status: 200,
+      body: `The simulated nginx does not pass requests on to ${settings.pass[0]}.\n`,
+      headers: STAND_IN,
+    };
   const prefix = alias ? (locationOf(sites, visit)?.match.at(-1) ?? '') : '';
   const answers = (tries?.map(filled) ?? [visit.path]).map((path) =>
     path.startsWith('=')

@@ -27,7 +27,7 @@ export function* ssh([, ...args]: readonly string[], io: Io): Run {
 }
 
 export const NO_BUILDS =
-  'building and running images is not part of this model: use an image that exists, or any name as a stand-in.';
+  'building and running images is not part of this model, but the ConfigMap orrery-images can describe what an image does.';
 
 /** `docker exec` is how people get on a node of kind. */
 export function* docker([, verb = '', ...args]: readonly string[], io: Io): Run {

@@ -1,0 +1,108 @@
+import { parseYaml } from '../../api/yaml.ts';
+
+/** What an image does, as data. The catalogue and the ConfigMap `orrery-images` share this format: see docs/images.md. */
+export interface ImageDescription {
+  /** Compressed, as the registry transfers it. */
+  readonly sizeMB?: number;
+  /** From the start of the process until it serves. */
+  readonly startMs?: number;
+  readonly ports?: readonly number[];
+  readonly memoryMiB?: number;
+  /** What its memory grows by while it runs. */
+  readonly leakMiBPerMinute?: number;
+  readonly cpuMillis?: number;
+  /** It ends by itself after this time, with `exitCode`. */
+  readonly exitAfterMs?: number;
+  readonly exitCode?: number;
+  /** Whom it runs as, a number or a name; without one it is root. */
+  readonly user?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  /** By their paths; a path with a slash at its end is a directory. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** Lines that it writes when it starts. */
+  readonly logs?: readonly string[];
+  /** Its HTTP answers; the first that fits is taken, and without one the answer is 404. */
+  readonly routes?: readonly Route[];
+}
+
+export interface Route {
+  /** A whole path, or with `*` at its end the beginning of one. Without it every path fits. */
+  readonly path?: string;
+  /** It fits only once the process has run so long. */
+  readonly afterMs?: number;
+  /** It fits only every so many requests, probes apart. */
+  readonly every?: number;
+  readonly status?: number;
+  readonly body?: string;
+  /** An address that is asked first. Its answer is `{response}`, and its failure is this one's. */
+  readonly calls?: string;
+  /** A line that is written for each such request. */
+  readonly log?: string;
+}
+
+/** The ConfigMap in which users describe images for the pods of its namespace. */
+export const IMAGES_CONFIG_MAP = 'orrery-images';
+/** The annotation in which a pod takes the description of one container's image to its node. */
+export const descriptionKey = (container: string): string => `image.orrery/${container}`;
+
+/** Says what is wrong with a value, beginning with its path. */
+type Check = (value: unknown, path: string) => string | undefined;
+
+const expecting =
+  (what: string, holds: (value: unknown) => boolean): Check =>
+  (value, path) =>
+    holds(value) ? undefined : `${path}: must be ${what}`;
+const isMap = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const firstOf = (problems: readonly (string | undefined)[]): string | undefined => problems.find(Boolean);
+
+const text = expecting('a string', (value) => typeof value === 'string');
+const whole = (least: number, most: number): Check =>
+  expecting(
+    `a whole number from ${least} to ${most}`,
+    (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+  );
+const listOf =
+  (check: Check): Check =>
+  (value, path) =>
+    Array.isArray(value) ? firstOf(value.map((item, n) => check(item, `${path}[${n}]`))) : `${path}: must be a list`;
+const mapOf =
+  (checkFor: (key: string) => Check): Check =>
+  (value, path) =>
+    isMap(value)
+      ? firstOf(Object.entries(value).map(([key, item]) => checkFor(key)(item, path ? `${path}.${key}` : key)))
+      : `${path || 'a description'}: must be a map`;
+const fields = (checks: Readonly<Record<string, Check>>): Check =>
+  mapOf((key) =>
+    Object.hasOwn(checks, key)
+      ? (checks[key] as Check)
+      : (_value, path) => `${path}: unknown field; known are ${Object.keys(checks).join(', ')}`,
+  );
+
+const DAY_MS = 86_400_000;
+const ROUTE: Record<keyof Route, Check> = {
+  path: expecting('a path that begins with /', (value) => typeof value === 'string' && value.startsWith('/')),
+  ...{ afterMs: whole(0, DAY_MS), every: whole(1, 1e6), status: whole(200, 599), body: text, log: text },
+  calls: expecting('an address such as http://NAME:PORT/PATH', (value) => /^http:\/\/\S+$/.test(String(value))),
+};
+const DESCRIPTION: Record<keyof ImageDescription | 'image', Check> = {
+  ...{ image: text, sizeMB: whole(1, 100_000), startMs: whole(0, DAY_MS), ports: listOf(whole(1, 65_535)) },
+  ...{ memoryMiB: whole(1, 1e6), leakMiBPerMinute: whole(0, 1e6), cpuMillis: whole(0, 1e6) },
+  ...{ exitAfterMs: whole(0, DAY_MS), exitCode: whole(0, 255), user: text, env: mapOf(() => text), logs: listOf(text) },
+  files: mapOf((name) => (/^(\/[^/]+)+\/?$/.test(name) ? text : (_value, path) => `${path}: must be an absolute path`)),
+  routes: listOf(fields(ROUTE)),
+};
+
+export type NamedDescription = ImageDescription & { readonly image: string };
+
+const SOURCE_MAX = 32_768;
+
+/** Reads one description from YAML or JSON; a string says what is wrong with it, and where. */
+export function readDescription(source: string): NamedDescription | string {
+  if (source.length > SOURCE_MAX) return `a description may have ${SOURCE_MAX} characters`;
+  const { documents, error } = parseYaml(source);
+  if (error) return `line ${error.line}: ${error.message}`;
+  const value = documents[0]?.value;
+  const problem = fields(DESCRIPTION)(value, '');
+  return problem ?? (isMap(value) && 'image' in value ? (value as unknown as NamedDescription) : 'image: is required');
+}

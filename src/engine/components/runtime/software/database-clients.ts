@@ -1,0 +1,166 @@
+import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
+import { linesOf, print, read } from '../../../programs/shell/tools/io.ts';
+import { hostsEntry } from '../../../programs/shell/tools/name-lookups.ts';
+import { directly } from '../../../programs/shell/tools/network.ts';
+import { readOptions } from '../../../programs/shell/tools/options.ts';
+import type { Io, Run } from '../../../programs/shell/world.ts';
+import type { Command, Result } from './database-command.ts';
+import { COMMAND } from './database-command.ts';
+
+/** Where a client has found its server. */
+export interface Server {
+  readonly host: string;
+  readonly port: number;
+  readonly isLocal: boolean;
+}
+
+/** Undefined when the server, or this command of it, is not modelled. */
+function* ask(io: Io, { host, port, isLocal }: Server, command: Omit<Command, 'isLocal'>): Run<Result | undefined> {
+  const url = { scheme: 'tcp', host: hostsEntry(io, host) ?? host, port, path: '/' };
+  const request = { method: COMMAND, path: '/', headers: {}, body: JSON.stringify({ ...command, isLocal }) };
+  const reply = yield* directly(io, { for: 'http', url, request });
+  if ('failure' in reply) return { error: `Error: lost the connection to ${host}:${port}` };
+  return reply.headers || !reply.text.startsWith('{') ? undefined : (JSON.parse(reply.text) as Result);
+}
+
+/** The lines on the command line, from a pipe, or as somebody types them. */
+function* eachLine(
+  io: Io,
+  given: string | undefined,
+  prompt: string,
+  run: (line: string, isTyped: boolean) => Run<number>,
+): Run<number> {
+  if (given !== undefined || io.isPiped || !io.world.hasOpenInput) return yield* run(given ?? read(io), false);
+  for (;;) {
+    const line = (yield { for: 'line', prompt }) as string | undefined;
+    if (line === undefined || /^(exit|quit|\\q);?$/i.test(line.trim())) return 0;
+    yield* run(line, true);
+  }
+}
+
+function notModelled(io: Io, what: string, isTyped: boolean): number {
+  if (isTyped) io.err(`orrery: ${what} is not modelled`);
+  else assumeOutput(io, what, SUCCEEDS);
+  return 0;
+}
+
+export function* redisCli(argv: readonly string[], io: Io, server: Server): Run<number> {
+  const { operands, value, has } = readOptions(argv, 'h p a n u user pass', true);
+  let password = value('a', 'pass') ?? io.get('REDISCLI_AUTH');
+  const isForPeople = io.world.hasOpenInput === true && !io.isCaptured && !has('raw');
+  function* run(words: readonly string[], isTyped: boolean): Run<number> {
+    const result = yield* ask(io, server, { speaks: 'redis', words, password });
+    if (result === undefined)
+      return /^ping$/i.test(words[0] ?? '')
+        ? print(io, ['PONG'])
+        : notModelled(io, `the command ${words[0]} of Redis`, isTyped);
+    if (/^auth$/i.test(words[0] ?? '') && 'status' in result) password = words.at(-1);
+    return print(io, redisLines(result, isForPeople));
+  }
+  if (operands.length > 0) return yield* run(operands, false);
+  return yield* eachLine(io, undefined, `${server.host}:${server.port}> `, function* (text, isTyped) {
+    for (const line of linesOf(text)) {
+      const words = line.match(/"[^"]*"|'[^']*'|\S+/g)?.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+      if (words) yield* run(words, isTyped);
+    }
+    return 0;
+  });
+}
+
+function redisLines(result: Result, isForPeople: boolean): readonly string[] {
+  if ('status' in result) return [result.status];
+  if ('error' in result) return [isForPeople ? `(error) ${result.error}` : result.error];
+  const value = 'value' in result ? result.value : result.column;
+  if (!isForPeople) return [value ?? ''].flat().map(String);
+  if (value === null) return ['(nil)'];
+  if (typeof value !== 'object') return [typeof value === 'number' ? `(integer) ${value}` : JSON.stringify(value)];
+  return value.length === 0 ? ['(empty array)'] : value.map((item, n) => `${n + 1}) ${JSON.stringify(item)}`);
+}
+
+export function* mysql(argv: readonly string[], io: Io, server: Server): Run<number> {
+  const attached = argv.find((word) => word.startsWith('-p'));
+  const { operands, value, has } = readOptions(
+    argv.filter((word) => word !== attached),
+    'h P u e D host port user execute database',
+  );
+  const typed =
+    attached === '-p' && io.world.hasOpenInput
+      ? ((yield { for: 'line', prompt: 'Enter password: ' }) as string)
+      : undefined;
+  const password = typed ?? attached?.slice(2) ?? value('password') ?? io.get('MYSQL_PWD');
+  const login = {
+    speaks: 'mysql',
+    user: value('u', 'user'),
+    password,
+    database: value('D', 'database') ?? operands[0],
+  } as const;
+  return yield* statements(io, server, login, value('e', 'execute'), 'mysql> ', ([title = '', ...rows]) => {
+    if (!io.world.hasOpenInput || io.isCaptured || has('B', 's')) return has('N', 's') ? rows : [title, ...rows];
+    const width = Math.max(...[title, ...rows].map(({ length }) => length));
+    const [rule, cell] = [`+${'-'.repeat(width + 2)}+`, (text: string): string => `| ${text.padEnd(width)} |`];
+    return [rule, cell(title), rule, ...rows.map(cell), rule];
+  });
+}
+
+export function* psql(argv: readonly string[], io: Io, server: Server): Run<number> {
+  const { operands, value, has } = readOptions(argv, 'h p U d c f v host port username dbname command');
+  const [, urlUser, urlPassword, urlDatabase] =
+    /postgres\w*:\/\/(?:([^:@]+)(?::([^@]*))?@)?[^/ ]*(?:\/(\w+))?/.exec(argv.join(' ')) ?? [];
+  const user = urlUser ?? value('U', 'username') ?? io.get('PGUSER') ?? (io.world.user.uid === 0 ? 'root' : 'postgres');
+  const named = [value('d', 'dbname'), operands[0]].find((word) => /^[\w-]+$/.test(word ?? ''));
+  const database = urlDatabase ?? named ?? io.get('PGDATABASE') ?? (has('l') ? 'postgres' : user);
+  const login = { speaks: 'postgres', user, password: urlPassword ?? io.get('PGPASSWORD'), database } as const;
+  const given = has('l') ? '\\l' : has('f') ? read(io, value('f')) : value('c', 'command');
+  return yield* statements(io, server, login, given, `${database}=# `, ([title = '', ...rows]) => {
+    if (has('t')) return rows.map((row) => (has('A') ? row : ` ${row}`));
+    const width = Math.max(...[title, ...rows].map(({ length }) => length));
+    const cells = rows.map((row) => ` ${/^\d+$/.test(row) ? row.padStart(width) : row}`);
+    return [
+      ` ${title.padEnd(width)} `,
+      '-'.repeat(width + 2),
+      ...cells,
+      `(${rows.length} row${rows.length === 1 ? '' : 's'})`,
+      '',
+    ];
+  });
+}
+
+/** Logs in, and then sends one SQL statement after the other. */
+function* statements(
+  io: Io,
+  server: Server,
+  login: Omit<Command, 'isLocal' | 'words'>,
+  given: string | undefined,
+  prompt: string,
+  table: (column: readonly string[]) => readonly string[],
+): Run<number> {
+  function* run(text: string, isTyped: boolean): Run<number> {
+    const result = yield* ask(io, server, { ...login, words: [text] });
+    if (result === undefined)
+      return notModelled(
+        io,
+        text === '' ? 'logging in to this server' : `the statement "${text.slice(0, 60)}"`,
+        isTyped,
+      );
+    if (!('error' in result))
+      return print(
+        io,
+        'column' in result ? table(result.column) : 'status' in result && result.status ? [result.status] : [],
+      );
+    io.err(result.error);
+    return result.code ?? 1;
+  }
+  return (
+    (yield* run('', false)) ||
+    (yield* eachLine(io, given, prompt, function* (text, isTyped) {
+      for (const statement of text
+        .split(';')
+        .map((part) => part.trim())
+        .filter(Boolean)) {
+        const code = yield* run(statement, isTyped);
+        if (code !== 0) return code;
+      }
+      return 0;
+    }))
+  );
+}

@@ -1,0 +1,29 @@
+import type { FileSystem } from '../../../programs/shell/file-system.ts';
+
+/** The method of a request that carries a `Command`, as JSON. */
+export const COMMAND = 'COMMAND';
+
+/** What a client sends to a database. */
+export interface Command {
+  readonly speaks: 'redis' | 'mysql' | 'postgres';
+  /** The words of a command of Redis, or SQL statements; none for a mere login. */
+  readonly words: readonly string[];
+  readonly user?: string | undefined;
+  readonly password?: string | undefined;
+  readonly database?: string | undefined;
+  /** It comes from the server's own pod. */
+  readonly isLocal: boolean;
+}
+
+/** A value of Redis, a column with its title first, or a line that says how it went. */
+export type Result =
+  | { readonly error: string; readonly code?: number }
+  | { readonly status: string }
+  | { readonly value: string | number | null | readonly string[] }
+  | { readonly column: readonly string[] };
+
+export interface DatabaseServer {
+  readonly argv: readonly string[];
+  readonly files: FileSystem;
+  env(name: string): string | undefined;
+}

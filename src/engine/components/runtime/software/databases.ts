@@ -1,0 +1,33 @@
+import { parseJson } from '../../../api/json.ts';
+import { filesOf } from '../files.ts';
+import { imageFor } from '../images.ts';
+import type { Container, ContainerdState, Incoming } from '../state.ts';
+import type { Command, DatabaseServer } from './database-command.ts';
+import type { Program } from './program.ts';
+import { redisCommand } from './redis.ts';
+import { sqlCommand } from './sql.ts';
+import type { HttpAnswer } from './web-servers.ts';
+
+/** What a database says to its client; undefined if it is none that understands it. */
+export function answerCommand(
+  state: ContainerdState,
+  row: Container,
+  program: Program,
+  request: Incoming,
+  at: number,
+): HttpAnswer | undefined {
+  const parsed = parseJson(request.body ?? '');
+  const command = ('value' in parsed ? parsed.value : undefined) as Command | undefined;
+  const { speaks } = imageFor(row.config);
+  if (!speaks || command?.speaks !== speaks || !Array.isArray(command.words) || program.isUnknown) return undefined;
+  const server: DatabaseServer = {
+    argv: program.argv,
+    files: filesOf(state, row, at),
+    env: (name) => row.config.envs.findLast(({ key }) => key === name)?.value,
+  };
+  const result = (speaks === 'redis' ? redisCommand : sqlCommand)(server, {
+    ...command,
+    words: command.words.map(String),
+  });
+  return result && { status: 200, body: JSON.stringify(result) };
+}
