@@ -576,8 +576,8 @@ export class SimulatedCluster implements ActTarget {
   private delivered(message: KernelMessage): void {
     followGroupChange(this.kernel, message);
     if (hasType(message, 'connect')) this.requestRunner().take(message);
-    if (message.body.type === 'errand' && hasLaptop())
-      laptopPart().runErrand(this.site, message, this.kubectl().laptop);
+    if (message.body.type === 'machineRequest' && hasLaptop())
+      laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
     if (this.isReplaying) return;
     for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);

@@ -1,22 +1,22 @@
 import { completions } from './programs/kubectl/complete.ts';
 import { kubectl } from './programs/kubectl/index.ts';
 import { adminConfig, SERVER } from './programs/laptop/credentials.ts';
-import type { Installed } from './programs/laptop/desk.ts';
 import { examples } from './programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from './programs/laptop/files.ts';
 import { laptopWith } from './programs/laptop/index.ts';
 import { addLaptop } from './programs/laptop/part.ts';
 import type { TerminalWorld } from './programs/laptop/program.ts';
 import { LAPTOP_PROGRAMS, PROGRAMS } from './programs/laptop/programs/index.ts';
-import { jq } from './programs/laptop/programs/jq/index.ts';
 import { openssl, sshKeygen } from './programs/laptop/programs/openssl.ts';
 import { onNode } from './programs/laptop/programs/ssh.ts';
 import { type Laptop, newLaptop } from './programs/laptop/state.ts';
-import { filesSeenAt, RUN_ON_NODE, runErrand } from './programs/node-tools/index.ts';
+import type { Installed } from './programs/laptop/step.ts';
+import { answerMachineRequest, filesSeenAt, RUN_ON_NODE } from './programs/node-tools/index.ts';
 import { NotModelled } from './programs/shell/assumptions.ts';
 import { addTools } from './programs/shell/builtins.ts';
 import { install } from './programs/shell/file-system.ts';
 import { quoted } from './programs/shell/state.ts';
+import { jq } from './programs/shell/tools/jq/index.ts';
 import type { Programs } from './programs/shell/world.ts';
 
 const everywhere: Programs<TerminalWorld> = {
@@ -40,7 +40,7 @@ export function loadTerminal(): void {
   addLaptop({
     ...laptopWith(programs),
     create,
-    runErrand,
+    answerMachineRequest,
     complete: (laptop, terminal, line, site) =>
       completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),
   });

@@ -49,7 +49,7 @@ export function play(
   cluster.kernel.tap = (message) => {
     tap?.(message);
     const now = clock();
-    if (message.to.startsWith('kubectl@') || message.body.type === 'errand') workMs += now - since;
+    if (message.to.startsWith('kubectl@') || message.body.type === 'machineRequest') workMs += now - since;
     since = now;
   };
   for (const command of commands) {

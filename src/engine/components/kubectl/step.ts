@@ -4,7 +4,7 @@ import { type Answer, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { internalError, serviceUnavailable } from '../../api/status.ts';
 import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
-import { laptopPart, type Place } from '../../programs/laptop/part.ts';
+import { type LaptopContext, laptopPart } from '../../programs/laptop/part.ts';
 import type { Laptop } from '../../programs/laptop/state.ts';
 import { mappingIn, pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
 import type { KubectlState, Mapping, Outcome, Running, TypeCommand } from './state.ts';
@@ -46,13 +46,13 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   if (body.type === 'typed') return takeTyped(state, body, env);
   if (body.type === 'edited' && state.laptop) {
     const { terminal, text } = body;
-    return laptopPart().bring(placeOf(state, env), terminal, 'edit', text);
+    return laptopPart().bring(contextOf(state, env), terminal, 'edit', text);
   }
   if (body.type === 'downloaded' && state.laptop) {
     const { terminal, status, text } = body;
-    return laptopPart().bring(placeOf(state, env), terminal, 'download', { status, text });
+    return laptopPart().bring(contextOf(state, env), terminal, 'download', { status, text });
   }
-  const heard = state.laptop && laptopPart().hear(placeOf(state, env), message);
+  const heard = state.laptop && laptopPart().hear(contextOf(state, env), message);
   if (heard !== undefined) return heard;
   const received = receive(state.client, message, env);
   return received ? received.effects.concat(received.answers.flatMap((answer) => take(state, answer, env))) : [];
@@ -79,10 +79,14 @@ function commandOf(state: KubectlState, body: Body): Tag | undefined {
 function takeTyped(state: KubectlState, { terminal, text, size }: TypeCommand, env: Env): Effect[] {
   const part = laptopPart();
   state.laptop ??= part.create();
-  return part.type(placeOf(state, env), terminal, text, size);
+  return part.type(contextOf(state, env), terminal, text, size);
 }
 
-const placeOf = ({ laptop, client }: KubectlState, env: Env): Place => ({ laptop: laptop as Laptop, client, env });
+const contextOf = ({ laptop, client }: KubectlState, env: Env): LaptopContext => ({
+  laptop: laptop as Laptop,
+  client,
+  env,
+});
 
 /** Goes on with the next object of an apply, or ends it. */
 function next(state: KubectlState, running: Running, env: Env): Effect[] {
@@ -134,7 +138,7 @@ function finish(state: KubectlState, { id, command, outcomes }: Running, outcome
 
 function take(state: KubectlState, answer: Answer, env: Env): Effect[] {
   const where = answer.tag as Tag;
-  if ('process' in where) return laptopPart().take(placeOf(state, env), where, answer);
+  if ('process' in where) return laptopPart().take(contextOf(state, env), where, answer);
   if ('raw' in where) {
     const body = answer.status === 0 ? connectionStatus(answer) : answer.body;
     state.answered.set(String(where.raw), { status: answer.status, body, warnings: answer.warnings });

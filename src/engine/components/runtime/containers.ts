@@ -13,7 +13,6 @@ import type {
   StartContainer,
   StopContainer,
 } from '../cri/messages.ts';
-import { beginChore, hasChore } from './chores.ts';
 import { componentProcess } from './component-config.ts';
 import { withEnvFiles } from './env-files.ts';
 import { filesOf, prepareMounts } from './files.ts';
@@ -26,9 +25,10 @@ import { askNetwork } from './network.ts';
 import { layerOf } from './node-files.ts';
 import { memoryOf } from './processes.ts';
 import { environmentOf, programOf } from './programs.ts';
+import { hasInstaller, startInstaller } from './run-installers.ts';
 import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
-import { exits, type Program } from './software/program.ts';
+import { type Behaviour, exits } from './software/behaviour.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 import type { Signal } from './world.ts';
 
@@ -76,7 +76,7 @@ export function createContainer(
     message: '',
     image,
     imageRef: stored.repoDigests[0] ?? image,
-    program: NO_PROGRAM,
+    program: NOT_STARTED,
     waits: 0,
   });
   prepareMounts(state, config.mounts, env.wallNow);
@@ -87,7 +87,7 @@ export function createContainer(
 const INSTALLED = new Set(['ingress-nginx', 'local-path-provisioner']);
 
 // Images of the cluster's components in somebody's own pod are just programs.
-function withoutForeignComponent(state: ContainerdState, program: Program, sandbox: Sandbox | undefined): Program {
+function withoutForeignComponent(state: ContainerdState, program: Behaviour, sandbox: Sandbox | undefined): Behaviour {
   if (program.component === undefined) return program;
   const namespace = sandbox?.config.namespace;
   const machine = state.config;
@@ -96,7 +96,7 @@ function withoutForeignComponent(state: ContainerdState, program: Program, sandb
   return isOurs ? program : { ...program, component: undefined };
 }
 
-const NO_PROGRAM = exits({ image: UNKNOWN_IMAGE, argv: [] }, 128);
+const NOT_STARTED = exits({ image: UNKNOWN_IMAGE, argv: [] }, 128);
 const CANNOT_START =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
 
@@ -143,7 +143,7 @@ function startProcess(state: ContainerdState, row: Container): Effect[] {
     return effects;
   }
   state.containers.set(id, row);
-  if (hasChore(row)) effects.push(timer(`chore/${id}`, SCRIPT_START_MS, { periodic: false }));
+  if (hasInstaller(row)) effects.push(timer(`installer/${id}`, SCRIPT_START_MS, { periodic: false }));
   else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
   effects.push(...leakLater(row));
   const component = componentOf(state, row);
@@ -181,8 +181,8 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
     case 'end':
       appendLog(state, id, env.wallNow, filledIn(state, row, row.program.lastWords ?? [], env.wallNow));
       return finish(state, row, row.program.exitCode, env);
-    case 'chore':
-      return beginChore(state, row, env);
+    case 'installer':
+      return startInstaller(state, row, env);
     case 'leak':
       return leak(state, row);
     case 'oom':
@@ -199,7 +199,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   const { id, shell, config } = row;
   if (!shell) return [];
   const signals: Signal[] = [];
-  const stay = {
+  const context = {
     state,
     container: row,
     pid: 1,
@@ -207,7 +207,7 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
     isTyped: isInteractiveShell(shell),
     signals,
   };
-  const { state: next, wait, lines, effects } = runScript(stay, '', shell, env, answer);
+  const { state: next, wait, lines, effects } = runScript(context, '', shell, env, answer);
   if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
   const after: Container = { ...(state.containers.get(id) as Container), shell: next, wait, waits: row.waits + 1 };
   if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));

@@ -57,8 +57,8 @@ describe('the images of courses', () => {
     ['v1', 'curl -s v2:8080; ls /server.js', 'Hello Kubernetes bootcamp! | Running on: v2 | v=2\n/server.js'],
     [
       'v1',
-      'curl -s info:9898 | jq -c "[.hostname, .color, .message]"',
-      '["info","red","greetings from podinfo v6.7.1"]',
+      'curl -s info:9898 | grep -E "hostname|color|message" | xargs',
+      'hostname: info, color: red, message: greetings from podinfo v6.7.1,',
     ],
     ['v1', 'curl -s info:9898/env | grep -c COLOR=red', '1'],
     ['v1', 'curl -s echo:8080 | grep -c client_address=$(hostname -i)', '1'],

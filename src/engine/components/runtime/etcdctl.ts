@@ -1,6 +1,6 @@
 import { sendData } from '../../api/client/kubelet-api.ts';
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
-import type { ErrandDone, ErrandRequest, ToolResult } from '../../programs/laptop/errands.ts';
+import type { MachineRequest, MachineResponse, ToolResult } from '../../programs/laptop/machine-requests.ts';
 import type { ExecSync, ExecSyncResponse } from '../cri/messages.ts';
 import type { ContainerdState } from './state.ts';
 
@@ -13,17 +13,17 @@ export function execEtcdctl(
 ): Effect[] | undefined {
   if (!session || command[0] !== 'etcdctl' || state.containers.get(containerId)?.program.component !== 'etcd')
     return undefined;
-  const request: ErrandRequest = {
-    type: 'errand',
+  const request: MachineRequest = {
+    type: 'machineRequest',
     requestId,
     caller,
-    errand: { kind: 'tool', argv: command, cwd: '/' },
+    query: { kind: 'tool', argv: command, cwd: '/' },
   };
   return [send(`machine@${env.host}`, request)];
 }
 
 /** What it has printed goes to the kubelet, as of any command. */
-export function etcdctlDone({ requestId, caller = '', result }: ErrandDone): Effect[] {
+export function etcdctlDone({ requestId, caller = '', result }: MachineResponse): Effect[] {
   const { out, err, code } = result as ToolResult;
   const answer: ExecSyncResponse = {
     type: 'execSyncResponse',

@@ -119,7 +119,7 @@ function runExec(
   answer: Answer | undefined,
 ): Effect[] {
   const signals: Signal[] = [];
-  const stay = {
+  const context = {
     state,
     container: row,
     pid: exec.shell.pid,
@@ -127,7 +127,7 @@ function runExec(
     isTyped: exec.isTyped === true,
     signals,
   };
-  const result = runScript(stay, key, exec.shell, env, answer);
+  const result = runScript(context, key, exec.shell, env, answer);
   const { wait, effects } = result;
   const next = exec.session
     ? tell(exec, result, effects)

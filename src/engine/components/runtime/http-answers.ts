@@ -4,9 +4,9 @@ import { filesOf } from './files.ts';
 import { imageFor } from './images.ts';
 import { appendLog, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
+import type { Behaviour } from './software/behaviour.ts';
 import { COMMAND } from './software/database-command.ts';
 import { answerCommand } from './software/databases.ts';
-import type { Program } from './software/program.ts';
 import { errorPage, type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
 import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
@@ -17,7 +17,7 @@ export type { HttpAnswer };
 interface Exchange {
   readonly state: ContainerdState;
   readonly row: Container;
-  readonly program: Program;
+  readonly program: Behaviour;
   readonly request: Incoming;
   readonly upMs: number;
   /** By the container's clock. */

@@ -4,7 +4,7 @@ import type { Answer } from '../../programs/shell/world.ts';
 import type { Connect, ConnectAnswer } from '../network/messages.ts';
 import { answerHttp } from './http-answers.ts';
 import { listenerOf, neighboursOf, serving } from './processes.ts';
-import { isLoopback } from './software/program.ts';
+import { isLoopback } from './software/behaviour.ts';
 import type { Ask, Asker, Container, ContainerdState, Sandbox } from './state.ts';
 import { addressOf } from './system-files.ts';
 

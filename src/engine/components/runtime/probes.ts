@@ -2,7 +2,7 @@ import { type Address, type Body, type Effect, type Env, type Message, send } fr
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
 import { answerKubelet } from './kubelet-requests.ts';
 import { listenerOf, serving } from './processes.ts';
-import { isLoopback } from './software/program.ts';
+import { isLoopback } from './software/behaviour.ts';
 import type { Asked, Container, ContainerdState, Incoming } from './state.ts';
 
 /** A probe's or hook's connection from the node to the pod. */

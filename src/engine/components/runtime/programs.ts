@@ -9,9 +9,17 @@ import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-
 import { imageFor, versionOf } from './images.ts';
 import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';
+import {
+  type Behaviour,
+  type Behaviours,
+  exits,
+  type Launch,
+  LEAST_BYTES,
+  serves,
+  unknown,
+} from './software/behaviour.ts';
 import { isClient } from './software/clients.ts';
 import { unmetDemand } from './software/demands.ts';
-import { exits, type Launch, LEAST_BYTES, type Program, type Software, serves, unknown } from './software/program.ts';
 import { server, servers, smallServers } from './software/servers.ts';
 import { workers } from './software/workers.ts';
 import type { Container, ContainerdState } from './state.ts';
@@ -82,7 +90,7 @@ export function startProblem(files: FileSystem, launch: Launch): string | undefi
 }
 
 /** What the container's own process does; a string says why it cannot be started. */
-export function programOf(state: ContainerdState, container: Container): Program | string {
+export function programOf(state: ContainerdState, container: Container): Behaviour | string {
   const { image, description, ports, command, args, mounts, envs, security, workingDir, isTask, linux } =
     container.config;
   // An image that runs as it comes does the same each time: a thousand replicas read its configuration once.
@@ -97,7 +105,7 @@ export function programOf(state: ContainerdState, container: Container): Program
   );
 }
 
-function findProgram(state: ContainerdState, container: Container): Program | string {
+function findProgram(state: ContainerdState, container: Container): Behaviour | string {
   const files = filesOf(state, container);
   const given = launchOf(state, container);
   const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
@@ -131,10 +139,10 @@ export function afterEntrypoint(launch: Launch): Launch {
 }
 
 /** What a program of the container does; undefined for a tool, which its shell runs. */
-export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Program | undefined {
+export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Behaviour | undefined {
   if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   const name = baseName(launch.argv[0] ?? '');
-  const from = (table: Software): Program | undefined =>
+  const from = (table: Behaviours): Behaviour | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
   // An image without a shell has no tool of that name: `whoami` is a web server there.
   const isMain =
@@ -154,13 +162,13 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
 }
 
-const programs = new Map<string, Program | string>();
+const programs = new Map<string, Behaviour | string>();
 const PROGRAMS_MAX = 500;
 
 /** Replicas run the same: one object for all of them. */
-const shared = (program: Program): Program | string => remembered(program, () => program);
+const shared = (program: Behaviour): Behaviour | string => remembered(program, () => program);
 
-function remembered(by: object, find: () => Program | string): Program | string {
+function remembered(by: object, find: () => Behaviour | string): Behaviour | string {
   const key = JSON.stringify(by);
   const found = programs.get(key) ?? find();
   if (programs.size >= PROGRAMS_MAX) programs.clear();

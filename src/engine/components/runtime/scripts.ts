@@ -9,7 +9,7 @@ import { account, outOfMemory } from './memory.ts';
 import { measureLater } from './node-files.ts';
 import { memoryOf, processesOf } from './processes.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
-import { type Stay, worldOf } from './world.ts';
+import { type ScriptContext, worldOf } from './world.ts';
 
 /** Waits of a script that count as something happening; a loop that goes on longer counts as background. */
 const WAITS_THAT_MATTER = 20;
@@ -23,17 +23,17 @@ export function waitTimer(key: string, wait: ShellWait & { for: 'time' }, waits:
 
 /** Runs a script until it waits or ends, and accounts for the memory and the disk that it takes. */
 export function runScript(
-  stay: Stay,
+  context: ScriptContext,
   owner: string,
   shell: ShellState,
   env: Env,
   answer?: Answer,
 ): ShellResult & { effects: Effect[] } {
-  const { state, container } = stay;
+  const { state, container } = context;
   const usedBefore = usedBytes(state.files);
   const assumptions: Assumption[] = [];
-  const ran = runShell(shell, worldOf(stay, env, assumptions), answer);
-  const isGate = !stay.isTyped && (owner !== '' || container.config.isInit === true);
+  const ran = runShell(shell, worldOf(context, env, assumptions), answer);
+  const isGate = !context.isTyped && (owner !== '' || container.config.isInit === true);
   const result = isGate && dependsOnUnknown(ran) ? passed(ran, assumptions) : ran;
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
   const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);

@@ -2,7 +2,7 @@ import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiResponse } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
-import type { ErrandDone } from '../../programs/laptop/errands.ts';
+import type { MachineResponse } from '../../programs/laptop/machine-requests.ts';
 import { type Disk, defineDisk } from '../../programs/shell/disk.ts';
 import type { HttpRequest, Question } from '../../programs/shell/network.ts';
 import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
@@ -21,7 +21,7 @@ import type { MachineConfig } from '../machine/messages.ts';
 import type { ConnectAnswer } from '../network/messages.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
-import type { Program } from './software/program.ts';
+import type { Behaviour } from './software/behaviour.ts';
 
 /** A pod's shared namespaces, held by its pause container. Rows are never changed in place. */
 export interface Sandbox {
@@ -52,7 +52,7 @@ export interface Container {
   readonly message: string;
   readonly image: string;
   readonly imageRef: string;
-  readonly program: Program;
+  readonly program: Behaviour;
   /** The script, for programs of kind `shell`. */
   readonly shell?: ShellState;
   readonly wait?: ShellWait;
@@ -64,14 +64,14 @@ export interface Container {
   readonly waits: number;
   /** What its own script and those of execs are running. */
   readonly processes?: readonly ScriptProcess[];
-  /** What its program is asking of the API server, and has been told so far. */
-  readonly chore?: { readonly requestId: number; readonly answers: readonly unknown[] };
+  /** The installer that runs beside its program, and the call to the API server that it waits for. */
+  readonly installer?: { readonly requestId: number; readonly shell: ShellState };
   /** Calls that are answered once it has stopped. */
   readonly stopping?: readonly { readonly from: Address; readonly requestId: number }[];
 }
 
 export interface Running {
-  readonly program: Program;
+  readonly program: Behaviour;
   readonly since: number;
 }
 
@@ -207,7 +207,7 @@ export interface ProbeFault {
 }
 
 export type Asked =
-  | { readonly for: 'chore'; readonly id: string; readonly from: Address; readonly requestId: number }
+  | { readonly for: 'installer'; readonly id: string; readonly from: Address; readonly requestId: number }
   | { readonly for: 'sandbox'; readonly id: string; readonly from: Address; readonly requestId: number }
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
@@ -251,7 +251,7 @@ export type ContainerdBody =
   | CniResult
   | CniConfig
   | ConnectAnswer
-  | ErrandDone
+  | MachineResponse
   | StreamInput
   | ApiResponse
   | KernelBody;

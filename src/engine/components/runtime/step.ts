@@ -12,7 +12,6 @@ import {
 } from '../../kernel/types.ts';
 import type { HttpReply } from '../../programs/shell/network.ts';
 import type { RuntimeFault } from '../cri/faults.ts';
-import { beginChore, choreAnswered } from './chores.ts';
 import {
   advance,
   containerTimer,
@@ -35,6 +34,7 @@ import { portForward } from './port-forward.ts';
 import { endProbes, networkProbe, probeAnswered } from './probes.ts';
 import { answerStatus, imageStatus, pullImage, pullTimer, statusEffects } from './pulls.ts';
 import { updateResources } from './resize.ts';
+import { installerAnswered, startInstaller } from './run-installers.ts';
 import {
   abandonSandboxes,
   cniResult,
@@ -96,7 +96,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return listPodStats(state, body, message);
     case 'execSync':
       return execEtcdctl(state, body, message.from, env) ?? execSync(state, body, message, env);
-    case 'errandDone':
+    case 'machineResponse':
       return etcdctlDone(body);
     case 'portForward':
       return portForward(state, body, message.from, env);
@@ -125,7 +125,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return network(state, networkAnswered(state, body.requestId, body), env);
     case 'apiResponse': {
       const asked = state.asked.delete(String(body.requestId));
-      if (asked?.for === 'chore') return choreAnswered(state, asked.id, body, env);
+      if (asked?.for === 'installer') return installerAnswered(state, asked.id, body, env);
       return asked?.for === 'probe' ? probeAnswered(asked, body.status, body.body) : [];
     }
     case 'connectionRefused':
@@ -159,7 +159,7 @@ function start(state: ContainerdState, env: Env): Effect[] {
   for (const row of state.containers.by('running', 'yes')) {
     effects.push(...leakLater(row));
     if (row.wait?.for === 'time') effects.push(waitTimer(`run/${row.id}`, row.wait, row.waits, env));
-    else if (row.chore) effects.push(...beginChore(state, row, env));
+    else if (row.installer) effects.push(...startInstaller(state, row, env));
     else if (row.program.kind === 'shell') effects.push(...containerTimer(state, 'run', row.id, env));
     else if (row.program.kind === 'exit')
       effects.push(timer(`end/${row.id}`, Math.max(0, row.upSince + row.program.afterMs - env.now)));
@@ -201,7 +201,7 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
 function refused(state: ContainerdState, requestId: number): Effect[] {
   const asked = state.asked.delete(String(requestId));
   if (asked?.for === 'probe') return probeAnswered(asked, undefined, '');
-  if (asked && asked.for !== 'chore')
+  if (asked && asked.for !== 'installer')
     return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
   return [];
 }

@@ -11,9 +11,9 @@ import { isNamesake } from './image-content.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
+import { type Behaviour, type Launch, option } from './software/behaviour.ts';
 import { isClient, runClient } from './software/clients.ts';
 import { inspect } from './software/inspect.ts';
-import { type Launch, option, type Program } from './software/program.ts';
 import { smallServers } from './software/servers.ts';
 import type { Container, ContainerdState, Running, Sandbox } from './state.ts';
 import { addressOf } from './system-files.ts';
@@ -26,7 +26,7 @@ export interface Signal {
 }
 
 /** A script at work in a container: its own, or one beside that. */
-export interface Stay {
+export interface ScriptContext {
   readonly state: ContainerdState;
   readonly container: Container;
   /** 1 for the container's own. */
@@ -41,7 +41,7 @@ export interface Stay {
 /** What the programs of an image need beside what every world has. */
 interface ContainerWorld extends ShellWorld {
   /** What a program does; a number or a script if that is over at once. */
-  launch(argv: readonly string[], io: Started): Outcome | Program;
+  launch(argv: readonly string[], io: Started): Outcome | Behaviour;
   /** Fills in the lines that a program prints. */
   filled(lines: readonly string[]): readonly string[];
   /** Signals the container's nginx. */
@@ -57,8 +57,8 @@ interface Started {
 }
 
 /** The container as a script sees it. `assumptions` is filled with what is taken for granted. */
-export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): ContainerWorld {
-  const { state, container, pid, hasOpenInput, signals } = stay;
+export function worldOf(context: ScriptContext, env: Env, assumptions: Assumption[]): ContainerWorld {
+  const { state, container, pid, hasOpenInput, signals } = context;
   const { linux, image } = container.config;
   const files = filesOf(state, container, env.wallNow);
   const launch = launchOf(state, container);
@@ -70,7 +70,7 @@ export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): Contai
     ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
     user: userOf(container),
     isUnknownImage: !launch.image.known,
-    ...(!stay.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
+    ...(!context.isTyped && { assume: (assumption) => void assumptions.push(assumption) }),
     random: () => env.random(),
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|(k8s|google).*busybox/.test(image),
@@ -101,7 +101,7 @@ export function worldOf(stay: Stay, env: Env, assumptions: Assumption[]): Contai
         ? runSoftware
         : (words, io) => inspect(state, container, words, io);
     },
-    launch: (argv, started) => launched(stay, launch, argv, started),
+    launch: (argv, started) => launched(context, launch, argv, started),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
     signalServer: (signal) => {
       const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
@@ -116,11 +116,11 @@ const NGINX_SIGNALS: Readonly<Record<string, string>> = { reload: 'HUP', reopen:
 const DETACHED = '_DETACHED';
 
 function launched(
-  { state, container, pid }: Stay,
+  { state, container, pid }: ScriptContext,
   usual: Launch,
   argv: readonly string[],
   started: Started,
-): Outcome | Program {
+): Outcome | Behaviour {
   const { cwd, input, isLast } = started;
   const env = (name: string): string | undefined =>
     started.env.find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);

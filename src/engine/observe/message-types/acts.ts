@@ -12,13 +12,13 @@ export const ACTS: MessageTypes = {
     light: whole,
     carries: always,
   },
-  errand: {
+  machineRequest: {
     traffic: 'user',
-    label: ({ body: { errand } }) =>
-      errand.kind === 'tool' ? errand.argv.join(' ') : errand.kind === 'network' ? TOOLS[errand.question.for] : 'ssh',
+    label: ({ body: { query } }) =>
+      query.kind === 'tool' ? query.argv.join(' ') : query.kind === 'network' ? TOOLS[query.question.for] : 'ssh',
     light: whole,
   },
-  errandDone: { traffic: 'user', label: () => 'output' },
+  machineResponse: { traffic: 'user', label: () => 'output' },
   plan: intervention('plan'),
   fault: intervention('fault'),
   heal: intervention('heal'),

@@ -1,10 +1,10 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import type { Site } from '../../traffic/packets/site.ts';
-import type { Installed } from '../laptop/desk.ts';
 import { HOME, laptopFiles } from '../laptop/files.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Laptop } from '../laptop/state.ts';
+import type { Installed } from '../laptop/step.ts';
 import { builtins } from '../shell/builtins.ts';
 import type { FileSystem } from '../shell/file-system.ts';
 import { commandOf, commandsUnder } from './commands.ts';

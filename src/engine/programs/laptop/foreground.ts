@@ -1,4 +1,4 @@
-import type { Ask } from './program.ts';
+import type { LaptopCall } from './program.ts';
 import type { Laptop } from './state.ts';
 
 /** The process to which what is typed in its terminal goes: the one in the foreground of the terminal's own shell. */
@@ -13,9 +13,9 @@ export function waitingAt<What extends Outside>(
   laptop: Laptop,
   terminal: string,
   what: What,
-): { readonly id: string; readonly ask: Extract<Ask, { ask: What }> } | undefined {
+): { readonly id: string; readonly ask: Extract<LaptopCall, { ask: What }> } | undefined {
   for (const [id, { ask, shell }] of laptop.processes.entries())
     if (ask?.ask === what && laptop.shells.get(shell)?.terminal === terminal)
-      return { id, ask: ask as Extract<Ask, { ask: What }> };
+      return { id, ask: ask as Extract<LaptopCall, { ask: What }> };
   return undefined;
 }

@@ -1,23 +1,29 @@
-import type { ProcessTag } from './asks.ts';
-import { ALLOWANCE, type Desk, type Installed } from './desk.ts';
-import type { LaptopPart, Place } from './part.ts';
+import type { LaptopContext, LaptopPart } from './part.ts';
+import { ALLOWANCE, type Installed, type LaptopStep } from './step.ts';
+import type { ProcessTag } from './system-calls.ts';
 import { bring, hear, takeAnswer, type } from './work.ts';
 
 /** The laptop with these programs. */
 export function laptopWith(programs: Installed): Pick<LaptopPart, 'type' | 'bring' | 'take' | 'hear'> {
-  const deskOf = (place: Place): Desk => ({ ...place, programs, tasks: [], effects: [], allowance: ALLOWANCE });
-  const work = (place: Place, does: (desk: Desk) => void): Desk['effects'] => {
-    const desk = deskOf(place);
-    does(desk);
-    return desk.effects;
+  const stepOf = (context: LaptopContext): LaptopStep => ({
+    ...context,
+    programs,
+    tasks: [],
+    effects: [],
+    allowance: ALLOWANCE,
+  });
+  const work = (context: LaptopContext, does: (step: LaptopStep) => void): LaptopStep['effects'] => {
+    const step = stepOf(context);
+    does(step);
+    return step.effects;
   };
   return {
-    type: (place, terminal, text, size) => work(place, (desk) => type(desk, terminal, text, size)),
-    bring: (place, terminal, what, reply) => work(place, (desk) => bring(desk, terminal, what, reply)),
-    take: (place, tag, answer) => work(place, (desk) => takeAnswer(desk, tag as ProcessTag, answer)),
-    hear: (place, message) => {
-      const desk = deskOf(place);
-      return hear(desk, message) ? desk.effects : undefined;
+    type: (context, terminal, text, size) => work(context, (step) => type(step, terminal, text, size)),
+    bring: (context, terminal, what, reply) => work(context, (step) => bring(step, terminal, what, reply)),
+    take: (context, tag, answer) => work(context, (step) => takeAnswer(step, tag as ProcessTag, answer)),
+    hear: (context, message) => {
+      const step = stepOf(context);
+      return hear(step, message) ? step.effects : undefined;
     },
   };
 }

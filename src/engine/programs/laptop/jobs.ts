@@ -2,32 +2,32 @@ import { cancel, timer } from '../../kernel/types.ts';
 import { Failure } from '../shell/failure.ts';
 import type { ShellWait } from '../shell/state.ts';
 import type { Io } from '../shell/world.ts';
-import { release } from './asks.ts';
-import { type Desk, SHELL_TIMER } from './desk.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
+import { type LaptopStep, SHELL_TIMER } from './step.ts';
+import { release } from './system-calls.ts';
 
 /** Process ids look like those of a computer that has been on for a while. */
 const FIRST_PID = 16_000;
 const MOST_SHELLS = 100;
 
 /** Ends a process, and the shells that run for it. */
-export function stop(desk: Desk, id: string): void {
-  for (const [name, { owner }] of [...desk.laptop.shells.entries()]) if (owner === id) stopShell(desk, name);
-  release(desk, id);
-  desk.laptop.processes.delete(id);
+export function stop(step: LaptopStep, id: string): void {
+  for (const [name, { owner }] of [...step.laptop.shells.entries()]) if (owner === id) stopShell(step, name);
+  release(step, id);
+  step.laptop.processes.delete(id);
 }
 
 /** Ends a shell with what it waits for, and its jobs. */
-export function stopShell(desk: Desk, id: string): void {
-  const { process, jobs = [] } = desk.laptop.shells.delete(id) ?? {};
-  desk.effects.push(cancel(SHELL_TIMER + id));
-  if (process !== undefined) stop(desk, process);
-  for (const { pid } of jobs) stopShell(desk, pid);
+export function stopShell(step: LaptopStep, id: string): void {
+  const { process, jobs = [] } = step.laptop.shells.delete(id) ?? {};
+  step.effects.push(cancel(SHELL_TIMER + id));
+  if (process !== undefined) stop(step, process);
+  for (const { pid } of jobs) stopShell(step, pid);
 }
 
 /** `&`: a copy of the shell goes on beside it. */
-export function addJob({ laptop, effects }: Desk, parent: string, state: Shell['state']): string {
+export function addJob({ laptop, effects }: LaptopStep, parent: string, state: Shell['state']): string {
   if (laptop.shells.size >= MOST_SHELLS) throw new Failure('fork: Resource temporarily unavailable');
   const shell = laptop.shells.get(parent) as Shell;
   const { terminal, host } = shell;
@@ -64,24 +64,24 @@ export function reportJobs(laptop: Laptop, id: string, which: 'all' | 'ended'): 
   return jobs.map(lineOf).join('');
 }
 
-type Command = (desk: Desk, shell: string, args: readonly string[], io: Io) => number;
+type Command = (step: LaptopStep, shell: string, args: readonly string[], io: Io) => number;
 
-const runningIn = ({ laptop }: Desk, id: string): readonly Job[] =>
+const runningIn = ({ laptop }: LaptopStep, id: string): readonly Job[] =>
   (laptop.shells.get(id) as Shell).jobs.filter(({ end }) => end === undefined);
 
 const isCalled = ({ number, pid }: Job, name: string): boolean => [`%${number}`, '%', '%%', pid].includes(name);
 
-function terminate(desk: Desk, id: string, { pid }: Job): void {
-  stopShell(desk, pid);
-  endJob(desk.laptop, id, pid, 'Terminated');
+function terminate(step: LaptopStep, id: string, { pid }: Job): void {
+  stopShell(step, pid);
+  endJob(step.laptop, id, pid, 'Terminated');
 }
 
-const kill: Command = (desk, id, args, io) => {
+const kill: Command = (step, id, args, io) => {
   const codes = args
     .filter((arg) => !arg.startsWith('-'))
     .map((arg) => {
-      const job = runningIn(desk, id).findLast((one) => isCalled(one, arg));
-      if (job !== undefined) terminate(desk, id, job);
+      const job = runningIn(step, id).findLast((one) => isCalled(one, arg));
+      if (job !== undefined) terminate(step, id, job);
       else io.err(`bash: kill: ${arg.startsWith('%') ? `${arg}: no such job` : `(${arg}) - No such process`}`);
       return job === undefined ? 1 : 0;
     });
@@ -90,9 +90,9 @@ const kill: Command = (desk, id, args, io) => {
   return 2;
 };
 
-const killByName: Command = (desk, id, args) => {
-  const found = runningIn(desk, id).filter(({ line }) => args.length > 0 && line.includes(args.at(-1) as string));
-  for (const job of found) terminate(desk, id, job);
+const killByName: Command = (step, id, args) => {
+  const found = runningIn(step, id).filter(({ line }) => args.length > 0 && line.includes(args.at(-1) as string));
+  for (const job of found) terminate(step, id, job);
   return found.length > 0 ? 0 : 1;
 };
 
@@ -110,9 +110,9 @@ export const JOB_COMMANDS: Readonly<Record<string, Command>> = {
   kill,
   killall: killByName,
   pkill: killByName,
-  jobs: (desk, id, args, io) => {
-    const pids = runningIn(desk, id).map(({ pid }) => `${pid}\n`);
-    io.out(args.includes('-p') ? pids.join('') : reportJobs(desk.laptop, id, 'all'));
+  jobs: (step, id, args, io) => {
+    const pids = runningIn(step, id).map(({ pid }) => `${pid}\n`);
+    io.out(args.includes('-p') ? pids.join('') : reportJobs(step.laptop, id, 'all'));
     return 0;
   },
   history: ({ laptop }, id, _args, io) => {

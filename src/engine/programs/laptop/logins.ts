@@ -1,26 +1,26 @@
 import { startInteractive } from '../shell/interactive.ts';
 import { startShell } from '../shell/state.ts';
-import type { Desk } from './desk.ts';
 import { HOME } from './files.ts';
 import type { Process, Shell } from './state.ts';
+import type { LaptopStep } from './step.ts';
 
 /** Who is logged in: the user on the laptop, root on a node. */
 const account = (host: string | undefined): { HOME: string; USER: string } =>
   host === undefined ? { HOME, USER: 'user' } : { HOME: '/root', USER: 'root' };
 
 /** Gives a terminal a new shell, on the laptop or on a node; the one that it had waits for its end. */
-export function logIn(desk: Desk, terminal: string, host?: string): void {
-  const { shells } = desk.laptop;
+export function logIn(step: LaptopStep, terminal: string, host?: string): void {
+  const { shells } = step.laptop;
   const variables = account(host);
   const outer = shells.get(terminal);
   const state = { ...startInteractive(variables), cwd: variables.HOME };
   shells.set(terminal, { state, terminal, said: '', jobs: [], ...(host && { host }), ...(outer && { outer }) });
-  desk.tasks.push({ shell: terminal });
+  step.tasks.push({ shell: terminal });
 }
 
 /** Starts a shell that runs one command line for a process: beside it, or on a node. */
-export function runFor(desk: Desk, owner: string, source: string, on: string | undefined): void {
-  const { shells, processes } = desk.laptop;
+export function runFor(step: LaptopStep, owner: string, source: string, on: string | undefined): void {
+  const { shells, processes } = step.laptop;
   const { terminal, state: outer, host: here } = shells.get((processes.get(owner) as Process).shell) as Shell;
   const exported = Object.fromEntries(Object.entries(outer.vars).filter(([name]) => outer.exported.includes(name)));
   const there = on === undefined ? undefined : account(on);
@@ -28,7 +28,7 @@ export function runFor(desk: Desk, owner: string, source: string, on: string | u
   const host = on ?? here;
   const shell = `${owner}/shell`;
   shells.set(shell, { state, terminal, owner, said: '', jobs: [], ...(host && { host }) });
-  desk.tasks.push({ shell });
+  step.tasks.push({ shell });
 }
 
 /** What a shell asks for a command with. */

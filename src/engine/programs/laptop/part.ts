@@ -13,20 +13,20 @@ import type { Laptop } from './state.ts';
 export interface LaptopPart {
   create(): Laptop;
   /** What somebody types at a terminal. */
-  type(desk: Place, terminal: string, text: string, size?: TerminalSize): Effect[];
+  type(step: LaptopContext, terminal: string, text: string, size?: TerminalSize): Effect[];
   /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
-  bring(desk: Place, terminal: string, what: Outside, reply: unknown): Effect[];
+  bring(step: LaptopContext, terminal: string, what: Outside, reply: unknown): Effect[];
   /** What the last word of a line may become. */
   complete(laptop: Laptop, terminal: string, line: string, site: Site): readonly string[];
-  /** Does an errand that has arrived at a machine. */
-  runErrand(site: Site, message: Message, laptop: Laptop | undefined): void;
+  /** Answers a request that has arrived at a machine. */
+  answerMachineRequest(site: Site, message: Message, laptop: Laptop | undefined): void;
   /** An answer to one of its requests. */
-  take(desk: Place, tag: unknown, answer: Answer): Effect[];
+  take(step: LaptopContext, tag: unknown, answer: Answer): Effect[];
   /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */
-  hear(desk: Place, message: Message): Effect[] | undefined;
+  hear(step: LaptopContext, message: Message): Effect[] | undefined;
 }
 
-export interface Place {
+export interface LaptopContext {
   readonly laptop: Laptop;
   readonly client: ClientState;
   readonly env: Env;

@@ -1,6 +1,6 @@
-import type { Desk } from './desk.ts';
 import type { PortReply } from './program.ts';
 import type { Laptop, Process } from './state.ts';
+import type { LaptopStep } from './step.ts';
 
 /** The process that listens on a port of the laptop, or of a node. */
 export function listenerAt(laptop: Laptop, host: string | undefined, port: number): [string, Process] | undefined {
@@ -8,14 +8,14 @@ export function listenerAt(laptop: Laptop, host: string | undefined, port: numbe
 }
 
 /** Answers a process that has dialled, if it still waits. */
-export function respond({ laptop, tasks }: Desk, to: string, reply: PortReply): void {
+export function respond({ laptop, tasks }: LaptopStep, to: string, reply: PortReply): void {
   const isAnswered = tasks.some((task) => !('shell' in task) && task.process === to);
   if (laptop.processes.get(to)?.ask?.ask === 'dial' && !isAnswered) tasks.push({ process: to, reply });
 }
 
 /** A process is over: whoever waits at its ports gets no answer. */
-export function hangUp(desk: Desk, id: string): void {
-  const { ports = [], host } = desk.laptop.processes.get(id) ?? {};
-  for (const [other, { ask, host: from }] of desk.laptop.processes.entries())
-    if (ask?.ask === 'dial' && from === host && ports.includes(ask.port)) respond(desk, other, { failure: 'empty' });
+export function hangUp(step: LaptopStep, id: string): void {
+  const { ports = [], host } = step.laptop.processes.get(id) ?? {};
+  for (const [other, { ask, host: from }] of step.laptop.processes.entries())
+    if (ask?.ask === 'dial' && from === host && ports.includes(ask.port)) respond(step, other, { failure: 'empty' });
 }

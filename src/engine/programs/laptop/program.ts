@@ -2,10 +2,10 @@ import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
 import type { HttpReply, HttpRequest } from '../shell/network.ts';
 import type { Io, ShellWorld } from '../shell/world.ts';
-import type { Errand, Errands } from './errands.ts';
+import type { MachineQueries, MachineQuery } from './machine-requests.ts';
 
 /** A part of a program that waits only for the laptop's system calls. */
-export type Run<Result = number> = Generator<Ask, Result, unknown>;
+export type Run<Result = number> = Generator<LaptopCall, Result, unknown>;
 
 /** The laptop or a node, as a shell in a terminal sees it. */
 export interface TerminalWorld extends ShellWorld {
@@ -48,7 +48,7 @@ export interface Invocation {
   now(): number;
 }
 
-export type Ask =
+export type LaptopCall =
   /** A request to the API server; answered with its `Answer`. */
   | { readonly ask: 'request'; readonly call: Call; readonly as?: Identity; readonly timeoutMs?: number }
   /** A request whose answer comes in pieces; answered at once with the number of the stream. */
@@ -72,7 +72,7 @@ export type Ask =
   /** An address outside the model, which whoever shows the terminal fetches. */
   | { readonly ask: 'download'; readonly url: string }
   /** Answered at once with the number of a stream, whose end brings what came of it. */
-  | { readonly ask: 'errand'; readonly errand: Errand; readonly host?: string }
+  | { readonly ask: 'machine'; readonly query: MachineQuery; readonly host?: string }
   /** Takes a port of its computer; false when another process has it. */
   | { readonly ask: 'listen'; readonly port: number }
   /** Asks the process that has a port; answered with nothing when there is none. */
@@ -93,7 +93,7 @@ export interface Identity {
 }
 
 /** Something that happened while a program waited. */
-export type Happening =
+export type ProcessEvent =
   | { readonly type: 'events'; readonly stream: number; readonly events: readonly WatchEvent[] }
   | { readonly type: 'data'; readonly stream: number; readonly text: string; readonly isError: boolean }
   /** The stream is over; `answer` is there when the server answered the request itself. */
@@ -118,21 +118,21 @@ export function* open(call: Call, as?: Identity): Run<number> {
   return (yield { ask: 'open', call, ...(as && { as }) }) as number;
 }
 
-export function* next(until?: number): Run<Happening> {
-  return (yield { ask: 'next', ...(until !== undefined && { until }) }) as Happening;
+export function* next(until?: number): Run<ProcessEvent> {
+  return (yield { ask: 'next', ...(until !== undefined && { until }) }) as ProcessEvent;
 }
 
-/** As `next`, but a line that somebody types is a happening too. */
-export function* nextOrLine(until?: number): Run<Happening> {
-  return (yield { ask: 'next', line: true, ...(until !== undefined && { until }) }) as Happening;
+/** As `next`, but a line that somebody types counts too. */
+export function* nextOrLine(until?: number): Run<ProcessEvent> {
+  return (yield { ask: 'next', line: true, ...(until !== undefined && { until }) }) as ProcessEvent;
 }
 
 /**
  * The next thing in a session with another computer. With `line` it may be a line that somebody types; with `keys` Ctrl-C
  * does not end the program but comes as a line of its own.
  */
-export function* nextInSession(line: boolean, keys: boolean): Run<Happening> {
-  return (yield { ask: 'next', ...(line && { line }), ...(keys && { keys }) }) as Happening;
+export function* nextInSession(line: boolean, keys: boolean): Run<ProcessEvent> {
+  return (yield { ask: 'next', ...(line && { line }), ...(keys && { keys }) }) as ProcessEvent;
 }
 
 export function* type(stream: number, line: { readonly text?: string }): Run<void> {
@@ -170,17 +170,17 @@ export function* runCommand(source: string, host?: string): Run<Ended> {
 }
 
 /** Has something done on a node, or without one in the laptop's own network; undefined when the node does not answer. */
-export function* errand<Kind extends keyof Errands>(
+export function* askMachine<Kind extends keyof MachineQueries>(
   now: number,
-  asked: Errand & { readonly kind: Kind },
+  asked: MachineQuery & { readonly kind: Kind },
   host?: string,
-): Run<Errands[Kind]['result'] | undefined> {
-  yield { ask: 'errand', errand: asked, ...(host && { host }) };
-  const happening = yield* next(now + ERRAND_PATIENCE_MS);
-  return happening.type === 'done' ? (happening.result as Errands[Kind]['result']) : undefined;
+): Run<MachineQueries[Kind]['result'] | undefined> {
+  yield { ask: 'machine', query: asked, ...(host && { host }) };
+  const event = yield* next(now + MACHINE_PATIENCE_MS);
+  return event.type === 'done' ? (event.result as MachineQueries[Kind]['result']) : undefined;
 }
 
-const ERRAND_PATIENCE_MS = 15_000;
+const MACHINE_PATIENCE_MS = 15_000;
 
 export function* recall(name: string): Run<unknown> {
   return yield { ask: 'recall', name };

@@ -63,7 +63,7 @@ export const isAtWork = ({ shells, terminals }: Laptop): boolean =>
     return terminal === undefined || terminal.waitsFor === 'nothing' || terminal.typed.includes('\n');
   });
 
-/** `read` and its like; a shell that only takes a breath between pasted lines has them waiting. */
+/** `read` and its like; a shell that only pauses between pasted lines has them waiting. */
 const isReading = ({ shells, terminals }: Laptop, id: string): boolean =>
   shells.get(id)?.state.pending?.wait.for === 'line' && !terminals.get(id)?.typed.includes('\n');
 

@@ -6,14 +6,14 @@ import { runShell } from '../shell/run.ts';
 import { deadlineOf } from '../shell/slice.ts';
 import { baseName } from '../shell/tools/io.ts';
 import type { Answer } from '../shell/world.ts';
-import { makeCall } from './asks.ts';
-import { BREATH_MS, type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
 import { filesAt, USER } from './files.ts';
 import { addJob, endJob, JOB_COMMANDS, reportJobs, stop, stopShell, waitForJobs } from './jobs.ts';
 import { promptOf } from './logins.ts';
-import type { Ask, TerminalWorld } from './program.ts';
+import type { LaptopCall, TerminalWorld } from './program.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
+import { HOLD_MS, type LaptopStep, PROCESS_TIMER, SHELL_TIMER } from './step.ts';
+import { makeCall } from './system-calls.ts';
 import { type Line, nextLine } from './typing.ts';
 
 const HISTORY_KEPT = 200;
@@ -22,13 +22,13 @@ const MORE_PROMPT = '> ';
 const CAPTURE_MAX = 16_000_000;
 
 /** Lets a shell go on until it waits again. */
-export function runShellOf(desk: Desk, id: string, answer?: Answer): void {
-  const { laptop, effects, env } = desk;
+export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void {
+  const { laptop, effects, env } = step;
   const shell = laptop.shells.get(id);
   if (shell === undefined) return;
   const { state, wait, lines } = runShell(
-    answer?.for === 'line' ? sized(desk, shell) : shell.state,
-    worldOf(desk, id),
+    answer?.for === 'line' ? sized(step, shell) : shell.state,
+    worldOf(step, id),
     answer,
   );
   const text = lines.map((line) => `${line}\n`).join('') + state.partial;
@@ -38,60 +38,60 @@ export function runShellOf(desk: Desk, id: string, answer?: Answer): void {
   const { process: before, ...rest } = shell;
   const [was, is] = [shell.state.pending, state.pending];
   const isSameProgram = is?.progress !== undefined && is.progress.turns[0] === was?.progress?.turns[0];
-  if (before !== undefined && !isSameProgram) stop(desk, before);
+  if (before !== undefined && !isSameProgram) stop(step, before);
   const kept = isSameProgram ? before : undefined;
   const process = kept ?? (wait.for === 'call' ? String(laptop.nextProcess++) : undefined);
   laptop.shells.set(id, { ...rest, jobs, said, state: { ...state, partial: '' }, ...(process && { process }) });
-  if (shell.owner === undefined) showFrom(desk, shell, text);
+  if (shell.owner === undefined) showFrom(step, shell, text);
   switch (wait.for) {
     case 'call':
       if (deadlineOf(state) < Infinity) effects.push(timer(SHELL_TIMER + id, Math.max(0, deadlineOf(state) - env.now)));
-      if (is !== was) takeCall(desk, id, process as string, wait.call as Ask);
+      if (is !== was) takeCall(step, id, process as string, wait.call as LaptopCall);
       break;
     case 'line':
-      if (state.pending?.argv[0] === INTERACT) readCommand(desk, id);
-      else readLine(desk, id);
+      if (state.pending?.argv[0] === INTERACT) readCommand(step, id);
+      else readLine(step, id);
       break;
     case 'time':
       effects.push(timer(SHELL_TIMER + id, Math.max(0, wait.until - env.now)));
       break;
     case 'exit':
-      end(desk, id, wait.code);
+      end(step, id, wait.code);
       break;
   }
 }
 
 /** What a job says while its shell asks for a command takes the prompt's line, and the prompt comes again below. */
-function showFrom({ laptop }: Desk, { terminal, parent }: Shell, text: string): void {
+function showFrom({ laptop }: LaptopStep, { terminal, parent }: Shell, text: string): void {
   const isPrompted = parent !== undefined && text !== '' && laptop.terminals.get(terminal)?.waitsFor === 'command';
   show(laptop, terminal, isPrompted ? `\r\x1b[K${text}${promptOf(laptop.shells.get(terminal) as Shell)}` : text);
 }
 
 /** A line for `read`, once it is typed. */
-function readLine(desk: Desk, id: string): void {
-  const line = desk.laptop.terminals.has(id) ? nextLine(desk.laptop, id) : ({} as Line);
-  if (line !== undefined) desk.tasks.push({ shell: id, answer: { for: 'line', reply: line.text } });
+function readLine(step: LaptopStep, id: string): void {
+  const line = step.laptop.terminals.has(id) ? nextLine(step.laptop, id) : ({} as Line);
+  if (line !== undefined) step.tasks.push({ shell: id, answer: { for: 'line', reply: line.text } });
 }
 
 /** Before each command bash looks how large its window is. */
-function sized({ laptop }: Desk, { state, terminal }: Shell): Shell['state'] {
+function sized({ laptop }: LaptopStep, { state, terminal }: Shell): Shell['state'] {
   const { columns, rows } = (laptop.terminals.get(terminal) as Terminal).size;
   return { ...state, vars: { ...state.vars, COLUMNS: String(columns), LINES: String(rows) } };
 }
 
 /** The first call of a program waits a moment if many have been begun in this step. */
-function takeCall(desk: Desk, shell: string, id: string, ask: Ask): void {
-  const { processes, shells } = desk.laptop;
+function takeCall(step: LaptopStep, shell: string, id: string, ask: LaptopCall): void {
+  const { processes, shells } = step.laptop;
   const { host } = shells.get(shell) as Shell;
-  const isHeld = !processes.has(id) && desk.allowance-- <= 0;
+  const isHeld = !processes.has(id) && step.allowance-- <= 0;
   processes.set(id, { shell, inbox: [], ...(host && { host }), ...processes.get(id), ask, isHeld });
-  if (isHeld) desk.effects.push(timer(PROCESS_TIMER + id, BREATH_MS));
-  else makeCall(desk, id);
+  if (isHeld) step.effects.push(timer(PROCESS_TIMER + id, HOLD_MS));
+  else makeCall(step, id);
 }
 
 /** The next complete command that was typed, or a prompt for it. */
-function readCommand(desk: Desk, id: string): void {
-  const { laptop, tasks } = desk;
+function readCommand(step: LaptopStep, id: string): void {
+  const { laptop, tasks } = step;
   for (;;) {
     const terminal = laptop.terminals.get(id);
     if (terminal === undefined) {
@@ -100,8 +100,8 @@ function readCommand(desk: Desk, id: string): void {
       return;
     }
     const { unfinished, waitsFor, typed, endMark } = terminal;
-    if (typed.includes('\n') && endMark === undefined && desk.allowance-- <= 0) {
-      desk.effects.push(timer(SHELL_TIMER + id, BREATH_MS));
+    if (typed.includes('\n') && endMark === undefined && step.allowance-- <= 0) {
+      step.effects.push(timer(SHELL_TIMER + id, HOLD_MS));
       return;
     }
     const prompt = unfinished === '' ? 'command' : 'more';
@@ -115,7 +115,7 @@ function readCommand(desk: Desk, id: string): void {
       tasks.push({ shell: id, answer: { for: 'line' } });
       return;
     }
-    const text = addLine(desk, id, line.text);
+    const text = addLine(step, id, line.text);
     if (text === undefined) continue;
     show(laptop, id, reportJobs(laptop, id, 'ended'));
     tasks.push({ shell: id, answer: { for: 'line', reply: text } });
@@ -124,7 +124,7 @@ function readCommand(desk: Desk, id: string): void {
 }
 
 /** Adds a line to the command that is being typed, and gives the command when it is whole or nothing more will come. */
-function addLine({ laptop }: Desk, id: string, line: string | undefined): string | undefined {
+function addLine({ laptop }: LaptopStep, id: string, line: string | undefined): string | undefined {
   const { endMark: open, ...terminal } = laptop.terminals.get(id) as Terminal;
   const text = terminal.unfinished + (line ?? '');
   const isInside = open !== undefined && line?.trim() !== open;
@@ -144,10 +144,10 @@ function addLine({ laptop }: Desk, id: string, line: string | undefined): string
 }
 
 /** A shell is over, and its jobs with it: whoever it ran for is told, or its terminal is closed. */
-function end(desk: Desk, id: string, code: number): void {
-  const { laptop, tasks } = desk;
+function end(step: LaptopStep, id: string, code: number): void {
+  const { laptop, tasks } = step;
   const shell = laptop.shells.get(id) as Shell;
-  stopShell(desk, id);
+  stopShell(step, id);
   if (shell.parent !== undefined) {
     endJob(laptop, shell.parent, id, code === 0 ? 'Done' : `Exit ${code}`);
     if (laptop.shells.get(shell.parent)?.state.pending?.argv[0] === 'wait') tasks.push({ shell: shell.parent });
@@ -167,10 +167,10 @@ function end(desk: Desk, id: string, code: number): void {
   laptop.terminals.set(id, { ...(laptop.terminals.get(id) as Terminal), isClosed: true, waitsFor: 'nothing' });
 }
 
-function worldOf(desk: Desk, id: string): TerminalWorld {
-  const { laptop, env } = desk;
+function worldOf(step: LaptopStep, id: string): TerminalWorld {
+  const { laptop, env } = step;
   const { host, terminal, owner } = laptop.shells.get(id) as Shell;
-  const programs = desk.programs[host === undefined ? 'laptop' : 'node'];
+  const programs = step.programs[host === undefined ? 'laptop' : 'node'];
   return {
     ...filesAt(laptop, env, host),
     ...{ now: env.now, wallNow: env.wallNow, host, hostname: host ?? 'laptop', isShown: owner === undefined },
@@ -183,10 +183,10 @@ function worldOf(desk: Desk, id: string): TerminalWorld {
     find: ([path = '']) => {
       const name = baseName(path);
       if (Object.hasOwn(JOB_COMMANDS, name))
-        return (argv, io) => JOB_COMMANDS[name]?.(desk, id, argv.slice(1), io) ?? 0;
+        return (argv, io) => JOB_COMMANDS[name]?.(step, id, argv.slice(1), io) ?? 0;
       return Object.hasOwn(programs, name) ? programs[name] : undefined;
     },
-    jobs: { detach: (job) => addJob(desk, id, job), wait: (args) => waitForJobs(laptop, id, args) },
+    jobs: { detach: (job) => addJob(step, id, job), wait: (args) => waitForJobs(laptop, id, args) },
     hasOpenInput: laptop.terminals.has(id),
   };
 }

@@ -2,7 +2,7 @@ import type { TerminalSize } from '../../../model/cluster.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Disk, defineDisk } from '../shell/disk.ts';
 import type { ShellState } from '../shell/state.ts';
-import type { Ask, Happening } from './program.ts';
+import type { LaptopCall, ProcessEvent } from './program.ts';
 
 /** The user's own computer: its files, its terminals and what runs in them. */
 export interface Laptop {
@@ -82,11 +82,11 @@ export interface Process {
   /** Ports of its computer that it listens on. */
   readonly ports?: readonly number[];
   /** What it waits for. */
-  readonly ask: Ask;
+  readonly ask: LaptopCall;
   /** That call has not been made yet: too many programs were begun at once. */
   readonly isHeld?: boolean;
   /** What happened and it has not looked at yet. */
-  readonly inbox: readonly Happening[];
+  readonly inbox: readonly ProcessEvent[];
 }
 
 const newFiles = defineDisk('laptop/files');

@@ -3,16 +3,16 @@ import type { StreamData } from '../../api/client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { type Body, cancel, type Message } from '../../kernel/types.ts';
 import { interruptShell } from '../shell/interactive.ts';
-import { goOnWith, makeCall, notify, type ProcessTag } from './asks.ts';
-import { type Desk, PROCESS_TIMER, SHELL_TIMER } from './desk.ts';
-import type { ErrandDone } from './errands.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
 import { stop } from './jobs.ts';
 import { logIn } from './logins.ts';
-import type { Happening } from './program.ts';
+import type { MachineResponse } from './machine-requests.ts';
+import type { ProcessEvent } from './program.ts';
 import { show } from './screen.ts';
 import { runShellOf } from './shells.ts';
 import type { Terminal } from './state.ts';
+import { type LaptopStep, PROCESS_TIMER, SHELL_TIMER } from './step.ts';
+import { goOnWith, makeCall, notify, type ProcessTag } from './system-calls.ts';
 
 const USUAL_SIZE: TerminalSize = { columns: 120, rows: 30 };
 
@@ -20,16 +20,16 @@ const USUAL_SIZE: TerminalSize = { columns: 120, rows: 30 };
 const INTERRUPT = '\x03';
 
 /** Takes what somebody types at a terminal, which is opened by that. A line counts when its end is typed. */
-export function type(desk: Desk, id: string, text: string, size?: TerminalSize): void {
-  const { laptop } = desk;
-  if (!laptop.terminals.has(id) || laptop.terminals.get(id)?.isClosed) openTerminal(desk, id);
+export function type(step: LaptopStep, id: string, text: string, size?: TerminalSize): void {
+  const { laptop } = step;
+  if (!laptop.terminals.has(id) || laptop.terminals.get(id)?.isClosed) openTerminal(step, id);
   const parts = text.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split(INTERRUPT);
   parts.forEach((part, i) => {
-    if (i > 0) interrupt(desk, id);
+    if (i > 0) interrupt(step, id);
     const terminal = laptop.terminals.get(id) as Terminal;
     laptop.terminals.set(id, { ...terminal, typed: terminal.typed + part, size: isSize(size) ? size : terminal.size });
-    listen(desk, id);
-    work(desk);
+    listen(step, id);
+    work(step);
   });
 }
 
@@ -37,89 +37,89 @@ const isSize = (size?: TerminalSize): size is TerminalSize =>
   [size?.columns ?? 0, size?.rows ?? 0].every((count) => Number.isInteger(count) && count > 0 && count <= 1000);
 
 /** The program that waits for an editor or a download goes on with what came of it. */
-export function bring(desk: Desk, terminal: string, what: Outside, reply: unknown): void {
-  const process = waitingAt(desk.laptop, terminal, what)?.id;
-  if (process !== undefined) desk.tasks.push({ process, reply });
-  work(desk);
+export function bring(step: LaptopStep, terminal: string, what: Outside, reply: unknown): void {
+  const process = waitingAt(step.laptop, terminal, what)?.id;
+  if (process !== undefined) step.tasks.push({ process, reply });
+  work(step);
 }
 
-function openTerminal(desk: Desk, id: string): void {
-  const { laptop } = desk;
+function openTerminal(step: LaptopStep, id: string): void {
+  const { laptop } = step;
   const before = laptop.terminals.get(id);
   const fresh = { length: 0, firstPiece: 0, lastPiece: 0, history: [], size: USUAL_SIZE };
   const { isClosed: _, ...kept } = { ...fresh, ...before, typed: '', unfinished: '' };
   laptop.terminals.set(id, { ...kept, waitsFor: 'nothing' });
-  logIn(desk, id);
-  work(desk);
+  logIn(step, id);
+  work(step);
 }
 
 /** Whoever waits for a line gets it. */
-function listen(desk: Desk, id: string): void {
-  const { laptop } = desk;
+function listen(step: LaptopStep, id: string): void {
+  const { laptop } = step;
   const process = foregroundOf(laptop, id);
-  if (process !== undefined) goOnWith(desk, process);
-  else if (laptop.shells.get(id)?.state.pending?.wait.for === 'line') desk.tasks.push({ shell: id });
+  if (process !== undefined) goOnWith(step, process);
+  else if (laptop.shells.get(id)?.state.pending?.wait.for === 'line') step.tasks.push({ shell: id });
 }
 
-function interrupt(desk: Desk, id: string): void {
-  const { laptop } = desk;
+function interrupt(step: LaptopStep, id: string): void {
+  const { laptop } = step;
   const shell = laptop.shells.get(id);
   if (shell === undefined) return;
   const process = foregroundOf(laptop, id);
   const waiting = laptop.processes.get(process ?? '');
   show(laptop, id, '^C\n');
   if (process !== undefined && waiting?.ask?.ask === 'next' && waiting.ask.keys) {
-    notify(desk, process, { type: 'line', text: INTERRUPT });
-    work(desk);
+    notify(step, process, { type: 'line', text: INTERRUPT });
+    work(step);
     return;
   }
   const { pending, frames } = shell.state;
   const status = frames.some(({ name }) => name === 'watch') ? 0 : pending?.argv[0] === 'kubectl' ? 1 : undefined;
-  if (process !== undefined) stop(desk, process);
-  desk.effects.push(cancel(SHELL_TIMER + id));
+  if (process !== undefined) stop(step, process);
+  step.effects.push(cancel(SHELL_TIMER + id));
   const { process: _ended, ...idle } = shell;
   laptop.shells.set(id, { ...idle, state: interruptShell(shell.state, status) });
   const { endMark: _, ...terminal } = laptop.terminals.get(id) as Terminal;
   laptop.terminals.set(id, { ...terminal, typed: '', unfinished: '', waitsFor: 'nothing' });
-  desk.tasks.push({ shell: id });
-  work(desk);
+  step.tasks.push({ shell: id });
+  work(step);
 }
 
 /** An answer to a request of a process. */
-export function takeAnswer(desk: Desk, { process }: ProcessTag, reply: Answer): void {
-  if (desk.laptop.processes.get(process)?.ask?.ask === 'request') desk.tasks.push({ process, reply });
-  work(desk);
+export function takeAnswer(step: LaptopStep, { process }: ProcessTag, reply: Answer): void {
+  if (step.laptop.processes.get(process)?.ask?.ask === 'request') step.tasks.push({ process, reply });
+  work(step);
 }
 
 /** A message for one of the streams that are open, or a timer; false: it is for somebody else. */
-export function hear(desk: Desk, { id, body, periodic }: Message): boolean {
-  const { laptop } = desk;
+export function hear(step: LaptopStep, { id, body, periodic }: Message): boolean {
+  const { laptop } = step;
   // One for the laptop's own network: it is done when it has arrived.
-  if (body.type === 'errand') return true;
+  if (body.type === 'machineRequest') return true;
   if (body.type === 'timer') {
     const { key } = body as unknown as { key: string };
-    if (key.startsWith(SHELL_TIMER)) desk.tasks.push({ shell: key.slice(SHELL_TIMER.length) });
-    else if (key.startsWith(PROCESS_TIMER)) wake(desk, key.slice(PROCESS_TIMER.length));
+    if (key.startsWith(SHELL_TIMER)) step.tasks.push({ shell: key.slice(SHELL_TIMER.length) });
+    else if (key.startsWith(PROCESS_TIMER)) wake(step, key.slice(PROCESS_TIMER.length));
     else return false;
-    work(desk);
+    work(step);
     return true;
   }
   const stream = String((body as Partial<WatchEvents>).watchId ?? body.requestId ?? '');
   const owner = laptop.streams.get(stream)?.process;
   if (owner === undefined) return false;
-  const happening = happeningOf(body, Number(stream), id, periodic);
-  if (happening.type === 'end' || happening.type === 'done') laptop.streams.delete(stream);
-  notify(desk, owner, happening);
-  work(desk);
+  const event = eventOf(body, Number(stream), id, periodic);
+  if (event.type === 'end' || event.type === 'done') laptop.streams.delete(stream);
+  notify(step, owner, event);
+  work(step);
   return true;
 }
 
-function happeningOf(body: Body, stream: number, cause: number, periodic: boolean): Happening {
+function eventOf(body: Body, stream: number, cause: number, periodic: boolean): ProcessEvent {
   switch (body.type) {
     case 'watchEvents':
       return { type: 'events', stream, events: (body as unknown as WatchEvents).events };
-    case 'errandDone':
-      return { type: 'done', stream, result: (body as ErrandDone).result };
+    case 'machineResponse':
+      return { type: 'done', stream, result: (body as MachineResponse).result };
     case 'streamData':
       return { type: 'data', stream, text: (body as StreamData).text, isError: 'isError' in body };
     case 'apiResponse': {
@@ -134,19 +134,19 @@ function happeningOf(body: Body, stream: number, cause: number, periodic: boolea
 }
 
 /** Its time has come: to begin, or to wait no longer. */
-function wake(desk: Desk, id: string): void {
-  const process = desk.laptop.processes.get(id);
+function wake(step: LaptopStep, id: string): void {
+  const process = step.laptop.processes.get(id);
   if (process?.isHeld) {
-    desk.laptop.processes.set(id, { ...process, isHeld: false });
-    makeCall(desk, id);
-  } else goOnWith(desk, id);
+    step.laptop.processes.set(id, { ...process, isHeld: false });
+    makeCall(step, id);
+  } else goOnWith(step, id);
 }
 
 /** Lets shells and processes go on until all of them wait. */
-function work(desk: Desk): void {
-  for (let task = desk.tasks.shift(); task !== undefined; task = desk.tasks.shift()) {
-    const shell = 'shell' in task ? task.shell : desk.laptop.processes.get(task.process)?.shell;
+function work(step: LaptopStep): void {
+  for (let task = step.tasks.shift(); task !== undefined; task = step.tasks.shift()) {
+    const shell = 'shell' in task ? task.shell : step.laptop.processes.get(task.process)?.shell;
     if (shell !== undefined)
-      runShellOf(desk, shell, 'shell' in task ? task.answer : { for: 'call', reply: task.reply });
+      runShellOf(step, shell, 'shell' in task ? task.answer : { for: 'call', reply: task.reply });
   }
 }

@@ -3,7 +3,7 @@ import type { EtcdState, Store } from '../../components/etcd/state.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { print, write } from '../shell/tools/io.ts';
 import { type Options, readOptions } from '../shell/tools/options.ts';
-import { machineNamed } from './http.ts';
+import { machineNamed } from './network.ts';
 import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
 
 const NO_ANSWER = 'Error: context deadline exceeded';

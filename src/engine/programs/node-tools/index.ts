@@ -2,8 +2,8 @@ import type { MachineConfig } from '../../components/machine/messages.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';
 import type { Site } from '../../traffic/packets/site.ts';
-import type { Errand, ErrandDone, ErrandRequest, ToolResult } from '../laptop/errands.ts';
 import { laptopFiles } from '../laptop/files.ts';
+import type { MachineQuery, MachineRequest, MachineResponse, ToolResult } from '../laptop/machine-requests.ts';
 import { nodeFiles } from '../laptop/node-files.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
 import type { Disk } from '../shell/disk.ts';
@@ -16,8 +16,8 @@ import type { Programs } from '../shell/world.ts';
 import { crictl, processesOn } from './crictl.ts';
 import { devicesOf, routesOf } from './devices.ts';
 import { etcdctl } from './etcdctl.ts';
-import { askFrom, machineNamed } from './http.ts';
 import { iptables, iptablesSaved, nft } from './iptables.ts';
+import { askFrom, machineNamed } from './network.ts';
 import { journalctl, systemctl } from './systemd.ts';
 import { type NodeWorld, only } from './tool.ts';
 
@@ -35,24 +35,24 @@ const PROGRAMS: Programs<NodeWorld> = {
 export const RUN_ON_NODE: readonly string[] = [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'];
 
 /** Answers a request that has arrived at a machine. `laptop` is absent until somebody has typed. */
-export function runErrand(site: Site, message: Message, laptop: Laptop | undefined): void {
+export function answerMachineRequest(site: Site, message: Message, laptop: Laptop | undefined): void {
   const { kernel } = site;
   const { id, from, to, body } = message;
   if (!kernel.processes.has(to)) return;
-  const { requestId, errand, caller } = body as ErrandRequest;
-  const result = resultOf(site, message, errand, laptop ?? newLaptop());
-  const done: ErrandDone = { type: 'errandDone', reply: true, requestId, result, ...(caller && { caller }) };
+  const { requestId, query, caller } = body as MachineRequest;
+  const result = resultOf(site, message, query, laptop ?? newLaptop());
+  const done: MachineResponse = { type: 'machineResponse', reply: true, requestId, result, ...(caller && { caller }) };
   kernel.post(to, from, done, kernel.arrival(to, from, kernel.now), id, false);
 }
 
-function resultOf(site: Site, message: Message, errand: Errand, laptop: Laptop): unknown {
-  switch (errand.kind) {
+function resultOf(site: Site, message: Message, query: MachineQuery, laptop: Laptop): unknown {
+  switch (query.kind) {
     case 'find':
-      return machineNamed(site, errand.name)?.name ?? null;
+      return machineNamed(site, query.name)?.name ?? null;
     case 'network':
-      return askFrom(site, message.from === message.to ? undefined : hostOf(message.to), errand.question);
+      return askFrom(site, message.from === message.to ? undefined : hostOf(message.to), query.question);
     case 'tool':
-      return runProgram(worldOf(site, message, laptop), errand.argv, errand.cwd);
+      return runProgram(worldOf(site, message, laptop), query.argv, query.cwd);
   }
 }
 

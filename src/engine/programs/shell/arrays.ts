@@ -3,7 +3,7 @@ import type { Machine, Special } from './machine.ts';
 import { SET_ARRAY, SET_ITEM, SET_KEYED } from './simple-command.ts';
 import { readLines } from './tools/io.ts';
 
-const mapfile: Special = (m, args, _plan, io) => {
+const mapfile: Special = (m, args, _cleanup, io) => {
   const lines = readLines(io, []).map((line) => (args.includes('-t') ? line : `${line}\n`));
   return setArray(m, [`${args.findLast((word) => !word.startsWith('-')) ?? 'MAPFILE'}=`, ...lines]);
 };

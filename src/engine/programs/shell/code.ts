@@ -1,4 +1,4 @@
-import type { Op } from './program.ts';
+import type { Op } from './instructions.ts';
 
 /** A jump whose target is not known before what it jumps over is written. */
 export interface Jump {

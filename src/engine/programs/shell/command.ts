@@ -1,12 +1,12 @@
 import { builtins, hasTool } from './builtins.ts';
 import { expandFields, expandText } from './expand.ts';
+import type { Command } from './instructions.ts';
 import { attempt, ioOf } from './io.ts';
 import type { Machine } from './machine.ts';
 import { resumeProgram, startProgram, type Waiting } from './process.ts';
-import type { Command } from './program.ts';
 import { isShell } from './shells.ts';
 import { specials } from './special-builtins.ts';
-import { type Frame, isLastCommand, type Plan, type ShellWait } from './state.ts';
+import { type Cleanup, type Frame, isLastCommand, type ShellWait } from './state.ts';
 import { baseName } from './tools/io.ts';
 import { CONNECT } from './tools/network.ts';
 import { runScriptFile, shell } from './tools/sh.ts';
@@ -24,30 +24,30 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
   for (const [name, value] of command.assigns) m.set(name, expandText(value, m));
   for (const [name] of lent) m.export(name);
   if (s.options.includes('x') && /^[^%]/.test(words[0] ?? '')) m.streams.writeError(`+ ${words.join(' ')}`);
-  const plan: Plan = { depths: m.depths, tested: command.tested, exits: words[0] === 'exec' && !socket, lent };
+  const cleanup: Cleanup = { depths: m.depths, tested: command.tested, exits: words[0] === 'exec' && !socket, lent };
   const openings = all.filter((opening) => opening !== socket);
-  if (openings.length > 0 && !m.streams.redirect(openings, (why) => m.complain(why))) m.finish(1, plan);
-  else if (argv.length > 0) return proceed(m, argv, plan, (io) => call(m, argv, plan, io));
+  if (openings.length > 0 && !m.streams.redirect(openings, (why) => m.complain(why))) m.finish(1, cleanup);
+  else if (argv.length > 0) return proceed(m, argv, cleanup, (io) => call(m, argv, cleanup, io));
   // `exec` with nothing but redirections leaves them open.
-  else if (plan.exits) s.status = 0;
+  else if (cleanup.exits) s.status = 0;
   // The status of `x=$(cmd)` is that of cmd.
-  else m.finish(command.captures === 0 ? 0 : s.status, plan);
+  else m.finish(command.captures === 0 ? 0 : s.status, cleanup);
   return undefined;
 }
 
 /** Goes on with the command that waited; a wait if it still does. */
 export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait | undefined {
   if (!m.s.pending) return undefined;
-  const { argv, wait, plan, progress } = m.s.pending;
+  const { argv, wait, cleanup, progress } = m.s.pending;
   const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
   if (!isOver) return wait;
   m.s.pending = undefined;
   const [name = '', ...args] = argv;
   const find = (): Program => programOf(m.world, argv) ?? (() => 127);
-  return proceed(m, argv, plan, (io) =>
+  return proceed(m, argv, cleanup, (io) =>
     progress
       ? resumeProgram(find, withShortName(argv), io, progress, answer?.reply)
-      : specials[name]?.(m, args, plan, io, answer),
+      : specials[name]?.(m, args, cleanup, io, answer),
   );
 }
 
@@ -56,32 +56,32 @@ type Step = (io: Io) => Outcome | Waiting | ShellWait | undefined;
 function proceed(
   m: Machine,
   argv: readonly string[],
-  plan: Plan,
+  cleanup: Cleanup,
   step: Step,
   carried?: unknown,
 ): ShellWait | undefined {
-  const io = ioOf(m, plan, carried);
+  const io = ioOf(m, cleanup, carried);
   const outcome = attempt(baseName(argv[0] ?? ''), io, () => step(io));
   if (outcome === undefined) return undefined;
-  if (typeof outcome === 'number') m.finish(outcome, plan);
-  else if ('again' in outcome) return proceed(m, argv, plan, (next) => run(m, argv, next), outcome.again);
-  else if ('script' in outcome) startChild(m, outcome, plan);
+  if (typeof outcome === 'number') m.finish(outcome, cleanup);
+  else if ('again' in outcome) return proceed(m, argv, cleanup, (next) => run(m, argv, next), outcome.again);
+  else if ('script' in outcome) startChild(m, outcome, cleanup);
   else {
-    m.giveBack(plan.lent);
-    m.s.pending = { argv, ...('wait' in outcome ? outcome : { wait: outcome }), plan: { ...plan, lent: [] } };
+    m.giveBack(cleanup.lent);
+    m.s.pending = { argv, ...('wait' in outcome ? outcome : { wait: outcome }), cleanup: { ...cleanup, lent: [] } };
   }
   return m.s.pending?.wait;
 }
 
 /** Finds what a command's name stands for and runs it; undefined if that has led the shell elsewhere. */
-function call(m: Machine, argv: readonly string[], plan: Plan, io: Io): ReturnType<Step> {
+function call(m: Machine, argv: readonly string[], cleanup: Cleanup, io: Io): ReturnType<Step> {
   const { functions } = m.s;
   const [first = '', ...args] = argv;
   const own = Object.hasOwn(functions, first) ? functions[first] : undefined;
   // An alias does not stand for itself.
   if (own && (own.pc > 0 || m.frame?.source !== own.source))
-    return void m.pushFrame({ ...own, args, kind: 'function', plan });
-  if (Object.hasOwn(specials, first)) return specials[first]?.(m, args, plan, io);
+    return void m.pushFrame({ ...own, args, kind: 'function', cleanup });
+  if (Object.hasOwn(specials, first)) return specials[first]?.(m, args, cleanup, io);
   // Most commands are tools, for which `$PATH` is not searched.
   return (Object.hasOwn(builtins, first) ? undefined : runScriptFile(argv, io)) ?? run(m, argv, io);
 }
@@ -105,11 +105,11 @@ const withShortName = (argv: readonly string[]): readonly string[] =>
   /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(argv[0] ?? '') ? argv.with(0, baseName(argv[0] ?? '')) : argv;
 
 /** Another process: in a subshell, or in this one's place if that has nothing more to do. */
-function startChild(m: Machine, { script, name, args = [], options = '', timeoutMs }: Child, plan: Plan): void {
+function startChild(m: Machine, { script, name, args = [], options = '', timeoutMs }: Child, cleanup: Cleanup): void {
   const { s } = m;
   const frame: Frame = { source: script, pc: 0, args, kind: 'main', name: name ?? m.get('0') ?? 'sh' };
-  if (timeoutMs === undefined && isLastCommand(s, plan)) s.frames = [];
-  else m.startSub(plan, timeoutMs === undefined ? undefined : m.world.now + timeoutMs);
+  if (timeoutMs === undefined && isLastCommand(s, cleanup)) s.frames = [];
+  else m.startSub(cleanup, timeoutMs === undefined ? undefined : m.world.now + timeoutMs);
   const vars = Object.fromEntries(s.exported.filter((key) => key in s.vars).map((key) => [key, s.vars[key]]));
   const functions = Object.fromEntries(Object.entries(s.functions).filter(([key]) => s.exported.includes(key)));
   Object.assign(s, { vars, functions, traps: {}, options, status: 0 });

@@ -1,16 +1,16 @@
 import { Code, type Jump } from './code.ts';
+import type { Command, Op, Redirect, Script, Word } from './instructions.ts';
 import { lineFilterOf } from './line-filter.ts';
-import type { Command, Op, Program, Redirect, Word } from './program.ts';
 import { SimpleCommands } from './simple-command.ts';
 import { firstText, ShellSyntaxError, TokenReader } from './token-reader.ts';
 
-const programs = new Map<string, Program>();
+const programs = new Map<string, Script>();
 const PROGRAMS_MAX = 500;
 /** The variable that holds the subject of the innermost `case`. */
 export const CASE_SUBJECT = '%case';
 
 /** Compiles a script once per text; a script that cannot be read gives what the shell would print. */
-export function compile(source: string): Program {
+export function compile(source: string): Script {
   let program = programs.get(source);
   if (!program) {
     if (programs.size >= PROGRAMS_MAX) programs.clear();
@@ -20,7 +20,7 @@ export function compile(source: string): Program {
   return program;
 }
 
-function read(source: string): Program {
+function read(source: string): Script {
   try {
     return instructionsOf(source);
   } catch (error) {

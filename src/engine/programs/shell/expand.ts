@@ -2,7 +2,7 @@ import { evaluate } from './arithmetic.ts';
 import { assume } from './assumptions.ts';
 import { braces } from './braces.ts';
 import { bounded, Failure } from './failure.ts';
-import type { Part, Variable, Word } from './program.ts';
+import type { Part, Variable, Word } from './instructions.ts';
 import { matchesPattern, patternSource, regex, replaced } from './regex.ts';
 import type { ShellWorld } from './world.ts';
 

@@ -2,19 +2,19 @@ import { assumeOutput, complaintOf, NotModelled, SUCCEEDS } from './assumptions.
 import { Failure } from './failure.ts';
 import { signalJob } from './jobs.ts';
 import type { Machine } from './machine.ts';
-import { nothingFollows, type Plan } from './state.ts';
+import { type Cleanup, nothingFollows } from './state.ts';
 import { NOWHERE } from './streams.ts';
 import type { Io } from './world.ts';
 
 const MISSED_KEPT = 20;
 
 /** What a command sees of the shell that runs it. */
-export function ioOf(m: Machine, plan?: Plan, carried?: unknown): Io {
+export function ioOf(m: Machine, cleanup?: Cleanup, carried?: unknown): Io {
   const { s, streams, world } = m;
   return {
     world,
     carried,
-    isLast: () => plan?.exits === true || (s.frames[0]?.pc !== 0 && nothingFollows(s)),
+    isLast: () => cleanup?.exits === true || (s.frames[0]?.pc !== 0 && nothingFollows(s)),
     status: s.status,
     env: () => s.exported.filter((name) => name in s.vars).map((name) => `${name}=${s.vars[name]}`),
     get: (name) => m.get(name),

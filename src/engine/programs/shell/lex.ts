@@ -1,4 +1,4 @@
-import type { Variable } from './program.ts';
+import type { Variable } from './instructions.ts';
 import { unescaped } from './tools/format.ts';
 
 /** A token: exactly one of the four. */

@@ -1,4 +1,4 @@
-import type { Op, Word } from './program.ts';
+import type { Op, Word } from './instructions.ts';
 
 /** Uses of tools in which what becomes of a line does not depend on any other. */
 const LINE_BY_LINE = [

@@ -3,11 +3,11 @@ import { bounded } from './failure.ts';
 import { matchesPattern } from './regex.ts';
 import {
   type Captured,
+  type Cleanup,
   type Depths,
   END_WITH,
   type Frame,
   type Mutable,
-  type Plan,
   type ShellState,
   type ShellWait,
   STACKS,
@@ -21,7 +21,7 @@ import type { Answer, Io, Outcome, ShellWorld } from './world.ts';
 export type Special = (
   m: Machine,
   args: readonly string[],
-  plan: Plan,
+  cleanup: Cleanup,
   io: Io,
   answer?: Answer,
 ) => Outcome | ShellWait | undefined;
@@ -99,12 +99,12 @@ export class Machine implements Scope {
     const { frames, subs, status } = this.s;
     const frame = frames[index];
     if (!frame || frame.kind === 'main' || index < (subs.at(-1)?.depths.frames ?? 0)) this.exit(status);
-    else if (frame.plan) this.finish(status, frame.plan);
+    else if (frame.cleanup) this.finish(status, frame.cleanup);
     else this.s.frames = frames.slice(0, index);
   }
 
   /** A command is over: what it opened is closed, and what it borrowed is given back. */
-  finish(status: number, { depths, lent, exits, tested }: Plan): void {
+  finish(status: number, { depths, lent, exits, tested }: Cleanup): void {
     const { s } = this;
     this.unwind(depths);
     this.giveBack(lent);
@@ -116,7 +116,7 @@ export class Machine implements Scope {
   /** A failure that nobody looks at runs the trap for ERR, and with `set -e` ends the shell. */
   check(): void {
     const { status, options, frames, traps } = this.s;
-    if (status === 0 || frames.some(({ plan }) => plan?.tested)) return;
+    if (status === 0 || frames.some(({ cleanup }) => cleanup?.tested)) return;
     if (traps.ERR && !frames.some(({ kind }) => kind === 'trap')) {
       const source = `${traps.ERR}\n${END_WITH} ${status}`;
       this.pushFrame({ source, pc: 0, args: [], kind: 'trap' });
@@ -231,7 +231,7 @@ export class Machine implements Scope {
   }
 
   /** How a variable is now, to be given back later. */
-  lend(name: string): Plan['lent'][number] {
+  lend(name: string): Cleanup['lent'][number] {
     return [
       name,
       Object.hasOwn(this.s.vars, name) ? (this.s.vars[name] as string) : null,
@@ -239,7 +239,7 @@ export class Machine implements Scope {
     ];
   }
 
-  giveBack(lent: Plan['lent']): void {
+  giveBack(lent: Cleanup['lent']): void {
     const { s } = this;
     for (const [name, before, wasExported] of lent.toReversed()) {
       if (before === null) delete s.vars[name];

@@ -1,5 +1,5 @@
 import { Failure } from './failure.ts';
-import type { Progress, ShellWait, Told } from './state.ts';
+import type { Progress, Recorded, ShellWait } from './state.ts';
 import type { Io, Outcome, Program, Run } from './world.ts';
 
 /** A program that has come to a wait. */
@@ -11,7 +11,7 @@ export interface Waiting {
 /** A generator in the middle of its work, and what stands between it and the shell. */
 interface Live {
   readonly run: Run;
-  readonly tape: Tape;
+  readonly recorder: Recorder;
 }
 
 /**
@@ -25,10 +25,10 @@ const waits = (program: Program): boolean => Reflect.get(program, Symbol.toStrin
 /** Runs a program until it ends or waits. */
 export function startProgram(program: Program, argv: readonly string[], io: Io): Outcome | Waiting {
   if (!waits(program)) return program(argv, io) as Outcome;
-  const tape = new Tape(io);
+  const recorder = new Recorder(io);
   const { carried } = io;
   return takeTurn(
-    { run: program(argv, tape.io) as Run, tape },
+    { run: program(argv, recorder.io) as Run, recorder },
     { turns: [], ...(carried !== undefined && { carried }) },
   );
 }
@@ -44,34 +44,34 @@ export function resumeProgram(
   // Another cluster that was at the same place may have taken the generator by now.
   const found = live.get(progress) ?? replayed(find(), argv, io, progress);
   live.delete(progress);
-  found.tape.real = io;
+  found.recorder.real = io;
   return takeTurn(found, progress, reply);
 }
 
-function takeTurn({ run, tape }: Live, before: Progress, reply?: unknown): Outcome | Waiting {
-  tape.told = [reply === undefined ? {} : { value: reply }];
+function takeTurn({ run, recorder }: Live, before: Progress, reply?: unknown): Outcome | Waiting {
+  recorder.recorded = [reply === undefined ? {} : { value: reply }];
   const { done, value } = run.next(reply);
   if (done) return value;
-  const progress = { ...before, turns: [...before.turns, tape.told] };
-  live.set(progress, { run, tape });
+  const progress = { ...before, turns: [...before.turns, recorder.recorded] };
+  live.set(progress, { run, recorder });
   return { wait: 'ask' in value ? { for: 'call', call: value } : value, progress };
 }
 
 function replayed(program: Program, argv: readonly string[], io: Io, { turns }: Progress): Live {
-  const tape = new Tape(io);
-  const run = program(argv, tape.io) as Run;
+  const recorder = new Recorder(io);
+  const run = program(argv, recorder.io) as Run;
   for (const turn of turns) {
-    tape.replay = turn.values();
-    run.next(tape.replay.next().value?.value);
+    recorder.replay = turn.values();
+    run.next(recorder.replay.next().value?.value);
   }
-  tape.replay = undefined;
-  return { run, tape };
+  recorder.replay = undefined;
+  return { run, recorder };
 }
 
 /** Gives a program an `Io` that records every value that it reads or gets from a call, or plays the record back. */
-class Tape {
-  told: Told[] = [];
-  replay: Iterator<Told, undefined> | undefined;
+class Recorder {
+  recorded: Recorded[] = [];
+  replay: Iterator<Recorded, undefined> | undefined;
   readonly io: Io;
 
   constructor(public real: Io) {
@@ -99,10 +99,10 @@ class Tape {
     }
     try {
       const value = get();
-      this.told.push(value === undefined ? {} : { value });
+      this.recorded.push(value === undefined ? {} : { value });
       return value;
     } catch (error) {
-      if (error instanceof Failure) this.told.push({ failure: [error.message, error.code] });
+      if (error instanceof Failure) this.recorded.push({ failure: [error.message, error.code] });
       throw error;
     }
   }

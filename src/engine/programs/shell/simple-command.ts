@@ -1,6 +1,6 @@
 import type { Code } from './code.ts';
+import type { Command, Op, Part, Redirect, Word } from './instructions.ts';
 import type { LexPart } from './lex.ts';
-import type { Command, Op, Part, Redirect, Word } from './program.ts';
 import { literal } from './regex-syntax.ts';
 import { firstText, type TokenReader } from './token-reader.ts';
 

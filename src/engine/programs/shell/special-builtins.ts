@@ -6,14 +6,14 @@ import { Failure } from './failure.ts';
 import { INTERACT } from './interactive.ts';
 import { signalNamed, waitForJobs } from './jobs.ts';
 import type { Machine, Special } from './machine.ts';
-import { END_WITH, type Frame, type Plan, quoted } from './state.ts';
+import { type Cleanup, END_WITH, type Frame, quoted } from './state.ts';
 import { NO_SUCH_FILE, print, read } from './tools/io.ts';
 import { readShellOptions } from './tools/sh.ts';
 import type { Io } from './world.ts';
 
-const enter = (m: Machine, source: string, kind: Frame['kind'], plan: Plan): undefined =>
-  void m.pushFrame({ source, pc: 0, args: [], kind, plan });
-const source: Special = (m, [path = ''], plan, io) => enter(m, read(io, path), 'file', plan);
+const enter = (m: Machine, source: string, kind: Frame['kind'], cleanup: Cleanup): undefined =>
+  void m.pushFrame({ source, pc: 0, args: [], kind, cleanup });
+const source: Special = (m, [path = ''], cleanup, io) => enter(m, read(io, path), 'file', cleanup);
 const declare: Special = (m, args) => define(m, args, (name) => args.includes('-x') && m.export(name));
 
 /** The commands that change or ask the shell itself. */
@@ -24,15 +24,15 @@ export const specials: Readonly<Record<string, Special>> = {
     m.s.status = Number(code) & 255;
     return void m.leaveFrame(m.s.frames.findLastIndex(({ kind }) => kind !== 'eval' && kind !== 'trap'));
   },
-  eval: (m, args, plan) => enter(m, args.join(' '), 'eval', plan),
+  eval: (m, args, cleanup) => enter(m, args.join(' '), 'eval', cleanup),
   '.': source,
   source,
-  [INTERACT]: (m, _args, plan, _io, answer) => {
+  [INTERACT]: (m, _args, cleanup, _io, answer) => {
     if (answer?.for !== 'line') return { for: 'line' };
     if (answer.reply === undefined) return void m.exit(m.s.status);
     // What was typed runs, and then this again.
     m.goto(0);
-    return enter(m, String(answer.reply), 'eval', plan);
+    return enter(m, String(answer.reply), 'eval', cleanup);
   },
   alias: ({ s }, args) => {
     for (const arg of args) {
@@ -47,7 +47,7 @@ export const specials: Readonly<Record<string, Special>> = {
     s.traps = Object.fromEntries(Object.entries(all).filter(([, text]) => text !== '-'));
     return 0;
   },
-  set: (m, args, _plan, io) => {
+  set: (m, args, _cleanup, io) => {
     if (args.length === 0) return print(io, io.env().sort());
     const { options, rest } = readShellOptions(args, m.s.options);
     m.s.options = options;
@@ -57,28 +57,28 @@ export const specials: Readonly<Record<string, Special>> = {
   export: (m, args) => define(m, args, (name) => m.export(name)),
   local: (m, args) =>
     define(m, args, (name) =>
-      changeCaller(m, ({ plan }) => plan && { plan: { ...plan, lent: [...plan.lent, m.lend(name)] } }),
+      changeCaller(m, ({ cleanup }) => cleanup && { cleanup: { ...cleanup, lent: [...cleanup.lent, m.lend(name)] } }),
     ),
   readonly: declare,
   declare,
   typeset: declare,
   ...arrayCommands,
   unset,
-  cd: (m, args, _plan, io) => cd(m, args, io),
-  pushd: (m, args, _plan, io) => {
+  cd: (m, args, _cleanup, io) => cd(m, args, io),
+  pushd: (m, args, _cleanup, io) => {
     cd(m, args, io);
     m.set(`DIRSTACK[${m.list('DIRSTACK').length}]`, io.cwd);
     return print(io, [[m.s.cwd, ...m.list('DIRSTACK').toReversed()].join(' ')]);
   },
-  popd: (m, _args, _plan, io) => {
+  popd: (m, _args, _cleanup, io) => {
     const stack = m.list('DIRSTACK').toReversed();
     if (stack.length === 0) throw new Failure('directory stack empty');
     return cd(m, stack, io) || unset(m, ['DIRSTACK[-1]']) || print(io, [stack.join(' ')]);
   },
   getopts,
   wait: (m, args) => m.world.jobs?.wait(args) ?? waitForJobs(m, args),
-  command: (m, args, _plan, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
-  type: (m, args, _plan, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
+  command: (m, args, _cleanup, io) => (args[0] === '-v' ? describe(m, args[1] ?? '', io) : { script: quoted(args) }),
+  type: (m, args, _cleanup, io) => describe(m, args.at(-1) ?? '', io, `${args.at(-1)} is `),
 };
 
 function describe(m: Machine, name: string, io: Io, before = ''): number {

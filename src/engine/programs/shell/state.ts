@@ -26,7 +26,7 @@ export interface Frame {
   /** `$0`. */
   readonly name?: string;
   /** Of the command that called it. */
-  readonly plan?: Plan;
+  readonly cleanup?: Cleanup;
 }
 
 /** For the one who makes the next state, before it is anybody's. */
@@ -97,14 +97,14 @@ export type Depths = Readonly<Record<(typeof STACKS)[number], number>>;
 export interface Sub {
   readonly outer: Settings;
   readonly depths: Depths;
-  /** Where the script goes on after `( )`, or the plan of the command that is another shell. */
-  readonly next: number | Plan;
+  /** Where the script goes on after `( )`, or the cleanup of the command that is another shell. */
+  readonly next: number | Cleanup;
   /** When `timeout` ends it. */
   readonly deadline?: number;
 }
 
 /** What is to be done when a command is over. */
-export interface Plan {
+export interface Cleanup {
   readonly depths: Depths;
   /** Its failure is looked at, so `set -e` does not apply. */
   readonly tested: boolean;
@@ -116,13 +116,13 @@ export interface Plan {
 
 /** A program that waits, as plain data: all that it has been told since it began, in one list for each turn. */
 export interface Progress {
-  readonly turns: readonly (readonly Told[])[];
+  readonly turns: readonly (readonly Recorded[])[];
   /** What it has left for itself when it began again. */
   readonly carried?: unknown;
 }
 
 /** One value that a program has got, or the failure that it got instead. */
-export interface Told {
+export interface Recorded {
   readonly value?: unknown;
   readonly failure?: readonly [message: string, code: number];
 }
@@ -130,7 +130,7 @@ export interface Told {
 export interface Pending {
   readonly argv: readonly string[];
   readonly wait: ShellWait;
-  readonly plan: Plan;
+  readonly cleanup: Cleanup;
   /** How far a program has come; absent for the shell's own commands, which are simply called again. */
   readonly progress?: Progress;
 }
@@ -186,14 +186,14 @@ export function endForeground(state: ShellState, code: number): ShellState {
   if (!state.pending) return state;
   return {
     ...state,
-    pending: { plan: state.pending.plan, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } },
+    pending: { cleanup: state.pending.cleanup, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } },
   };
 }
 
 /** Whether the command in the foreground runs in the shell's own place: after `exec`, or as the last of `sh -c`. */
-export function isLastCommand({ frames, subs, traps, pending }: ShellState, plan = pending?.plan): boolean {
+export function isLastCommand({ frames, subs, traps, pending }: ShellState, cleanup = pending?.cleanup): boolean {
   if (subs.length > 0) return false;
-  if (plan?.exits) return true;
+  if (cleanup?.exits) return true;
   const [frame] = frames;
   if (frames.length !== 1 || !frame || Object.keys(traps).length > 0) return false;
   const program = compile(frame.source);

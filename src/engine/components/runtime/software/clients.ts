@@ -2,8 +2,8 @@ import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
 import { baseName, print } from '../../../programs/shell/tools/io.ts';
 import { connect, directly } from '../../../programs/shell/tools/network.ts';
 import type { Io, Run } from '../../../programs/shell/world.ts';
+import { option, portOf } from './behaviour.ts';
 import { mysql, psql, redisCli, type Server } from './database-clients.ts';
-import { option, portOf } from './program.ts';
 
 /** A client of a database, as probes and init containers use it: it works when its server is there. */
 interface Client {

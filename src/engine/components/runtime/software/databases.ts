@@ -2,8 +2,8 @@ import { parseJson } from '../../../api/json.ts';
 import { filesOf } from '../files.ts';
 import { imageFor } from '../images.ts';
 import type { Container, ContainerdState, Incoming } from '../state.ts';
+import type { Behaviour } from './behaviour.ts';
 import type { Command, DatabaseServer } from './database-command.ts';
-import type { Program } from './program.ts';
 import { redisCommand } from './redis.ts';
 import { sqlCommand } from './sql.ts';
 import type { HttpAnswer } from './web-servers.ts';
@@ -12,7 +12,7 @@ import type { HttpAnswer } from './web-servers.ts';
 export function answerCommand(
   state: ContainerdState,
   row: Container,
-  program: Program,
+  program: Behaviour,
   request: Incoming,
   at: number,
 ): HttpAnswer | undefined {

@@ -1,4 +1,4 @@
-import { exits, type Launch, type Program } from './program.ts';
+import { type Behaviour, exits, type Launch } from './behaviour.ts';
 
 /** What an entry point says before it gives up; false if it has all that it needs. */
 type Demand = (launch: Launch) => readonly string[] | false;
@@ -56,7 +56,7 @@ const DEMANDS: Readonly<Record<string, Demand>> = {
 };
 
 /** How an image's entry point ends when a setting is missing that it cannot do without. */
-export function unmetDemand(launch: Launch): Program | undefined {
+export function unmetDemand(launch: Launch): Behaviour | undefined {
   const { name } = launch.image;
   const complaint = Object.hasOwn(DEMANDS, name) && DEMANDS[name]?.(launch);
   return complaint ? exits(launch, 1, complaint) : undefined;

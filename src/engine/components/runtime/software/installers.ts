@@ -1,24 +1,39 @@
 import type { Secret, ValidatingWebhookConfiguration } from '../../../../model/api/generated/types.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
 import type { Call } from '../../../api/client/messages.ts';
-import { type Launch, option } from './program.ts';
+import { sha256Hex } from '../../../kernel/sha256.ts';
+import type { Io, Program, Programs, Run } from '../../../programs/shell/world.ts';
+import { option } from './behaviour.ts';
 
-/** The calls that a program makes when it starts. Each is answered with its object, or with nothing if that exists already. */
-export type Chore = Generator<Call, void, unknown>;
-
-/** `secretText` stands for what the program draws by chance. */
-type Installer = (launch: Launch, namespace: string, secretText: string) => Chore;
-
+export const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const REGISTRATION = '/apis/admissionregistration.k8s.io/v1';
 const secrets = (namespace: string): string => `/api/v1/namespaces/${namespace}/secrets`;
 const pem = (type: string, text: string): string =>
   encodeBase64(`-----BEGIN ${type}-----\n${encodeBase64(text)}\n-----END ${type}-----\n`);
 
-const create = (namespace: string, name: string | undefined, data: Secret['data']): Call => ({
-  method: 'POST',
-  path: secrets(namespace),
-  body: { apiVersion: 'v1', kind: 'Secret', metadata: { name }, data },
-});
+/** A call is answered with its object, or with nothing if that exists already. */
+function* api<T>(call: Call): Run<T> {
+  const asked: ApiCall = { ask: 'request', call };
+  return (yield asked) as T;
+}
+
+export interface ApiCall {
+  readonly ask: 'request';
+  readonly call: Call;
+}
+
+const get = <T>(path: string): Run<T> => api({ method: 'GET', path });
+
+const create = (namespace: string, name: string | undefined, data: Secret['data']): Run<unknown> =>
+  api({
+    method: 'POST',
+    path: secrets(namespace),
+    body: { apiVersion: 'v1', kind: 'Secret', metadata: { name }, data },
+  });
+
+const namespaceOf = (io: Io): string => io.world.readFile(`${ACCOUNT}/namespace`) ?? 'default';
+/** Stands for what the program would draw by chance. */
+const secretOf = (io: Io): string => sha256Hex(io.world.hostname).slice(0, 16);
 
 const certificates = (name: string, key: string) => ({
   'ca.crt': pem('CERTIFICATE', `CN=${name}-ca`),
@@ -26,12 +41,13 @@ const certificates = (name: string, key: string) => ({
   'tls.key': pem('EC PRIVATE KEY', key),
 });
 
-function* get<T>(path: string): Generator<Call, T, unknown> {
-  return (yield { method: 'GET', path }) as T;
-}
-
 /** Tells the API server whom to trust for the webhooks of a configuration. */
-function* inject(phase: string, name: string | undefined, caBundle: string | undefined, failurePolicy?: string): Chore {
+function* inject(
+  phase: string,
+  name: string | undefined,
+  caBundle: string | undefined,
+  failurePolicy?: string,
+): Run<void> {
   const path = `${REGISTRATION}/${phase}webhookconfigurations/${name}`;
   const configuration = yield* get<ValidatingWebhookConfiguration>(path);
   const webhooks = (configuration.webhooks ?? []).map((hook) => ({
@@ -39,56 +55,71 @@ function* inject(phase: string, name: string | undefined, caBundle: string | und
     ...(failurePolicy && { failurePolicy }),
     clientConfig: { ...hook.clientConfig, caBundle: caBundle ?? '' },
   }));
-  yield { method: 'PUT', path, body: { ...configuration, webhooks } };
+  yield* api({ method: 'PUT', path, body: { ...configuration, webhooks } });
 }
 
 /** By the end of the image's name. Source: the options and Roles in each project's install file. */
-const INSTALLERS: Readonly<Record<string, Installer>> = {
-  *'/kube-webhook-certgen'({ argv }, own, key) {
-    const [namespace, name] = [option(argv, 'namespace') ?? own, option(argv, 'secret-name')];
+const INSTALLERS: Programs = {
+  *'/kube-webhook-certgen'(argv, io) {
+    const [namespace, name] = [option(argv, 'namespace') ?? namespaceOf(io), option(argv, 'secret-name')];
     const [ca = 'ca', cert = 'cert', keyName = 'key'] = ['ca-name', 'cert-name', 'key-name'].map((flag) =>
       option(argv, flag),
     );
-    const made = certificates(option(argv, 'host')?.split(',')[0] ?? '', key);
+    const made = certificates(option(argv, 'host')?.split(',')[0] ?? '', secretOf(io));
     if (argv.includes('create'))
-      yield create(namespace, name, { [ca]: made['ca.crt'], [cert]: made['tls.crt'], [keyName]: made['tls.key'] });
-    if (!argv.includes('patch') || !option(argv, 'webhook-name')) return;
+      yield* create(namespace, name, { [ca]: made['ca.crt'], [cert]: made['tls.crt'], [keyName]: made['tls.key'] });
+    if (!argv.includes('patch') || !option(argv, 'webhook-name')) return 0;
     const { data } = yield* get<Secret>(`${secrets(namespace)}/${name}`);
     for (const phase of ['validating', 'mutating'].filter((one) => option(argv, `patch-${one}`) !== 'false'))
       yield* inject(phase, option(argv, 'webhook-name'), data?.[ca], option(argv, 'patch-failure-policy'));
+    return 0;
   },
-  *'/argocd'({ argv }, namespace, password) {
+  *'/argocd'(argv, io) {
     if (argv.includes('redis-initial-password'))
-      yield create(namespace, 'argocd-redis', { auth: encodeBase64(password) });
-    if (argv[0]?.endsWith('argocd-server'))
-      yield create(namespace, 'argocd-initial-admin-secret', { password: encodeBase64(password) });
+      yield* create(namespaceOf(io), 'argocd-redis', { auth: encodeBase64(secretOf(io)) });
+    if (argv[1]?.endsWith('argocd-server'))
+      yield* create(namespaceOf(io), 'argocd-initial-admin-secret', { password: encodeBase64(secretOf(io)) });
+    return 0;
   },
-  *'metallb/controller'({ env }, namespace, key) {
-    const memberlist = env('METALLB_ML_SECRET_NAME');
-    if (memberlist) yield create(namespace, memberlist, { secretkey: encodeBase64(key) });
-    const { items } = yield* get<{ items: Secret[] }>(secrets(namespace));
+  *'metallb/controller'(_argv, io) {
+    const memberlist = io.get('METALLB_ML_SECRET_NAME');
+    if (memberlist) yield* create(namespaceOf(io), memberlist, { secretkey: encodeBase64(secretOf(io)) });
+    const { items } = yield* get<{ items: Secret[] }>(secrets(namespaceOf(io)));
     const secret = items.find(({ metadata }) => /webhook.*-cert$/.test(metadata.name));
-    if (secret === undefined) return;
-    const data = { ...certificates('metallb-webhook-service', key), ...secret.data };
-    yield { method: 'PUT', path: `${secrets(namespace)}/${secret.metadata.name}`, body: { ...secret, data } };
+    if (secret === undefined) return 0;
+    const data = { ...certificates('metallb-webhook-service', secretOf(io)), ...secret.data };
+    yield* api({
+      method: 'PUT',
+      path: `${secrets(namespaceOf(io))}/${secret.metadata.name}`,
+      body: { ...secret, data },
+    });
     yield* inject('validating', 'metallb-webhook-configuration', data['ca.crt']);
+    return 0;
   },
-  *'/contour'({ argv }, namespace, key) {
-    if (!argv.includes('certgen')) return;
-    for (const name of ['contour', 'envoy']) yield create(namespace, `${name}cert`, certificates(name, key));
+  *'/contour'(argv, io) {
+    if (!argv.includes('certgen')) return 0;
+    for (const name of ['contour', 'envoy'])
+      yield* create(namespaceOf(io), `${name}cert`, certificates(name, secretOf(io)));
+    return 0;
   },
-  *'kedacore/keda'({ argv }, namespace, key) {
+  *'kedacore/keda'(argv, io) {
     if (option(argv, 'enable-cert-rotation') === 'true')
-      yield create(namespace, option(argv, 'cert-secret-name') ?? 'kedaorg-certs', certificates('keda-operator', key));
+      yield* create(
+        namespaceOf(io),
+        option(argv, 'cert-secret-name') ?? 'kedaorg-certs',
+        certificates('keda-operator', secretOf(io)),
+      );
+    return 0;
   },
-  *'/cert-manager-webhook'({ argv }, namespace, key) {
+  *'/cert-manager-webhook'(argv, io) {
     const name = option(argv, 'dynamic-serving-ca-secret-name');
     if (name)
-      yield create(
-        option(argv, 'dynamic-serving-ca-secret-namespace') ?? namespace,
+      yield* create(
+        option(argv, 'dynamic-serving-ca-secret-namespace') ?? namespaceOf(io),
         name,
-        certificates('cert-manager-webhook', key),
+        certificates('cert-manager-webhook', secretOf(io)),
       );
+    return 0;
   },
   *'/cert-manager-cainjector'() {
     for (const phase of ['mutating', 'validating']) {
@@ -101,9 +132,10 @@ const INSTALLERS: Readonly<Record<string, Installer>> = {
           yield* inject(phase, metadata.name, (yield* get<Secret>(`${secrets(namespace)}/${name}`)).data?.['ca.crt']);
       }
     }
+    return 0;
   },
 };
 
 /** What the program of this image makes for others when it starts. */
-export const installerOf = (image: string): Installer | undefined =>
+export const installerOf = (image: string): Program | undefined =>
   Object.entries(INSTALLERS).find(([end]) => image.endsWith(end))?.[1];

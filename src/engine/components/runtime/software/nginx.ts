@@ -3,8 +3,8 @@ import { matchesPattern } from '../../../programs/shell/regex.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
 import { baseName } from '../../../programs/shell/tools/io.ts';
 import { hasCapability } from '../capabilities.ts';
+import { type Behaviour, exits, isLoopback, type Launch, main, option, portOf } from './behaviour.ts';
 import { type Includes, readConfig, type Site, sitesOf } from './nginx-config.ts';
-import { exits, isLoopback, type Launch, main, option, type Program, portOf } from './program.ts';
 
 const HOME = '/etc/nginx';
 const SCRIPT = '/docker-entrypoint.sh:';
@@ -21,7 +21,7 @@ const ENTRYPOINT_LINES = [
 ];
 
 /** nginx listens and answers as its configuration says, or ends with what is wrong with that. */
-export function nginx(launch: Launch): Program | undefined {
+export function nginx(launch: Launch): Behaviour | undefined {
   const { argv, image, isPrepared } = launch;
   if (image.http !== 'files') return undefined;
   if (argv.some((word) => /^-v$/i.test(word))) return exits(launch, 0, ['nginx version: nginx/{version}']);
@@ -34,7 +34,7 @@ export function nginx(launch: Launch): Program | undefined {
   }
 }
 
-function configured(launch: Launch, path: string): Program {
+function configured(launch: Launch, path: string): Behaviour {
   const { argv } = launch;
   if (launch.read(absolute(HOME, path)) === undefined)
     throw new Failure(`open() "${path}" failed (2: No such file or directory)`);

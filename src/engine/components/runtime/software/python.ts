@@ -1,10 +1,10 @@
 import { absolute } from '../../../programs/shell/streams.ts';
 import { baseName } from '../../../programs/shell/tools/io.ts';
-import { exits, isLoopback, type Launch, option, type Program, portOf, serves, unknown } from './program.ts';
+import { type Behaviour, exits, isLoopback, type Launch, option, portOf, serves, unknown } from './behaviour.ts';
 import { follow } from './script-follower.ts';
 
 /** Python's own web server, or a script as far as `script-follower.ts` can follow it. */
-export function python(launch: Launch): Program {
+export function python(launch: Launch): Behaviour {
   const { argv, cwd } = launch;
   if (/^(http\.server|SimpleHTTPServer)$/.test(option(argv, 'm') ?? '')) {
     const ports = [portOf(argv.find((word) => /^\d+$/.test(word))) ?? 8000];
@@ -20,7 +20,7 @@ export function python(launch: Launch): Program {
 }
 
 /** A script of Node or Perl, whose simplest statements are turned into Python's. */
-export const translated = (launch: Launch, inline: string | undefined): Program =>
+export const translated = (launch: Launch, inline: string | undefined): Behaviour =>
   scripted(launch, inline, (source) =>
     source
       .replace(
@@ -41,7 +41,7 @@ export const translated = (launch: Launch, inline: string | undefined): Program 
 const LEAK = /while (True|1):\s+\w+(\.append\(| *\+= *)(bytearray|b?["'].["'] *\*)/;
 
 /** The script is on the command line, in a file, or on standard input. */
-function scripted(launch: Launch, inline: string | undefined, toPython: (source: string) => string): Program {
+function scripted(launch: Launch, inline: string | undefined, toPython: (source: string) => string): Behaviour {
   const { argv, cwd, input = '' } = launch;
   const [file] = argv.slice(1).filter((word) => !word.startsWith('-'));
   const readsInput = argv.slice(1).every((word) => /^-u?$/.test(word));

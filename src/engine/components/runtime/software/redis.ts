@@ -1,7 +1,7 @@
 import { parseJson } from '../../../api/json.ts';
 import { matchesPattern } from '../../../programs/shell/regex.ts';
+import { option } from './behaviour.ts';
 import type { Command, DatabaseServer, Result } from './database-command.ts';
-import { option } from './program.ts';
 import { setting } from './servers.ts';
 
 /** The keys are kept where Redis saves them, so they outlive the container only on a volume. */

@@ -1,7 +1,7 @@
 import { evaluate } from '../../../programs/shell/arithmetic.ts';
 import { Failure } from '../../../programs/shell/failure.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
-import type { Launch } from './program.ts';
+import type { Launch } from './behaviour.ts';
 
 /** What a script comes to, as far as its statements are understood. */
 export interface Followed {

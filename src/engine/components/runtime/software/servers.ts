@@ -1,19 +1,19 @@
 import { absolute } from '../../../programs/shell/streams.ts';
 import { HOSTNAME, LIVENESS, NETEXEC } from '../routes.ts';
-import { nginx } from './nginx.ts';
 import {
+  type Behaviour,
+  type Behaviours,
   exits,
   isLoopback,
   type Launch,
   LEAST_BYTES,
   main,
   option,
-  type Program,
   portOf,
-  type Software,
   serves,
   unknown,
-} from './program.ts';
+} from './behaviour.ts';
+import { nginx } from './nginx.ts';
 
 /** The usual names of the option that moves a server. */
 const PORT_OPTIONS = [
@@ -28,7 +28,7 @@ const PORT_OPTIONS = [
 ];
 
 /** The image's own server, where its options or its variable for that say; else at `address`, or where it always is. */
-export function server(launch: Launch, address?: string, bind?: string): Program {
+export function server(launch: Launch, address?: string, bind?: string): Behaviour {
   const { image, argv, env } = launch;
   const program = main(launch);
   // An image that a user has described without ports has those that its pod declares.
@@ -49,7 +49,7 @@ const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undef
   path && read(absolute(cwd, path));
 
 /** Servers that have settings of their own. Source: the documentation of each image. */
-export const servers: Software = {
+export const servers: Behaviours = {
   ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, agnhost },
   ...{ 'redis-server': redis, 'redis-sentinel': redis, 'httpd-foreground': apache, httpd: apache },
   'http-echo': (launch) => {
@@ -78,7 +78,7 @@ export const servers: Software = {
 const NO_IP_SANS =
   '{klogError} scraper.go:149] "Failed to scrape node" err="Get \\"https://{nodeIP}:10250/metrics/resource\\": tls: failed to verify certificate: x509: cannot validate certificate for {nodeIP} because it doesn\'t contain any IP SANs" node="{node}"';
 
-function redis(launch: Launch): Program {
+function redis(launch: Launch): Behaviour {
   const { argv } = launch;
   const path = argv[1]?.startsWith('-') ? undefined : argv[1];
   const file = fileOf(launch, path);
@@ -89,13 +89,13 @@ function redis(launch: Launch): Program {
   return { ...server(launch, setting(file, 'port') ?? usual, option(argv, 'bind') ?? setting(file, 'bind')), isDaemon };
 }
 
-function postgres(launch: Launch): Program {
+function postgres(launch: Launch): Behaviour {
   const words = launch.argv.join('\n');
   const all = `${fileOf(launch, setting(words, 'config_file')) ?? ''}\n${words}`;
   return server(launch, option(launch.argv, 'p') ?? setting(all, 'port'), setting(all, 'listen_addresses'));
 }
 
-function mysql(launch: Launch): Program {
+function mysql(launch: Launch): Behaviour {
   const paths = [
     '/etc/my.cnf',
     '/etc/mysql/my.cnf',
@@ -105,7 +105,7 @@ function mysql(launch: Launch): Program {
   return server(launch, setting(all, 'port'), option(launch.argv, 'bind-address') ?? setting(all, 'bind-address'));
 }
 
-function apache(launch: Launch): Program {
+function apache(launch: Launch): Behaviour {
   const file = fileOf(launch, option(launch.argv, 'f') ?? '/usr/local/apache2/conf/httpd.conf');
   return {
     ...server(launch, setting(file, 'Listen')),
@@ -114,7 +114,7 @@ function apache(launch: Launch): Program {
   };
 }
 
-function agnhost(launch: Launch): Program {
+function agnhost(launch: Launch): Behaviour {
   const port = (fallback: number, name = 'http-port'): number => portOf(option(launch.argv, name)) ?? fallback;
   switch (launch.argv[1]) {
     case 'liveness':
@@ -145,7 +145,7 @@ function agnhost(launch: Launch): Program {
 }
 
 /** A small tool that listens. */
-function listener(launch: Launch, address: string | undefined): Program {
+function listener(launch: Launch, address: string | undefined): Behaviour {
   const ports = [portOf(address) ?? 80];
   return {
     ...serves(launch, ports),
@@ -156,13 +156,13 @@ function listener(launch: Launch, address: string | undefined): Program {
   };
 }
 
-const netcat = (launch: Launch): Program | undefined =>
+const netcat = (launch: Launch): Behaviour | undefined =>
   launch.argv.some((word) => /^-\w*l|^--listen$/.test(word))
     ? listener(launch, option(launch.argv, 'p') ?? launch.argv.findLast((word) => /^\d+$/.test(word)))
     : undefined;
 
 /** The servers of BusyBox, which many images have. */
-export const smallServers: Software = {
+export const smallServers: Behaviours = {
   ...{ nc: netcat, ncat: netcat, netcat },
   httpd: (launch) => {
     const argv = launch.argv.flatMap((word) =>

@@ -4,8 +4,8 @@ import { Failure } from '../../../programs/shell/failure.ts';
 import { type HttpQuestion, STAND_IN, statusLine } from '../../../programs/shell/network.ts';
 import { regex } from '../../../programs/shell/regex.ts';
 import { absolute } from '../../../programs/shell/streams.ts';
+import { type Behaviour, portOf } from './behaviour.ts';
 import type { Location, Site } from './nginx-config.ts';
-import { type Program, portOf } from './program.ts';
 
 export interface HttpAnswer {
   readonly status: number;
@@ -18,7 +18,7 @@ export interface HttpAnswer {
 }
 
 /** A request as a web server sees it, with the files that it may serve. */
-export interface Visit {
+export interface FileRequest {
   readonly path: string;
   readonly host: string;
   readonly port: number;
@@ -34,13 +34,16 @@ export const errorPage = (status: number): HttpAnswer => ({
 });
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */
-export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): HttpAnswer | { readonly passTo: string } {
+export function serveFiles(
+  { sites, docRoot, http }: Behaviour,
+  request: FileRequest,
+): HttpAnswer | { readonly passTo: string } {
   if (sites === undefined)
-    return fileAt(`${docRoot}/${visit.path}`, ['index.html'], http === 'listing' ? 200 : 404, visit);
-  const { settings = {} } = locationOf(sites, visit) ?? {};
+    return fileAt(`${docRoot}/${request.path}`, ['index.html'], http === 'listing' ? 200 : 404, request);
+  const { settings = {} } = locationOf(sites, request) ?? {};
   const { root = ['/etc/nginx/html'], alias, index = ['index.html'], try_files: tries, autoindex } = settings;
   const filled = (text: string): string =>
-    text.replace(/\$\{?([a-z_]+)\}?/g, (_all, name: string) => visit.values[name] ?? '');
+    text.replace(/\$\{?([a-z_]+)\}?/g, (_all, name: string) => request.values[name] ?? '');
   if (settings.return) {
     const [status, text] = settings.return;
     const code = Number(status) || 302;
@@ -51,8 +54,8 @@ export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): Htt
   if (settings.proxy_pass) {
     // With a path of its own it replaces the part of the request's that the location has matched.
     const [, origin, own] = /^(\w+:\/\/[^/]*)(.*)/.exec(filled(settings.proxy_pass[0] ?? '')) ?? [];
-    const matched = own ? (locationOf(sites, visit)?.match.at(-1)?.length ?? 0) : 0;
-    return { passTo: `${origin}${own}${visit.values.request_uri?.slice(matched)}` };
+    const matched = own ? (locationOf(sites, request)?.match.at(-1)?.length ?? 0) : 0;
+    return { passTo: `${origin}${own}${request.values.request_uri?.slice(matched)}` };
   }
   if (settings.pass)
     return {
@@ -60,11 +63,11 @@ export function serveFiles({ sites, docRoot, http }: Program, visit: Visit): Htt
       body: `The simulated nginx does not pass requests on to ${settings.pass[0]}.\n`,
       headers: STAND_IN,
     };
-  const prefix = alias ? (locationOf(sites, visit)?.match.at(-1) ?? '') : '';
-  const answers = (tries?.map(filled) ?? [visit.path]).map((path) =>
+  const prefix = alias ? (locationOf(sites, request)?.match.at(-1) ?? '') : '';
+  const answers = (tries?.map(filled) ?? [request.path]).map((path) =>
     path.startsWith('=')
       ? errorPage(Number(path.slice(1)) || 404)
-      : fileAt((alias ?? root)[0] + path.slice(prefix.length), index, autoindex?.[0] === 'on' ? 200 : 403, visit),
+      : fileAt((alias ?? root)[0] + path.slice(prefix.length), index, autoindex?.[0] === 'on' ? 200 : 403, request),
   );
   return answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
 }
@@ -103,7 +106,12 @@ export function withHeaders(
 }
 
 /** `withoutIndex`: the status for a directory that has no index; with 200 its names are listed. */
-function fileAt(given: string, index: readonly string[], withoutIndex: number, { read, list }: Visit): HttpAnswer {
+function fileAt(
+  given: string,
+  index: readonly string[],
+  withoutIndex: number,
+  { read, list }: FileRequest,
+): HttpAnswer {
   const path = absolute('/', given);
   for (const name of given.endsWith('/') ? index : ['', ...index]) {
     const body = read(absolute(path, name));
@@ -116,7 +124,7 @@ function fileAt(given: string, index: readonly string[], withoutIndex: number, {
 }
 
 /** An exact match, else the first expression, else the longest prefix. Source: nginx.org/en/docs/http/request_processing.html */
-function locationOf(sites: readonly Site[], { path, host, port }: Visit): Location | undefined {
+function locationOf(sites: readonly Site[], { path, host, port }: FileRequest): Location | undefined {
   const here = sites.filter(({ listens }) => listens.some(([address]) => (portOf(address) ?? 80) === port));
   const { locations = [] } =
     here.find(({ names }) => names.includes(host)) ??

@@ -1,8 +1,8 @@
-import { exits, type Launch, option, type Program, type Software, serves, unknown } from './program.ts';
+import { type Behaviour, type Behaviours, exits, type Launch, option, serves, unknown } from './behaviour.ts';
 import { python, translated } from './python.ts';
 
 /** Programs that compute or use memory, in whichever image has them. */
-export const workers: Software = {
+export const workers: Behaviours = {
   ...{ stress, 'stress-ng': stress, perl, python, python3: python },
   top: (launch) =>
     launch.taskMs === undefined
@@ -22,7 +22,7 @@ export const workers: Software = {
 const SIZES: Readonly<Record<string, number>> = { k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 const TIMES: Readonly<Record<string, number>> = { m: 60, h: 3600, d: 86_400 };
 
-function stress(launch: Launch): Program {
+function stress(launch: Launch): Behaviour {
   const { argv, image } = launch;
   const amount = (units: Readonly<Record<string, number>>, ...names: string[]): number => {
     const [, digits = 0, unit = ''] = /^(\d{1,12})(\w?)/.exec(option(argv, ...names) ?? '') ?? [];
@@ -44,7 +44,7 @@ function stress(launch: Launch): Program {
 const PI_MS = 6_000;
 const PI_DIGITS_MAX = 5_000;
 
-function perl(launch: Launch): Program {
+function perl(launch: Launch): Behaviour {
   const digits = Number(/bpi\((\d+)\)/.exec(launch.argv.join(' '))?.[1] ?? 0);
   if (digits > PI_DIGITS_MAX)
     return unknown({ ...launch, taskMs: PI_MS }, `computing more than ${PI_DIGITS_MAX} digits of pi`);

@@ -103,6 +103,17 @@ it.each([
 
 describe('the shell of the laptop', () => {
   it.each([
+    ["ssh-keygen -qf id -N ''; stat -c '%a %n' id id.pub", '600 id\n644 id.pub'],
+    [
+      'mkdir kz; echo "configMapGenerator: [{name: a}]" > kz/kustomization.yaml; kustomize build kz | grep kind',
+      'kind: ConfigMap',
+    ],
+    ['docker build . 2>&1 | grep -c orrery-images; podman build . 2>&1 | grep -c orrery-images', '1\n1'],
+    [
+      'echo "172.18.0.2 shop.test" | sudo tee -a /etc/hosts >/dev/null; ping -c1 shop.test | head -1',
+      'PING shop.test (172.18.0.2): 56 data bytes',
+    ],
+    ['timeout 3 watch -t echo seen | grep -c seen', '2'],
     ['timeout 3 kubectl get pod web -w -o name; echo $?; kubectl label pod web a=b', 'pod/web\n124\npod/web labeled'],
     ["sh -c '(sleep 2; echo one; exit 3) & wait $!; echo two $?'", expect.stringMatching(/one\ntwo 3$/)],
     [String.raw`kubectl get pod nope |& grep -oP '\(\K.+?(?=F)'`, expect.stringMatching(/Not$/)],

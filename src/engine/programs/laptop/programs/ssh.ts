@@ -1,7 +1,7 @@
 import { Failure } from '../../shell/failure.ts';
 import { quoted } from '../../shell/state.ts';
 import type { Io } from '../../shell/world.ts';
-import { errand, type Run, runCommand, type TerminalWorld } from '../program.ts';
+import { askMachine, type Run, runCommand, type TerminalWorld } from '../program.ts';
 
 /** `ssh NODE [COMMAND]`: a shell as root on one of the cluster's machines. */
 export function* ssh([, ...args]: readonly string[], io: Io): Run {
@@ -12,9 +12,9 @@ export function* ssh([, ...args]: readonly string[], io: Io): Run {
     return 255;
   };
   if (name === undefined) return fail('usage: ssh NODE [command]');
-  const host = yield* errand(io.world.wallNow, { kind: 'find', name });
+  const host = yield* askMachine(io.world.wallNow, { kind: 'find', name });
   if (!host) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`);
-  if (!(yield* errand(io.world.wallNow, { kind: 'find', name }, host)))
+  if (!(yield* askMachine(io.world.wallNow, { kind: 'find', name }, host)))
     return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
   const command = args
     .slice(at + 1)
@@ -40,7 +40,7 @@ export function* docker([, verb = '', ...args]: readonly string[], io: Io): Run 
 /** Any program that looks into a node: the node itself runs it. */
 export function* onNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const { host, wallNow } = io.world;
-  const result = yield* errand(wallNow, { kind: 'tool', argv, cwd: io.cwd }, host);
+  const result = yield* askMachine(wallNow, { kind: 'tool', argv, cwd: io.cwd }, host);
   if (result === undefined) throw new Failure(`${host} does not answer; exit leaves it.`, 255);
   io.out(result.out);
   io.errText(result.err);

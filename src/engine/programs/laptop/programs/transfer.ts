@@ -13,7 +13,7 @@ import type { Io, Network, Run as Waiting } from '../../shell/world.ts';
 import { isApiServer, userIn } from '../credentials.ts';
 import { apiCallOf, apiReplyOf, download, NOT_FETCHED, type Output } from '../http.ts';
 import {
-  errand,
+  askMachine,
   type Identity,
   next,
   open,
@@ -36,7 +36,7 @@ const CONNECT_MS = 130_000;
 export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question): Waiting<ReplyTo<Question>> {
   const { world } = io;
   if (question.for !== 'http') {
-    const reply = yield* errand(world.wallNow, { kind: 'network', question }, world.host);
+    const reply = yield* askMachine(world.wallNow, { kind: 'network', question }, world.host);
     return reply ?? (question.for === 'ping' ? {} : { records: [], isLost: true });
   }
   const { url, request: asked, isTrusting, timeoutMs = CONNECT_MS } = question;
@@ -69,7 +69,7 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
     if (reply !== undefined) return 'relayAs' in reply ? yield* askApi(invocation, asked, reply.relayAs) : reply;
     if (host === undefined) return { failure: 'refused' };
   }
-  const reply = yield* errand(invocation.now(), { kind: 'network', question }, host);
+  const reply = yield* askMachine(invocation.now(), { kind: 'network', question }, host);
   return (reply as HttpReply | undefined) ?? { failure: 'silence' };
 }
 
@@ -85,9 +85,9 @@ function* askApi(invocation: Output, asked: HttpRequest, as: Identity): Run<Http
 export function* followApi(invocation: Output, call: Call, as: Identity): Run<Answer | undefined> {
   yield* open(call, as);
   for (;;) {
-    const happening = yield* next();
-    if (happening.type === 'end') return happening.answer;
-    if (happening.type === 'data') invocation.out(happening.text);
-    if (happening.type === 'events') for (const event of happening.events) invocation.out(`${JSON.stringify(event)}\n`);
+    const event = yield* next();
+    if (event.type === 'end') return event.answer;
+    if (event.type === 'data') invocation.out(event.text);
+    if (event.type === 'events') for (const one of event.events) invocation.out(`${JSON.stringify(one)}\n`);
   }
 }

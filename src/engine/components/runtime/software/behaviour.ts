@@ -6,7 +6,7 @@ import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
 
 /** What a process with these arguments does. */
-export interface Program {
+export interface Behaviour {
   /** `serve`: runs until it is stopped. `shell`: a script decides. `exit`: ends by itself after `afterMs`. */
   readonly kind: 'serve' | 'shell' | 'exit';
   /** Arguments with the image's defaults applied. */
@@ -64,13 +64,13 @@ export interface Launch {
 }
 
 /** What programs of these names do; undefined: nothing special with these arguments. */
-export type Software = Readonly<Record<string, (launch: Launch) => Program | undefined>>;
+export type Behaviours = Readonly<Record<string, (launch: Launch) => Behaviour | undefined>>;
 
 /** What the smallest process takes. */
 export const LEAST_BYTES = 1_048_576;
 
 /** The program that the image is for. */
-export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Program {
+export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Behaviour {
   const { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component } = image;
   const given = { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component };
   const { routes, exitAfterMs, exitCode = 0 } = image;
@@ -83,7 +83,7 @@ export function serves(
   launch: Pick<Launch, 'image' | 'argv'>,
   ports: readonly number[] = [],
   routes?: readonly Route[],
-): Program {
+): Behaviour {
   const { routes: _own, ...program } = main(launch);
   return {
     ...program,
@@ -103,7 +103,7 @@ export const exits = (
   exitCode: number,
   lastWords: readonly string[] = [],
   afterMs = 50,
-): Program => ({
+): Behaviour => ({
   ...serves(launch),
   kind: 'exit',
   memoryBytes: LEAST_BYTES,
@@ -115,7 +115,7 @@ export const exits = (
 const UNKNOWN_BYTES = 24 * LEAST_BYTES;
 
 /** A program that nobody has described does its work: it ends well or goes on, within the limit that it was given. */
-export function unknown(launch: Launch, what = `the program ${launch.argv[0]}`): Program {
+export function unknown(launch: Launch, what = `the program ${launch.argv[0]}`): Behaviour {
   const { taskMs, memoryLimit } = launch;
   const where = launch.declaredPorts?.length ? `port ${launch.declaredPorts.join(', ')}` : 'every port';
   const outcome = taskMs === undefined ? `it is assumed to keep running and to answer "OK!" on ${where}` : SUCCEEDS;

@@ -1,9 +1,9 @@
 import { parseJson } from '../../../../api/json.ts';
 import { EPOCH_SECONDS } from '../../../../api/time.ts';
-import { NotModelled } from '../../../shell/assumptions.ts';
-import { read } from '../../../shell/tools/io.ts';
-import { type Options, readOptions } from '../../../shell/tools/options.ts';
-import type { Io } from '../../../shell/world.ts';
+import { NotModelled } from '../../assumptions.ts';
+import type { Io } from '../../world.ts';
+import { read } from '../io.ts';
+import { type Options, readOptions } from '../options.ts';
 import { check, evaluate } from './evaluate.ts';
 import { type Filter, parseFilter } from './parse.ts';
 import { compare, fail, isObject, isTrue } from './values.ts';

@@ -9,7 +9,7 @@ export interface ToolResult {
 }
 
 /** What programs want of the machines themselves, past the API server. `src/engine/programs/node-tools/` does it. */
-export interface Errands {
+export interface MachineQueries {
   /** Which node has this name or address. */
   readonly find: { readonly asked: { readonly name: string }; readonly result: string | null };
   readonly tool: {
@@ -19,18 +19,20 @@ export interface Errands {
   readonly network: { readonly asked: { readonly question: Question }; readonly result: ReplyTo<Question> };
 }
 
-export type Errand = { [Kind in keyof Errands]: { readonly kind: Kind } & Errands[Kind]['asked'] }[keyof Errands];
+export type MachineQuery = {
+  [Kind in keyof MachineQueries]: { readonly kind: Kind } & MachineQueries[Kind]['asked'];
+}[keyof MachineQueries];
 
-export interface ErrandRequest extends BaseBody {
-  readonly type: 'errand';
+export interface MachineRequest extends BaseBody {
+  readonly type: 'machineRequest';
   readonly requestId: number;
-  readonly errand: Errand;
+  readonly query: MachineQuery;
   /** For whom the sender asks; it comes back with the answer. */
   readonly caller?: Address;
 }
 
-export interface ErrandDone extends BaseBody {
-  readonly type: 'errandDone';
+export interface MachineResponse extends BaseBody {
+  readonly type: 'machineResponse';
   readonly reply: true;
   readonly requestId: number;
   readonly result: unknown;
@@ -39,6 +41,6 @@ export interface ErrandDone extends BaseBody {
 
 declare module '../../kernel/types.ts' {
   interface Bodies {
-    laptopErrands: ErrandRequest | ErrandDone;
+    machineRequests: MachineRequest | MachineResponse;
   }
 }

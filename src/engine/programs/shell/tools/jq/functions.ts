@@ -1,7 +1,7 @@
 import { decodeBase64, encodeBase64 } from '../../../../api/base64.ts';
 import { parseJson } from '../../../../api/json.ts';
 import { EPOCH_SECONDS, timeOf, toRFC3339 } from '../../../../api/time.ts';
-import { regex } from '../../../shell/regex.ts';
+import { regex } from '../../regex.ts';
 import {
   add,
   compare,

@@ -4,14 +4,14 @@ import { sendInput } from '../../api/client/kubelet-api.ts';
 import { cancel, send, timer } from '../../kernel/types.ts';
 import { Failure } from '../shell/failure.ts';
 import { install } from '../shell/file-system.ts';
-import { type Desk, PROCESS_TIMER } from './desk.ts';
-import type { ErrandRequest } from './errands.ts';
 import { filesAt } from './files.ts';
 import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
+import type { MachineRequest } from './machine-requests.ts';
 import { hangUp, listenerAt, respond } from './ports.ts';
-import type { Ask, Happening } from './program.ts';
+import type { LaptopCall, ProcessEvent } from './program.ts';
 import type { Process } from './state.ts';
+import { type LaptopStep, PROCESS_TIMER } from './step.ts';
 import { takeLine } from './typing.ts';
 
 /** A person waits for minutes, not for ten seconds. */
@@ -27,20 +27,20 @@ export interface Reply {
 }
 
 /** Does what a process asks for. It goes on at once, or when the answer has come. */
-export function makeCall(desk: Desk, id: string): void {
+export function makeCall(step: LaptopStep, id: string): void {
   let known: Reply | undefined;
   try {
-    known = answer(desk, id);
+    known = answer(step, id);
   } catch (error) {
     // The files of a node that has lost its power.
     if (!(error instanceof Failure)) throw error;
     known = { reply: undefined };
   }
-  if (known) desk.tasks.push({ process: id, reply: known.reply });
+  if (known) step.tasks.push({ process: id, reply: known.reply });
 }
 
-function answer(desk: Desk, id: string): Reply | undefined {
-  const { laptop, client, env, effects } = desk;
+function answer(step: LaptopStep, id: string): Reply | undefined {
+  const { laptop, client, env, effects } = step;
   const process = laptop.processes.get(id) as Process;
   const { ask } = process;
   switch (ask.ask) {
@@ -60,9 +60,9 @@ function answer(desk: Desk, id: string): Reply | undefined {
       effects.push(send(client.server, request));
       return { reply: requestId };
     }
-    case 'errand': {
+    case 'machine': {
       const requestId = newRequestId(client, env);
-      const request: ErrandRequest = { type: 'errand', requestId, errand: ask.errand };
+      const request: MachineRequest = { type: 'machineRequest', requestId, query: ask.query };
       laptop.streams.set(String(requestId), { process: id });
       effects.push(send(ask.host === undefined ? env.self : `machine@${ask.host}`, request));
       return { reply: requestId };
@@ -73,23 +73,23 @@ function answer(desk: Desk, id: string): Reply | undefined {
       return { reply: undefined };
     }
     case 'close':
-      closeStream(desk, String(ask.stream));
+      closeStream(step, String(ask.stream));
       return { reply: undefined };
     case 'next': {
-      const happening = happened(desk, id, ask);
-      if (happening !== undefined) return { reply: happening };
+      const event = happened(step, id, ask);
+      if (event !== undefined) return { reply: event };
       if (ask.until !== undefined)
         effects.push(timer(PROCESS_TIMER + id, Math.max(0, ask.until - env.wallNow), { periodic: true }));
       return undefined;
     }
     default:
-      return answerHere(desk, id, process, ask);
+      return answerHere(step, id, process, ask);
   }
 }
 
 /** What needs no message. */
-function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply | undefined {
-  const { laptop, env } = desk;
+function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopCall): Reply | undefined {
+  const { laptop, env } = step;
   const { host } = process;
   switch (ask.ask) {
     case 'read':
@@ -101,11 +101,11 @@ function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply |
     case 'install':
       return { reply: install(filesAt(laptop, env, host), ask.files) };
     case 'run':
-      runFor(desk, id, ask.source, ask.host);
+      runFor(step, id, ask.source, ask.host);
       return undefined;
     case 'login':
       if (foregroundOf(laptop, process.shell) !== id || !laptop.terminals.has(process.shell)) return { reply: 0 };
-      logIn(desk, process.shell, ask.host);
+      logIn(step, process.shell, ask.host);
       return undefined;
     case 'listen':
       if (listenerAt(laptop, host, ask.port) !== undefined) return { reply: false };
@@ -114,11 +114,11 @@ function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply |
     case 'dial': {
       const [listener] = listenerAt(laptop, host, ask.port) ?? [];
       if (listener === undefined) return { reply: undefined };
-      notify(desk, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
+      notify(step, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
       return undefined;
     }
     case 'respond':
-      return { reply: respond(desk, ask.to, ask.reply) };
+      return { reply: respond(step, ask.to, ask.reply) };
     case 'recall':
       return { reply: laptop.notes.get(ask.name)?.value };
     case 'remember':
@@ -133,23 +133,23 @@ function answerHere(desk: Desk, id: string, process: Process, ask: Ask): Reply |
 }
 
 /** Something has happened that a process is to look at. */
-export function notify(desk: Desk, id: string, happening: Happening): void {
-  const process = desk.laptop.processes.get(id) as Process;
-  desk.laptop.processes.set(id, { ...process, inbox: [...process.inbox, happening] });
-  goOnWith(desk, id);
+export function notify(step: LaptopStep, id: string, event: ProcessEvent): void {
+  const process = step.laptop.processes.get(id) as Process;
+  step.laptop.processes.set(id, { ...process, inbox: [...process.inbox, event] });
+  goOnWith(step, id);
 }
 
 /** A process that waits for the next thing to happen gets it, if there is one. */
-export function goOnWith(desk: Desk, id: string): void {
-  const { ask, isHeld } = desk.laptop.processes.get(id) ?? {};
-  if (ask?.ask !== 'next' || isHeld || desk.tasks.some((task) => !('shell' in task) && task.process === id)) return;
-  const reply = happened(desk, id, ask);
-  if (reply !== undefined) desk.tasks.push({ process: id, reply });
+export function goOnWith(step: LaptopStep, id: string): void {
+  const { ask, isHeld } = step.laptop.processes.get(id) ?? {};
+  if (ask?.ask !== 'next' || isHeld || step.tasks.some((task) => !('shell' in task) && task.process === id)) return;
+  const reply = happened(step, id, ask);
+  if (reply !== undefined) step.tasks.push({ process: id, reply });
 }
 
 /** The next thing that a process has not looked at yet, if there is one. */
-function happened(desk: Desk, id: string, ask: Ask & { ask: 'next' }): Happening | undefined {
-  const { laptop, env } = desk;
+function happened(step: LaptopStep, id: string, ask: LaptopCall & { ask: 'next' }): ProcessEvent | undefined {
+  const { laptop, env } = step;
   const process = laptop.processes.get(id);
   if (process === undefined) return undefined;
   const [first, ...inbox] = process.inbox;
@@ -163,15 +163,15 @@ function happened(desk: Desk, id: string, ask: Ask & { ask: 'next' }): Happening
 }
 
 /** Tells the server that nobody listens any more. */
-export function closeStream({ laptop, client, effects }: Desk, stream: string): void {
+export function closeStream({ laptop, client, effects }: LaptopStep, stream: string): void {
   if (laptop.streams.delete(stream) === undefined) return;
   effects.push(send(client.server, { type: 'stopWatch', watchId: Number(stream) } as never));
 }
 
 /** A process is over: nothing that it waited for means anything now. */
-export function release(desk: Desk, id: string): void {
-  const { laptop, effects } = desk;
-  for (const [stream, { process }] of [...laptop.streams.entries()]) if (process === id) closeStream(desk, stream);
+export function release(step: LaptopStep, id: string): void {
+  const { laptop, effects } = step;
+  for (const [stream, { process }] of [...laptop.streams.entries()]) if (process === id) closeStream(step, stream);
   effects.push(cancel(PROCESS_TIMER + id));
-  hangUp(desk, id);
+  hangUp(step, id);
 }

@@ -53,4 +53,4 @@ export type Op =
   | { readonly op: 'match'; readonly patterns: readonly Word[]; readonly captures: number }
   | { readonly op: 'function'; readonly name: string; to: number };
 
-export type Program = readonly Op[] | { readonly error: string };
+export type Script = readonly Op[] | { readonly error: string };

@@ -13,7 +13,7 @@ export type Task =
 export type Installed = Readonly<Record<'laptop' | 'node', Programs<TerminalWorld>>>;
 
 /** The laptop while somebody works at it: one step of the engine. */
-export interface Desk {
+export interface LaptopStep {
   readonly laptop: Laptop;
   readonly client: ClientState;
   readonly programs: Installed;
@@ -30,4 +30,4 @@ export const PROCESS_TIMER = 'laptop/process/';
 
 export const ALLOWANCE = 8;
 /** How long what has to wait does so. */
-export const BREATH_MS = 100;
+export const HOLD_MS = 100;
