@@ -28,6 +28,8 @@ pod(
 pod('able', `${SLEEPS}, securityContext: {capabilities: {add: [NET_ADMIN]}}`);
 pod('shared', `${SLEEPS}}, {name: web, image: nginx`, 'shareProcessNamespace: true');
 pod('slip', 'image: busybox, command: [/tmp]', 'restartPolicy: Never');
+pod('own', 'image: acme/app');
+pod('logging', `image: nginx, ${at('/var/log/nginx')}`, 'volumes: [{name: v, emptyDir: {}}]');
 pod('apache', 'image: "httpd:2.4"');
 cluster.advance(30_000);
 
@@ -74,9 +76,25 @@ it.each([
   ['able', 'grep CapEff /proc/1/status', 'CapEff:\t00000000a80435fb'],
   ['own-user', 'grep CapEff /proc/1/status', 'CapEff:\t0000000000000000'],
   ['shared -c main', 'head -1 /proc/$(pidof nginx)/root/etc/nginx/nginx.conf', 'worker_processes  auto;'],
+  [
+    'apache',
+    'cat /usr/local/apache2/conf/magic',
+    'orrery: the content of /usr/local/apache2/conf/magic is not modelled; it is assumed to be empty',
+  ],
+  ['own', 'ls /opt', 'orrery: all that is in /opt is not modelled; only the files that the model knows are listed'],
+  ['own', 'id -u', 'orrery: the user of this image is not modelled; it is assumed to be 65532\n65532'],
+  ['logging', 'curl -so /dev/null localhost; grep -c GET /var/log/nginx/access.log', '1'],
   ['apache', 'ls /usr/local/apache2/conf | xargs', 'extra httpd.conf magic mime.types original'],
 ])('in %s: %s', (name, script, printed) => {
   expect(run(`kubectl exec ${name} -- sh -c '${script}' 2>&1 | grep -v '^command terminated'`)).toBe(printed);
+});
+
+it('kubectl cp puts a file into an image that is not described', () => {
+  expect(run('echo one > c; kubectl cp c own:/tmp/c; kubectl exec own -- cat /tmp/c')).toBe('one');
+});
+
+it('a node has the tools of a container for its disk and its processors', () => {
+  expect(run('ssh kind-worker nproc; ssh kind-worker df -h | wc -l')).toBe('4\n2');
 });
 
 it('a directory is no command', () => {

@@ -22,9 +22,14 @@ const resolved = (path: string): string => path.replace(/^\/?(var\/(?=run(\/|$))
 
 export function userOf({ config }: Container): User {
   const { security } = config;
-  const { user, accounts } = imageFor(config);
+  const { user, accounts, known } = imageFor(config);
   const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
-  return { uid, gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0), groups };
+  return {
+    uid,
+    gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0),
+    groups,
+    isAssumed: !known && !security?.uid,
+  };
 }
 
 /** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
@@ -140,6 +145,7 @@ function placeInVolume(state: ContainerdState, { config, createdAt }: Container,
   const limit = config.linux.memoryLimitBytes;
   return {
     ...common,
+    isExact: true,
     given: () => {
       const filled = state.volumes.get(hostPath) ?? {};
       const names = namesBelow(rest && `${rest}/`, Object.keys(filled));

@@ -2,7 +2,7 @@ import { CONNECT_ONLY, type HttpQuestion, type HttpReply, STAND_IN, urlOf } from
 import type { Route } from '../cri/image-description.ts';
 import { filesOf } from './files.ts';
 import { imageFor } from './images.ts';
-import { appendLog, logRequest, noteAssumption } from './logs.ts';
+import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
 import type { Behaviour } from './software/behaviour.ts';
 import { COMMAND } from './software/database-command.ts';
@@ -117,7 +117,7 @@ const MADE_BY_ANOTHER = 'This stands in for a file that another container of the
 function fromFiles({ state, row, program, request, at, upstream }: Exchange): HttpAnswer {
   const { host, port, client = '', method } = request;
   const path = request.path.replace(/\?.*/, '');
-  const files = filesOf(state, row);
+  const files = filesOf(state, row, at);
   const fill = (text: string): string => filled(text, row, placeholdersOf(state, row, at));
   const sandbox = state.sandboxes.get(row.podSandboxId);
   const remote = client.split(':')[0] as string;
@@ -136,7 +136,12 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
   const answer = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
   if (method === undefined) return answer;
   const line = `${remote} - - [{date}] "${method} ${request.path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;
-  logRequest(state, row.id, at, program.sites ? `${line} "-" "${agentOf(request)}" "-"` : line, isProbe(request));
+  const text = program.sites ? `${line} "-" "${agentOf(request)}" "-"` : line;
+  // In the image that file is a link to standard output; a volume over its directory makes it a file for a sidecar.
+  const isInVolume =
+    program.sites && row.config.mounts.some(({ containerPath }) => /^\/var\/log\/nginx\/?$/.test(containerPath));
+  if (isInVolume) files.writeFile('/var/log/nginx/access.log', `${dated(text, at)}\n`, true);
+  else logRequest(state, row.id, at, text, isProbe(request));
   const isApache = imageFor(row.config).docRoot.includes('apache');
   const server = program.sites ? 'nginx/{version}' : isApache ? 'Apache/{version} (Unix)' : '';
   return withHeaders(answer, fill(server), at, answer.file === undefined ? undefined : files.stat(answer.file).at);

@@ -24,7 +24,7 @@ export function imageOf(reference: ImageReference): Image {
   return remembered(`${name} ${tag}`, () => {
     const image = clusterImage(name) ?? catalogueImage(name);
     if (!image) return { ...UNKNOWN_IMAGE, name, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
-    if (/^(alpine|debian|ubuntu)$/.test(name) && /^(\d|latest)/.test(tag))
+    if (/^(alpine|debian|ubuntu)$/.test(name) && (/^\d/.test(tag) || (tag === 'latest' && name !== 'ubuntu')))
       return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
     if (name.endsWith('/echoserver') && /^1\.[0-4]$/.test(tag)) return { ...image, routes: OLD_ECHO, logs: [] };
     return image.system && tag.includes('alpine') ? { ...image, system: 'alpine' } : image;

@@ -43,7 +43,7 @@ export function logRequest(state: ContainerdState, id: string, now: number, text
   state.probeLines.set(id, [...all.filter((one) => one !== before), line].slice(-REPEATED_MAX));
 }
 
-const dated = (text: string, at: number): string => text.replace('{date}', formatDate(at, '%d/%b/%Y:%T %z'));
+export const dated = (text: string, at: number): string => text.replace('{date}', formatDate(at, '%d/%b/%Y:%T %z'));
 
 /** The newest of the lines that it stands for. */
 function expanded({ text, first, last, count }: RepeatedLine): LogChunk {

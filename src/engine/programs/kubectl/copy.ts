@@ -23,7 +23,7 @@ export function* copy(kubectl: Kubectl): Run {
   const remote = yield* remoteAt(kubectl, `/api/v1/namespaces/${own ?? (yield* kubectl.namespace())}/pods/${name}`);
   if (from) yield* fetchFiles(kubectl, remote, path, args[1] as string);
   else {
-    const isFolder = (yield* remote('if [ -d "$0" ]; then echo yes; fi', path)) !== '';
+    const isFolder = (yield* remote('if [ -d "$0" ] 2>/dev/null; then echo yes; fi', path)) !== '';
     yield* sendFiles(kubectl, remote, args[0] as string, isFolder ? `${path}/${lastPart(args[0] as string)}` : path);
   }
   return 0;

@@ -39,6 +39,14 @@ function unreachable(host: string): FileSystem {
   const fail = (): never => {
     throw new Failure(`${host} does not answer; exit leaves it.`, 255);
   };
-  const reads = { readFile: fail, list: fail, stat: fail, refusal: fail, isReadable: fail, mayHave: fail };
+  const reads = {
+    readFile: fail,
+    list: fail,
+    stat: fail,
+    refusal: fail,
+    isReadable: fail,
+    mayHave: fail,
+    isPlaceholder: fail,
+  };
   return { ...reads, writeFile: fail, remove: fail, makeDirectory: fail, change: fail };
 }

@@ -1,4 +1,5 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
+import { inspect } from '../../components/runtime/software/inspect.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';
 import type { Site } from '../../traffic/packets/site.ts';
@@ -6,6 +7,7 @@ import { laptopFiles } from '../laptop/files.ts';
 import type { MachineQuery, MachineRequest, MachineResponse, ToolResult } from '../laptop/machine-requests.ts';
 import { nodeFiles } from '../laptop/node-files.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
+import { NotModelled } from '../shell/assumptions.ts';
 import type { Disk } from '../shell/disk.ts';
 import { type FileSystem, ROOT } from '../shell/file-system.ts';
 import { runShell } from '../shell/run.ts';
@@ -19,17 +21,24 @@ import { etcdctl } from './etcdctl.ts';
 import { iptables, iptablesSaved, nft } from './iptables.ts';
 import { askFrom, machineNamed } from './network.ts';
 import { journalctl, systemctl } from './systemd.ts';
-import { type NodeWorld, only } from './tool.ts';
+import { type NodeIo, type NodeWorld, only } from './tool.ts';
 
 /** What is installed on a node alone. */
 const PROGRAMS: Programs<NodeWorld> = {
   ...{ crictl, etcdctl, iptables, 'iptables-save': iptablesSaved, journalctl, nft, systemctl },
+  ...{ df: report, free: report, nproc: report },
   kubelet: (argv, io) => {
     if (argv[1] !== '--version') throw only('--version; systemctl starts it');
     return print(io, [`Kubernetes ${io.world.config.kubeletVersion}`]);
   },
   service: ([, unit = '', verb = ''], io) => systemctl(['systemctl', verb, unit], io),
 };
+
+function report(argv: readonly string[], io: NodeIo): number {
+  const { runtime } = networkOf(io.world.kernel, io.world.hostname);
+  if (runtime === undefined) throw new NotModelled(`${argv[0]} on a machine without containers`);
+  return inspect(runtime, undefined, argv, io);
+}
 
 /** The programs that need to see a node's processes or its network, and so are run there. */
 export const RUN_ON_NODE: readonly string[] = [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'];

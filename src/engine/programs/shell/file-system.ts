@@ -20,6 +20,8 @@ export interface FileSystem {
   refusal(path: string): string | undefined;
   /** Whether the permissions let the user read it. */
   isReadable(path: string): boolean;
+  /** Whether it is a file of an image or a node of which the model knows only the name. */
+  isPlaceholder(path: string): boolean;
   /** Whether a path that the model does not know may be there all the same. */
   mayHave(path: string): boolean;
 }
@@ -36,6 +38,8 @@ export interface User {
   readonly uid: number;
   readonly gid: number;
   readonly groups: readonly number[];
+  /** It is the user of an image that is not described. */
+  readonly isAssumed?: boolean;
 }
 
 export const ROOT: User = { uid: 0, gid: 0, groups: [] };
@@ -48,6 +52,8 @@ export interface Place {
   /** Where that differs from root's 0644 or 0755. */
   usual?(isDirectory: boolean): Partial<Stat> | undefined;
   readonly isReadOnly?: boolean;
+  /** The kubelet has written it, so an empty file is really empty. */
+  readonly isExact?: boolean;
   /** The root, or a mount point. */
   readonly isTop: boolean;
   /** Bytes that can still be written. */
@@ -197,6 +203,7 @@ export function fileSystem(layout: Layout): FileSystem {
   return {
     ...{ readFile, writeFile, remove, list, makeDirectory, stat, change, mayHave },
     refusal: (path) => denial(path) ?? (place(path).room?.() === 0 ? 'No space left on device' : undefined),
+    isPlaceholder: (path) => !place(path).isExact && place(path).given() === '' && !disk.has(place(path).key),
     isReadable: (path) => allows(path, READ),
   };
 }

@@ -11,7 +11,7 @@ import type { Container, ContainerdState } from '../state.ts';
 
 type Report = (
   state: ContainerdState,
-  container: Container,
+  container: Container | undefined,
   options: Options,
 ) => readonly (string | number)[] | undefined;
 
@@ -26,7 +26,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
     const figures = [bytes(config.memory), used, bytes(config.memory) - used].map((count) => size(count, options));
     return [format('%19s%12s%12s', ['total', 'used', 'free']), format('Mem:%15s%12s%12s', figures)];
   },
-  df: (state, { config }, options) => {
+  df: (state, container, options) => {
     const columns = '%-14s %10s %10s %10s %4s %s';
     const row = (
       device: string,
@@ -41,7 +41,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
         path,
       ]);
     const [wanted] = options.operands;
-    const mounts = config.mounts
+    const mounts = (container?.config.mounts ?? [])
       .filter(({ containerPath }) => wanted?.startsWith(containerPath) ?? true)
       .map(({ containerPath, hostPath, memoryBytes }) =>
         memoryBytes
@@ -58,14 +58,14 @@ const REPORTS: Readonly<Record<string, Report>> = {
     ]);
     return [title, ...(wanted && mounts.length > 0 ? [] : [row('overlay', '/')]), ...mounts];
   },
-  mount: (_state, { config }, { operands }) =>
-    (operands.length > 0 ? undefined : config.mounts)?.map(
+  mount: (_state, container, { operands }) =>
+    (operands.length > 0 ? undefined : container?.config.mounts)?.map(
       ({ containerPath, memoryBytes, readonly, files }) =>
         `${memoryBytes ? 'tmpfs' : '/dev/vda1'} on ${containerPath} type ${memoryBytes ? 'tmpfs' : 'ext4'} (${readonly || files ? 'ro' : 'rw'},relatime)`,
     ),
   netstat: (state, container) => {
     const columns = '%-5s %6s %6s %-23s %-23s %s';
-    const addresses = neighboursOf(state, container)
+    const addresses = (container ? neighboursOf(state, container) : [])
       .flatMap(programsOf)
       .flatMap(({ program: { ports, local } }) =>
         ports.map((port) => `${local?.includes(port) ? '127.0.0.1' : '0.0.0.0'}:${port}`),
@@ -75,8 +75,13 @@ const REPORTS: Readonly<Record<string, Report>> = {
   },
 };
 
-/** Runs a small program of the image that is no tool of the shell. */
-export function inspect(state: ContainerdState, container: Container, argv: readonly string[], io: Io): number {
+/** Runs a small program of the image that is no tool of the shell; without a container, the node's. */
+export function inspect(
+  state: ContainerdState,
+  container: Container | undefined,
+  argv: readonly string[],
+  io: Io,
+): number {
   const name = baseName(argv[0] ?? '');
   const lines = REPORTS[name]?.(state, container, readOptions(argv));
   if (lines === undefined) throw new NotModelled(Object.hasOwn(REPORTS, name) ? argv.join(' ') : `the program ${name}`);

@@ -36,6 +36,8 @@ export function read(io: Io, path = '-'): string {
   const text = contentOf(io.world, io.path(path));
   const what = io.world.isBusybox ? `can't open '${path}'` : path;
   if (text !== undefined && !io.world.isReadable(io.path(path))) throw new Failure(`${what}: Permission denied`);
+  if (text === '' && io.world.isPlaceholder(io.path(path)))
+    warn(io, `the content of ${io.path(path)}`, 'it is assumed to be empty');
   if (text !== undefined) return text;
   if (isAssumed(io, path)) {
     io.missOutput(path);

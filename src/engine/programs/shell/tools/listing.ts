@@ -1,4 +1,4 @@
-import { isAssumed } from '../assumptions.ts';
+import { isAssumed, warn } from '../assumptions.ts';
 import { sizeOf } from '../bulk.ts';
 import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
@@ -53,6 +53,8 @@ export function ls(argv: readonly string[], io: Io): number {
         : new Failure(`cannot access '${path}': ${NO_SUCH_FILE}`, 2);
     const all = has('d') ? undefined : io.world.list(io.path(path));
     if (all === undefined) return print(io, [lineOf(path, path)]);
+    if (io.world.mayHave(io.path(`${path}/?`)))
+      warn(io, `all that is in ${io.path(path)}`, 'only the files that the model knows are listed');
     const names = [
       ...(has('a') ? ['.', '..'] : []),
       ...all.filter((name) => has('a', 'A') || !name.startsWith('.')),

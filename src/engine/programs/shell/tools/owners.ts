@@ -1,4 +1,4 @@
-import { isAssumed, NotModelled } from '../assumptions.ts';
+import { isAssumed, NotModelled, warn } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Stat } from '../file-system.ts';
 import type { Io, Programs } from '../world.ts';
@@ -38,7 +38,8 @@ function numberOf(io: Io, database: Database, name: string): number {
 function id(argv: readonly string[], io: Io): number {
   const { has, operands } = readOptions(argv);
   if (operands.length > 0) throw new NotModelled('id for another user');
-  const { uid, gid, groups } = io.world.user;
+  const { uid, gid, groups, isAssumed: isGuess } = io.world.user;
+  if (isGuess) warn(io, 'the user of this image', `it is assumed to be ${uid}`);
   const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
   const shown = (database: Database) => (number: number) => {
     const name = nameOf(io, database, number);
