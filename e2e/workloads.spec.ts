@@ -38,3 +38,15 @@ test('an autoscaler offers what it lacks, and then shows its calculation', async
   await expect(page.getByText(/[2-8] pods × \d+% cpu ÷ 50% target/)).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
+
+test("a pod's panel says what the model has assumed", async ({ page }) => {
+  await page.goto('index.html?seed=1&speed=30');
+  await button(page, 'YAML').click();
+  const editor = page.getByRole('textbox', { name: 'Manifest' });
+  const container = '{name: main, image: acme/app, command: [sh, -c, "echo 1 | jq -e .==1 && migrate && sleep 999"]}';
+  await editor.fill(`{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [${container}]}}`);
+  await editor.press('Control+Enter');
+  await button(page, /^Pod own.*Running/).click();
+  // jq comes with the terminal, which the manifest has made the page load.
+  await expect(page.getByText(/^Assumed, not simulated/)).toHaveText([/the program migrate is not modelled/]);
+});
