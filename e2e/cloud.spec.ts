@@ -3,9 +3,9 @@ import { expect, test } from '@playwright/test';
 test('a Service gets a public address, users come in by it, and the rules count them', async ({ page }) => {
   await page.goto('index.html?profile=cloud&proxy=nftables&speed=10');
   await page.getByRole('button', { name: 'Ask for a public address' }).click();
-  await expect(page.getByRole('button', { name: /^The cloud, .*3 of 3 nodes healthy/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Load balancer, .*3 of 3 nodes healthy/ })).toBeVisible();
   const users = page.locator('.react-flow__node[data-id="users"]');
-  await expect(users).toContainText('100 %');
+  await expect(users).toContainText('100%');
 
   await page.getByText('Rules', { exact: true }).click();
   const rules = page.getByRole('region', { name: 'By Service' });

@@ -1,5 +1,7 @@
 import { expect, test } from '@playwright/test';
 
+const WORKERS = ['kind-worker', 'kind-worker2', 'kind-worker3'];
+
 test.beforeEach(async ({ page }) => {
   await page.goto('index.html?paused&seed=1');
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
@@ -14,20 +16,29 @@ test('the default cluster has every part of the architecture', async ({ page }) 
   ]) {
     await expect(page.getByRole('button', { name })).toBeVisible();
   }
-  for (const node of ['kind-control-plane', 'kind-worker', 'kind-worker2', 'kind-worker3']) {
+  await expect(page.getByRole('button', { name: /^Node kind-control-plane, Ready/ })).toBeVisible();
+  await expect(page.getByText('This node also runs a kubelet, containerd and kube-proxy.')).toBeVisible();
+  for (const node of WORKERS) {
     await expect(page.getByRole('button', { name: new RegExp(`^Node ${node}, Ready`) })).toBeVisible();
-    for (const agent of ['kubelet', 'containerd', 'CNI', 'kube-proxy']) {
+    for (const agent of ['kubelet', 'containerd', 'kube-proxy']) {
       await expect(page.getByRole('button', { name: new RegExp(`^${agent} on ${node}\\b`) })).toBeVisible();
     }
   }
-  await expect(page.getByRole('button', { name: /^Service kube-dns, 10\.96\.0\.10/ })).toBeVisible();
+  await page.getByRole('button', { name: /^Show \d+ system pods/ }).click();
+  await expect(page.getByRole('button', { name: /^Service kube-dns in kube-system, 10\.96\.0\.10/ })).toBeVisible();
+});
+
+test('the CNI plugin of each node is drawn when a lesson names it', async ({ page }) => {
+  await page.goto('learn/cni.html#1');
+  for (const node of WORKERS.slice(0, 2))
+    await expect(page.getByRole('button', { name: new RegExp(`^CNI on ${node}\\b`) })).toBeVisible();
 });
 
 test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
-  await page.getByRole('button', { name: /^Scheduler,/ }).focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('button', { name: /^Controller manager,/ })).toBeFocused();
+  await page.getByRole('button', { name: /^Controller manager,/ }).focus();
   await page.keyboard.press('ArrowDown');
+  await expect(page.getByRole('button', { name: /^Scheduler,/ })).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
   const apiServer = page.getByRole('button', { name: /^API server,/ });
   await expect(apiServer).toBeFocused();
   await page.keyboard.press('Enter');
@@ -45,7 +56,7 @@ test('Tab still comes to the diagram when the part that it came to is gone', asy
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
   await expect(service).toBeHidden();
-  await expect(page.getByRole('button', { name: /^etcd,/ })).toHaveAttribute('tabindex', '0');
+  await expect(page.getByRole('button', { name: /^API server,/ })).toHaveAttribute('tabindex', '0');
 });
 
 test('a node whose power is cut looks dead at once, whatever the API still says', async ({ page }) => {

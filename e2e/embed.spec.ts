@@ -33,18 +33,18 @@ test('embeds are still pictures until Play; one at a time has an engine, and eac
   await expect(one.getByText('You apply web with 3 replicas')).toBeVisible();
   expect(asked.filter((url) => /player|worker|font/.test(url))).toEqual([]);
   await one.getByRole('button', { name: 'Play' }).click();
-  await expect(one.getByRole('application').first()).toContainText('You apply web with 3 replicas');
+  await expect(one.locator('[data-stage]')).toContainText('You apply web with 3 replicas');
   await one.getByRole('button', { name: 'Pause' }).click();
   await one.getByRole('button', { name: 'Next' }).click();
-  await expect(one.getByRole('application').first()).toContainText('ReplicaSet');
+  await expect(one.locator('[data-stage]')).toContainText('ReplicaSet');
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'act', act: 'kubectl delete deploy web' }, '*')");
   await expect.poll(() => heard.at(-1)?.message).toContain('Acts are refused');
   await other.getByRole('button', { name: 'Play' }).click();
-  await expect(other.getByRole('application').first()).toContainText('too-big');
+  await expect(other.locator('[data-stage]')).toContainText('too-big');
   await expect.poll(() => page.workers().length).toBe(1);
   await expect(one.getByText('The ReplicaSet controller')).toBeVisible();
   await one.getByRole('button', { name: 'Go on' }).click();
-  await expect(one.getByRole('application').first()).toContainText('ReplicaSet');
+  await expect(one.locator('[data-stage]')).toContainText('ReplicaSet');
 });
 
 test("the element plays an author's lesson, follows the theme, and is driven by its page", async ({
@@ -68,7 +68,7 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
   await whole.close();
   await frame.getByRole('button', { name: 'The same pod starts again' }).click();
   await expect.poll(() => heard).toContainEqual(expect.objectContaining({ event: 'answered', right: false }));
-  await expect(frame.getByRole('application').first()).toContainText('You delete');
+  await expect(frame.locator('[data-stage]')).toContainText('You delete');
   await page.evaluate("document.querySelector('kube-orrery').act('kubectl cordon kind-worker3')");
   await expect(async () => {
     await page.evaluate("document.querySelector('kube-orrery').next()");
@@ -95,7 +95,7 @@ test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) 
   const frame = page.frameLocator('iframe');
   await expect(frame.getByText(/loses its power/)).toBeVisible();
   await frame.getByRole('button', { name: 'Play' }).click();
-  await expect(frame.getByRole('application').first()).toContainText('loses its power');
+  await expect(frame.locator('[data-stage]')).toContainText('loses its power');
   await expect(frame.getByRole('button', { name: 'Previous' })).toBeDisabled();
 });
 

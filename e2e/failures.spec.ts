@@ -137,7 +137,7 @@ test('a highly available cluster is replaced by one with a single machine', asyn
   await expect(button(page, /^Node kind-control-plane2/)).toBeVisible();
   await page.keyboard.press('n');
   await page.getByRole('dialog').getByRole('combobox').filter({ hasText: 'One machine' }).selectOption('kind');
-  await button(page, 'Create').click();
+  await button(page, /^Create$/).click();
   await expect(button(page, /^Node kind-control-plane2/)).toBeHidden();
   await expect(button(page, /^Node kind-control-plane,/)).toBeVisible();
   await expect(failure(page)).toHaveCount(0);

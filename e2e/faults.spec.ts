@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
+import { wireOf } from './free-play.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.goto('index.html?paused&seed=1');
@@ -25,20 +26,20 @@ test('a node is cut off from the diagram by keyboard, and connected again', asyn
 });
 
 test('a line is cut by keyboard, from the menu of what it ends at', async ({ page }) => {
-  await page.getByRole('button', { name: /^kubelet on kind-worker\b/ }).focus();
+  await page.getByRole('button', { name: /^Node kind-worker,/ }).focus();
   await page.keyboard.press('b');
-  await chooseByKeyboard(page, 'The line to API server on kind-control-plane…');
+  await chooseByKeyboard(page, 'The connection to API server on kind-control-plane…');
   await chooseByKeyboard(page, 'Cut this connection');
-  const heal = 'Heal: kubelet on kind-worker is cut off from the API server on kind-control-plane.';
+  const heal = 'Heal: kind-worker is cut off from the API server on kind-control-plane.';
   await expect(page.getByRole('button', { name: heal })).toHaveCount(1);
-  await expect(page.getByRole('button', { name: /^kubelet on kind-worker\b/ })).toBeFocused();
+  await expect(page.getByRole('button', { name: /^Node kind-worker,/ })).toBeFocused();
 });
 
 test('a planned fault can be called off; a step goes to it, and the past shows what was down', async ({ page }) => {
   const told = (text: string) =>
-    expect(page.getByRole('application', { name: /^Diagram/ }).getByText(text)).toBeVisible();
+    expect(page.locator('[data-stage]')).toContainText(text);
   const plan = async (): Promise<void> => {
-    await page.getByRole('button', { name: /^kubelet on kind-control-plane/ }).focus();
+    await page.getByRole('button', { name: /^Node kind-control-plane,/ }).focus();
     await page.keyboard.press('b');
     await chooseByKeyboard(page, 'Break it another way…');
     const dialog = page.getByRole('dialog', { name: /^Break / });
@@ -50,7 +51,7 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
   };
   await plan();
   await page.getByRole('button', { name: '1 planned' }).click();
-  await page.getByRole('menuitem', { name: 'Call off: kind-control-plane has no power. in 30 s' }).click();
+  await page.getByRole('menuitem', { name: 'Cancel: kind-control-plane has no power. in 30 s' }).click();
   await expect(page.getByRole('button', { name: '1 planned' })).toBeHidden();
   await plan();
   await page.keyboard.press('.');
@@ -120,13 +121,9 @@ test('of many machines the dialog shows some, and finds the others by name', asy
 });
 
 test('a connection is slowed down from its line', async ({ page }) => {
-  const node = await page.getByRole('button', { name: /^Node kind-worker, Ready/ }).boundingBox();
-  const { x, y } = node ?? { x: 0, y: 0 };
-  const slow = page.getByRole('menuitem', { name: 'Slow this connection down' });
-  // It comes down to the left half of the card.
-  for (let by = 8; by < 80 && !(await slow.isVisible()); by += 8)
-    await page.mouse.click(x + by, y - 12, { button: 'right' });
-  await slow.click();
+  const { x, y } = await wireOf(page, 'kind-worker');
+  await page.mouse.click(x, y, { button: 'right' });
+  await page.getByRole('menuitem', { name: 'Slow this connection down' }).click();
   const heal = page.getByRole('button', { name: /^Heal: Messages between kind-worker and the API server on/ });
   await expect(heal).toHaveCount(1);
   await heal.click();
@@ -141,7 +138,8 @@ test('two sides are chosen on the diagram by keyboard, and cut from each other',
   await expect(bar.getByRole('button', { name: 'Cut the network' })).toBeDisabled();
   await expect(node('kind-worker2')).toBeFocused();
   await page.keyboard.press('Enter');
-  await page.keyboard.press('ArrowRight');
+  // The node's plug lies between the two.
+  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
   await page.keyboard.press('Enter');
   await expect(bar.getByRole('button', { name: 'Side A kind-worker2, kind-worker3' })).toBeVisible();
   await node('kind-control-plane').focus();

@@ -22,3 +22,9 @@ export async function typeLine(page: Page, line: string): Promise<void> {
   await page.getByLabel('Command line').fill(line);
   await page.getByLabel('Command line').press('Enter');
 }
+
+/** A point on the wire that comes down to the middle of a node's card. */
+export async function wireOf(page: Page, node: string): Promise<{ x: number; y: number }> {
+  const { x, y, width } = (await page.locator(`.react-flow__node[data-id="node/${node}"]`).boundingBox())!;
+  return { x: x + width / 2, y: y - 7 };
+}

@@ -128,11 +128,11 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   const steps = page.getByRole('list', { name: 'Steps of the guide' });
   await steps.getByRole('button', { name: /^Deploy a web app/ }).click();
   await steps.getByRole('button', { name: /The pods are scheduled/ }).click();
-  await expect(page.getByText('3 of 9')).toBeVisible();
+  await expect(page.getByText('Step 3 of 9')).toBeVisible();
   await choose(page, 'Copy a link to this moment');
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(other.getByText('3 of 9')).toBeVisible();
+  await expect(other.getByText('Step 3 of 9')).toBeVisible();
   await expect(other.getByRole('button', { name: /^Node kind-worker2, Ready/ })).toBeVisible();
 
   await other.goto(`index.html?seed=3${link.slice(link.indexOf('#'), -30)}`);

@@ -57,7 +57,7 @@ test('in a run from a link the terminal asks for each host, also after a reload'
   // Neither the question nor the consent passes on to the next cluster.
   await button(page, /^Orrery$/).click();
   await page.getByRole('menuitem', { name: /^New cluster/ }).click();
-  await button(page, 'Create').click();
+  await button(page, /^Create$/).click();
   await expect(button(page, 'Fetch it')).toBeHidden();
   expect(asked).toEqual(['https://files.invalid/version', 'https://files.invalid/more']);
 });

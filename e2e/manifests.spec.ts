@@ -9,7 +9,7 @@ const ALIAS_BOMB = ['a: &a [x,x,x,x,x,x,x,x,x]']
 
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Manifest' });
 const result = (page: Page) => page.getByRole('region', { name: 'Result' });
-const revision = (page: Page) => page.getByRole('button', { name: /^etcd, rev \d/ }).textContent();
+const revision = (page: Page) => page.getByRole('button', { name: /^etcd, revision \d/ }).getAttribute('aria-label');
 /** Long texts are not all in the DOM: what the editor keeps for the next visit is the whole. */
 const keptText = (page: Page) => page.evaluate(() => Object.values(localStorage).join('\n'));
 

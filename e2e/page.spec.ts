@@ -10,7 +10,7 @@ async function open(page: Page, address = 'index.html?seed=1'): Promise<void> {
 test('on the first visit most of the window is the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1600, height: 1000 });
   await open(page);
-  const box = await page.getByRole('application', { name: /^Diagram/ }).boundingBox();
+  const box = await page.locator('[data-stage]').boundingBox();
   expect(((box?.width ?? 0) * (box?.height ?? 0)) / (1600 * 1000)).toBeGreaterThan(0.7);
   // What has nothing to say is not there.
   await expect(page.getByRole('complementary', { name: 'Details' })).toHaveCount(0);

@@ -2,13 +2,13 @@ import { expect, type Page, test } from '@playwright/test';
 
 const clock = (page: Page) => page.getByText(/^T\+\d/);
 
-const told = (page: Page) => page.getByText(/^\d+ of \d+$/);
+const told = (page: Page) => page.getByText(/^Step \d+ of \d+$/);
 
 test('presenting, as with a clicker: full screen, beat by beat and back, blank, and leave', async ({ page }) => {
   await page.goto('index.html?seed=1');
   await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
   await page.getByRole('button', { name: 'Deploy a web app' }).click();
-  await expect(told(page)).toHaveText('1 of 9');
+  await expect(told(page)).toHaveText('Step 1 of 9');
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: /^Leave/ })).toBeVisible();
@@ -16,11 +16,11 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await expect(clock(page)).toContainText('paused');
 
   await page.keyboard.press('PageDown');
-  await expect(told(page)).toHaveText('2 of 9');
+  await expect(told(page)).toHaveText('Step 2 of 9');
   await page.keyboard.press('ArrowRight');
-  await expect(told(page)).toHaveText('3 of 9');
+  await expect(told(page)).toHaveText('Step 3 of 9');
   await page.keyboard.press('PageUp');
-  await expect(told(page)).toHaveText('2 of 9');
+  await expect(told(page)).toHaveText('Step 2 of 9');
 
   await page.keyboard.press('b');
   await expect(page.getByRole('status', { name: /blank/i })).toBeVisible();

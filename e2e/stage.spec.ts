@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
+import { button, wireOf } from './free-play.ts';
 
 test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 const stage = (page: Page): Locator => page.locator('[data-stage]');
 
 /** The first visit's app runs, and users are answered. */
@@ -11,7 +11,7 @@ async function deploy(page: Page, query = ''): Promise<void> {
   await page.goto(`index.html?${query}`);
   await button(page, 'Deploy a web app').click();
   await button(page, 'Skip to the result').click();
-  await expect(stage(page)).toContainText('100 % answered');
+  await expect(button(page, /^Users:.* 100% of the requests are answered/)).toBeVisible();
 }
 
 async function drag(page: Page, from: { readonly x: number; readonly y: number }, dx: number): Promise<void> {
@@ -23,11 +23,12 @@ async function drag(page: Page, from: { readonly x: number; readonly y: number }
 
 /** The size on the screen of the smallest text that is seen. */
 function leastType(root: Element): number {
-  const sizes = [...root.querySelectorAll<HTMLElement>(':not(svg *, .visually-hidden)')]
-    .filter((one) => one.offsetWidth > 0 && [...one.childNodes].some((node) => node.nodeValue?.trim()))
-    .map((one) => Number.parseFloat(getComputedStyle(one).fontSize));
-  const zoom = new DOMMatrix(getComputedStyle(root.querySelector('.react-flow__viewport')!).transform).a;
-  return sizes.length === 0 ? 0 : Math.min(...sizes) * zoom;
+  const viewport = root.querySelector('.react-flow__viewport')!;
+  const zoom = new DOMMatrix(getComputedStyle(viewport).transform).a;
+  const sizes = [...root.querySelectorAll(':not(.visually-hidden)')]
+    .filter((one) => one.getBoundingClientRect().width > 0 && [...one.childNodes].some((node) => node.nodeValue?.trim()))
+    .map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * (viewport.contains(one) ? zoom : 1));
+  return sizes.length === 0 ? 0 : Math.min(...sizes);
 }
 
 for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
@@ -37,7 +38,8 @@ for (const query of ['workers=3', 'workers=10', 'workers=20', 'profile=ha']) {
     expect((width * height) / (1600 * 1000)).toBeGreaterThanOrEqual(0.7);
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(12);
     await page.setViewportSize({ width: 1280, height: 720 });
-    await expect(stage(page)).toHaveAttribute('data-type', 'small');
+    // The picture is laid out again for the smaller room.
+    await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });
     expect(await stage(page).evaluate(leastType)).toBeGreaterThanOrEqual(11);
     await expect(page.locator('[data-part="users"]')).toBeInViewport();
   });
@@ -52,7 +54,7 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
     .click();
   await expect(stage(page)).toContainText('One request in 3 gets no answer');
   await expect(stage(page)).toContainText('still listed as ready');
-  await page.locator('[data-strand="bad"] circle').click();
+  await button(page, 'Follow a request that failed').first().click();
   const request = page.getByRole('region', { name: 'One request' });
   await button(page, 'It gets a new destination').click();
   await expect(request).toContainText('that is Service web');
@@ -65,26 +67,22 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await expect(stage(page)).toContainText(/s later \d+ of \d+ requests failed/);
   await button(page, /^Users:/).click({ position: { x: 20, y: 20 } });
   await button(page, 'Send them away').click();
-  await expect(stage(page)).toContainText('have called Service web');
+  await expect(button(page, /^Users: They have stopped calling Service web/)).toBeVisible();
 });
 
-test('things are grabbed: the edge of the pods, a wire, a cut', async ({ page }) => {
+test('things are grabbed: the scale handle, a wire, a cut', async ({ page }) => {
   await deploy(page);
-  const edge = (await page.getByRole('slider', { name: 'Copies of web' }).boundingBox())!;
+  const edge = (await page.getByRole('slider', { name: 'Replicas of web' }).boundingBox())!;
   await drag(page, { x: edge.x + 10, y: edge.y + 10 }, 38);
   await expect(button(page, /^Deployment web, \d of 5 ready/)).toBeVisible();
-  const above = async (node: string) => {
-    const { x, y } = (await page.locator(`[data-part="node/${node}"]`).boundingBox())!;
-    return { x: x + 35, y: y - 12 };
-  };
-  const wire = await above('kind-worker');
+  const wire = await wireOf(page, 'kind-worker');
   await page.mouse.move(wire.x, wire.y);
   await button(page, 'Cut this wire').click();
   await expect(button(page, /^1 fault/)).toBeVisible();
   await page.keyboard.press('x');
   const sides = page.getByRole('region', { name: 'Draw a cut' });
   await expect(async () => {
-    const other = await above('kind-worker3');
+    const other = await wireOf(page, 'kind-worker3');
     await drag(page, { ...other, x: other.x - 30 }, 60);
     await expect(sides).toContainText('kind-worker3', { timeout: 500 });
   }).toPass();

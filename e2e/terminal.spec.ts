@@ -90,7 +90,7 @@ test('huge pastes and endless loops leave the page alive, also without a worker'
 
 test('the line that a button shows runs with one click', async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await page.locator('.react-flow').getByText('kind-worker2', { exact: true }).click();
+  await page.getByRole('button', { name: /^Node kind-worker2,/ }).click();
   await page.getByRole('button', { name: 'Run in the terminal: kubectl cordon kind-worker2' }).click();
   await expect(page.getByRole('log', { name: 'What the terminal has shown' })).toContainText(
     'node/kind-worker2 cordoned',

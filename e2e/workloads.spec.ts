@@ -31,8 +31,8 @@ test('a Job shows how far it is, and a CronJob is suspended', async ({ page }) =
 
 test('an autoscaler offers what it lacks, and then shows its calculation', async ({ page }) => {
   await applyExamples(page, 'autoscaler');
-  await button(page, 'Let them in').click();
-  await button(page, /^HPA shop/).click();
+  await button(page, 'Send requests').click();
+  await button(page, /^(HPA|HorizontalPodAutoscaler) shop/).click();
   await expect(page.getByText('shop is not autoscaled')).toBeVisible();
   await button(page, /^Install metrics-server/).click();
   await expect(page.getByText(/[2-8] pods × \d+% cpu ÷ 50% target/)).toBeVisible();

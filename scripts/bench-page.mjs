@@ -142,10 +142,12 @@ async function taskOfFirstStory(page) {
   return longest * SLOWER;
 }
 
-/** Waits for a text. Seldom asked: the page would be busy with the question, and that is what is measured. */
+/** Waits for a text, or for the spoken name of a box of the diagram. Seldom asked: the page would be busy with the question, and that is what is measured. */
 async function shown(page, text) {
   const end = performance.now() + PATIENCE_MS;
-  while (!text.test(await page.evaluate(() => document.body.textContent))) {
+  const read = () =>
+    [document.body.textContent, ...[...document.querySelectorAll('[data-part]')].map((box) => box.ariaLabel)].join('\n');
+  while (!text.test(await page.evaluate(read))) {
     if (performance.now() > end) throw new Error(`${text} was never shown`);
     await page.waitForTimeout(1_000);
   }
@@ -188,8 +190,8 @@ async function costOfRequests(page) {
     await page.keyboard.press('End');
     await shown(page, /updates the packet filter/);
     if (hasUsers) {
-      await page.getByRole('button', { name: 'Let them in' }).click();
-      await shown(page, /100 % answered/);
+      await page.getByRole('button', { name: 'Send requests' }).click();
+      await shown(page, /100% of the requests are answered/);
     }
     await apply(app.replace('nginx:1.27', 'nginx:1.28'));
     const before = await used();

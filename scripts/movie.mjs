@@ -28,7 +28,7 @@ async function record() {
     await page.getByRole('button', { name: 'Deploy a web app' }).click();
     await page.getByRole('button', { name: 'Guide', exact: true }).click();
     await page.mouse.move(SIZE.width / 2, 0);
-    await page.getByText(/^1 of \d/).waitFor();
+    await page.getByText(/^Step 1\b/).waitFor();
     const frames = [];
     const session = await page.context().newCDPSession(page);
     session.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {
@@ -40,7 +40,7 @@ async function record() {
       session.send('Page.screencastFrameAck', { sessionId }).catch(() => {});
     });
     await session.send('Page.startScreencast', { format: 'png' });
-    await page.getByText(/^(\d+) of \1$/).waitFor({ timeout: 180_000 });
+    await page.getByText(/^Step (\d+) of \1$/).waitFor({ timeout: 180_000 });
     await page.waitForTimeout(LAST_BEAT_MS);
     return frames;
   } finally {

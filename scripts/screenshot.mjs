@@ -18,7 +18,7 @@ const { values } = parseArgs({
     out: { type: 'string', default: 'docs/images/main' },
     size: { type: 'string', default: '1600x1000' },
     press: { type: 'string', multiple: true, default: ['^Deploy a web app$', '^Scheduler'] },
-    see: { type: 'string', default: 'Requests are answered' },
+    see: { type: 'string', default: '^Users:.*requests are answered' },
     wait: { type: 'string', default: '4000' },
     pause: { type: 'boolean', default: true },
   },
