@@ -1,20 +1,21 @@
 import { defineConfig, devices } from '@playwright/test';
 import { launchOptions } from './scripts/browser.mjs';
+import { browserTests, resultsOf } from './scripts/suites.ts';
 
 // Not the port of `npm start`: with that still running, the tests would talk to the wrong server.
 const port = Number(process.env.E2E_PORT ?? 4174);
 
 export default defineConfig({
   testDir: 'e2e',
-  // `npm run test:recipes` builds whole sites, and has a configuration of its own.
-  testIgnore: 'recipes/**',
-  outputDir: 'test-results',
+  testMatch: browserTests(),
+  // A run empties its folder, and `.ci/run` keeps the pictures of both suites.
+  outputDir: `test-results/${process.env.SUITE ?? ''}`,
   workers: 2,
   forbidOnly: true,
   timeout: 150_000,
   // Nothing here is timed: a slow machine only takes longer.
   expect: { timeout: 30_000 },
-  reporter: [['list'], ['json', { outputFile: 'node_modules/.cache/results/e2e.json' }]],
+  reporter: [['list'], ['json', { outputFile: resultsOf('e2e') }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     actionTimeout: 30_000,

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
@@ -9,8 +9,10 @@ import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
+import { collectLicences, writeLicences } from './scripts/licences.mjs';
 import { patientImports } from './scripts/patient-imports.ts';
 import { recordedFrame } from './scripts/recorded-frame.ts';
+import { resultsOf, unitTests } from './scripts/suites.ts';
 
 /** What the pages may do; they ask for no more than the strictest server allows, but for what a sandboxed frame needs. */
 const CONTENT_SECURITY_POLICY = [
@@ -52,16 +54,14 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** These replace modules or globals, and so need a process of their own. */
-const MOCKING = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .map((file) => `src/${file.replaceAll('\\', '/')}`)
-  .filter((file) => /\.test\.tsx?$/.test(file) && /\bvi\.\w/.test(readFileSync(file, 'utf8')));
+/** A test that replaces modules or globals, or changes the page's preferences, needs a process of its own. */
+const needsIsolation = (file: string): boolean => /\bvi\.\w|\bpreferences\.setState/.test(readFileSync(file, 'utf8'));
 
 /** A third quicker; but Vitest counts coverage, and watches for changes, only in what it loads itself. */
 const LOADED_BY_NODE = process.argv.includes('run') &&
   !process.argv.includes('--coverage') && {
     execArgv: ['--enable-source-maps', '--import', new URL('scripts/load-source.mjs', import.meta.url).href],
-    server: { deps: { external: [/\/src\/(engine|words)\/.*(?<!\.test)\.ts$/] } },
+    server: { deps: { external: [/\/src\/(engine|model|words)\/.*(?<!\.test)\.ts$/] } },
   };
 
 export default defineConfig(({ command }) => ({
@@ -78,6 +78,7 @@ export default defineConfig(({ command }) => ({
     patientImports(),
     withoutCors(),
     offlineFiles(),
+    collectLicences(),
   ],
   worker: ENGINE_SCRIPTS,
   build: {
@@ -102,31 +103,26 @@ export default defineConfig(({ command }) => ({
     },
     builder: {
       sharedConfigBuild: true,
-      async buildApp({ build, environments }) {
+      async buildApp({ build, config, environments }) {
         for (const name of ['client', ...Object.keys(CLASSIC)]) await build(environments[name] as BuildEnvironment);
+        writeLicences(config.build.outDir);
       },
     },
   }),
   test: {
     environment: 'node',
     maxWorkers: '100%',
+    outputFile: { json: resultsOf('unit') },
     // Loading the engine anew for each file would take longer than most tests.
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'engine',
-          include: ['src/{engine,worker}/**/*.test.ts'],
-          exclude: MOCKING,
-          isolate: false,
-          ...LOADED_BY_NODE,
-        },
+    projects: [false, true].map((isolate) => ({
+      extends: true,
+      test: {
+        name: isolate ? 'isolated' : 'shared',
+        include: unitTests().filter((file) => needsIsolation(file) === isolate),
+        isolate,
+        ...LOADED_BY_NODE,
       },
-      {
-        extends: true,
-        test: { name: 'page', include: ['src/*.test.ts', 'src/!(engine|worker)/**/*.test.{ts,tsx}', ...MOCKING] },
-      },
-    ],
+    })),
     // Never a verdict on speed: a busy machine must not fail a test.
     testTimeout: 300_000,
     coverage: { provider: 'v8', include: ['src/**/*.{ts,tsx}'], reportsDirectory: 'coverage' },

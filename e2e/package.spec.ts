@@ -1,5 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -34,6 +34,14 @@ test('the package installs outside the checkout, serves the page, and runs the e
   expect([...places].sort()).toEqual(['LICENSE', 'README.md', 'bin', 'dist', 'lib', 'package.json']);
   writeFileSync(join(home, 'package.json'), '{ "type": "module" }');
   run('npm', 'install', '--offline', '--ignore-scripts', '--no-audit', packed.filename);
+
+  const licences = (folder: string): string =>
+    readFileSync(join(home, 'node_modules/kube-orrery', folder, 'LICENSES.txt'), 'utf8');
+  // Of the page, of a part that is loaded later, of the worker, and of a font.
+  for (const name of ['react', '@xterm/xterm', '@marcbachmann/cel-js', '@fontsource-variable/inter'])
+    expect(licences('dist')).toContain(`\n${name} `);
+  expect(licences('dist')).toContain('SIL OPEN FONT LICENSE');
+  for (const name of ['immer', 'ws', 'aedes']) expect(licences('lib')).toContain(`\n${name} `);
 
   const server = spawn(process.execPath, ['node_modules/kube-orrery/bin/kube-orrery.mjs', '--port', '0'], {
     cwd: home,

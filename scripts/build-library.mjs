@@ -6,6 +6,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { engineId } from './engine-id.mjs';
+import { collectLicences, writeLicences } from './licences.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -18,6 +19,7 @@ const ENTRIES = {
 
 rmSync(join(root, 'lib'), { recursive: true, force: true });
 await bundle();
+writeLicences('lib');
 if (!process.argv.includes('--no-types')) writeTypes();
 
 async function bundle() {
@@ -25,6 +27,7 @@ async function bundle() {
     root,
     configFile: false,
     logLevel: 'warn',
+    plugins: [collectLicences()],
     ssr: { noExternal: true },
     define: {
       ORRERY_ENGINE_ID: JSON.stringify(engineId(root)),

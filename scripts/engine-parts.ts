@@ -1,5 +1,6 @@
 import type { Plugin, UserConfig } from 'vite';
 import { compiledMessages } from './compiled-messages.ts';
+import { collectLicences } from './licences.mjs';
 
 /** Keeps each script's names to itself; src/worker/parts.ts is the other half. */
 function wrapped(): Plugin {
@@ -30,7 +31,7 @@ function wrapped(): Plugin {
  */
 export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
-  plugins: () => [compiledMessages(), wrapped()],
+  plugins: () => [compiledMessages(), wrapped(), collectLicences()],
   rolldownOptions: {
     output: { dynamicImportInCjs: false, chunkFileNames: 'assets/[name].worker-[hash].js' },
   },

@@ -1,11 +1,11 @@
 // Adds up what the test suites reported and says it in one line: `N passed, N failed`.
-// The argument is the exit code of `npm test`. A suite without a report did not start: that is a failure too,
-// and so is an exit code that no failed test explains (types, formatting, the build, a size over its budget).
+// The arguments are the exit codes of `npm test` and `npm run test:long`. A suite without a report did not start: that is
+// a failure too, and so is an exit code that no failed test explains (types, formatting, the build, a size over its budget).
 import { existsSync, readFileSync } from 'node:fs';
 
-const exitCode = Number(process.argv[2] ?? 0);
+const exitCodes = { short: Number(process.argv[2] ?? 0), long: Number(process.argv[3] ?? 0) };
 const results = new URL('../node_modules/.cache/results/', import.meta.url);
-const suites = {
+const runners = {
   unit: (report) => ({
     passed: report.numPassedTests,
     // A file that cannot be loaded has no tests to fail.
@@ -19,13 +19,16 @@ const suites = {
 
 let passed = 0;
 let failed = 0;
-for (const [name, count] of Object.entries(suites)) {
-  const suite = read(name, count);
-  console.log(`${name}: ${suite.passed} passed, ${suite.failed} failed${suite.note ?? ''}`);
-  passed += suite.passed;
-  failed += suite.failed;
+for (const [suite, exitCode] of Object.entries(exitCodes)) {
+  const failedBefore = failed;
+  for (const [runner, count] of Object.entries(runners)) {
+    const result = read(`${runner}-${suite}`, count);
+    console.log(`${runner}, ${suite}: ${result.passed} passed, ${result.failed} failed${result.note ?? ''}`);
+    passed += result.passed;
+    failed += result.failed;
+  }
+  if (exitCode !== 0 && failed === failedBefore) failed += 1;
 }
-if (exitCode !== 0 && failed === 0) failed = 1;
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 

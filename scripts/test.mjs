@@ -1,8 +1,10 @@
-// `npm test`: everything that can be checked, in the order of what fails fastest.
+// `npm test`, and with the argument `long` `npm run test:long`: their checks, in the order of what fails fastest.
 // A failed stage does not hide what the later ones would say, except that what needs a build is not run without one.
 import { spawnSync } from 'node:child_process';
 
-const STAGES = [
+const suite = process.argv[2] === 'long' ? 'long' : 'short';
+
+const SHORT = [
   { name: 'check:types' },
   { name: 'check:style' },
   { name: 'test:unit' },
@@ -10,13 +12,15 @@ const STAGES = [
   { name: 'size', needs: 'build' },
   { name: 'test:e2e', needs: 'build' },
 ];
+const LONG = [{ name: 'test:unit' }, { name: 'build' }, { name: 'test:e2e', needs: 'build' }];
 
 const failed = [];
-for (const { name, needs } of STAGES) {
+for (const { name, needs } of suite === 'long' ? LONG : SHORT) {
   if (failed.includes(needs)) continue;
   const started = performance.now();
   const { status } = spawnSync('npm', ['run', '--silent', name], {
     stdio: 'inherit',
+    env: { ...process.env, SUITE: suite },
     shell: process.platform === 'win32',
   });
   const seconds = ((performance.now() - started) / 1000).toFixed(1);

@@ -4,13 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
   group: ci-${{ github.ref }}
-  cancel-in-progress: true
+  # A run on main may be in the middle of deploying.
+  cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
 
 jobs:
   unit:
@@ -31,11 +33,13 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run test:unit
+        env:
+          SUITE: short
 
   everything:
-    name: npm test
+    name: all tests
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
         with:
@@ -51,3 +55,13 @@ jobs:
           name: test-results
           path: test-results
           if-no-files-found: ignore
+
+  pages:
+    name: deploy the site
+    needs: [unit, everything]
+    if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml

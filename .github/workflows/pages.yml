@@ -1,9 +1,8 @@
 name: pages
 
+# Only ci.yml starts this, when all its tests have passed.
 on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read

@@ -1,0 +1,68 @@
+/**
+ * Which tests `npm test` runs, and which `npm run test:long`. They say so in the variable SUITE; without it Vitest and
+ * Playwright run every test. A file that the list below does not name belongs to `npm test`.
+ */
+import { readdirSync } from 'node:fs';
+
+/** The files and folders of `npm run test:long`. */
+export const LONG: readonly string[] = [
+  // Many seeds, or random inputs.
+  'src/engine/components/etcd/raft-simulation.test.ts',
+  'src/engine/testing/properties.test.ts',
+  'src/engine/testing/simulation/',
+  'src/scene/machines/layout.test.ts',
+  'e2e/random-use.spec.ts',
+  // Every story, lesson and kind of fault, played to its end.
+  'src/engine/inputs/faults/faults.test.ts',
+  'src/engine/observe/story/stories.test.ts',
+  'src/worker/lessons/proof.test.ts',
+  // What was recorded in the field, and real programs beside the model.
+  'src/engine/testing/field-manifests.test.ts',
+  'src/engine/testing/field-stories.test.ts',
+  'src/engine/testing/real-network/',
+  'src/engine/testing/traffic-cases.test.ts',
+  'src/engine/testing/workload-cases.test.ts',
+  'src/server/bridge/kubectl.test.ts',
+  // Other browsers.
+  'e2e/firefox.spec.ts',
+  'e2e/webkit.spec.ts',
+  // Long journeys through the page.
+  'e2e/anywhere.spec.ts',
+  'e2e/classroom.spec.ts',
+  'e2e/cloud.spec.ts',
+  'e2e/embed.spec.ts',
+  'e2e/failures.spec.ts',
+  'e2e/faults.spec.ts',
+  'e2e/history.spec.ts',
+  'e2e/hosts.spec.ts',
+  'e2e/kept-work.spec.ts',
+  'e2e/learn.spec.ts',
+  'e2e/manifests.spec.ts',
+  'e2e/offline.spec.ts',
+  'e2e/presenting.spec.ts',
+  'e2e/stage.spec.ts',
+  'e2e/terminal.spec.ts',
+  'e2e/why.spec.ts',
+  'e2e/workloads.spec.ts',
+];
+
+export const isListed = (file: string, entry: string): boolean =>
+  entry.endsWith('/') ? file.startsWith(entry) : file === entry;
+
+/** The files that Vitest runs. */
+export const unitTests = (suite = process.env.SUITE): string[] => filesOf(suite, 'src', /\.test\.tsx?$/);
+
+/** The files that Playwright runs. The folder e2e/recipes/ builds whole sites, and has a configuration of its own. */
+export const browserTests = (suite = process.env.SUITE): string[] => filesOf(suite, 'e2e', /^e2e\/[^/]+\.spec\.ts$/);
+
+function filesOf(suite: string | undefined, folder: string, pattern: RegExp): string[] {
+  if (suite && suite !== 'short' && suite !== 'long') throw new Error(`SUITE is "${suite}": use "short" or "long".`);
+  return readdirSync(new URL(`../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' })
+    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
+    .filter((file) => pattern.test(file))
+    .filter((file) => !suite || LONG.some((entry) => isListed(file, entry)) === (suite === 'long'));
+}
+
+/** Where a run leaves its results, for scripts/sum-results.mjs. */
+export const resultsOf = (runner: 'unit' | 'e2e'): string =>
+  `node_modules/.cache/results/${runner}-${process.env.SUITE || 'all'}.json`;
