@@ -11,7 +11,7 @@ test('a Service gets a public address, users come in by it, and the rules count 
   const rules = page.getByRole('region', { name: 'By Service' });
   await expect(rules).toContainText('198.51.100.10:80');
   await expect(rules).toContainText(/[1-9]\d* so far/);
-  await page.getByLabel('How', { exact: true }).selectOption('difference');
+  await page.getByRole('combobox', { name: 'View', exact: true }).selectOption('difference');
   await expect(page.getByText('have the same rules for every Service')).toBeVisible();
 });
 

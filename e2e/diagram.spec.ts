@@ -8,6 +8,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('the default cluster has every part of the architecture', async ({ page }) => {
+  await page.setViewportSize({ width: 1600, height: 1000 });
   for (const name of [
     /^etcd,/,
     /^Scheduler,/,

@@ -93,9 +93,9 @@ test('Copy embed cuts a run, and its snippet shows that part', async ({ page }) 
   await expect(snippet).toHaveValue(/from=.*picture=/);
   await inDocs(page, await snippet.inputValue());
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByText(/loses its power/)).toBeVisible();
+  await expect(frame.getByText(/loses power/)).toBeVisible();
   await frame.getByRole('button', { name: 'Play' }).click();
-  await expect(frame.locator('[data-stage]')).toContainText('loses its power');
+  await expect(frame.locator('[data-stage]')).toContainText('loses power');
   await expect(frame.getByRole('button', { name: 'Previous' })).toBeDisabled();
 });
 

@@ -36,8 +36,7 @@ test('a line is cut by keyboard, from the menu of what it ends at', async ({ pag
 });
 
 test('a planned fault can be called off; a step goes to it, and the past shows what was down', async ({ page }) => {
-  const told = (text: string) =>
-    expect(page.locator('[data-stage]')).toContainText(text);
+  const told = (text: string) => expect(page.locator('[data-stage]')).toContainText(text);
   const plan = async (): Promise<void> => {
     await page.getByRole('button', { name: /^Node kind-control-plane,/ }).focus();
     await page.keyboard.press('b');

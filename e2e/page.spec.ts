@@ -83,7 +83,7 @@ test('what a button does can be read as a command', async ({ page }) => {
   await page.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
   await page.keyboard.press('o');
-  await page.getByRole('button', { name: 'Deployment (2)' }).click();
+  await page.getByRole('button', { name: 'Deployment (3)' }).click();
   await page.getByRole('button', { name: 'web', exact: true }).click();
   const details = page.getByRole('complementary', { name: 'Details' });
   await details.getByRole('spinbutton', { name: 'Replicas' }).fill('2');

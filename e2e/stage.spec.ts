@@ -26,7 +26,9 @@ function leastType(root: Element): number {
   const viewport = root.querySelector('.react-flow__viewport')!;
   const zoom = new DOMMatrix(getComputedStyle(viewport).transform).a;
   const sizes = [...root.querySelectorAll(':not(.visually-hidden)')]
-    .filter((one) => one.getBoundingClientRect().width > 0 && [...one.childNodes].some((node) => node.nodeValue?.trim()))
+    .filter(
+      (one) => one.getBoundingClientRect().width > 0 && [...one.childNodes].some((node) => node.nodeValue?.trim()),
+    )
     .map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * (viewport.contains(one) ? zoom : 1));
   return sizes.length === 0 ? 0 : Math.min(...sizes);
 }

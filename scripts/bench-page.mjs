@@ -146,7 +146,9 @@ async function taskOfFirstStory(page) {
 async function shown(page, text) {
   const end = performance.now() + PATIENCE_MS;
   const read = () =>
-    [document.body.textContent, ...[...document.querySelectorAll('[data-part]')].map((box) => box.ariaLabel)].join('\n');
+    [document.body.textContent, ...[...document.querySelectorAll('[data-part]')].map((box) => box.ariaLabel)].join(
+      '\n',
+    );
   while (!text.test(await page.evaluate(read))) {
     if (performance.now() > end) throw new Error(`${text} was never shown`);
     await page.waitForTimeout(1_000);
@@ -218,7 +220,7 @@ async function memoryOfEmbeds(page) {
   );
   for (const frame of page.frames().slice(1, 4)) {
     await frame.getByRole('button', { name: 'Play' }).click();
-    await shown(frame, /on paper/);
+    await shown(frame, /The ReplicaSet controller/);
   }
   return (await used()) - before;
 }

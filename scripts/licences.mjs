@@ -43,5 +43,7 @@ function sectionOf(folder) {
   if (texts.length === 0 && license === undefined) throw new Error(`${name} is bundled, but it names no licence.`);
   const withoutText = `The package has no licence file. Its text is at https://spdx.org/licenses/${license}.html.`;
   const by = author === undefined ? '' : `, by ${author.name ?? author}`;
-  return [`${name} ${version} (${license ?? 'see below'})${by}`, ...(texts.length > 0 ? texts : [withoutText])].join('\n\n');
+  return [`${name} ${version} (${license ?? 'see below'})${by}`, ...(texts.length > 0 ? texts : [withoutText])].join(
+    '\n\n',
+  );
 }

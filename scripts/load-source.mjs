@@ -9,7 +9,9 @@ import { isMainThread } from 'node:worker_threads';
 const SOURCE = new URL('../src/', import.meta.url).href;
 const CACHE = fileURLToPath(new URL('../node_modules/.cache/load-source/', import.meta.url));
 /** What a script depends on besides its source. `npm ci` empties the cache when the compiler changes. */
-const SETTINGS = ['load-source.mjs', '../tsconfig.base.json'].map((file) => readFileSync(new URL(file, import.meta.url)));
+const SETTINGS = ['load-source.mjs', '../tsconfig.base.json'].map((file) =>
+  readFileSync(new URL(file, import.meta.url)),
+);
 
 // Node runs hooks in a thread of their own, where it loads this file again.
 if (isMainThread) register(import.meta.url);

@@ -15,7 +15,7 @@ import { selectObject } from './view.ts';
 
 // Each source gets a real engine, in this thread.
 vi.mock('../../worker/recorded.ts', () => ({ isRecorded: () => false }));
-vi.mock('../../worker/line.ts', () => ({
+vi.mock('../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => post({ type: 'pause' }) };
