@@ -22,7 +22,7 @@ export interface Focus {
   readonly answers?: Readonly<Record<string, unknown>>;
 }
 
-export type Step = Pick<Beat, 'actors' | 'parts' | 'objects' | 'messages' | 'isOfRequests'>;
+export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'>;
 
 /** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
 export function boxesFor(address: string): readonly string[] {

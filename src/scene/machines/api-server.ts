@@ -2,7 +2,7 @@
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { MessageView } from '../../model/cluster.ts';
-import { splitKey } from '../../model/keys.ts';
+import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { readyOf, templateOf } from '../apps.ts';
@@ -127,7 +127,8 @@ function inHand(context: Context): { key?: string; answer?: MessageView } {
     return { key, answer: answers.find(({ label }) => label === '201') ?? answers.at(-1) };
   }
   if (selection?.type === 'object' && state.object(selection.key)) return { key: selection.key };
-  return state.marks.length === 0 || reached?.length === 0 ? {} : { key: newestObjects(context, 1)[0]?.[0] };
+  const newest = state.marks.length === 0 || reached?.length === 0 ? undefined : newestObjects(context, 1)[0]?.[0];
+  return newest === undefined || isSystemKey(newest) ? {} : { key: newest };
 }
 
 /** Field names are the API's, in every language. */

@@ -97,7 +97,10 @@ function absentBox({ state }: Context, area: Rect): Box {
 function workOf(context: Context, component: string): Work | undefined {
   const { state, focus } = context;
   const { step } = focus;
-  const own = step?.messages.filter(({ from, actor }) => actor !== undefined && componentOf(from) === component) ?? [];
+  const all = step?.messages.filter(({ from, actor }) => actor !== undefined && componentOf(from) === component) ?? [];
+  // Several controllers may write during one step, and the sentence is about one of them.
+  const named = all.filter(({ actor }) => actor === step?.controllers?.[0]);
+  const own = named.length > 0 ? named : all;
   const message = own.findLast(({ sentAt }) => sentAt <= state.now) ?? own[0];
   if (step === undefined || message?.actor === undefined) return undefined;
   const written = [...(message.objects ?? []), ...step.objects];

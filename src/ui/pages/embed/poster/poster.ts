@@ -53,24 +53,27 @@ export function sketchOf(
   );
   const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
   const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
-  const agent = picture.parts.findLast((part) => part === 'kubelet' || part === 'kube-proxy');
-  const stage = make('div', styles.stage, ...controlPlane(picture, words), sentence, row);
-  if (agent !== undefined) stage.style.setProperty('--to-nodes', `var(--hue-${agent})`);
-  return { stage, sentence };
+  const workers = make('div', styles.workers, make('b', styles.frameName, words.workers), row);
+  return { stage: make('div', styles.stage, controlPlane(picture, words), workers, sentence), sentence };
 }
 
-function controlPlane({ parts }: Picture, words: FrameWords): HTMLElement[] {
-  const part = (component: string, name: string, className = styles.part): HTMLElement => {
-    const card = make('div', className, name);
-    card.style.setProperty('--hue', `var(--hue-${component}, var(--hue-user))`);
+/** As in the Machines view, the API server is the hub, and every other part has a wire to it. */
+function controlPlane({ parts }: Picture, words: FrameWords): HTMLElement {
+  const part = (component: string, name: string, className: string | undefined): HTMLElement => {
+    const card = make('div', `${styles.part} ${className}`, name);
+    card.style.setProperty('--hue', `var(--hue-${component})`);
     card.toggleAttribute('data-acts', parts.includes(component));
     return card;
   };
-  const above = { kubectl: 'kubectl', etcd: 'etcd', scheduler: 'Scheduler', 'controller-manager': words.controllers };
-  return [
-    make('div', styles.parts, ...Object.entries(above).map(([component, name]) => part(component, name))),
-    part('apiserver', words.apiserver, `${styles.part} ${styles.apiserver}`),
-  ];
+  return make(
+    'div',
+    styles.control,
+    make('b', styles.frameName, words.controlPlane),
+    part('etcd', 'etcd', styles.left),
+    part('apiserver', words.apiserver, styles.hub),
+    part('controller-manager', words.controllers, styles.right),
+    part('scheduler', 'Scheduler', styles.right),
+  );
 }
 
 function nodeCard({ name, isOff, pods }: PicturedNode, words: FrameWords): HTMLElement {
