@@ -1,11 +1,14 @@
 // Writes the licences of the packages whose code or fonts a build contains. Vite's own `build.license` sees one
 // environment at a time, and neither workers nor fonts.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 
 const ROOT = resolve(import.meta.dirname, '..');
 const PACKAGE = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
 const NOTICE = /^(licen[cs]e|copying|notice|copyrightnotice)/i;
+
+/** These packages come with their dependencies already bundled. */
+const IS_A_BUNDLE = /\/mqtt$/;
 
 /** The folders of the packages that this process has bundled. */
 const bundled = new Set();
@@ -20,10 +23,25 @@ export function collectLicences() {
       );
       for (const source of sources) {
         const folder = PACKAGE.exec(source.replace('\0', '').replaceAll('\\', '/'))?.[0];
-        if (folder !== undefined) bundled.add(resolve(ROOT, folder));
+        if (folder !== undefined) add(resolve(ROOT, folder), IS_A_BUNDLE.test(folder));
       }
     },
   };
+}
+
+function add(folder, withDependencies) {
+  bundled.add(folder);
+  if (!withDependencies) return;
+  const { dependencies = {} } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  for (const name of Object.keys(dependencies)) if (!name.startsWith('@types/')) add(installed(name, folder), true);
+}
+
+/** The folder in which Node finds a package. */
+function installed(name, from) {
+  const folder = join(from, 'node_modules', name);
+  if (existsSync(folder)) return folder;
+  if (dirname(from) === from) throw new Error(`${name} is bundled, but it is not installed.`);
+  return installed(name, dirname(from));
 }
 
 /** Writes LICENSES.txt into a folder: the project's own licence, and then one section for each package. */
