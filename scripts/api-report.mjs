@@ -42,9 +42,11 @@ function readModule(file) {
   const module = { file, text, comments, body: program.body, scope: new Map() };
   for (const statement of program.body) {
     if (statement.type === 'ImportDeclaration' && statement.source.value.startsWith('.'))
+      // Of `import * as name`, the member that follows the dot is wanted.
       for (const { local, imported } of statement.specifiers)
-        // Of `import * as name`, the member that follows the dot is wanted.
-        module.scope.set(local.name, (member) => exportOf(moduleNamed(module, statement.source), imported?.name ?? member));
+        module.scope.set(local.name, (member) =>
+          exportOf(moduleNamed(module, statement.source), imported?.name ?? member),
+        );
     const node = statement.declaration ?? statement;
     for (const name of namesOf(node)) {
       // Overloads, and a type and a value, share a name.
@@ -67,7 +69,10 @@ function exportsOf(module) {
     if (type !== 'ExportNamedDeclaration') continue;
     for (const name of declaration ? namesOf(declaration) : []) found.set(name, module.scope.get(name));
     for (const { local, exported } of specifiers)
-      found.set(exported.name, source ? () => exportOf(moduleNamed(module, source), local.name) : module.scope.get(local.name));
+      found.set(
+        exported.name,
+        source ? () => exportOf(moduleNamed(module, source), local.name) : module.scope.get(local.name),
+      );
   }
   return found;
 }
@@ -87,7 +92,10 @@ function textOf({ module: { text, comments }, nodes }) {
   const withoutComments = ({ start, end }) =>
     comments
       .filter((comment) => comment.start >= start && comment.end <= end)
-      .reduceRight((rest, comment) => rest.slice(0, comment.start - start) + rest.slice(comment.end - start), text.slice(start, end));
+      .reduceRight(
+        (rest, comment) => rest.slice(0, comment.start - start) + rest.slice(comment.end - start),
+        text.slice(start, end),
+      );
   return nodes
     .flatMap((node) => withoutComments(node).split(/\r?\n/))
     .filter((line) => !/^\s*($|private |#private)/.test(line))

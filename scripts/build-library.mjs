@@ -1,7 +1,7 @@
 // Builds what runs in Node, into lib/: the engine with its types, and the servers that bin/ starts.
 // `--no-types` leaves out what only programs that import the package need.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -49,10 +49,9 @@ async function bundle() {
 
 /** Writes the declarations of the entry, and only those that it refers to. */
 function writeTypes() {
-  const all = mkdtempSync(join(root, 'node_modules/.types-'));
-  const declarations = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', 'src'];
-  run('typescript/bin/tsc', '-p', 'tsconfig.engine.json', ...declarations, '--outDir', all);
-  openBodies(join(all, 'engine/kernel/types.d.ts'));
+  // After `npm run check:types` this finds them up to date.
+  run('typescript/bin/tsc', '-p', 'tsconfig.engine.json');
+  const all = join(root, 'node_modules/.cache/types');
   const found = new Set([join(all, 'engine/index.d.ts')]);
   // A set may grow while it is walked.
   for (const file of found) {
@@ -61,20 +60,18 @@ function writeTypes() {
       found.add(`${resolve(dirname(file), name)}.d.ts`);
     const target = file.replace(all, join(root, 'lib/types'));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, text);
+    writeFileSync(target, file === join(all, 'engine/kernel/types.d.ts') ? withOpenBodies(text) : text);
   }
-  rmSync(all, { recursive: true });
 }
 
 /**
  * Inside the engine, `Body` is the union of all message bodies. The package publishes only some of the files that add
  * to it, and the bodies may change between versions, so programs get a body with any `type`.
  */
-function openBodies(file) {
+function withOpenBodies(text) {
   const union = 'export type Body = Bodies[keyof Bodies];';
-  const text = readFileSync(file, 'utf8');
-  if (!text.includes(union)) throw new Error(`${file} does not declare "${union}"`);
-  writeFileSync(file, text.replace(union, 'export type Body = BaseBody;'));
+  if (!text.includes(union)) throw new Error(`src/engine/kernel/types.ts does not declare "${union}"`);
+  return text.replace(union, 'export type Body = BaseBody;');
 }
 
 function run(program, ...args) {

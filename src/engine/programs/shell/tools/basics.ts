@@ -1,10 +1,10 @@
 import { EPOCH_SECONDS, timeOf } from '../../../api/time.ts';
 import { evaluate } from '../arithmetic.ts';
 import { NotModelled } from '../assumptions.ts';
+import { runTest } from '../condition.ts';
 import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
 import { regex } from '../regex.ts';
-import { runTest } from '../test-command.ts';
 import type { Io, Programs, Run } from '../world.ts';
 import { baseName, print } from './io.ts';
 import { amountOf, millisecondsOf, readOptions } from './options.ts';
