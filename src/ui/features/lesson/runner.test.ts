@@ -31,7 +31,7 @@ const run = (session: Session) => session.source.query({ ask: 'run' });
 
 it('beat by beat, back and forth, or in one jump: a lesson is the same run', async () => {
   await openLesson(session, EXAMPLE, { auto: 'nothing' });
-  expect(sentenceOf(state())).toBe('You ask for three copies of a web server.');
+  expect(sentenceOf(state())).toBe('You ask for three replicas of a web server.');
   let beats = 0;
   for (; state().phase !== 'reached'; beats++) {
     const { beat } = session.story.getState();
@@ -59,7 +59,9 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
 it('a condition that never comes true is named, and nothing is done', async () => {
   await openLesson(session, EXAMPLE.replace('count: 3', 'count: 4'));
   await next(session);
-  expect(state().problems).toEqual([expect.stringMatching(/“Three copies” \(line 10\) waits .*count: 4.* ends at 3/)]);
+  expect(state().problems).toEqual([
+    expect.stringMatching(/“Three replicas” \(line 10\) waits .*count: 4.* ends at 3/),
+  ]);
   expect((await run(session)).inputs).toEqual([]);
   expect(await openLesson(session, 'title: [')).toBe(false);
   expect(state().lesson?.title).toBe('Who brings a pod back?');
