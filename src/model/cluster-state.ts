@@ -1,5 +1,5 @@
 import type { KubernetesObject } from './api/object.ts';
-import type { ActiveFault, ComponentView, MachineView, Mark, UsersView } from './cluster.ts';
+import type { ActiveFault, Caption, ComponentView, MachineView, Mark, UsersView } from './cluster.ts';
 
 /** A cluster at one moment, as its frames describe it. Objects are found by their key, `Kind/namespace/name`. */
 export interface ClusterState {
@@ -9,6 +9,8 @@ export interface ClusterState {
   readonly users: readonly UsersView[];
   /** What people have done so far, oldest first. */
   readonly marks: readonly Mark[];
+  /** What has just happened, oldest first. */
+  readonly captions: readonly Caption[];
   object<T extends KubernetesObject = KubernetesObject>(key: string): T | undefined;
   kinds(): readonly string[];
   /** Sorted. */

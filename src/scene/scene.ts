@@ -133,6 +133,8 @@ export interface Wire {
   readonly isDashed?: boolean;
   readonly start?: WireEnd;
   readonly end?: WireEnd;
+  /** Shown when the pointer rests on it. */
+  readonly tooltip?: string;
   /** The connection that it stands for, when that can be cut. */
   readonly link?: Link;
   /** The piece that it shares with no other wire, which is where it is cut and where a fault is drawn. */

@@ -1,5 +1,5 @@
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
-export const VIEW_NAMES = ['machines'] as const;
+export const VIEW_NAMES = ['machines', 'apps'] as const;
 
 export type ViewName = (typeof VIEW_NAMES)[number];
 

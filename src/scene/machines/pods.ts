@@ -85,7 +85,7 @@ function rowPitch(count: number, { width, height }: Rect): number | undefined {
   return each >= 22 ? Math.min(30, each) : undefined;
 }
 
-function podBox({ state, roles }: Context, pod: Pod, area: Rect, marks: readonly Mark[]): Box {
+export function podBox({ state, roles }: Context, pod: Pod, area: Rect, marks: readonly Mark[]): Box {
   const key = keyOfObject(pod);
   const label = podLabel(state, pod);
   return {
@@ -152,7 +152,7 @@ function podRow(context: Context, pod: Pod, area: Rect): Box {
 }
 
 /** A pod's status as `kubectl get pods` words it, and what the API cannot know. */
-function statusOf({ state, apps }: Context, pod: Pod): { said: string; colour: Colour } {
+export function statusOf({ state, apps }: Context, pod: Pod): { said: string; colour: Colour } {
   const { text: status, look, ready, containers } = podState(pod);
   const shown = apps.styleOf(pod).look;
   const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');

@@ -1,10 +1,22 @@
 import type { EdgeProps } from '@xyflow/react';
 import { memo, type ReactNode } from 'react';
 import { wireShapes } from '../../scene/drawing/shapes.ts';
+import { svgPath } from '../../scene/geometry.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import type { FlowEdge } from './flow.ts';
 
 /** One wire of a scene. */
 export const WireEdge = memo(function WireEdge({ data }: EdgeProps<FlowEdge>): ReactNode {
-  return data && <Shapes shapes={wireShapes(data.wire)} />;
+  if (data === undefined) return null;
+  const { wire } = data;
+  return (
+    <>
+      <Shapes shapes={wireShapes(wire)} />
+      {wire.tooltip && (
+        <path d={svgPath(wire.points)} fill="none" strokeWidth={10} pointerEvents="stroke" cursor="help">
+          <title>{wire.tooltip}</title>
+        </path>
+      )}
+    </>
+  );
 });

@@ -1,0 +1,147 @@
+/** The lines between the units of a namespace: routes, inferred calls and calls that were seen. */
+import type { Pod, Service } from '../../model/api/generated/types.ts';
+import type { Template } from '../../model/api/pod-template.ts';
+import { portsOf } from '../../model/api/service-pods.ts';
+import { type InferredCall, inferCalls } from '../../model/calls.ts';
+import type { UsersView } from '../../model/cluster.ts';
+import { keyOf, splitKey } from '../../model/keys.ts';
+import { policiesAgainst } from '../../model/network-policies.ts';
+import type { ObjectStore } from '../../model/object-store.ts';
+import { podTemplateOf, referencesOf } from '../../model/references.ts';
+import { endpointsOf } from '../../model/requests.ts';
+import { percentNow } from '../../model/tallies.ts';
+import { BAD, INK, SOFT, WIRE } from '../colours.ts';
+import type { Point } from '../geometry.ts';
+import type { Wire } from '../scene.ts';
+import type { AppsContext } from './context.ts';
+import { WORDS } from './text.ts';
+import type { Port, Unit } from './units.ts';
+
+export interface Call {
+  readonly from: Unit;
+  readonly to: Unit;
+  readonly port: Port;
+  /** An Ingress's route is neither inferred nor seen. */
+  readonly inferred?: InferredCall;
+  readonly seen?: UsersView;
+  /** The key of a NetworkPolicy that forbids it. */
+  readonly blockedBy?: string;
+}
+
+export interface CallGraph {
+  /** With the Services of other namespaces that are called. */
+  readonly units: readonly Unit[];
+  readonly calls: readonly Call[];
+  /** The Services that a unit names and that do not exist. */
+  readonly missing: ReadonlyMap<Unit, readonly InferredCall[]>;
+}
+
+export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph {
+  const { state, store, apps } = context;
+  const units = [...own];
+  const targets = new Map<string, [Unit, Port][]>();
+  for (const unit of own)
+    for (const port of unit.ports) targets.set(port.key, [...(targets.get(port.key) ?? []), [unit, port]]);
+  const targetsOf = (key: string, from: Unit): [Unit, Port][] => {
+    const service = state.object<Service>(key);
+    if (service === undefined || targets.has(key)) return targets.get(key) ?? [];
+    const port = { id: `${key}#${from.object.metadata.namespace}`, key, service };
+    const unit = { id: port.id, object: service, ports: [port], isElsewhere: true };
+    units.push(unit);
+    targets.set(key, [[unit, port]]);
+    return [[unit, port]];
+  };
+  const senders = state.users.filter(({ service, total }) => service !== undefined && total.sent > 0);
+  const calls: Call[] = [];
+  const missing = new Map<Unit, InferredCall[]>();
+  for (const from of own) {
+    const inferred = inferCalls(store, from.object);
+    missing.set(
+      from,
+      inferred.filter(({ exists }) => !exists),
+    );
+    const seen = senders.filter(
+      ({ spec }) => spec.from?.startsWith('Pod/') && from.app && apps.of(spec.from) === from.app,
+    );
+    const services = [...routesOf(from), ...[...inferred, ...seen].map(({ service }) => service ?? '')];
+    for (const key of new Set(services))
+      for (const [to, port] of targetsOf(key, from)) {
+        const call = inferred.find(({ service }) => service === key);
+        const latest = seen.filter(({ service }) => service === key).sort((a, b) => +b.isAsking - +a.isAsking)[0];
+        const callee = to.app ?? (to.isElsewhere ? apps.of(key) : undefined);
+        const ends = [from.app, callee].map((app) => app && podTemplateIn(app.object));
+        const blockedBy = blockingPolicy(store, ends[0], ends[1], port.service, call?.port);
+        calls.push({ from, to, port, inferred: call, seen: latest, blockedBy });
+      }
+  }
+  return { units, calls, missing };
+}
+
+/** The keys of the Services to which an Ingress routes. */
+export const routesOf = ({ object }: Pick<Unit, 'object'>): string[] =>
+  referencesOf(object).flatMap(({ type, kind, namespace, name }) =>
+    type === 'routes' ? keyOf(kind, namespace, name) : [],
+  );
+
+function podTemplateIn(workload: Unit['object']): Template | undefined {
+  const template = podTemplateOf(workload);
+  return template && { ...template, metadata: { ...template.metadata, namespace: workload.metadata.namespace } };
+}
+
+/** Only a call that is certain to be blocked counts: a template has no address, so every `ipBlock` is taken to allow it. */
+function blockingPolicy(
+  store: ObjectStore,
+  caller: Template | undefined,
+  callee: Template | undefined,
+  service: Service,
+  called: number | undefined,
+): string | undefined {
+  if (caller === undefined || callee === undefined) return undefined;
+  const ports = service.spec.ports?.filter(({ port }) => called === undefined || port === called);
+  const verdicts = portsOf({ ...service, spec: { ports } }, callee as Pod).map(({ port = 0, protocol = 'TCP' }) => {
+    const against = (direction: 'Ingress' | 'Egress', pod: Template, other: Template): string | undefined => {
+      const connection = { port, protocol: protocol.toLowerCase(), other: () => other, isIn: () => true };
+      const [name] = policiesAgainst(store, direction, pod, connection) ?? [];
+      return name && keyOf('NetworkPolicy', pod.metadata?.namespace, name);
+    };
+    return against('Egress', caller, callee) ?? against('Ingress', callee, caller);
+  });
+  return verdicts.includes(undefined) ? undefined : verdicts[0];
+}
+
+export const isFailing = (users: UsersView | undefined): boolean =>
+  users?.isAsking === true && (percentNow(users.seconds) ?? 100) < 100;
+
+export function sourceText({ source: { text, configMap } }: InferredCall): string {
+  return configMap === undefined ? text : WORDS.call.inConfigMap(text, configMap);
+}
+
+/** What a call is, how it is known and how it fares. */
+export function callText({ state }: AppsContext, { from, port, inferred, seen, blockedBy }: Call): string {
+  const { name } = port.service.metadata;
+  const isRefused = port.service.spec.selector && !endpointsOf(state, port.key).some(({ isReady }) => isReady);
+  return [
+    seen && WORDS.call.wasSeen(name),
+    isFailing(seen) && WORDS.call.fails,
+    inferred && (seen ? sourceText(inferred) : WORDS.call.inferredFrom(name, sourceText(inferred))),
+    from.app === undefined && WORDS.ingress.routes(name),
+    blockedBy && WORDS.call.blocked(splitKey(blockedBy).name, from.object.metadata.name),
+    isRefused && WORDS.call.refused,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function callWire(context: AppsContext, call: Call, points: readonly Point[]): Wire {
+  const { from, to, port, inferred, seen, blockedBy } = call;
+  const isBad = blockedBy !== undefined || isFailing(seen);
+  const isSelected = [from.id, to.id, port.key].includes(context.selected ?? '');
+  return {
+    ...{ id: `call/${from.id}/${port.id}`, from: from.id, to: port.id, points },
+    colour: isBad ? BAD : isSelected ? INK : seen ? SOFT : WIRE,
+    width: isBad || isSelected || seen?.isAsking ? 2 : 1.3,
+    isDashed: inferred !== undefined && seen === undefined,
+    end: isBad ? 'cross' : 'arrow',
+    tooltip: callText(context, call),
+  };
+}

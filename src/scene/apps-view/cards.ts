@@ -1,0 +1,183 @@
+/** From afar: a workload is one card with its Services, and below it stands only what guards it or is wrong. */
+import type { Ingress, Service } from '../../model/api/generated/types.ts';
+import { type App, keyOfObject } from '../apps.ts';
+import { BAD, FAINT, WARN } from '../colours.ts';
+import { acting, CARD, ground } from '../drawing/boxes.ts';
+import { code, either, type Item, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
+import { bottom, type Rect, rect, right } from '../geometry.ts';
+import { podBox, statusOf } from '../machines/pods.ts';
+import type { Box, Paint } from '../scene.ts';
+import { summaryOf } from '../summaries.ts';
+import { type CallGraph, callText } from './calls.ts';
+import { changeChip } from './changes.ts';
+import type { AppsContext } from './context.ts';
+import { type Figure, LINE_HEIGHT, nameOf, note, objectBox, paintOf, problemBoxes, tileBox, toggle } from './figure.ts';
+import { guardsOf, missingOf, problemsOf } from './notes.ts';
+import { closedPort, isOpenToOutside, PORT_HEIGHT, portBox, portText, typeOf } from './ports.ts';
+import { WORDS } from './text.ts';
+import type { Port, Unit } from './units.ts';
+
+/** The widths of a closed card and its ports. */
+export interface CardSize {
+  readonly card: number;
+  readonly port: number;
+  readonly namedPort: number;
+}
+
+/** From roomy to tight. */
+export const CARD_SIZES: readonly [CardSize, ...CardSize[]] = [
+  { card: 196, port: 64, namedPort: 124 },
+  { card: 172, port: 58, namedPort: 92 },
+  { card: 164, port: 26, namedPort: 26 },
+  { card: 132, port: 26, namedPort: 26 },
+];
+
+const CARD_HEIGHT = 66;
+const MISSING_HEIGHT = 38;
+const [GLYPH, GLYPH_PITCH] = [18, 21];
+
+const needsName = ({ ports, object }: Unit): boolean =>
+  ports.length > 1 ||
+  ports.some(({ service }) => service.metadata.name !== object.metadata.name || isOpenToOutside(service));
+
+export const portWidthOf = (unit: Unit, size: CardSize): number =>
+  unit.ports.length === 0 ? 0 : needsName(unit) ? size.namedPort : size.port;
+
+/** The word for the first pod that is in trouble. */
+export function troubleOf(context: AppsContext, { pods }: App): string | undefined {
+  return pods.map((pod) => statusOf(context, pod)).find(({ colour }) => colour !== FAINT)?.said;
+}
+
+/** What the closed and the open card have in common. It is red while it has a pod in trouble and none that is ready. */
+export function workloadBox(
+  context: AppsContext,
+  unit: Unit,
+  app: App,
+  graph: CallGraph,
+  area: Rect,
+  words: Box['marks'],
+): Box {
+  const summary = summaryOf(context.state, app.object);
+  const trouble = troubleOf(context, app);
+  const isDown = summary?.isBad || (trouble !== undefined && summary?.counts?.actual === 0);
+  const paint: Paint = isDown ? { ...acting(CARD, BAD), strokeWidth: 1.5 } : paintOf(context, app.key);
+  const calls = graph.calls.filter(({ from }) => from === unit).map((call) => callText(context, call));
+  const box = objectBox(context, app.key, area, [ground(area, 10, paint), ...words], [summary?.long, trouble]);
+  return { ...box, id: unit.id, label: [box.label, ...calls].join('. '), handle: rect(0, 0, area.width - 26, 40) };
+}
+
+export function closedCard(context: AppsContext, unit: Unit, app: App, graph: CallGraph, size: CardSize): Figure {
+  const { state, changes } = context;
+  const { kind, metadata } = app.object;
+  const left = portWidthOf(unit, size);
+  const area = rect(left, 0, size.card, Math.max(CARD_HEIGHT, 12 + unit.ports.length * (PORT_HEIGHT + 4) - 4));
+  const summary = summaryOf(state, app.object);
+  const trouble = troubleOf(context, app);
+  const fitting = Math.floor((size.card - 40) / GLYPH_PITCH);
+  const shown = app.pods.slice(
+    0,
+    app.pods.length > fitting ? fitting - 2 : trouble && app.pods.length > 2 ? fitting : undefined,
+  );
+  const colour = trouble === undefined ? FAINT : BAD;
+  const counts = summary && either(2, note(summary.long, colour), note(summary.short, colour));
+  const card = workloadBox(context, unit, app, graph, area, [
+    ...row(10, size.card - 6, 15, [nameOf(metadata.name, size.card > 180 ? 14 : 13)]),
+    ...row(10, size.card - 6, 32, [optional(1, note(kind)), kind === 'Pod' && trouble ? undefined : counts]),
+    ...row(10 + shown.length * GLYPH_PITCH + 2, size.card - 24, 51, [podsNote(app, shown.length, trouble)]),
+  ]);
+  const pods = shown.map((pod, i) =>
+    podBox(
+      context,
+      pod,
+      rect(left + 10 + i * GLYPH_PITCH, 42, GLYPH, GLYPH),
+      podItem(context.apps.styleOf(pod), GLYPH).draw(0, GLYPH / 2),
+    ),
+  );
+  const ports = unit.ports.map((port, i) =>
+    closedPort(context, port, rect(0, 6 + i * (PORT_HEIGHT + 4), left + 1, PORT_HEIGHT), needsName(unit)),
+  );
+  const inside = [app.key, ...state.ownedBy(metadata.uid ?? '').toReversed(), ...unit.ports.map(({ key }) => key)];
+  const made = inside.flatMap((key) => changes.get(key) ?? []);
+  const boxes = [
+    ...ports,
+    card,
+    ...pods,
+    toggle(`open/${app.key}`, 'yes', 'down', WORDS.card.open(metadata.name), right(area) - 25, 40),
+    ...changeChip(made.find(({ values }) => values) ?? made[0], { ...area, id: unit.id, x: 0, width: right(area) }),
+  ];
+  // Most policies select every pod, so from afar one is named only where it blocks a call.
+  const guards = guardsOf(context, app).filter(({ title }) => title !== undefined);
+  let y = bottom(area);
+  for (const guard of guards) {
+    boxes.push(tileBox(context, guard, rect(0, y + 3, right(area), LINE_HEIGHT)));
+    y += LINE_HEIGHT + 3;
+  }
+  return withFlaws(context, unit, graph, { width: right(area), height: y, boxes, wires: [] });
+}
+
+function podsNote({ pods, revisions }: App, shown: number, trouble: string | undefined): Item {
+  if (shown < pods.length) return note(`+${pods.length - shown}`);
+  if (trouble !== undefined) return note(trouble, BAD);
+  if (revisions.length > 1) return optional(1, note(`${revisions.at(-1)?.tag} → ${revisions[0]?.tag}`));
+  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))];
+  if (pods.length === 0) return note(WORDS.card.noPods);
+  return optional(1, note(nodes.length > 1 ? WORDS.card.onNodes(nodes.length) : (nodes[0] ?? '')));
+}
+
+/** Adds what is missing and what is wrong below a figure. */
+function withFlaws(context: AppsContext, unit: Unit, graph: CallGraph, figure: Figure): Figure {
+  const { width, height } = figure;
+  const missing = missingOf(context, unit, graph).map((tile, i) =>
+    tileBox(context, tile, rect(0, height + 4 + i * (MISSING_HEIGHT + 4), width, MISSING_HEIGHT)),
+  );
+  const y = height + missing.length * (MISSING_HEIGHT + 4);
+  const below = [...missing, ...problemBoxes(context, problemsOf(unit, graph), { x: 0, y: y + 2, width })];
+  return { ...figure, height: Math.max(height, ...below.map(bottom)), boxes: [...figure.boxes, ...below] };
+}
+
+/** An Ingress, a Service without a workload, or any other object. */
+export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, size: CardSize): Figure {
+  const { object, ports } = unit;
+  const area = rect(0, 0, size.card, 60);
+  const [port] = ports;
+  const [kind, says] = port === undefined ? [note(object.kind), objectNote(context, unit)] : serviceNotes(unit, port);
+  const words = [nameOf(object.metadata.name, 13), kind, says].flatMap((item, i) =>
+    row(10, area.width - 6, 14 + 16 * i, [item]),
+  );
+  const key = keyOfObject(object);
+  const box =
+    port === undefined
+      ? objectBox(
+          context,
+          key,
+          area,
+          [ground(area, 10, paintOf(context, key)), ...words],
+          [summaryOf(context.state, object)?.long],
+        )
+      : portBox(context, port, area, words);
+  return withFlaws(context, unit, graph, { ...area, boxes: [box], wires: [] });
+}
+
+function objectNote({ state }: AppsContext, { object }: Unit): Item {
+  const summary = summaryOf(state, object);
+  if (object.kind !== 'Ingress') return note(summary?.long ?? '', summary?.isBad ? BAD : FAINT);
+  const isServed = Boolean((object as Ingress).status?.loadBalancer?.ingress?.length);
+  return isServed ? code(summary?.long ?? '', { size: SMALL, isName: false }) : note(WORDS.ingress.waits);
+}
+
+function serviceNotes({ isElsewhere }: Unit, { service }: Port): [Item, Item] {
+  const kind = either(
+    1,
+    note(`Service · ${typeOf(service)} ${portText(service)}`),
+    note(`Service ${portText(service)}`),
+  );
+  return [kind, isElsewhere ? note(WORDS.service.elsewhere(service.metadata.namespace ?? '')) : whyAlone(service)];
+}
+
+function whyAlone({ spec: { externalName, selector = {} } }: Service): Item {
+  if (externalName !== undefined) return note(WORDS.service.alias(externalName));
+  const labels = Object.entries(selector).map((label) => label.join('='));
+  return labels.length === 0
+    ? note(WORDS.service.noSelector)
+    : text(WORDS.service.noMatch(labels.join(',')), { size: SMALL, colour: WARN });
+}

@@ -1,0 +1,111 @@
+/** The controller that acts, as a chip on the upper edge of the object that it writes, with the value before and after. */
+import { componentOf } from '../../model/address.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted } from '../../model/api/object.ts';
+import type { Caption } from '../../model/cluster.ts';
+import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
+import { keyOf, splitKey } from '../../model/keys.ts';
+import { hueOf, INVERSE } from '../colours.ts';
+import { controllerOfKind, controllerTitle } from '../controllers.ts';
+import { ground } from '../drawing/boxes.ts';
+import { centred, SMALL, title } from '../drawing/row.ts';
+import type { Step } from '../focus.ts';
+import { type Rect, rect, right } from '../geometry.ts';
+import type { Box } from '../scene.ts';
+import { WORDS } from './text.ts';
+
+export interface Change {
+  readonly key: string;
+  readonly controller: string;
+  /** `2 → 3`, once it has been written. */
+  readonly values?: string;
+}
+
+/** An object shows one change: a new desired number before what follows from it. */
+export function changesOf(state: ClusterState, step: Step | undefined): ReadonlyMap<string, Change> {
+  const writes = (step?.messages ?? []).filter(
+    ({ from, actor, label, sentAt }) =>
+      actor && componentOf(from) === 'controller-manager' && sentAt <= state.now && isWriteOfSpec(label),
+  );
+  const [first] = writes;
+  if (first === undefined) return new Map();
+  const acting = writes.flatMap(({ actor = '', objects = [] }) =>
+    objects.map((key): Change => ({ key: shownBy(state, key), controller: actor })),
+  );
+  const written = state.captions.filter(
+    ({ at, component }) => at >= first.sentAt && component === 'controller-manager',
+  );
+  const all = [...acting, ...podCounts(state, written), ...valueChanges(written)];
+  return new Map(all.map((change) => [change.key, change]));
+}
+
+const isWriteOfSpec = (label: string): boolean => /^(POST|PUT|PATCH|DELETE) (?!events|leases|.*\/status)/.test(label);
+
+/** A pod's owner stands for it, and an EndpointSlice's Service. */
+function shownBy(state: ClusterState, key: string): string {
+  const object = /^(Pod|EndpointSlice)\//.test(key) ? state.object(key) : undefined;
+  const owner = object && controllerOf(object);
+  return owner === undefined ? key : keyOf(owner.kind, splitKey(key).namespace, owner.name);
+}
+
+function podCounts(state: ClusterState, written: readonly Caption[]): Change[] {
+  const gained = new Map<string, number>();
+  for (const { fact, objects } of written) {
+    const by = fact.say === 'pod-created' ? 1 : fact.say === 'pod-ending' ? -1 : 0;
+    const owner = shownBy(state, objects[0] ?? '');
+    if (by !== 0) gained.set(owner, (gained.get(owner) ?? 0) + by);
+  }
+  return [...gained].flatMap(([key, by]) => {
+    const controller = controllerOfKind(splitKey(key).kind);
+    const owned = objectsOf<Pod>(state, state.ownedBy(state.object(key)?.metadata.uid ?? ''));
+    const after = owned.filter((one) => one.kind === 'Pod' && !isBeingDeleted(one)).length;
+    return controller && by !== 0 && after >= by
+      ? { key, controller, values: WORDS.change.pods(after - by, after) }
+      : [];
+  });
+}
+
+function valueChanges(written: readonly Caption[]): Change[] {
+  const firsts = new Map<string, number>();
+  return written.flatMap(({ fact, objects: [object = ''] }) => {
+    const change = (kind: string, name: string, controller: string, before: number, after: number): Change => {
+      const key = keyOf(kind, splitKey(object).namespace, name);
+      const first = firsts.get(key) ?? before;
+      firsts.set(key, first);
+      const say = kind === 'Service' ? WORDS.change.ready : WORDS.change.desired;
+      return { key, controller, values: first === after ? undefined : say(first, after) };
+    };
+    switch (fact.say) {
+      case 'replicaset-created':
+        return change('ReplicaSet', fact.replicaSet, 'deployment-controller', 0, fact.pods);
+      case 'replicaset-scaled':
+        return change('ReplicaSet', fact.replicaSet, 'deployment-controller', fact.before, fact.pods);
+      case 'deployment-scaled':
+        return change('Deployment', fact.deployment, 'horizontal-pod-autoscaler', fact.before, fact.pods);
+      case 'endpoints-written':
+        return change('Service', fact.service, 'endpointslice-controller', fact.before ?? 0, fact.ready);
+      default:
+        return [];
+    }
+  });
+}
+
+const [HEIGHT, PAD] = [18, 8];
+
+/** It reaches 12 px above the box and 6 px into it, where no text may stand. */
+export function changeChip(change: Change | undefined, on: Rect & { readonly id: string }): Box[] {
+  if (change === undefined) return [];
+  const who = controllerTitle(change.controller);
+  const short = who.replace(/ controller$/, '');
+  const wordings = [who, short].map((name) => (change.values ? `${name}: ${change.values}` : name));
+  const items = [...wordings, change.values ?? short].map((words) => title(words, SMALL, INVERSE));
+  const most = on.width - 4;
+  const item = items.find(({ width }) => width + 2 * PAD <= most) ?? items.at(-1);
+  const width = Math.min(most, (item?.width ?? 0) + 2 * PAD);
+  const area = rect(Math.max(on.x + 2, right(on) - 8 - width), on.y - 12, width, HEIGHT);
+  const marks = [
+    ground(area, HEIGHT / 2, { fill: hueOf('controller-manager') }),
+    ...centred(2, width - 2, HEIGHT / 2, [item]),
+  ];
+  return [{ id: `change/${on.id}`, layer: 'control', ...area, marks, label: wordings[0], tooltip: wordings[0] }];
+}

@@ -1,0 +1,174 @@
+/** A namespace's frame: its units in groups that call each other, under a heading. */
+import { splitKey } from '../../model/keys.ts';
+import { LINE, SOFT, WIRE } from '../colours.ts';
+import { button, ground } from '../drawing/boxes.ts';
+import { group, type Item, optional, row, SMALL, title } from '../drawing/row.ts';
+import { point, rect, right, type Size } from '../geometry.ts';
+import type { Box, Colour } from '../scene.ts';
+import { type Call, callWire } from './calls.ts';
+import { type CardSize, closedCard, plainCard, portWidthOf } from './cards.ts';
+import type { AppsContext } from './context.ts';
+import { type Figure, moved, nameOf, note, objectBox, toggle, withOwnIds } from './figure.ts';
+import { layOut } from './layers.ts';
+import type { OpenNamespace } from './namespaces.ts';
+import { neededBy } from './notes.ts';
+import { type OpenSize, openCard } from './open-card.ts';
+import { pack } from './pack.ts';
+import { ANCHOR } from './ports.ts';
+import { WORDS } from './text.ts';
+import type { Unit } from './units.ts';
+
+/** How much the cards say. */
+export interface Detail {
+  readonly closed: CardSize;
+  readonly open: OpenSize;
+  /** Workloads are open unless the reader has closed them. */
+  readonly opensAll: boolean;
+}
+
+export const FRAME_PAD = 14;
+export const FRAME_HEAD = 44;
+
+/** What stands inside a frame. `taken` has the ids of the boxes so far. */
+export function contentOf(
+  context: AppsContext,
+  namespace: OpenNamespace,
+  detail: Detail,
+  room: Size,
+  taken: Set<string>,
+): Figure {
+  const { graph } = namespace;
+  const draw = (unit: Unit): Figure => {
+    const { app } = unit;
+    if (app === undefined) return withOwnIds(plainCard(context, unit, graph, detail.closed), taken, unit.id);
+    const figure = isOpen(context, unit, detail)
+      ? openCard(context, unit, app, graph, detail.open)
+      : closedCard(context, unit, app, graph, detail.closed);
+    return withOwnIds(figure, taken, unit.id);
+  };
+  const groups = connectedGroups(graph.units, graph.calls).sort(
+    (one, other) =>
+      Number(other.some(isEntrance(context))) - Number(one.some(isEntrance(context))) || other.length - one.length,
+  );
+  // Cards that stand alone line up, whatever their ports.
+  const alone = groups.flatMap((units) => (units.length === 1 ? units : []));
+  const cell =
+    detail.closed.card + Math.max(0, ...alone.map((unit) => (unit.app ? portWidthOf(unit, detail.closed) : 0)));
+  const blocks = groups.map((units) => {
+    const block = layered(context, units, units.map(draw), graph.calls, room.height);
+    return block.width < cell ? { ...moved(block, cell - block.width, 0), width: cell } : block;
+  });
+  return pack(blocks, room.width, 22, 20);
+}
+
+const isEntrance =
+  ({ entrance }: AppsContext) =>
+  ({ id, ports }: Unit): boolean =>
+    id === entrance || ports.some((port) => port.id === entrance);
+
+/** A card opens by itself to show a selected object that it holds. */
+function isOpen({ state, focus, selected = '', apps }: AppsContext, unit: Unit, { opensAll }: Detail): boolean {
+  const choice = focus.choices?.[`open/${unit.app?.key}`];
+  if (choice !== undefined) return choice === 'yes';
+  const isOwned =
+    ['ReplicaSet', 'Job'].includes(splitKey(selected).kind) && selected !== unit.id && apps.of(selected) === unit.app;
+  return opensAll || isOwned || (neededBy(unit).has(selected) && state.object(selected) !== undefined);
+}
+
+function connectedGroups(units: readonly Unit[], calls: readonly Call[]): Unit[][] {
+  const groups = new Map(units.map((unit) => [unit, [unit]]));
+  for (const { from, to } of calls) {
+    const [one = [], other = []] = [groups.get(from), groups.get(to)];
+    if (one === other) continue;
+    one.push(...other);
+    for (const unit of other) groups.set(unit, one);
+  }
+  const order = new Map(units.map((unit, i) => [unit, i]));
+  return [...new Set(groups.values())].map((all) =>
+    all.sort((one, other) => (order.get(one) ?? 0) - (order.get(other) ?? 0)),
+  );
+}
+
+function layered(
+  context: AppsContext,
+  units: readonly Unit[],
+  figures: readonly Figure[],
+  all: readonly Call[],
+  tallest: number,
+): Figure {
+  const indexes = new Map(units.map((unit, i) => [unit, i]));
+  const calls = all.filter(({ from }) => indexes.has(from));
+  if (calls.length === 0) return figures[0] as Figure;
+  const boxOf = (unit: Unit, id: string): Box =>
+    figures[indexes.get(unit) ?? 0]?.boxes.find((box) => box.id === id) as Box;
+  const nodes = units.map((unit, i) => ({
+    ...(figures[i] as Figure),
+    exit: boxOf(unit, unit.id).y + ANCHOR + 6,
+    isFirst: isEntrance(context)(unit),
+  }));
+  const edges = calls.map(({ from, to, port }) => {
+    const { x, y } = boxOf(to, port.id);
+    return { from: indexes.get(from) ?? 0, to: indexes.get(to) ?? 0, entry: point(x, y + ANCHOR) };
+  });
+  const { width, height, places, routes } = layOut(nodes, edges, tallest);
+  const placed = figures.map((figure, i) => moved(figure, places[i]?.x ?? 0, places[i]?.y ?? 0));
+  // Calls share their trunks, so those that stand out lie on top.
+  const wires = calls
+    .map((call, i) => callWire(context, call, routes[i] ?? []))
+    .sort((one, other) => one.width - other.width);
+  return {
+    width,
+    height,
+    boxes: placed.flatMap(({ boxes }) => boxes),
+    wires: [...wires, ...placed.flatMap((one) => one.wires)],
+  };
+}
+
+/** The content stands in the middle of a frame that is wider than it. */
+export function framed(context: AppsContext, namespace: OpenNamespace, content: Figure, least: Size): Figure {
+  const { name, apps, services, graph, loose, showsLoose } = namespace;
+  const width = Math.max(least.width, content.width + 2 * FRAME_PAD);
+  const height = Math.max(least.height, Math.max(content.height, 20) + FRAME_HEAD + FRAME_PAD);
+  const area = rect(0, 0, width, height);
+  const caption = WORDS.namespace.objects(loose);
+  const key = rect(width - 36 - title(caption, SMALL).width - 16, 5, title(caption, SMALL).width + 16, 24);
+  const hasKey = loose > 0 && key.x > 100;
+  const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
+  const holds = WORDS.namespace.holds(apps.length, services.length);
+  const legend = [
+    graph.calls.some(({ inferred, seen }) => inferred && !seen) && optional(1, sample(WORDS.call.inferred, WIRE, true)),
+    graph.calls.some(({ seen }) => seen) && optional(1, sample(WORDS.call.seen, SOFT, false)),
+  ];
+  const heading = [optional(2, note(WORDS.namespace.kind)), nameOf(name), optional(3, note(holds))];
+  const marks = [
+    ground(area, 14, { stroke: LINE, strokeWidth: 1.5 }),
+    ...row(FRAME_PAD, (hasKey ? key.x : width - 30) - 10, 17, heading, legend, 8),
+    ...(graph.units.length === 0 && name === 'default'
+      ? row(FRAME_PAD, width - FRAME_PAD, FRAME_HEAD + 10, [note(WORDS.empty)])
+      : []),
+  ];
+  const frame = objectBox(context, `Namespace//${name}`, area, marks, [holds]);
+  const inside = moved(content, Math.round((width - content.width) / 2), FRAME_HEAD);
+  const boxes: Box[] = [
+    {
+      ...frame,
+      layer: 'frame',
+      isActive: false,
+      tooltip: undefined,
+      handle: rect(0, 0, Math.min(200, hasKey ? key.x : width - 30), 30),
+    },
+    ...(hasKey ? [button(`objects/${name}`, key, caption, choose, { size: SMALL })] : []),
+    toggle(`namespace/${name}`, 'folded', 'up', WORDS.namespace.fold(name), right(area) - 30, 5),
+    ...inside.boxes,
+  ];
+  return { width, height, boxes, wires: inside.wires };
+}
+
+/** A short piece of line with its meaning. */
+function sample(meaning: string, stroke: Colour, isDashed: boolean): Item {
+  const line: Item = {
+    width: 22,
+    draw: (x, y) => [{ type: 'path', d: `M${x} ${y}h20`, stroke, strokeWidth: 1.5, isDashed }],
+  };
+  return group([line, note(meaning)]);
+}

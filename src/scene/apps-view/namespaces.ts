@@ -1,0 +1,123 @@
+/** Which namespaces are frames and which are folded to their names, and what stands in a frame. */
+import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { objectsOf } from '../../model/cluster-state.ts';
+import { isSystemKey, isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { referencesOf } from '../../model/references.ts';
+import { type App, keyOfObject } from '../apps.ts';
+import { type CallGraph, callGraph } from './calls.ts';
+import type { AppsContext } from './context.ts';
+import { guardsOf, isGiven } from './notes.ts';
+import { plainUnit, selectsApp, unitsOf } from './units.ts';
+
+export interface Namespace {
+  readonly name: string;
+  readonly apps: readonly App[];
+  readonly services: readonly Service[];
+}
+
+export interface OpenNamespace extends Namespace {
+  readonly graph: CallGraph;
+  /** How many objects belong to no workload, and whether they are drawn. */
+  readonly loose: number;
+  readonly showsLoose: boolean;
+}
+
+/** With more workloads than this, further namespaces are folded. */
+const MOST_WORKLOADS = 15;
+const MOST_FRAMES = 6;
+/** So many objects that belong to no workload are drawn unasked, and so many at most. */
+const [FEW_LOOSE, MOST_LOOSE] = [3, 100];
+
+/** The namespace of the entrance comes first. */
+export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; folded: Namespace[] } {
+  const { state, focus, entrance, selected } = context;
+  const all = new Map<string, { name: string; apps: App[]; services: Service[] }>();
+  const named = (name = ''): { apps: App[]; services: Service[] } =>
+    all.get(name) ?? (all.set(name, { name, apps: [], services: [] }).get(name) as never);
+  if (entrance !== undefined) named(splitKey(entrance).namespace);
+  for (const app of context.apps.all) named(app.object.metadata.namespace).apps.push(app);
+  for (const service of objectsOf<Service>(state, state.keysOfKind('Service')))
+    if (keyOfObject(service) !== 'Service/default/kubernetes') named(service.metadata.namespace).services.push(service);
+  for (const key of state.keysOfKind('Namespace')) named(splitKey(key).name);
+  const wanted = [selected, entrance].map(
+    (key) => key && (key.startsWith('Namespace/') ? splitKey(key).name : splitKey(key).namespace),
+  );
+  const open: OpenNamespace[] = [];
+  const folded: Namespace[] = [];
+  let workloads = 0;
+  for (const whole of all.values()) {
+    const choice = focus.choices?.[`namespace/${whole.name}`];
+    const own = isSystemNamespace(whole.name) ? installedIn(whole) : whole;
+    const hasRoom = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && open.length < MOST_FRAMES);
+    const isEmpty =
+      own.apps.length + own.services.length === 0 && (whole.name !== 'default' || context.apps.all.some(isOwn));
+    const isWanted = wanted.includes(whole.name);
+    if (choice === 'folded' || !(choice === 'open' || isWanted || (hasRoom && !isEmpty))) folded.push(whole);
+    else
+      open.push(
+        opened(
+          context,
+          choice === 'open' ||
+            (isWanted && isSystemKey(selected ?? '') && !own.apps.includes(context.apps.of(selected) as App)) ||
+            isEmpty
+            ? whole
+            : own,
+        ),
+      );
+    if (hasRoom) workloads += own.apps.length;
+  }
+  return { open, folded };
+}
+
+/** In a namespace of the cluster itself, what people have applied carries kubectl's annotation. */
+const isApplied = ({ metadata }: KubernetesObject): boolean =>
+  metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined;
+
+const isOwn = ({ isSystem, object }: App): boolean => !isSystem || isApplied(object);
+
+function installedIn({ name, apps, services }: Namespace): Namespace {
+  const own = apps.filter(isOwn);
+  return { name, apps: own, services: services.filter((service) => own.some((app) => selectsApp(service, app))) };
+}
+
+function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
+  const { store, focus, selected, entrance } = context;
+  const { name, apps, services } = namespace;
+  const units = unitsOf(store, apps, services, name);
+  for (const { ports } of units)
+    ports.sort((one, other) => Number(other.key === entrance) - Number(one.key === entrance));
+  const loose = looseIn(context, namespace);
+  const choice = focus.choices?.[`objects/${name}`];
+  const showsLoose = choice === undefined ? loose.length <= FEW_LOOSE && apps.length <= FEW_LOOSE : choice === 'yes';
+  const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);
+  return {
+    ...namespace,
+    graph: callGraph(context, [...units, ...shown.map(plainUnit)]),
+    loose: loose.length,
+    showsLoose,
+  };
+}
+
+const DRAWN_OR_INTERNAL = [
+  ...WORKLOAD_KINDS,
+  ...'Pod Service Ingress Event Endpoints EndpointSlice Lease ControllerRevision'.split(' '),
+];
+
+/** The objects that no workload uses and that guard none. Custom resources are among them. */
+function looseIn(context: AppsContext, { name, apps }: Namespace): KubernetesObject[] {
+  const { state, store } = context;
+  const all = state.kinds().flatMap((kind) => (DRAWN_OR_INTERNAL.includes(kind) ? [] : store.list(kind, name)));
+  const candidates = all.filter(
+    (object) => !isGiven(keyOfObject(object)) && (!isSystemNamespace(name) || isApplied(object)),
+  );
+  if (candidates.length === 0) return [];
+  const used = new Set<string>();
+  for (const app of apps) {
+    for (const { kind, name: called } of [app.object, ...app.pods].flatMap(referencesOf))
+      used.add(keyOf(kind, name, called));
+    for (const { key } of guardsOf(context, app)) used.add(key);
+  }
+  return candidates.filter((object) => !used.has(keyOfObject(object)));
+}

@@ -1,0 +1,159 @@
+/** What is said around a workload: what steers or guards it, what its pods need, and what is wrong. */
+import type * as Api from '../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
+import { containersOf } from '../../model/api/pod-template.ts';
+import { keyOf, splitKey } from '../../model/keys.ts';
+import { podState } from '../../model/pod-status.ts';
+import { podTemplateOf, type Reference, referencesOf } from '../../model/references.ts';
+import { relations } from '../../model/relations.ts';
+import { type App, keyOfObject } from '../apps.ts';
+import { summaryOf } from '../summaries.ts';
+import { type CallGraph, sourceText } from './calls.ts';
+import type { AppsContext } from './context.ts';
+import { WORDS } from './text.ts';
+import { labelsOf, type Port, selectsApp, type Unit } from './units.ts';
+
+/** An object beside a workload. */
+export interface Tile {
+  readonly key: string;
+  readonly says: string;
+  /** In the place of its kind. */
+  readonly title?: string;
+  readonly tooltip?: string;
+  readonly isMissing?: boolean;
+  /** Something suffers from it just now. */
+  readonly isBad?: boolean;
+  /** The pods that wait for it. */
+  readonly waiting?: readonly Api.Pod[];
+}
+
+/** A sentence below a card. */
+export interface Problem {
+  /** The object that has to change. */
+  readonly key: string;
+  readonly says: string;
+  /** False where it may still work. */
+  readonly isCertain: boolean;
+}
+
+export function guardsOf({ state, store }: AppsContext, app: App): Tile[] {
+  const { namespace } = app.object.metadata;
+  const summary = (object: KubernetesObject): string => summaryOf(state, object)?.long ?? '';
+  const selecting = (kind: string): KubernetesObject[] =>
+    store.list(kind, namespace).filter((one) => selectsApp(one, app));
+  const scalers = (store.list('HorizontalPodAutoscaler', namespace) as Api.HorizontalPodAutoscaler[])
+    .filter(({ spec: { scaleTargetRef: target } }) => keyOf(target.kind, namespace, target.name) === app.key)
+    .map((one): Tile => {
+      const range = WORDS.guard.range(one.spec.minReplicas ?? 1, one.spec.maxReplicas);
+      return { key: keyOfObject(one), title: WORDS.guard.autoscaler, says: `${range} · ${summary(one)}` };
+    });
+  const isDrained = app.pods.some(({ spec }) => state.object<Api.Node>(`Node//${spec.nodeName}`)?.spec?.unschedulable);
+  const budgets = (selecting('PodDisruptionBudget') as Api.PodDisruptionBudget[]).map((one): Tile => {
+    const isBad = isDrained && app.object.kind !== 'DaemonSet' && one.status?.disruptionsAllowed === 0;
+    return { key: keyOfObject(one), title: WORDS.guard.budget, says: isBad ? WORDS.guard.blocks : summary(one), isBad };
+  });
+  const policies = selecting('NetworkPolicy').map((one): Tile => ({ key: keyOfObject(one), says: one.metadata.name }));
+  const owner = controllerOf(app.object);
+  const owners =
+    owner && owner.kind !== 'Node' ? [{ key: keyOf(owner.kind, namespace, owner.name), says: owner.name }] : [];
+  return [...owners, ...scalers, ...budgets, ...policies];
+}
+
+const keyOfReference = ({ kind, namespace, name }: Reference): string => keyOf(kind, namespace, name);
+
+/** Every pod has these, so they say nothing about an app. */
+export const isGiven = (key: string): boolean =>
+  /^(ServiceAccount\/.*\/default|ConfigMap\/.*\/kube-root-ca\.crt)$/.test(key);
+
+/** What a unit names. During a rollout, that includes what its old pods still use. */
+export function neededBy({ object, app }: Unit): Map<string, Reference> {
+  const older = app?.revisions.flatMap(({ pods }) => pods.slice(0, 1)) ?? [];
+  const ofOlder = older.flatMap(referencesOf).filter(({ kind }) => kind !== 'PersistentVolumeClaim');
+  const all = new Map([...referencesOf(object), ...ofOlder].map((one) => [keyOfReference(one), one]));
+  return new Map([...all].filter(([key]) => !isGiven(key) && !/^(Priority|Ingress)Class\//.test(key)));
+}
+
+/** What it names and does not exist. */
+export function missingOf({ state }: AppsContext, unit: Unit, graph: CallGraph): Tile[] {
+  const objects = [...neededBy(unit)]
+    .filter(([key, { isOptional }]) => state.object(key) === undefined && !isOptional)
+    .map(([key]): Tile => {
+      const pods = unit.app?.pods ?? [];
+      const waiting = pods.filter(
+        (pod) =>
+          !['running', 'terminating', 'succeeded'].includes(podState(pod).look) &&
+          referencesOf(pod).some((one) => keyOfReference(one) === key),
+      );
+      return {
+        key,
+        says: WORDS.need.missing,
+        isMissing: true,
+        isBad: waiting.length > 0 || pods.length === 0,
+        waiting,
+      };
+    });
+  const services = (graph.missing.get(unit) ?? []).map(
+    (call): Tile => ({ key: call.service, says: WORDS.need.named, tooltip: sourceText(call), isMissing: true }),
+  );
+  return [...objects, ...services];
+}
+
+/** What its pods use and exists, or may be absent. A claim leads on to its volume. */
+export function needsOf(context: AppsContext, unit: Unit): Tile[] {
+  return [...neededBy(unit)].flatMap(([key, { field, isOptional }]): Tile[] => {
+    const object = context.state.object(key);
+    if (object === undefined) return isOptional ? [{ key, says: WORDS.need.optional, isMissing: true }] : [];
+    if (object.kind === 'PersistentVolumeClaim') return claimTiles(context, object as Api.PersistentVolumeClaim);
+    if (object.kind === 'ServiceAccount') return [{ key, says: rolesOf(context, key) }];
+    return [{ key, says: field === 'volumes' || field === 'imagePullSecrets' ? WORDS.need[field] : WORDS.need.env }];
+  });
+}
+
+export function claimTiles({ state }: AppsContext, claim: Api.PersistentVolumeClaim): Tile[] {
+  const { volumeName, storageClassName, resources } = claim.spec ?? {};
+  const { short, isBad } = summaryOf(state, claim) ?? {};
+  const own = { key: keyOfObject(claim), says: `${resources?.requests?.storage} · ${short}`, isBad };
+  if (volumeName)
+    return [own, { key: `PersistentVolume//${volumeName}`, says: WORDS.need.volumeOf(claim.metadata.name) }];
+  const key = `StorageClass//${storageClassName}`;
+  if (!storageClassName || state.object(key) !== undefined) return [own];
+  return [own, { key, says: WORDS.need.missing, isMissing: true, isBad: true }];
+}
+
+function rolesOf({ store }: AppsContext, account: string): string {
+  const roles = relations(store, ['RoleBinding', 'ClusterRoleBinding'], splitKey(account)).uses.flatMap(
+    ({ ref }) =>
+      (store.get(ref.kind, ref.namespace ?? '', ref.name) as Api.RoleBinding | undefined)?.roleRef.name ?? [],
+  );
+  return roles.length === 0 ? WORDS.need.identity : WORDS.need.roles([...new Set(roles)].join(', '));
+}
+
+export function problemsOf(unit: Unit, { calls }: CallGraph): Problem[] {
+  const { app, ports } = unit;
+  const blocked = calls.filter(({ to, blockedBy }) => to === unit && blockedBy !== undefined);
+  const policies = [...new Set(blocked.map(({ blockedBy = '' }) => blockedBy))].map((key): Problem => {
+    const callers = blocked.filter(({ blockedBy }) => blockedBy === key).map(({ from }) => from.object.metadata.name);
+    return { key, says: WORDS.call.blocked(splitKey(key).name, [...new Set(callers)].join(', ')), isCertain: true };
+  });
+  return [...ports.flatMap((port) => (app && portProblem(port, app)) ?? []), ...policies];
+}
+
+function portProblem({ key, service: { metadata, spec }, differsIn }: Port, app: App): Problem | undefined {
+  if (differsIn !== undefined) {
+    const value = labelsOf(app)[differsIn];
+    const actual = value === undefined ? WORDS.service.noLabel(differsIn) : `${differsIn}=${value}`;
+    const wanted = `${differsIn}=${spec.selector?.[differsIn]}`;
+    return { key, says: WORDS.service.nearMiss(metadata.name, wanted, actual), isCertain: true };
+  }
+  const template = podTemplateOf(app.object);
+  const declared = template === undefined ? [] : containersOf(template).flatMap(({ ports = [] }) => ports);
+  const targets = (spec.ports ?? []).map(({ port, targetPort }) => targetPort ?? port);
+  const isDeclared = (target: string | number): boolean =>
+    declared.some(({ name, containerPort }) => target === name || target === containerPort);
+  const unknown = targets.find((target) => typeof target === 'string' && !isDeclared(target));
+  if (unknown !== undefined) return { key, says: WORDS.service.unknownPort(metadata.name, unknown), isCertain: true };
+  // A container may listen on a port that it does not declare, so this is only a suspicion.
+  if (declared.length === 0 || targets.length === 0 || targets.some(isDeclared)) return undefined;
+  const numbers = declared.map(({ containerPort }) => containerPort).join(', ');
+  return { key, says: WORDS.service.otherPort(metadata.name, `${targets[0]}`, numbers), isCertain: false };
+}

@@ -1,0 +1,87 @@
+/** What stands in a namespace's frame: each workload with its Services, and whatever else can be called or can route. */
+import type { Ingress, Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Labels } from '../../model/api/selectors.ts';
+import type { ObjectStore } from '../../model/object-store.ts';
+import { podTemplateOf } from '../../model/references.ts';
+import { selectsLabels } from '../../model/relations.ts';
+import { type App, byAge, keyOfObject } from '../apps.ts';
+
+/** A Service on the left edge of a card. */
+export interface Port {
+  /** The Service's key. Where it selects several workloads, the further ports have ids of their own. */
+  readonly id: string;
+  readonly key: string;
+  readonly service: Service;
+  /** It selects nothing, and this label of its selector is all that keeps it from the workload. */
+  readonly differsIn?: string;
+}
+
+/** A workload, an Ingress, a Service by itself, or any other object. */
+export interface Unit {
+  readonly id: string;
+  readonly object: KubernetesObject;
+  readonly app?: App;
+  readonly ports: Port[];
+  /** A Service of another namespace, drawn in the frame of its callers. */
+  readonly isElsewhere?: boolean;
+}
+
+/** The labels that an app's pods have or will have. */
+export const labelsOf = ({ object }: App): Labels => podTemplateOf(object)?.metadata?.labels ?? {};
+
+/** A selector may name a label that only the controller adds, such as a StatefulSet's pod name. */
+export const selectsApp = (selector: KubernetesObject, app: App): boolean =>
+  selectsLabels(selector, labelsOf(app)) || app.pods.some(({ metadata }) => selectsLabels(selector, metadata.labels));
+
+export function unitsOf(
+  store: ObjectStore,
+  apps: readonly App[],
+  services: readonly Service[],
+  namespace: string,
+): Unit[] {
+  const workloads = apps.map((app) => ({ id: cardIdOf(app), object: app.object, app, ports: [] as Port[] }));
+  const alone: Unit[] = [];
+  for (const service of services.toSorted(byAge)) {
+    const key = keyOfObject(service);
+    const selected = workloads.filter(({ app }) => selectsApp(service, app));
+    for (const [i, { id, ports }] of selected.entries())
+      ports.push({ id: i === 0 ? key : `${key}#${id}`, key, service });
+    if (selected.length > 0) continue;
+    const near = workloads.find(({ app }) => nearMiss(service, app) !== undefined);
+    if (near === undefined) alone.push({ id: key, object: service, ports: [{ id: key, key, service }] });
+    else near.ports.push({ id: key, key, service, differsIn: nearMiss(service, near.app) });
+  }
+  const routes = (store.list('Ingress', namespace) as Ingress[]).map(plainUnit);
+  return [...routes, ...workloads, ...alone];
+}
+
+/** A pod without a workload is drawn inside a card of its own, which needs another id than the pod. */
+const cardIdOf = ({ key, object }: App): string => (object.kind === 'Pod' ? `card/${key}` : key);
+
+export const plainUnit = (object: KubernetesObject): Unit => ({ id: keyOfObject(object), object, ports: [] });
+
+/** The label of a selector that an app fails, if the Service is likely to be meant for that app. */
+function nearMiss({ metadata, spec }: Service, app: App): string | undefined {
+  if (spec.type === 'ExternalName') return undefined;
+  const labels = labelsOf(app);
+  const wanted = Object.entries(spec.selector ?? {});
+  const [failed, ...more] = wanted.filter(([name, value]) => labels[name] !== value);
+  if (failed === undefined || more.length > 0) return undefined;
+  const [name, value] = failed;
+  const isMeant =
+    metadata.name === app.object.metadata.name ||
+    isMistyped(value, labels[name] ?? '') ||
+    Object.values(labels).includes(value) ||
+    (wanted.length > 1 && labels[name] === undefined);
+  return isMeant ? name : undefined;
+}
+
+/** One begins with the other, or they differ only in two neighbouring letters. */
+function isMistyped(one: string, other: string): boolean {
+  const shorter = Math.min(one.length, other.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && one[start] === other[start]) start++;
+  while (start + end < shorter && one.at(-1 - end) === other.at(-1 - end)) end++;
+  return start + end > 0 && (start === shorter || Math.max(one.length, other.length) - start - end <= 2);
+}
