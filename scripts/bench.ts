@@ -54,6 +54,19 @@ const FIGURES: Readonly<Record<string, Figure>> = {
     target: 2,
     measure: async () => (await import('./bench-bridge.ts')).serveAtRest(),
   },
+  ...Object.fromEntries(
+    [
+      [30, 50],
+      [300, 500],
+    ].map(([workloads = 0, target]): [string, Figure] => [
+      `apps-view-${workloads}`,
+      {
+        unit: 'CPU ms',
+        target,
+        measure: async () => (await import('./bench-views.ts')).appsLayout(cpuSeconds, workloads),
+      },
+    ]),
+  ),
   'election-p50': { unit: 'virtual ms', measure: () => percentile(elections(), 50) },
   'election-p99': { unit: 'virtual ms', measure: () => percentile(elections(), 99) },
   ...Object.fromEntries(

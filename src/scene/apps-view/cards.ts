@@ -24,10 +24,14 @@ export interface CardSize {
   readonly namedPort: number;
 }
 
+export const USUAL_CARD: CardSize = { card: 196, port: 64, namedPort: 124 };
+
 /** From roomy to tight. */
-export const CARD_SIZES: readonly [CardSize, ...CardSize[]] = [
-  { card: 196, port: 64, namedPort: 124 },
-  { card: 172, port: 58, namedPort: 92 },
+export const CARD_SIZES: readonly CardSize[] = [
+  { card: 236, port: 64, namedPort: 150 },
+  USUAL_CARD,
+  { card: 172, port: 58, namedPort: 120 },
+  { card: 164, port: 58, namedPort: 84 },
   { card: 164, port: 26, namedPort: 26 },
   { card: 132, port: 26, namedPort: 26 },
 ];
@@ -83,7 +87,7 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
   const card = workloadBox(context, unit, app, graph, area, [
     ...row(10, size.card - 6, 15, [nameOf(metadata.name, size.card > 180 ? 14 : 13)]),
     ...row(10, size.card - 6, 32, [optional(1, note(kind)), kind === 'Pod' && trouble ? undefined : counts]),
-    ...row(10 + shown.length * GLYPH_PITCH + 2, size.card - 24, 51, [podsNote(app, shown.length, trouble)]),
+    ...row(10 + shown.length * GLYPH_PITCH + 2, size.card - 26, 51, [podsNote(app, shown.length, trouble)]),
   ]);
   const pods = shown.map((pod, i) =>
     podBox(

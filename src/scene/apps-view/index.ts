@@ -8,7 +8,7 @@ import { usersBoxes } from '../machines/users.ts';
 import type { Box, View, Wire } from '../scene.ts';
 import { withFaults } from '../wires.ts';
 import { isFailing } from './calls.ts';
-import { CARD_SIZES } from './cards.ts';
+import { CARD_SIZES, USUAL_CARD } from './cards.ts';
 import { type AppsContext, appsContextOf } from './context.ts';
 import { type Figure, moved } from './figure.ts';
 import { contentOf, type Detail, FRAME_HEAD, FRAME_PAD, framed } from './frame.ts';
@@ -83,7 +83,7 @@ function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], ro
   if (count <= MOST_OPEN)
     for (const widths of OPEN_WIDTHS) {
       const frames = framesOf(context, namespaces, room, {
-        closed: CARD_SIZES[1] ?? CARD_SIZES[0],
+        closed: USUAL_CARD,
         open: { ...widths, isTall },
         opensAll: true,
       });
@@ -99,7 +99,7 @@ function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], ro
   const overflow = ({ width, height }: Size): number =>
     Math.max(1, width / room.width) ** 2 * Math.max(1, height / room.height);
   let best: Figure | undefined;
-  for (const closed of count > MOST_FITTED ? CARD_SIZES.slice(1, 2) : CARD_SIZES) {
+  for (const closed of count > MOST_FITTED ? [USUAL_CARD] : CARD_SIZES) {
     const frames = framesOf(context, namespaces, room, { closed, open: { ...widest, isTall }, opensAll: false });
     if (overflow(frames) === 1) return frames;
     if (best === undefined || overflow(frames) < 0.85 * overflow(best)) best = frames;

@@ -7,7 +7,17 @@ export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 't
 /** On a phone one of these covers the lower part of the diagram. */
 export type Sheet = 'guide' | 'inspector' | 'dock';
 
-export type Dialog = 'create' | 'class' | 'lessons' | 'bridge' | 'break' | 'new-cluster' | 'keys' | 'history' | 'embed';
+export type Dialog =
+  | 'create'
+  | 'class'
+  | 'lessons'
+  | 'bridge'
+  | 'break'
+  | 'new-cluster'
+  | 'keys'
+  | 'search'
+  | 'history'
+  | 'embed';
 
 /** A line that ends at a part, and whoever is at its other end. */
 export interface LineTo {

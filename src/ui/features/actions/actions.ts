@@ -7,7 +7,7 @@ import { say } from '../../session/said.ts';
 import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
-import { openBreak, showTab } from '../../session/view.ts';
+import { openBreak, openView, showTab } from '../../session/view.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { type Action, connected } from './action.ts';
 import { LABELS } from './labels.ts';
@@ -128,6 +128,22 @@ const VIEW: readonly Action[] = [
         if (sheet === null && (selection === null || insideOf(selection) === address)) leaveView(session);
       }
     },
+  },
+  {
+    id: 'switch-view',
+    label: LABELS['switch-view'],
+    keys: ['v'],
+    group: 'view',
+    enabled: always,
+    run: (session) => openView(session, session.view.getState().address === 'apps' ? 'machines' : 'apps'),
+  },
+  {
+    id: 'search',
+    label: LABELS.search,
+    keys: ['/'],
+    group: 'view',
+    enabled: always,
+    run: (session) => session.view.setState({ dialog: 'search' }),
   },
   {
     id: 'toggle-guide',

@@ -26,6 +26,7 @@ import { Breadcrumb } from '../../stage/Diagram.tsx';
 import { TEXT } from './parts/text.ts';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
+import { ViewSwitch } from './ViewSwitch.tsx';
 
 /** In a narrower window the breadcrumb stands on the stage. */
 export const WITH_BREADCRUMB = '(min-width: 1400px)';
@@ -69,6 +70,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         {!isPhone && <ClassButton />}
       </div>
       <TimeControls />
+      <ViewSwitch isPhone={isPhone} />
       {hasBreadcrumb && <Breadcrumb isInBar />}
       <div className={styles.end}>
         <Health />
@@ -152,7 +154,7 @@ function Faults() {
 
 /** On a phone, also what else stands in the bar. */
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
-  [TEXT.menu.cluster, ['new-cluster', 'objects', 'bridge', ...(isPhone ? ['break'] : [])]],
+  [TEXT.menu.cluster, ['new-cluster', 'objects', 'search', 'bridge', ...(isPhone ? ['break'] : [])]],
   [TEXT.menu.run, ['copy-link', 'copy-embed', 'save-run', 'open-run', 'history']],
   [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'make-lesson', 'open-lesson']],
   [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys']],

@@ -85,7 +85,9 @@ export class Beads {
       const isEntry = (box: string): boolean =>
         entry !== undefined && (box.endsWith(`@${entry}`) || box === `node/${entry}`);
       const last = this.#lanes.find(({ from, to }) => to === pod && (isEntry(from) || !from.includes('@')));
-      const lanes = [last ?? this.#lanes.find(({ to }) => isEntry(to))].flatMap((lane) => lane ?? []);
+      // Where no lane leads to the pod, a request is followed as far as its node, or its app's entrance.
+      const first = this.#lanes.find(({ to }) => isEntry(to) || /^(Service|Ingress)\/[^#]*$/.test(to));
+      const lanes = [last ?? first].flatMap((lane) => lane ?? []);
       // Each lane begins where the one before it ends, and the first begins at the users.
       for (let before = lanes[0]; before !== undefined && lanes.length < 5; ) {
         before = this.#lanes.find(

@@ -21,6 +21,7 @@ const ClassDialog = lazy(() =>
 const LessonsDialog = lazy(() =>
   import('../presenter/LessonsDialog.tsx').then(({ LessonsDialog }) => ({ default: LessonsDialog })),
 );
+const SearchDialog = lazy(() => import('./SearchDialog.tsx').then(({ SearchDialog }) => ({ default: SearchDialog })));
 const KeysDialog = lazy(() => import('./KeysDialog.tsx').then(({ KeysDialog }) => ({ default: KeysDialog })));
 const HistoryDialog = lazy(() =>
   import('./HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
@@ -44,6 +45,7 @@ export function Dialogs() {
       {dialog === 'class' && <ClassDialog />}
       {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'embed' && <EmbedDialog />}
+      {dialog === 'search' && <SearchDialog />}
       {dialog === 'keys' && <KeysDialog />}
     </Boundary>
   );

@@ -32,6 +32,7 @@ const fillScreen = (): void => void document.documentElement.requestFullscreen?.
 export const TOOLS: readonly Tool[] = [
   { id: 'previous', key: 'PageUp', icon: 'arrowLeft', run: (session) => move(session, 'previous') },
   { id: 'next', key: 'PageDown', icon: 'arrowRight', run: (session) => move(session, 'next') },
+  { id: 'view', key: 'V', run: (session) => runAction(session, 'switch-view') },
   { id: 'spotlight', key: 'S', run: (session) => take(session, 'spotlight') },
   { id: 'pen', key: 'D', run: (session) => take(session, 'pen') },
   {
