@@ -69,6 +69,13 @@ const CASES: Record<string, readonly [container: string, state: string, says?: s
     '0\n1\n',
   ],
   'python-exits-with-a-text': [python('try:\n  1/0\nexcept Exception:\n  sys.exit("no")'), 'Error 1', 'no'],
+  'python-without-its-file': [
+    'image: python, command: [python, missing.py]',
+    'Error 2',
+    "can't open file '/missing.py'",
+  ],
+  'ruby-exits': [`image: ruby, command: [ruby, -e, 'puts "no"; exit 3']`, 'Error 3', 'no'],
+  'link-is-a-copy': [sh('ln -s /etc/hosts /h'), 'Completed 0', 'orrery: a link is not modelled; a copy is made'],
   'python-from-a-pipe': [sh('echo "exit(5)" | python', 'python'), 'Error 5'],
   'node-misses-a-file': [
     `image: node, args: [node, -e, "require('fs').readFileSync('/no/such')"]`,
@@ -277,6 +284,8 @@ test('an assumption stands in the log once, however often a probe makes it', () 
 describe('in a container', () => {
   test.each([
     ['user', 'echo a | md5sum', 'the program md5sum'],
+    ['user', 'top -bn1', 'the program top'],
+    ['user', 'date +%j', 'the field %j of date'],
     ['user', 'seq 200000', 'a sequence of more than 100000 numbers'],
     ['user', 'sort -R /etc/hosts', 'the option -R of sort'],
     ['unknown-image', 'vault status', 'the program vault'],

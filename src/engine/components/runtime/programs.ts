@@ -47,7 +47,7 @@ export function environmentOf(state: ContainerdState, { config, podSandboxId }: 
 export function launchOf(state: ContainerdState, container: Container): Launch {
   const { command, args, envs, workingDir, isTask, linux, security } = container.config;
   const image = imageFor(container.config);
-  const { readFile: read, list, refusal } = filesOf(state, container);
+  const { readFile: read, list, refusal, mayHave } = filesOf(state, container);
   return {
     image,
     argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
@@ -61,6 +61,7 @@ export function launchOf(state: ContainerdState, container: Container): Launch {
     read,
     list: (path) => list(path) ?? [],
     refusal,
+    mayHave,
   };
 }
 

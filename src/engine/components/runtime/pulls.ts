@@ -1,8 +1,9 @@
 import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../cri/messages.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
+import { storeImage } from './image-store.ts';
 import { imageFor, pullError, registryDown } from './images.ts';
-import { type ContainerdState, type Pull, storeImage } from './state.ts';
+import type { ContainerdState, Pull } from './state.ts';
 
 /** Time to ask the registry what a tag means. */
 const RESOLVE_MS = 350;

@@ -19,8 +19,7 @@ import type {
 } from '../cri/messages.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import type { ConnectAnswer } from '../network/messages.ts';
-import { canonicalName, parseImageReference } from './image-reference.ts';
-import { imageDigest, imageFor } from './images.ts';
+import { preloadedImages, storeImage } from './image-store.ts';
 import type { Behaviour } from './software/behaviour.ts';
 
 /** A pod's shared namespaces, held by its pause container. Rows are never changed in place. */
@@ -366,40 +365,4 @@ export function forgetProcesses(state: ContainerdState, now: number): void {
   for (const [key, row] of [...state.sandboxes.entries()])
     if (row.state === 'READY') state.sandboxes.set(key, { ...row, state: 'NOTREADY' });
   state.rebooted = false;
-}
-
-/** Adds an image under its full name; the text must be a valid reference. */
-export function storeImage(images: Table<RuntimeImage>, name: string, description?: string): RuntimeImage | undefined {
-  const parsed = parseImageReference(name);
-  if (!parsed.ok) return undefined;
-  const { reference } = parsed;
-  const full = canonicalName(reference);
-  const known = images.get(full);
-  if (known && description === undefined) return known;
-  const digest = imageDigest(reference);
-  const { sizeBytes, user } = imageFor({ image: name, description });
-  const image: RuntimeImage = {
-    // The digests of an image's configuration and of its manifest differ; ours are the same, rotated.
-    id: `sha256:${digest.slice(8)}${digest[7] ?? '0'}`,
-    repoTags: reference.tag === '' ? [] : [full],
-    repoDigests: [`${reference.domain}/${reference.path}@${digest}`],
-    sizeBytes,
-    ...(user !== undefined && { user }),
-  };
-  images.set(full, image);
-  return image;
-}
-
-/** What kind puts into its node image, so that a cluster comes up without any registry. */
-function preloadedImages(version: string): string[] {
-  const parts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
-  return [
-    ...parts.map((name) => `registry.k8s.io/${name}:${version}`),
-    'registry.k8s.io/etcd:3.6.6-0',
-    'registry.k8s.io/coredns/coredns:v1.13.1',
-    'registry.k8s.io/pause:3.10.1',
-    'docker.io/kindest/kindnetd:v20250512-df8de77b',
-    'docker.io/kindest/local-path-helper:v20241212-8ac705d0',
-    'docker.io/kindest/local-path-provisioner:v20250214-acbabc1a',
-  ];
 }

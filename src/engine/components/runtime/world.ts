@@ -1,5 +1,5 @@
 import type { Env } from '../../kernel/types.ts';
-import { assumeOutput, warn } from '../../programs/shell/assumptions.ts';
+import { assumeOutput, NotModelled, warn } from '../../programs/shell/assumptions.ts';
 import { isTool } from '../../programs/shell/builtins.ts';
 import { Failure } from '../../programs/shell/failure.ts';
 import { quoted } from '../../programs/shell/state.ts';
@@ -128,6 +128,7 @@ function launched(
   const taskMs = pid !== 1 ? 0 : isTask || !(isLast || env(DETACHED)) ? TASK_MS : undefined;
   const launch = afterEntrypoint({ ...usual, argv, cwd, env, taskMs, ...(input !== undefined && { input }) });
   const program = softwareOf(state, container, launch);
+  if (program === undefined && !launch.isPrepared) throw new NotModelled(`the program ${argv[0]}`);
   if (program === undefined) return { script: quoted(launch.argv) };
   // After `service x start; tail -f log` something serves.
   const isStart = argv.includes('start') || baseName(argv[0] ?? '').startsWith('start');

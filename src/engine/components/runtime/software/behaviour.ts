@@ -59,6 +59,8 @@ export interface Launch {
   env(name: string): string | undefined;
   read(path: string): string | undefined;
   list(path: string): readonly string[];
+  /** Whether a file that the model does not know may be there. */
+  mayHave(path: string): boolean;
   /** Why it cannot write there. */
   refusal(path: string): string | undefined;
 }

@@ -19,7 +19,7 @@ export function python(launch: Launch): Behaviour {
   return scripted(launch, option(argv, 'c'), (source) => source);
 }
 
-/** A script of Node or Perl, whose simplest statements are turned into Python's. */
+/** A script of Node, Perl or Ruby, whose simplest statements are turned into Python's. */
 export const translated = (launch: Launch, inline: string | undefined): Behaviour =>
   scripted(launch, inline, (source) =>
     source
@@ -29,6 +29,8 @@ export const translated = (launch: Launch, inline: string | undefined): Behaviou
       )
       .replace(/\bconsole\.\w+/g, 'print')
       .replaceAll('process.exit(', 'exit(')
+      .replace(/process\.exitCode *= *(\d+);?\s*$/, 'exit($1)')
+      .replace(/\bputs /g, 'print ')
       .replace(/(?:require\(.fs.\)|\bfs)\.readFileSync/g, 'readFileSync')
       .replace(/\bthrow new /g, 'raise ')
       .replace(/\bdie ("[^"]*")/g, 'print($1); exit(255)')
@@ -46,6 +48,9 @@ function scripted(launch: Launch, inline: string | undefined, toPython: (source:
   const [file] = argv.slice(1).filter((word) => !word.startsWith('-'));
   const readsInput = argv.slice(1).every((word) => /^-u?$/.test(word));
   const source = inline ?? (readsInput ? input : file && launch.read(absolute(cwd, file)));
+  const path = absolute(cwd, file ?? '');
+  if (source === undefined && file === argv[1] && file?.endsWith('.py') && !launch.mayHave(path))
+    return exits(launch, 2, [`${argv[0]}: can't open file '${path}': [Errno 2] No such file or directory`]);
   if (source === undefined) return unknown(launch, argv.join(' '));
   if (launch.memoryLimit > 0 && LEAK.test(source) && !/\b(break|del|pop|clear)\b/.test(source))
     return { ...serves(launch), memoryBytes: launch.memoryLimit + 1 };

@@ -16,6 +16,7 @@ export const workers: Behaviours = {
     if (launch.image.known && launch.image.name !== 'node') return undefined;
     return translated(launch, option(launch.argv, 'e', 'eval'));
   },
+  ruby: (launch) => translated(launch, option(launch.argv, 'e')),
   hello: (launch) => (launch.image.name === 'hello-world' ? exits(launch, 0, launch.image.logs) : undefined),
 };
 

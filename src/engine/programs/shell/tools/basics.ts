@@ -119,7 +119,10 @@ function date(argv: readonly string[], io: Io): number {
   if (has('s')) throw new Failure("can't set date: Operation not permitted");
   const at = momentOf(value('d', 'date') ?? 'now', io.world.wallNow);
   const named = has('R') ? '%a, %d %b %Y %T %z' : iso && (/[I=][^d]/.test(iso) ? '%FT%T+00:00' : '%F');
-  return print(io, [formatDate(at, operands.find((word) => word.startsWith('+'))?.slice(1) ?? named)]);
+  const format = operands.find((word) => word.startsWith('+'))?.slice(1) ?? named;
+  const unknown = format?.match(/%./g)?.find((field) => formatDate(at, field) === field);
+  if (unknown) throw new NotModelled(`the field ${unknown} of date`);
+  return print(io, [formatDate(at, format)]);
 }
 
 const SECONDS: Readonly<Record<string, number>> = { sec: 1, min: 60, hour: 3600, day: 86_400, week: 604_800 };
@@ -129,10 +132,12 @@ function momentOf(text: string, now: number): number {
   if (text === 'now') return now;
   if (/^@\d{1,11}$/.test(text)) return (Number(text.slice(1)) - EPOCH_SECONDS) * 1000;
   const [, count, unit = '', ago] =
-    /^([-+]?\d{1,5}) *(sec|min|hour|day|week)[a-z]*( ago)?$/.exec(text.replace('yesterday', '-1 day')) ?? [];
+    /^([-+]?\d{1,5}) *(sec|min|hour|day|week)[a-z]*( ago)?$/.exec(
+      text.replace('yesterday', '-1 day').replace('tomorrow', '1 day'),
+    ) ?? [];
   if (count) return now + Number(count) * (SECONDS[unit] as number) * (ago ? -1000 : 1000);
   const [, day, time = '00:00:00'] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)Z?)?$/.exec(text) ?? [];
   const at = timeOf(day && `${day}T${time}Z`);
-  if (at === undefined) throw new Failure(`invalid date '${text}'`);
+  if (at === undefined) throw new NotModelled(`the date '${text}'`);
   return at;
 }

@@ -1,4 +1,4 @@
-import { isAssumed } from '../assumptions.ts';
+import { isAssumed, warn } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Programs, Run } from '../world.ts';
@@ -75,6 +75,7 @@ function copy(argv: readonly string[], io: Io): number {
   const { operands, has, value } = readOptions(argv, 'm o g');
   const target = operands.pop();
   if (target === undefined || operands.length === 0) throw new Failure('missing file operand');
+  if (name === 'ln') warn(io, 'a link', 'a copy is made');
   return each(io, name, operands, (from) => {
     const to = isDirectory(io, target) && !has('T') ? `${target}/${baseName(from.replace(/\/$/, ''))}` : target;
     if (!exists(io, from)) {

@@ -14,7 +14,8 @@ const RADIX: Readonly<Record<string, number>> = { x: 16, X: 16, o: 8 };
 export function format(template: string, values: (string | number)[]): string {
   const fill = (all: string, flags: string, width: string, precision: string | undefined, kind: string): string => {
     if (all === '%%') return '%';
-    const text = converted(values.shift() ?? '', kind, precision === undefined ? undefined : Number(precision));
+    const plain = converted(values.shift() ?? '', kind, precision === undefined ? undefined : Number(precision));
+    const text = flags.includes('+') && /[dif]/.test(kind) ? plain.replace(/^(?!-)/, '+') : plain;
     if (flags.includes('-')) return text.padEnd(Number(width));
     return text.padStart(Number(width), flags.includes('0') ? '0' : ' ');
   };

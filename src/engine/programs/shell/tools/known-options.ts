@@ -40,6 +40,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   tee: 'a i append',
   touch: 'a m',
   tr: 'c C d s',
+  uname: 'a m n o r s',
   uniq: 'c d i u count',
   wc: 'c l m w bytes lines words',
   wget: 'q S c n v 4 quiet server-response spider no-check-certificate no-verbose no-cache retry-connrefused',

@@ -1,7 +1,7 @@
 import { decodeBase64, encodeBase64, utf8 } from '../../../api/base64.ts';
 import { normalDiff, unifiedDiff } from '../../../api/unified-diff.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
-import { assume } from '../assumptions.ts';
+import { assume, warn } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Outcome, Programs, Run } from '../world.ts';
@@ -118,7 +118,8 @@ function wc(argv: readonly string[], io: Io): number {
 
 /** Always as with `-C`, by which people look at what etcd holds. */
 function hexdump(argv: readonly string[], io: Io): number {
-  const { operands, value } = readOptions(argv, 'n e');
+  const { operands, has, value } = readOptions(argv, 'n e');
+  if (!has('C')) warn(io, 'hexdump without -C', 'it prints as with -C');
   const bytes = utf8(read(io, operands[0])).slice(0, Number(value('n') ?? Infinity));
   const hex = (number: number, width: number): string => number.toString(16).padStart(width, '0');
   for (let at = 0; at < bytes.length; at += 16) {
