@@ -3,6 +3,7 @@ import { addressOf, type Catalogue, type Listing } from './catalogue.ts';
 import type { Progress } from './progress.ts';
 import { TEXT } from './text.ts';
 
+const IN_CONTROL_PLANE = ['apiserver', 'etcd', 'controller-manager', 'scheduler', 'cloud'];
 const ON_NODES = ['kubelet', 'containerd', 'cni', 'kube-proxy'];
 
 const partOf = ({ parts }: Listing): string => parts?.[0] ?? '';
@@ -46,15 +47,19 @@ export function Parts({ chapters, lit, progress }: PartsProps) {
       </a>
     );
   };
-  const first = chapters.findIndex((chapter) => ON_NODES.includes(partOf(chapter)));
+  const drawAll = (parts: readonly string[]) => chapters.filter((chapter) => parts.includes(partOf(chapter))).map(draw);
   return (
     <div className="parts">
-      {chapters.slice(0, first).map(draw)}
+      {drawAll(['kubectl'])}
+      <div className="plane">
+        <span>{TEXT.controlPlane}</span>
+        {drawAll(IN_CONTROL_PLANE)}
+      </div>
       <div className="node">
         <span>{TEXT.onEveryNode}</span>
-        {chapters.slice(first, first + ON_NODES.length).map(draw)}
+        {drawAll(ON_NODES)}
       </div>
-      {chapters.slice(first + ON_NODES.length).map(draw)}
+      {drawAll(['services', 'dns'])}
       <span className="users">{TEXT.users}</span>
     </div>
   );
