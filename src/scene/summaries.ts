@@ -15,7 +15,7 @@ import type {
 } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { endOf, usesOf } from '../model/api/workload-status.ts';
-import type { ClusterState } from '../model/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { podState } from '../model/pod-status.ts';
 import { TEXT } from './text.ts';
 
@@ -38,9 +38,17 @@ function counted(actual: number, desired: number, of: 'ready' | 'done' = 'ready'
   return { short: TEXT.summary.of(actual, desired), long, counts: { desired, actual, of } };
 }
 
-function replicated({ spec, status }: Deployment): Summary {
-  const replicas = spec?.replicas ?? 1;
-  return { ...counted(status?.readyReplicas ?? 0, replicas), replicas };
+function replicated(workload: Deployment, state: ClusterState): Summary {
+  const replicas = workload.spec?.replicas ?? 1;
+  return { ...counted(readyPodsOf(state, workload), replicas), replicas };
+}
+
+/** The pods are counted as the picture draws them. A workload's status follows them a moment later. */
+function readyPodsOf(state: ClusterState, { metadata }: KubernetesObject): number {
+  const owned = (uid = ''): KubernetesObject[] => objectsOf(state, state.ownedBy(uid));
+  return owned(metadata.uid)
+    .flatMap((object) => (object.kind === 'ReplicaSet' ? owned(object.metadata.uid) : object))
+    .filter((object) => object.kind === 'Pod' && podState(object as Pod).look === 'running').length;
 }
 
 /** The first of several, and how many follow. Without any it is for everything. */

@@ -63,11 +63,13 @@ function endShapes({ colour, width }: Wire, end: WireEnd | undefined, from?: Poi
     const outline = painted({ fill: SURFACE, stroke: colour, strokeWidth: Math.min(2, width) });
     return [{ tag: 'circle', attributes: { cx: x, cy: y, r: 3.5, ...outline } }];
   }
+  // A cross stands before the box that the wire does not reach.
+  const [crossX, crossY] = [x - 5 * Math.sign(x - from.x), y - 5 * Math.sign(y - from.y)];
   if (end === 'cross')
     return [
       {
         tag: 'path',
-        attributes: { d: `M${x - 4} ${y - 4}l8 8m0-8-8 8`, ...painted({ stroke: BAD, strokeWidth: 2.5 }) },
+        attributes: { d: `M${crossX - 4} ${crossY - 4}l8 8m0-8-8 8`, ...painted({ stroke: BAD, strokeWidth: 2.5 }) },
       },
     ];
   const angle = (Math.atan2(y - from.y, x - from.x) * 180) / Math.PI;

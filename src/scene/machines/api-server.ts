@@ -9,7 +9,20 @@ import { readyOf, templateOf } from '../apps.ts';
 import { BAD, BRAND, INK, ON_BRAND, SURFACE } from '../colours.ts';
 import { DOWN, ground, rule } from '../drawing/boxes.ts';
 import { wrap } from '../drawing/measure.ts';
-import { centred, code, type Item, icon, optional, pod, row, SMALL, stepNumber, text, title } from '../drawing/row.ts';
+import {
+  centred,
+  code,
+  either,
+  type Item,
+  icon,
+  optional,
+  pod,
+  row,
+  SMALL,
+  stepNumber,
+  text,
+  title,
+} from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import type { Box, Mark } from '../scene.ts';
 import { foremost, replicasOf } from '../status.ts';
@@ -99,7 +112,9 @@ function objectCard(context: Context, area: Rect): Mark[] {
     ...(area.height >= 110 ? [rule(from, to, top - 2)] : []),
     ...shown.flatMap(([label, value], i) => {
       const level = top + line / 2 + 1 + i * line;
-      const said: Item = code(value, { size, colour: INK });
+      const whole = code(value, { size, colour: INK });
+      // Of an image, the tag matters most.
+      const said: Item = label === 'image' ? either(1, whole, code(value.replace(/^.*:/, '…:'), { size })) : whole;
       if (!hasLabels) return row(from, to, level, [i > 0 && optional(1, text(label, { size })), said]);
       return [...row(from, to, level, [text(label, { size })]), ...row(from + labelWidth, to, level, [said])];
     }),

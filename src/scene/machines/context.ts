@@ -59,7 +59,10 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   const app = [...[...about, users?.service].map((key) => apps.of(key)), ...apps.all].find(isShown);
   const ofApp = services.filter((key) => app && selects(state.object(key) as Service, app));
   const ofSelection = selected.some((key) => apps.of(key) === app) ? ofApp : [];
-  const wanted = [...selected, ...ofSelection, ...about.map((key) => serviceOf(state, key)), users?.service, ...ofApp];
+  const told = about.map((key) => serviceOf(state, key));
+  // Of several Services that are equally meant, the one that receives requests stays open.
+  const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
+  const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
   const has = (part: string): boolean =>
     named === undefined
       ? !ON_REQUEST.includes(part)

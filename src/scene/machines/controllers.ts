@@ -4,7 +4,6 @@ import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { byAge, keyOfObject, readyOf } from '../apps.ts';
 import { FAINT, hueOf, INK, SOFT } from '../colours.ts';
@@ -139,21 +138,15 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
     return {
       pods,
       figures: [
-        [endpoints.length, TEXT.controllers.listed],
+        [endpoints.length, TEXT.controllers.endpoints(endpoints.length)],
         [ready, TEXT.controllers.ready],
       ],
     };
   }
   if (object.kind === 'Node') {
     const nodes = objectsOf<Node>(state, state.keysOfKind('Node'));
-    const ready = nodes.filter((node) => readyOf(node) === 'True').length;
-    return {
-      pods: [],
-      figures: [
-        [nodes.length, TEXT.controllers.nodes],
-        [ready, TEXT.controllers.ready],
-      ],
-    };
+    const unready = nodes.filter((node) => readyOf(node) !== 'True').length;
+    return { pods: [], figures: [[unready, TEXT.controllers.unready(unready)]] };
   }
   const counts = summaryOf(state, object)?.counts;
   const owned = objectsOf<Pod>(
@@ -163,14 +156,11 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
   const app = apps.of(key);
   const pods = app?.key === key ? app.pods : owned.sort(byAge);
   if (counts === undefined) return { figures: [], pods };
-  // The pods are counted here, as the controller counts them: its object's status follows a moment later.
-  const ready = pods.filter((one) => podState(one).look === 'running').length;
-  const actual = counts.of === 'ready' ? ready : counts.actual;
   return {
     pods,
     figures: [
       [counts.desired, TEXT.controllers.desired],
-      [actual, TEXT.controllers[counts.of]],
+      [counts.actual, TEXT.controllers[counts.of]],
     ],
   };
 }

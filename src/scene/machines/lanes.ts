@@ -38,6 +38,8 @@ export function lanes(
     users.total.sent === 0
   )
     return { boxes: [], wires: [] };
+  // The packet filters show another Service, whose segments these requests would seem to come from.
+  if (users.service !== undefined && users.service !== context.service) return { boxes: [], wires: [] };
   const entry = entryOf(state, users);
   const isBalanced = entry === 'cloud' && balancer !== undefined;
   const entries = nodes.filter(({ card }) => (isBalanced ? state.machine(card.name)?.powered : card.name === entry));

@@ -26,6 +26,8 @@ const SIDEBAR_FROM = 860;
 /** Below this width the parts of the control plane have room for little but their names. */
 export const NARROW = 560;
 const LEAST_WIDTH = 320;
+/** Below everything there is room for React Flow's name. */
+const FOOT = 15;
 const PLANE_PARTS = ['etcd', 'scheduler', 'controller-manager', 'cloud'];
 
 /** The nodes that get a card. A control-plane node is its frame, unless the picture is about its pods. */
@@ -59,7 +61,7 @@ export function layoutOf(context: Context, room: Size): Layout {
   const laneHeight = hasCloud ? 22 : !hasUsers ? 0 : hasSidebar ? (isLow ? 30 : 38) : 16;
   const cloudHeight = hasCloud ? 58 : 0;
   const usersHeight = hasUsers && !hasSidebar ? 44 + (hasCloud ? 14 : 0) : 0;
-  const below = laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud ? 6 : top);
+  const below = laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud ? 6 : FOOT);
   const controlTop = top + youHeight + listsHeight;
   // The sidebar needs room for a few lines between its buttons and the users.
   const given = Math.max(room.height, hasSidebar && hasUsers ? 372 : 0);
@@ -81,7 +83,7 @@ export function layoutOf(context: Context, room: Size): Layout {
   const middle = Math.round(control.x + control.width / 2);
 
   const usersEnd = cloud ? bottom(cloud) : Math.min(height - 6, end + laneHeight - 6);
-  const usersBox = hasSidebar ? rect(margin, usersEnd - 132, sidebar, 132) : band(end + below - top - 44, 44);
+  const usersBox = hasSidebar ? rect(margin, usersEnd - 132, sidebar, 132) : band(end + below - FOOT - 44, 44);
   const you = hasSidebar ? rect(margin, control.y, sidebar, isLow ? 108 : 136) : band(top, 30);
   const listsTop = has('kubectl') ? bottom(you) + 4 : control.y;
   const listsEnd = hasUsers ? usersBox.y - 8 : Math.max(end, height - top);

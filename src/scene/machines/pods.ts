@@ -139,6 +139,7 @@ function podRow(context: Context, pod: Pod, area: Rect): Box {
         middle,
         [area.width >= 240 || colour === FAINT ? called : optional(1, called)],
         [
+          ip && isPlain && optional(6, code(ip, { size, colour: FAINT })),
           where && optional(4, where),
           colour === FAINT ? !isPlain && optional(3, status) : status,
           tag && (area.width >= 170 ? tag : optional(5, tag)),

@@ -8,7 +8,7 @@ import { BAD, GOOD, INK, mix, TRACK } from '../colours.ts';
 import { acting, button, CARD, ground } from '../drawing/boxes.ts';
 import { either, type Item, icon, optional, row, SMALL, space, text, title } from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
-import type { Box, Mark } from '../scene.ts';
+import type { Action, Box, Mark } from '../scene.ts';
 import { TEXT } from '../text.ts';
 import type { Context } from './context.ts';
 import type { Layout } from './layout.ts';
@@ -20,13 +20,10 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
   const says = saysOf(users, offered);
   const isStrip = area.height < 60;
   const isAsked = users !== undefined && users.total.sent > 0;
-  const caption = isAsked ? TEXT.users.followOne : TEXT.users.send;
   const percent = users && percentNow(users.seconds);
   const isBad = percent !== undefined && percent < 100;
-  const action = isAsked
-    ? ({ do: 'follow', users: users.name, isBad } as const)
-    : offered && !users?.isAsking && ({ do: 'send-requests', service: offered } as const);
-  const keyWidth = title(caption, SMALL).width + 20;
+  const { caption, action } = controlOf(context, offered, isBad);
+  const keyWidth = Math.min(title(caption, SMALL).width + 20, 124);
   const key = rect(right(area) - 9 - keyWidth, bottom(area) - (isStrip ? 35 : 33), keyWidth, 26);
   const control = hasControls && action ? [button('users/button', key, caption, action, { size: SMALL })] : [];
   const caller = users?.spec.from?.startsWith('Pod/') ? splitKey(users.spec.from).name : undefined;
@@ -50,7 +47,14 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
       title(percent === undefined ? '–' : `${percent}%`, isStrip ? 17 : 24, isBad ? BAD : INK),
       optional(1, text(TEXT.users.answered)),
     ];
-    const lost = optional(3, text(TEXT.users.failed(unansweredOf(users.total)), { size: SMALL }));
+    const failed = unansweredOf(users.total);
+    const lost = optional(
+      3,
+      text(failed > 0 && !isBad ? TEXT.users.failedEarlier(failed) : TEXT.users.failed(failed), { size: SMALL }),
+    );
+    const whom = text(TEXT.users.to(users.service === undefined ? users.spec.to : splitKey(users.service).name), {
+      size: SMALL,
+    });
     const minute = (width: number): Item => lastMinute(users, state.now, width);
     marks.push(
       ...(isStrip
@@ -58,7 +62,7 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
             from,
             to,
             22,
-            [...name, ...share, lost, rate],
+            [...name, optional(2, whom), ...share, lost, rate],
             [optional(2, minute(180), minute(90), minute(60)), taken],
             10,
           )
@@ -66,7 +70,7 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
             ...row(from, to, 19, name, [rate]),
             ...row(from, to, 48, share, [lost]),
             ...row(from, to, 79, [minute(to - from)]),
-            ...row(from, to, 112, [optional(1, text(TEXT.users.lastMinute, { size: SMALL }))], [taken]),
+            ...row(from, to, 112, [whom], [taken]),
           ]),
     );
   }
@@ -90,6 +94,23 @@ export function usersBoxes(context: Context, area: Rect): Box[] {
     },
     ...control,
   ];
+}
+
+/** The users' one button sends them to the Service that is open, or follows one of their requests. */
+function controlOf(
+  { users, service }: Context,
+  offered: string | undefined,
+  isBad: boolean,
+): { caption: string; action?: Action } {
+  if (users === undefined || (users.total.sent === 0 && !users.isAsking))
+    return {
+      caption: TEXT.users.send,
+      action: offered === undefined ? undefined : { do: 'send-requests', service: offered },
+    };
+  if (users.total.sent === 0) return { caption: TEXT.users.send };
+  if (service !== undefined && users.service !== undefined && service !== users.service && !isSystemKey(service))
+    return { caption: TEXT.users.sendTo(splitKey(service).name), action: { do: 'send-requests', service } };
+  return { caption: TEXT.users.followOne, action: { do: 'follow', users: users.name, isBad } };
 }
 
 /** The Service that users would call: the selected one, or the one that is open to the outside. */

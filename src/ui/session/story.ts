@@ -144,9 +144,10 @@ function update(session: Session): void {
   const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);
-  const { beat: before } = session.story.getState();
+  const { beat: before, told: wasTold } = session.story.getState();
   session.story.setState({ story: present, told, beat, list, standsMs: beat === undefined ? 0 : standsMs(beat) });
-  if (beat !== before) narrator.beganAt = performance.now();
+  // A sentence appears when what it says has happened, and its reading time begins then.
+  if (beat !== before || told?.isShown !== wasTold?.isShown) narrator.beganAt = performance.now();
   goOnInTime(session);
 }
 

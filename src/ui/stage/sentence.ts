@@ -6,6 +6,7 @@ import type { Beat } from '../../model/story.ts';
 import { beatText } from '../../words/index.ts';
 import { componentName } from '../kit/hues.ts';
 import { useSession } from '../session/context.ts';
+import { TEXT } from './text.ts';
 
 export interface Sentence {
   /** Absent when a lesson speaks, which then also leads on by itself. */
@@ -57,4 +58,16 @@ export function sentenceOf(beat: Beat): Sentence {
   const said = `${lead} ${rest}`.toLowerCase();
   const named = NUMBERED.split(' ').filter((component) => said.includes(componentName(component).toLowerCase()));
   return { beat, lines, named, numbered: lines.flatMap(({ component }) => component ?? []) };
+}
+
+/**
+ * A step's sentence states its result, so it waits until the picture shows that. Until then the band says where to look,
+ * or what the reader has just done.
+ */
+export function whileMoving(sentence: Sentence): Sentence {
+  const [{ text = '', component } = {}] = sentence.lines;
+  if (component === 'kubectl' || sentence.beat?.fact.say === 'broken')
+    return { ...sentence, lines: [{ text, component }] };
+  const subject = sentence.beat?.isOfRequests ? 'requests' : (component?.replaceAll('-', '_') ?? 'other');
+  return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };
 }

@@ -10,7 +10,7 @@ import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
 import { useIsReady } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { hasNextBeat } from '../../session/story.ts';
+import { hasNextBeat, nextBeat } from '../../session/story.ts';
 import { Follower } from '../lesson/following.ts';
 import { Said } from '../lesson/Said.tsx';
 import styles from './Guide.module.css';
@@ -64,11 +64,14 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   const { reachedAt, names, answers, acts } = useStore(follower.store);
   const list = useStore(session.story, (state) => state.list);
   const isOver = index < reachedAt.length || stop.until === undefined;
+  const isLast = index === lesson.stops.length - 1;
   // One thing at a time asks for attention: what comes next waits until the story has been told.
   const isTelling = useStore(session.story, (state) => hasNextBeat(state) || state.told?.isShown === false);
   const isAfterVerdict = useStore(session.playback, ({ playing }) => !playing) && index - 1 in answers;
+  // The choice at the end stays, whatever the reader does after it.
+  const hasEnded = useStore(session.story, ({ story }) => (story?.since ?? 0) > (reachedAt.at(-1) ?? 0));
   const asksForMore = stop.do ? !acts : stop.until === undefined;
-  const isWaiting = isTelling && index >= reachedAt.length && (asksForMore || isAfterVerdict);
+  const isWaiting = isTelling && !(isLast && hasEnded) && index >= reachedAt.length && (asksForMore || isAfterVerdict);
   const hasVerdict = isOver && stop.question !== undefined && index in answers;
   const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
   const { intro, say, question } = filled(stop, names);
@@ -89,26 +92,37 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
     <>
       {isKnown && <Said text={intro} />}
       {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
-      {told}
+      {!isLast && told}
       {!isOver && (acts || !stop.do) && skip}
       <Boundary>{hasVerdict && question && <Verdict question={question} choice={answers[index]} />}</Boundary>
       {isOver && <Said text={say} />}
       {hasVerdict && reachedAt.length === index + 1 && <Continue />}
-      <Boundary>{index === lesson.stops.length - 1 && <Next />}</Boundary>
+      <Boundary>{isLast && <Next />}</Boundary>
+      {isLast && told}
     </>
   );
 }
 
 /** The story waits while the reader learns whether their guess was right. */
 function Continue(): ReactNode {
-  const { source, playback } = useSession();
-  const isPlaying = useStore(playback, (state) => state.playing);
+  const session = useSession();
+  const { source, playback } = session;
+  const [isWaiting, setWaiting] = useState(playback.getState().speed === 'story');
   useEffect(() => {
-    if (playback.getState().speed === 'story') source.pause();
-  }, [source, playback]);
-  if (isPlaying) return null;
+    if (!isWaiting) return;
+    source.pause();
+    return playback.subscribe((now, before) => {
+      if (now.playing && !before.playing) setWaiting(false);
+    });
+  }, [source, playback, isWaiting]);
+  if (!isWaiting) return null;
+  const goOn = (): void => {
+    setWaiting(false);
+    source.play();
+    nextBeat(session);
+  };
   return (
-    <Button look="primary" className={styles.primary} onClick={() => source.play()}>
+    <Button look="primary" className={styles.primary} onClick={goOn}>
       {TEXT.continue}
     </Button>
   );

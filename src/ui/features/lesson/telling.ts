@@ -61,7 +61,7 @@ export class Telling {
       const place = this.nextPlace() ?? -1;
       if (this.isOver || place < 0) return;
       const id = this.session.story.getState().told?.story;
-      const beganAt = performance.now();
+
       this.request = undefined;
       goToBeat(this.session, place);
       lessonStore(this.session).setState({ beat: this.session.story.getState().story?.beats[place] });
@@ -74,7 +74,7 @@ export class Telling {
           (told.beat >= place && (told.isShown || this.request !== undefined))
         );
       });
-      const leftMs = Math.max(AFTER_MOTION_MS, beganAt + this.session.story.getState().standsMs - performance.now());
+      const leftMs = Math.max(AFTER_MOTION_MS, this.session.story.getState().standsMs);
       await this.within(
         leftMs,
         (isRead) => this.request !== undefined || (isRead && lessonStore(this.session).getState().auto !== 'nothing'),

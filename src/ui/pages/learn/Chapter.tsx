@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Control } from '../../features/experiment/Control.tsx';
@@ -26,6 +27,7 @@ import { useFocus } from './use-focus.ts';
 export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinish(): void }) {
   const session = useSession();
   const state = useLesson((all) => all);
+  const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isPreparing = state.preparing !== undefined;
   const index = state.preparing ?? state.index;
   const phase = isPreparing ? 'before' : state.phase;
@@ -75,7 +77,7 @@ export function Chapter({ lesson, onFinish }: { readonly lesson: Lesson; onFinis
               {phase !== 'before' && (
                 <Said
                   className={phase === 'playing' ? styles.beat : styles.say}
-                  text={phase === 'playing' ? beatSentence(state) : stop?.say}
+                  text={phase !== 'playing' ? stop?.say : isMoving ? LESSON.watch : beatSentence(state)}
                 />
               )}
             </div>

@@ -10,7 +10,7 @@ import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { usePreferences, useView } from '../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
-import { type Sentence, useSentence } from '../sentence.ts';
+import { type Sentence, useSentence, whileMoving } from '../sentence.ts';
 import { TEXT } from '../text.ts';
 import styles from './Band.module.css';
 
@@ -27,14 +27,15 @@ interface BandProps {
 export function Band({ isEmbedded = false, isInert, controls, children }: BandProps): ReactNode {
   const session = useSession();
   const sentence = useSentence();
+  const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band} data-embedded={isEmbedded}>
         {!isEmbedded && <div className={styles.keys}>{sentence?.beat ? <Keys /> : <ShowAll />}</div>}
         <div className={styles.words}>
-          {sentence?.beat && <Later beat={sentence.beat} />}
-          {sentence && <Lines sentence={sentence} />}
+          {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
+          {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence) : sentence} />}
           {children}
           {!sentence && !isTelling && !isEmbedded && (
             <p className={styles.idle}>

@@ -6,7 +6,7 @@ import type { ClusterState } from '../../../model/cluster-state.ts';
 import { mainUsers } from '../../../model/requests.ts';
 import type { Flight } from '../../../model/views/users.ts';
 import { ON_APP } from '../../../scene/colours.ts';
-import { type Path, type Point, pathOf, pointAt } from '../../../scene/geometry.ts';
+import { bottom, type Path, type Point, pathOf, pointAt, type Rect, right } from '../../../scene/geometry.ts';
 import type { Scene, Wire } from '../../../scene/scene.ts';
 import { colour } from '../../kit/colours.ts';
 import { drawShape } from './shapes.ts';
@@ -25,10 +25,12 @@ export interface Bead extends Point {
 export class Beads {
   readonly #flights = new Map<number, { readonly flight: Flight; readonly pod?: string }>();
   #lanes: readonly Wire[] = [];
+  #stations: readonly Rect[] = [];
   #paths = new Map<string, { readonly path: Path; readonly lane: Wire } | undefined>();
 
-  show({ wires }: Scene): void {
+  show({ wires, boxes }: Scene): void {
     this.#lanes = wires.filter(({ carries }) => carries === 'requests');
+    this.#stations = boxes.filter(({ id }) => this.#lanes.some(({ from }) => from === id));
     this.#paths = new Map();
   }
 
@@ -51,13 +53,12 @@ export class Beads {
       const share = (now - flight.sentAt) / TRAVEL_MS;
       const way = share < 0 || share > 1 ? undefined : this.#wayOf(flight, pod);
       if (way === undefined) return [];
+      const at = pointAt(way.path, share);
+      // Inside a packet filter or a load balancer it is out of sight, so that it covers no text.
+      if (this.#stations.some((box) => at.x > box.x && at.x < right(box) && at.y > box.y && at.y < bottom(box)))
+        return [];
       const isLost = flight.end !== undefined && flight.end !== 'answered' && share > 0.85;
-      return {
-        ...pointAt(way.path, share),
-        colour: way.lane.colour,
-        radius: Math.min(4.5, way.lane.width + 1),
-        isLost,
-      };
+      return { ...at, colour: way.lane.colour, radius: Math.min(4.5, way.lane.width + 1), isLost };
     });
   }
 
