@@ -94,6 +94,8 @@ export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
+export { controllerLoop } from './observe/controller-loop.ts';
+export { requestPath } from './observe/request-path.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */

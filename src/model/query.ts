@@ -7,6 +7,8 @@ import type { LessonCall, LessonReply } from './lessons/calls.ts';
 import type { NodeRules, RuleCounts } from './node-rules.ts';
 import type { Run, RunActs } from './run.ts';
 import type { TerminalView } from './terminal.ts';
+import type { ControllerLoop } from './views/controller-loop.ts';
+import type { RequestPath } from './views/request-path.ts';
 import type { SchedulingDecision } from './views/scheduler.ts';
 import type { FollowedRequest, RequestLike } from './views/users.ts';
 
@@ -19,6 +21,10 @@ export type Query =
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
   | { readonly ask: 'rules'; readonly node: string }
   | { readonly ask: 'ruleCounts'; readonly node: string }
+  /** The request behind the first of these messages that has one, or else the user's latest. */
+  | { readonly ask: 'request'; readonly messages: readonly number[] }
+  /** One controller of the manager at this address. `about` has the keys of the objects that are of interest. */
+  | { readonly ask: 'controller'; readonly address: string; readonly name: string; readonly about: readonly string[] }
   | { readonly ask: 'events'; readonly ref: ObjectRef }
   | { readonly ask: 'assumptions'; readonly namespace: string; readonly pod: string; readonly container: string }
   | { readonly ask: 'logs'; readonly namespace: string; readonly pod: string; readonly container?: string }
@@ -52,6 +58,8 @@ export interface QueryAnswers {
   readonly schedulingDecision: SchedulingDecision | null;
   readonly rules: NodeRules | null;
   readonly ruleCounts: RuleCounts;
+  readonly request: RequestPath | null;
+  readonly controller: ControllerLoop | null;
   readonly events: readonly KubernetesObject[];
   /** What the model has taken for granted about a container, a sentence each. */
   readonly assumptions: readonly string[];

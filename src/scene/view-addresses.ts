@@ -1,5 +1,14 @@
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
-export const VIEW_NAMES = ['machines', 'apps'] as const;
+export const VIEW_NAMES = [
+  'machines',
+  'apps',
+  'control-plane',
+  'control-plane/api-server',
+  'control-plane/etcd',
+  'control-plane/controllers',
+  'control-plane/scheduler',
+  'control-plane/cloud-controllers',
+] as const;
 
 export type ViewName = (typeof VIEW_NAMES)[number];
 

@@ -1,4 +1,4 @@
-import { FAULT_KINDS, type SimulatedCluster } from '../engine/cluster.ts';
+import { controllerLoop, FAULT_KINDS, requestPath, type SimulatedCluster } from '../engine/cluster.ts';
 import { digestOf } from './digest.ts';
 import type { Query, QueryAnswers, Run } from './protocol.ts';
 
@@ -23,6 +23,10 @@ export function answerOf(
       return cluster.rules(query.node) ?? null;
     case 'ruleCounts':
       return cluster.ruleCounts(query.node);
+    case 'request':
+      return requestPath(cluster.kernel, query.messages) ?? null;
+    case 'controller':
+      return controllerLoop(cluster.kernel, query.address, query.name, query.about) ?? null;
     case 'events':
       return cluster.eventsOf(query.ref);
     case 'assumptions':

@@ -65,7 +65,10 @@ const NOISE = ['Event', 'Lease'];
 const ROUTINE = /^\w+\/\/|^ServiceAccount\/.*\/default$|\/kube-root-ca\.crt$/;
 
 /** The objects that were written last, oldest first. The system's objects and the nodes' reports give way to all others. */
-export function newestObjects({ state, roles }: Context, count: number): (readonly [string, KubernetesObject])[] {
+export function newestObjects(
+  { state, roles }: Pick<Context, 'state' | 'roles'>,
+  count: number,
+): (readonly [string, KubernetesObject])[] {
   const newest: { key: string; object: KubernetesObject; rank: number }[] = [];
   for (const kind of state.kinds()) {
     if (NOISE.includes(kind)) continue;

@@ -32,6 +32,7 @@ function candidateFor(selection: Selection | null): string | undefined {
 export function pathToView({ view, mirror }: Session): string[] {
   const { address, outer } = view.getState();
   if (!isInside(address)) return [address];
+  if (address.startsWith('control-plane/')) return [outer, 'control-plane', address];
   const node = address.startsWith('pod/') ? mirror.object<Pod>(`P${address.slice(1)}`)?.spec.nodeName : undefined;
   return node === undefined ? [outer, address] : [outer, `node/${node}`, address];
 }

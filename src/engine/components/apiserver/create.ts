@@ -27,6 +27,7 @@ import { escalationRefusal } from './authorization/escalation.ts';
 import { refusalWhenFull } from './capacity.ts';
 import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
+import { enter, noteChange } from './record.ts';
 import {
   answer,
   asStored,
@@ -53,7 +54,7 @@ export function create(handling: Handling): Result {
 
 /** Reads a body as the resource's kind; warnings of unknown fields go to the answer. */
 export function decodeBody(
-  { info, request, warnings }: Handling,
+  { info, request, warnings, record }: Handling,
   body: unknown,
   prior?: KubernetesObject,
 ): { object: KubernetesObject } | { status: Status } {
@@ -67,6 +68,7 @@ export function decodeBody(
   if ('status' in decoded) return decoded;
   warnings.push(...decoded.warnings);
   const { object } = decoded;
+  if (record) record.sent = object;
   // People write a namespace into objects that belong to none: it is left out without a word.
   if (info.resource.namespaced || object.metadata.namespace === undefined) return { object };
   return { object: extended(object, { metadata: without(object.metadata, 'namespace') }) };
@@ -92,14 +94,18 @@ export function namespaceMismatch({ info }: Handling, object: KubernetesObject):
  * Source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (create)
  */
 export function createObject(handling: Handling, sent: KubernetesObject, track: boolean): Result {
+  noteChange(handling.record, 'decoding', handling.record?.sent, sent);
   const full = refusalWhenFull(handling, sent);
-  if (full !== undefined) return refuse(full);
+  if (full !== undefined) {
+    enter(handling.record, 'storage');
+    return refuse(full);
+  }
   const make = (): Result => tryToCreate(handling, sent, track);
   return handling.env.choices?.tentatively(make, ({ type }) => type === 'write') ?? make();
 }
 
 function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean): Result {
-  const { info, env } = handling;
+  const { info, env, record } = handling;
   const { resource } = info;
   if (resource.custom?.definition.metadata.deletionTimestamp)
     return refuse(
@@ -108,9 +114,12 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   const type = fieldsOfKind(resource);
   const entries = track ? entriesForCreate(sent, type, writerOf(handling)) : (sent.metadata.managedFields ?? []);
   let object = withSystemFields(sent, info.namespace, entries, env);
+  // A real server sets these fields after mutating admission, just before it validates.
+  noteChange(record, 'validation', sent, object);
   const admission: Admission = admit(handling, 'create', object, undefined);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
+  enter(record, 'validation');
   const escalation = escalationRefusal(handling, admission.object, undefined);
   if (escalation !== undefined) return refuse(escalation);
   const sentVersion = sent.metadata.resourceVersion;
@@ -118,6 +127,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   const allocated = allocateForCreate(handling, object);
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
+  noteChange(record, 'validation', admission.object, object);
   const errors = validateCreate(object, resource);
   const { name } = object.metadata;
   if (errors.length > 0) {
@@ -131,6 +141,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object);
   if ('status' in quota) return refuse(quota.status);
+  enter(record, 'storage');
   const key = storageKey(resource, object.metadata.namespace, name);
   if (isDryRun(handling)) {
     const there = current(handling, key);

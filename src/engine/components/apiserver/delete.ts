@@ -17,6 +17,7 @@ import { callAllWebhooks } from './admission/webhooks.ts';
 import { terminating } from './extensions/definitions.ts';
 import { listOptionsProblem } from './list-options.ts';
 import { listBody } from './read.ts';
+import { enter } from './record.ts';
 import {
   answer,
   asStored,
@@ -42,6 +43,7 @@ export function remove(handling: Handling): Result {
   const { info } = handling;
   const { resource, name } = info;
   if (resource === kinds.namespaces && IMMORTAL.has(name)) {
+    enter(handling.record, 'mutating', 'NamespaceLifecycle');
     return refuse(forbidden(resource, name, 'this namespace may not be deleted'));
   }
   const options = readOptions(handling);

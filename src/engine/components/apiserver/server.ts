@@ -1,5 +1,6 @@
 import type { ManagedFieldsEntry, Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../../../model/api/object.ts';
+import type { RequestRecord } from '../../../model/views/request-path.ts';
 import type { KubeletRequest } from '../../api/client/kubelet-api.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { KINDS } from '../../api/kinds/index.ts';
@@ -16,6 +17,7 @@ import type { User } from './authentication.ts';
 import { asServed } from './conversion.ts';
 import type { Writer } from './managed-fields.ts';
 import type { Reset } from './patch/compare.ts';
+import { enter } from './record.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { ApiServerState } from './state.ts';
 import type { Write } from './write.ts';
@@ -35,6 +37,8 @@ export interface Handling {
   /** 0 at first; more after a write met another one. */
   readonly attempt: number;
   readonly warnings: string[];
+  /** Where the stages note what they do; heartbeats have none. */
+  readonly record?: RequestRecord | undefined;
 }
 
 /** What the handling of a request came to. */
@@ -83,6 +87,17 @@ function lastKnown(handling: Handling, key: string): KubernetesObject | undefine
   const written = handling.state.written.get(key);
   if (written !== undefined) return written ?? undefined;
   return handling.state.objects.get(key);
+}
+
+/** An eviction writes its budget first, so the request's own write is the last of a chain. */
+export function noteWrite(handling: Handling, write: Write): void {
+  const { record } = handling;
+  const { operations, thenDelete } = write.next ?? write;
+  const [first] = operations;
+  if (record === undefined || first === undefined) return;
+  enter(record, 'storage');
+  record.live ??= record.sent && record.asked.verb === 'create' ? undefined : current(handling, first.key);
+  record.write = { key: first.key, value: first.op === 'put' && !thenDelete ? first.value : undefined };
 }
 
 /** What messages call an object that may not have its whole name yet. */

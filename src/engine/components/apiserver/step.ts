@@ -15,6 +15,7 @@ import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnRespons
 import { aggregatedKinds, passBack, passOn } from './aggregator.ts';
 import { userOf } from './authentication.ts';
 import { authorize, speakFor } from './authorization/index.ts';
+import { bindingsOf } from './authorization/rbac.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
 import { inStoredVersion } from './conversion.ts';
 import { create } from './create.ts';
@@ -42,10 +43,11 @@ import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
 import { answerOtherPath } from './other-paths.ts';
 import { patch } from './patch-request.ts';
 import { get, list, pastProblem } from './read.ts';
+import { beginRecord, enter, noteUser } from './record.ts';
 import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
 import { review } from './reviews.ts';
-import { CHARGED, type Handling, keyOfRequest, optionsProblem, type Result, refuse } from './server.ts';
+import { CHARGED, type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
 import type { ApiServerProcess, ApiServerState, Waiting } from './state.ts';
 import { handleSubresource } from './subresources.ts';
 import { update } from './update.ts';
@@ -136,15 +138,21 @@ function serve(
       ]
     );
   }
+  const record = env.periodic ? undefined : beginRecord(request, info, state.policyVersion);
   const needsCache = info.verb === 'watch' || info.verb === 'list';
   if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {
     return [respond(from, request, refuse(notReady(state, env)), warnings)];
   }
   const asker = userOf(request.user);
   const user = request.impersonate === undefined ? asker : speakFor(state, asker, request.impersonate);
+  if (record) noteUser(record, asker, 'groups' in user ? user : asker);
   if (!('groups' in user)) return [respond(from, request, refuse(user), warnings)];
   const refused = authorize(state, user, info, request);
-  if (refused !== undefined) return [respond(from, request, refuse(refused), warnings)];
+  if (refused !== undefined) {
+    if (record) record.bindings = bindingsOf(state.objects, user);
+    return [respond(from, request, refuse(refused), warnings)];
+  }
+  enter(record, request.method === 'GET' ? 'storage' : 'decoding');
   const { resource, verb } = info;
   if (resource.deprecation) warnings.push(resource.deprecation);
   if (info.subresource === '' && !isAcceptable(request.accept)) {
@@ -177,7 +185,7 @@ function serve(
       ? [...opened, ...noteDormant(state, from, request)]
       : [respond(from, request, refuse(opened as Status), warnings)];
   }
-  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings };
+  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
   const result = withProvisioner(handling, handle(handling));
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
@@ -235,6 +243,7 @@ function carryOut(handling: Handling, result: Result): Effect[] {
     case 'answer':
       return [withInUse(state, request, respond(from, request, result, warnings))];
     case 'write':
+      noteWrite(handling, result);
       if (result.expires && !takeLease(state, handling.env))
         return [...waitForLease(state, handling), ...watchDeadline(state)];
       return [

@@ -13,6 +13,7 @@ import { allocateForUpdate } from './allocation.ts';
 import { escalationRefusal } from './authorization/escalation.ts';
 import { createObject, decodeBody } from './create.ts';
 import { trackUpdate } from './managed-fields.ts';
+import { enter, noteChange } from './record.ts';
 import {
   answer,
   asStored,
@@ -93,8 +94,10 @@ export function replaceObject(
   sent: KubernetesObject,
   track: boolean,
 ): Result {
-  const { info, fresh } = handling;
+  const { info, fresh, record } = handling;
   const { resource, subresource } = info;
+  if (record) record.live = live;
+  noteChange(record, 'decoding', record?.sent, sent);
   const other = checkUid(handling, key, live, sent);
   if (other !== undefined) return other;
   let object = sent;
@@ -117,6 +120,7 @@ export function replaceObject(
   const admission = admit(handling, 'update', object, live);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
+  enter(record, 'validation');
   const escalation = escalationRefusal(handling, admission.object, live);
   if (escalation !== undefined) return refuse(escalation);
   object = prepareForUpdate(admission.object, live, subresource, resource);
@@ -125,6 +129,7 @@ export function replaceObject(
     if ('status' in allocated) return refuse(allocated.status);
     object = allocated.object;
   }
+  noteChange(record, 'validation', admission.object, object);
   const errors = validateUpdate(object, live, subresource, resource);
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), info.name, errors));
@@ -135,6 +140,7 @@ export function replaceObject(
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object, live);
   if ('status' in quota) return refuse(quota.status);
+  enter(record, 'storage');
   if (isDryRun(handling)) return answer(200, object);
   if (isReadyToGo(object)) return removal(key, live, object);
   const stored = asStored(object);

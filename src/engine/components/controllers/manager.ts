@@ -12,6 +12,10 @@ export interface ManagerNames {
   readonly name: string;
 }
 
+export interface ManagerDefinition extends ComponentDefinition<ControllerManagerState, never, ControllerManagerConfig> {
+  readonly registry: ControllerRegistry;
+}
+
 /**
  * A controller manager: one process and one set of caches for many controllers, each with its own workqueue. Only the
  * holder of the Lease works. Source: cmd/kube-controller-manager/app/controllermanager.go
@@ -19,10 +23,11 @@ export interface ManagerNames {
 export function controllerManager(
   { component, name }: ManagerNames,
   controllers: readonly Controller[],
-): ComponentDefinition<ControllerManagerState, never, ControllerManagerConfig> {
+): ManagerDefinition {
   const registry = new ControllerRegistry(controllers);
   return {
     component,
+    registry,
     create: (config) => createControllerManager(name, registry, config),
     step: stepOf(registry),
     peers: ({ manager }) => [manager.client.server],

@@ -1,6 +1,7 @@
 import { componentOf, hostOf } from '../../../model/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
+import { aboutController } from '../../../scene/about-controller.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
@@ -9,7 +10,6 @@ import { whenText } from '../panel/numbers.ts';
 import { Facts, Head, Lead, Note, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import { Why } from '../panel/Why.tsx';
-import { aboutController } from './controllers.ts';
 import { lastActOf } from './last-act.ts';
 
 interface ControllerPanelProps {

@@ -1,12 +1,12 @@
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
+import { aboutController } from '../../../scene/about-controller.ts';
 import { useSession } from '../../session/context.ts';
 import { select } from '../../session/view.ts';
 import { whenText } from '../panel/numbers.ts';
 import { Note, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import styles from './component.module.css';
-import { aboutController } from './controllers.ts';
 
 export function ControllerManager({
   process,

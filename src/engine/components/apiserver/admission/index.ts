@@ -1,5 +1,6 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { enter, noteChange } from '../record.ts';
 import type { Handling } from '../server.ts';
 import { certificates, signerPermissions } from './certificates.ts';
 import { defaultIngressClass } from './default-ingress-class.ts';
@@ -18,29 +19,40 @@ import { defaultStorageClass, persistentVolumeClaimResize, storageObjectInUsePro
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { callWebhooks } from './webhooks.ts';
 
+type Plugins = readonly (readonly [name: string, plugin: Plugin])[];
+
 /**
  * Plugins that may change an object, in the order in which they run.
  * Source: pkg/kubeapiserver/options/plugins.go, and NodeRestriction, which kubeadm turns on
  */
-const MUTATING: readonly Plugin[] = [
-  namespaceLifecycle,
-  nodeRestriction,
-  limitRangerDefaults,
-  serviceAccount,
-  taintNodesByCondition,
-  priority,
-  defaultTolerationSeconds,
-  defaultStorageClass,
-  storageObjectInUseProtection,
-  runtimeClass,
-  certificates,
-  featureGates,
-  defaultIngressClass,
-  imageDescriptions,
-];
+const MUTATING: Plugins = Object.entries({
+  NamespaceLifecycle: namespaceLifecycle,
+  NodeRestriction: nodeRestriction,
+  LimitRanger: limitRangerDefaults,
+  ServiceAccount: serviceAccount,
+  TaintNodesByCondition: taintNodesByCondition,
+  Priority: priority,
+  DefaultTolerationSeconds: defaultTolerationSeconds,
+  DefaultStorageClass: defaultStorageClass,
+  StorageObjectInUseProtection: storageObjectInUseProtection,
+  RuntimeClass: runtimeClass,
+  CertificateSubjectRestriction: certificates,
+  // No plugin: a real server drops these fields when it prepares the object for storage.
+  'feature gates': featureGates,
+  DefaultIngressClass: defaultIngressClass,
+  Orrery: imageDescriptions,
+});
+
+/** Only NamespaceLifecycle concerns custom resources. */
+const MUTATING_CUSTOM = MUTATING.slice(0, 1);
 
 /** Plugins that look at the object as it would be stored; ResourceQuota comes after them, with the write. */
-const VALIDATING: readonly Plugin[] = [limitRangerChecks, podSecurity, persistentVolumeClaimResize, signerPermissions];
+const VALIDATING: Plugins = Object.entries({
+  LimitRanger: limitRangerChecks,
+  PodSecurity: podSecurity,
+  PersistentVolumeClaimResize: persistentVolumeClaimResize,
+  'CertificateApproval, CertificateSigning': signerPermissions,
+});
 
 /** Runs every mutating plugin on an object that is created or replaced. */
 export function admit(
@@ -50,9 +62,11 @@ export function admit(
   old: KubernetesObject | undefined,
 ): Admission {
   let admitted = object;
-  for (const plugin of handling.info.resource.custom ? [namespaceLifecycle] : MUTATING) {
+  for (const [name, plugin] of handling.info.resource.custom ? MUTATING_CUSTOM : MUTATING) {
+    enter(handling.record, 'mutating', name);
     const result = plugin(handling, verb, admitted, old);
     if (!('object' in result)) return result;
+    noteChange(handling.record, 'mutating', admitted, result.object);
     admitted = result.object;
   }
   const status = callWebhooks(handling, 'mutating', { operation: verb.toUpperCase(), object: admitted, old });
@@ -66,7 +80,8 @@ export function review(
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): Status | undefined {
-  for (const plugin of handling.info.resource.custom ? [] : VALIDATING) {
+  for (const [name, plugin] of handling.info.resource.custom ? [] : VALIDATING) {
+    enter(handling.record, 'validating', name);
     const result = plugin(handling, verb, object, old);
     if ('status' in result) return result.status;
   }

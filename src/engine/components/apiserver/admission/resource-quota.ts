@@ -6,6 +6,7 @@ import type { Usage } from '../../../api/kinds/kind.ts';
 import { quotaConcerns, quotaUsage } from '../../../api/kinds/quota.ts';
 import { forbidden } from '../../../api/status.ts';
 import type { Compare, Operation } from '../../etcd/messages.ts';
+import { enter, noteChange } from '../record.ts';
 import { asStored, current, type Handling, isDryRun, unchanged } from '../server.ts';
 
 const QUOTAS = '/registry/resourcequotas/';
@@ -33,6 +34,7 @@ export function chargeQuota(
   if (!info.resource.namespaced || (info.subresource !== '' && info.subresource !== 'resize') || !grows) return FREE;
   const keys = state.objects.keysBy('collection', `${QUOTAS}${info.namespace}/`);
   if (keys.size === 0) return FREE;
+  enter(handling.record, 'validating', 'ResourceQuota');
   const added = withoutOld(quotaUsage(object, info.resource), old);
   const compare: Compare[] = [];
   const operations: Operation[] = [];
@@ -73,6 +75,7 @@ export function chargeQuota(
     }
     compare.push(unchanged(key, quota));
     const charged = { ...quota, status: { ...quota.status, used: after } };
+    noteChange(handling.record, 'validating', quota, charged);
     operations.push({ op: 'put', key: storageKeyOf(quota) as string, value: asStored(charged) });
   }
   return operations.length === 0 || isDryRun(handling) ? FREE : { compare, operations };

@@ -7,6 +7,7 @@ import { kinds } from '../../../api/kinds/index.ts';
 import type { WebhookConfiguration } from '../../../api/kinds/webhook/index.ts';
 import { forbidden, internalError } from '../../../api/status.ts';
 import { readyEndpoints } from '../ready-endpoints.ts';
+import { enter } from '../record.ts';
 import { current, type Handling, isDryRun } from '../server.ts';
 
 const CONFIGURATIONS = {
@@ -30,7 +31,8 @@ export function callWebhooks(
   phase: keyof typeof CONFIGURATIONS,
   attempt: Attempt,
 ): Status | undefined {
-  const { state, info } = handling;
+  const { state, info, record } = handling;
+  enter(record, phase);
   const { storage, group } = CONFIGURATIONS[phase];
   const keys = state.objects.keysBy('collection', storage);
   // No webhook can keep anybody from removing it.
@@ -38,6 +40,7 @@ export function callWebhooks(
   for (const key of [...keys].sort()) {
     for (const hook of (current(handling, key) as WebhookConfiguration | undefined)?.webhooks ?? []) {
       if (hook.failurePolicy === 'Ignore' || !isFor(handling, hook, attempt)) continue;
+      enter(record, phase, hook.name);
       const met = conditionsMet(handling, hook, attempt);
       if (typeof met === 'string') return forbidden(info.resource, attempt.object?.metadata.name ?? info.name, met);
       const why = met && unreachable(handling, hook);
@@ -45,8 +48,10 @@ export function callWebhooks(
         return internalError(
           `failed calling webhook "${hook.name}": failed to call webhook: Post "${urlOf(hook)}": ${why}`,
         );
+      if (met) record?.changes.push({ stage: phase, by: hook.name });
     }
   }
+  enter(record, phase);
   return undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { PolicyRule, Subject } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { Grant } from '../../../../model/views/request-path.ts';
 import type { Table } from '../../../kernel/table.ts';
 import type { User } from '../authentication.ts';
 import type { Attributes } from '../request-info.ts';
@@ -48,8 +49,7 @@ export function isAllowedByRoles(
 ): boolean {
   const grants = grantsFor(objects, version, user);
   const { verb, resource, subresource } = info;
-  // A namespace is looked at as if it were inside itself.
-  const namespace = resource.plural === 'namespaces' && info.name !== '' ? info.name : info.namespace;
+  const namespace = namespaceOf(info);
   const question = `${verb} ${resource.group}/${resource.plural}/${subresource} ${namespace}`;
   if (grants.known.has(question)) return true;
   // A component renews its own Lease again and again.
@@ -127,22 +127,40 @@ function includes(list: readonly string[] | undefined | null, wanted: string): b
 
 function grantsOf(objects: Table<KubernetesObject>, user: User): Grants {
   const grants: Grants = { everywhere: [], inNamespace: new Map(), known: new Set() };
-  for (const key of objects.keysBy('collection', CLUSTER_BINDINGS)) {
-    const binding = objects.get(key) as BindingObject;
-    if (isBoundTo(binding, user, '')) grants.everywhere.push(...rulesOf(objects, binding, ''));
-  }
-  for (const key of objects.keysBy('resource', BINDINGS)) {
-    const binding = objects.get(key) as BindingObject;
-    const namespace = binding.metadata.namespace ?? '';
-    if (!isBoundTo(binding, user, namespace)) continue;
-    const rules = grants.inNamespace.get(namespace) ?? [];
-    rules.push(...rulesOf(objects, binding, namespace));
-    grants.inNamespace.set(namespace, rules);
+  for (const { namespace, rules } of bindingsOf(objects, user)) {
+    if (namespace === '') grants.everywhere.push(...rules);
+    else grants.inNamespace.set(namespace, [...(grants.inNamespace.get(namespace) ?? []), ...rules]);
   }
   return grants;
 }
 
-function isBoundTo(binding: BindingObject, user: User, namespace: string): boolean {
+/** The bindings that name a user or one of its groups, those of the whole cluster first. */
+export function bindingsOf(objects: Table<KubernetesObject>, user: Pick<User, 'name' | 'groups'>): Grant[] {
+  const found: Grant[] = [];
+  for (const key of [...objects.keysBy('collection', CLUSTER_BINDINGS), ...objects.keysBy('resource', BINDINGS)]) {
+    const binding = objects.get(key) as BindingObject;
+    const { name, namespace = '' } = binding.metadata;
+    if (!isBoundTo(binding, user, namespace)) continue;
+    const role = `${binding.roleRef.kind} ${binding.roleRef.name}`;
+    found.push({ binding: name, namespace, role, rules: rulesOf(objects, binding, namespace) });
+  }
+  return found;
+}
+
+/** The first of these bindings that allows a request, with only the rules that do. */
+export function allowingBinding(bindings: readonly Grant[], info: Attributes): Grant | undefined {
+  const namespace = namespaceOf(info);
+  return bindings
+    .filter((one) => one.namespace === '' || one.namespace === namespace)
+    .map((one) => ({ ...one, rules: one.rules.filter((rule) => matches(rule, info, info.name || undefined)) }))
+    .find(({ rules }) => rules.length > 0);
+}
+
+/** A namespace is looked at as if it were inside itself. */
+const namespaceOf = ({ resource, name, namespace }: Attributes): string =>
+  resource.plural === 'namespaces' && name !== '' ? name : namespace;
+
+function isBoundTo(binding: BindingObject, user: Pick<User, 'name' | 'groups'>, namespace: string): boolean {
   for (const subject of binding.subjects ?? []) {
     switch (subject.kind) {
       case 'User':

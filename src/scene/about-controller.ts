@@ -1,5 +1,5 @@
-import english from '../../../languages/en/controllers.json';
-import { catalogue } from '../../../words/catalogue.ts';
+import english from '../languages/en/controllers.json';
+import { catalogue } from '../words/catalogue.ts';
 
 const TEXT = catalogue('controllers', english);
 
