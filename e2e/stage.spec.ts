@@ -68,7 +68,7 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await page.keyboard.press('PageDown');
   await expect(stage(page)).toContainText(/s later \d+ of \d+ requests failed/);
   await button(page, /^Users:/).click({ position: { x: 20, y: 20 } });
-  await button(page, 'Send them away').click();
+  await button(page, 'Stop sending').click();
   await expect(button(page, /^Users: They have stopped calling Service web/)).toBeVisible();
 });
 

@@ -60,7 +60,7 @@ function withExamples(lesson: Lesson, examples: Files): Lesson {
   return used.length === 0 ? lesson : { ...lesson, files: { ...Object.fromEntries(used), ...lesson.files } };
 }
 
-/** All acts of a stop, each with its path. */
+/** All actions of a stop, each with its path. */
 function stepsOf({ prepare, do: acts, control, goal }: Stop): (readonly [string, Step])[] {
   const lists = {
     prepare,

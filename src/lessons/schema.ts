@@ -77,13 +77,13 @@ const range = (description: string): Schema =>
   });
 
 const COUNTED: Fields = {
-  pods: text('Pods with these labels (app=web), or of this name. Those that are leaving count only when asked for.'),
+  pods: text('Pods with these labels (app=web), or of this name. Terminating pods count only when asked for.'),
   restarts: text('Restarts of the containers of these pods.'),
   containers: text('Containers of these pods that really run, whatever the API says.'),
   objects: text('Objects of a kind (Node), or one of them (Deployment/web).'),
   writes: text('How often this object (Lease/kind-worker) was written during the stop.'),
   endpoints: text('Ready endpoints of this Service.'),
-  rules: text('Pods that the rules for this Service lead to, on the node that has fewest.'),
+  rules: text('Pods that the rules for this Service lead to, on the node that has the fewest.'),
   requests: choice('Requests of users during the stop; pods: how many pods answered them.', [
     'ended',
     'answered',
@@ -96,9 +96,9 @@ const COUNTED: Fields = {
     examples: ['kubelet to apiserver'],
   },
   running: text('Running processes of this part (scheduler).'),
-  faults: choice('Faults of this kind that last.', Object.keys(FAULT_KINDS)),
+  faults: choice('Active faults of this kind.', Object.keys(FAULT_KINDS)),
   output: text('Lines with this text that the commands of the stop have printed.'),
-  are: choice('Only pods that are so; new: made during the stop.', POD_STATES),
+  are: choice('Only pods in this state. "new" means created during the stop.', POD_STATES),
   node: text('Only on this node.'),
   namespace: text('Where to count, if not in default.'),
   where: map(
@@ -133,11 +133,11 @@ const USERS = fields(
     to: text('Service/default/web, http://HOST:PORT/PATH or dns:NAME.'),
     name: text('Their name, where there are several groups.'),
     from: text('outside, a machine, or Pod/default/client.'),
-    via: text('The node by which they come in.'),
+    via: text('The node at which their requests arrive.'),
     perSecond: number('Requests a second.', 0.01, 1_000),
-    times: whole('They stop after so many.', 1, 1e9),
+    times: whole('They stop after this many requests.', 1, 1e9),
     keepAlive: { type: 'boolean', description: 'All requests over one connection.' },
-    waits: { type: 'boolean', description: 'They begin when the Service has somebody to answer.' },
+    waits: { type: 'boolean', description: 'They begin when the Service has a ready endpoint.' },
     host: text('The Host header.'),
     patienceMs: number('How long they wait for an answer.', 1, 600_000),
   },
@@ -156,17 +156,17 @@ const ACTS: Fields = {
   },
   heal: choice('Ends all faults, or those of one kind.', ['all', ...Object.keys(FAULT_KINDS)]),
   users: either('Users begin to send requests, or stop.', USERS, choice('They stop.', ['stop'])),
-  act: { ...map('An act as a saved run has it.', true), required: ['act'] },
+  act: { ...map('Any action, in the format of saved runs.', true), required: ['act'] },
 };
 
 const stepsOf = (description: string, kinds: Fields): Schema =>
   list(
     description,
-    either('One act.', text('A command line.'), { ...fields('One act.', kinds), ...oneOf(Object.keys(kinds)) }),
+    either('One action.', text('A command line.'), { ...fields('One action.', kinds), ...oneOf(Object.keys(kinds)) }),
   );
 const acts = (description: string): Schema => stepsOf(description, ACTS);
 const steps = (description: string): Schema =>
-  stepsOf(description, { ...ACTS, wait: conditions('Goes on when this has happened.') });
+  stepsOf(description, { ...ACTS, wait: conditions('Waits until this condition holds.') });
 
 const CLUSTER = fields('The cluster to begin with.', {
   seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
@@ -210,12 +210,12 @@ const CONTROL: Schema = {
     {
       label: sentence('What it changes.', 80),
       slider: fields(
-        'A number: $value in the acts, and $valueMs for a thousand times as much.',
+        'A number: $value in the actions, and $valueMs for that number times 1,000.',
         {
-          from: number('The least.'),
-          to: number('The most.'),
+          from: number('The minimum.'),
+          to: number('The maximum.'),
           step: number('One press of an arrow key.', 0.001),
-          unit: sentence('Stands behind the number.', 20),
+          unit: sentence('The unit that is shown after the number.', 20),
           free: number('How far it goes before the question is answered.'),
         },
         'from',
@@ -228,7 +228,7 @@ const CONTROL: Schema = {
           {
             label: sentence('Its name.', 60),
             cluster: CLUSTER,
-            do: steps('What it does, before the acts of the control.'),
+            do: steps('What it does, before the actions of the control.'),
           },
           'label',
         ),
@@ -238,7 +238,7 @@ const CONTROL: Schema = {
       start: number('The value to begin with; choices count from 0.'),
       asked: number('The value that the question is about.'),
       do: steps('What is done with each value.'),
-      seconds: number('For how long the copy is watched afterwards; without it, until it is quiet.', 0, 900),
+      seconds: number('For how long the copy is watched afterwards; without it, until it is idle.', 0, 900),
       figures: list('How the copy is drawn.', choice('A figure.', FIGURES), 1, 3),
       readings: list('What the figures chain and timeline show.', counted({ label: sentence('Its name.', 60) }), 1, 8),
     },
@@ -254,9 +254,9 @@ const GOAL = fields(
     text: sentence('The goal in a few words.', 100),
     seconds: whole('For how long all requests have to be answered.', 1, 30),
     also: conditions('What has to hold as well.'),
-    unmet: sentence('Said while requests are answered, but "also" does not hold.'),
+    unmet: sentence('Shown while requests are answered, but "also" does not hold.'),
     hints: list(
-      'Where to look, the rule, the way.',
+      'Three hints: where to look, the rule that applies, and the solution.',
       fields(
         'A hint.',
         { text: sentence('What it says.'), mark: text('The line of the terminal that has this text is marked.') },
@@ -265,7 +265,7 @@ const GOAL = fields(
       3,
       3,
     ),
-    solution: steps('Acts that reach the goal; the last hint shows them.'),
+    solution: steps('Actions that reach the goal; the last hint shows them.'),
   },
   'text',
   'seconds',
@@ -300,7 +300,7 @@ const STOP = fields(
     name: sentence('Its heading.', 100),
     prepare: steps('Done one after the other before the stop is shown.'),
     let: map(
-      'Names for what only the run knows, to be used as $name from here on.',
+      'Variables for values that are known only at run time, to be used as $name from here on.',
       counted(
         { take: text('The field of the first pod or object (spec.nodeName).') },
         {
@@ -312,20 +312,20 @@ const STOP = fields(
         },
       ),
     ),
-    intro: sentence('What is said before anything happens.'),
+    intro: sentence('The text that is shown before the actions.'),
     question: fields(
       'A prediction, made before anything happens.',
       { ask: sentence('The question.'), answers: list('One is right.', ANSWER, 2, 5) },
       'ask',
       'answers',
     ),
-    button: sentence('The button that begins the acts.', 60),
-    do: acts('Acts that begin together; command lines run one after the other.'),
-    until: conditions('What must have happened; without it, all that follows from the acts.'),
-    say: sentence('What is said when it has happened.'),
+    button: sentence('The button that starts the actions.', 60),
+    do: acts('Actions that begin together; command lines run one after the other.'),
+    until: conditions('The condition that ends the stop. Without it, the stop shows all consequences of the actions.'),
+    say: sentence('The text that is shown at the end of the stop.'),
     show: list('The parts that are drawn from here on.', PART),
-    look: list('The parts that are pointed at.', PART),
-    notes: sentence('For the speaker.', 4_000),
+    look: list('The parts that are highlighted.', PART),
+    notes: sentence('Notes for the speaker.', 4_000),
     control: CONTROL,
     goal: GOAL,
   },

@@ -20,8 +20,8 @@ stops:
       hints:
         - text: Try `kubectl exec front -- nslookup shop`, then `kubectl get deployments -A`.
           mark: 'coredns'
-        - text: Names of Services are answered by CoreDNS, an ordinary Deployment in the namespace kube-system.
-        - text: Bring the name server back.
+        - text: Service names are resolved by CoreDNS, an ordinary Deployment in the namespace kube-system.
+        - text: Bring the DNS server back.
       solution:
         - kubectl scale deployment coredns -n kube-system --replicas=2
     say: Without CoreDNS no name can be resolved. When your own namespace looks right, look at kube-system.

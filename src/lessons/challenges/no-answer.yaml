@@ -17,7 +17,7 @@ stops:
       text: All requests answered for 10 s
       seconds: 10
       hints:
-        - text: Run `kubectl describe service shop`. Which pods does it want?
+        - text: Run `kubectl describe service shop`. Which pods does it select?
           mark: 'Selector:'
         - text: A Service sends requests to the pods whose labels match its selector, letter for letter. Compare with `kubectl get pods --show-labels`.
         - text: Put the pods’ label into the Service’s selector.

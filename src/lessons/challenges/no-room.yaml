@@ -13,7 +13,7 @@ stops:
       - kubectl set resources deployment shop --requests=cpu=100
       - wait: { requests: unanswered, count: 40.. }
     show: [kubectl, apiserver, workers, services, users]
-    intro: Somebody gave the shop “a little CPU”. Now the nodes stand empty.
+    intro: Somebody gave the shop “a little CPU”. Now none of its pods is running.
     goal:
       text: All requests answered for 10 s
       seconds: 10

@@ -1,8 +1,8 @@
 lesson: 1
-title: Knocking at the wrong door
+title: Ready, but refusing connections
 description: The Service has three endpoints, and none of them answers.
 stops:
-  - name: Knocking at the wrong door
+  - name: Ready, but refusing connections
     prepare:
       - kubectl create deployment shop --image=nginx:1.27 --port=80 --replicas=3
       - kubectl create service nodeport shop --tcp=80:80 --node-port=30080

@@ -78,7 +78,7 @@ stops:
     prepare:
       - wait: { pods: first, are: ready }
     show: [kubectl, apiserver, scheduler, workers, kubelet]
-    intro: On each node an agent, the kubelet, starts the pods. Now cut the wires between the scheduler and all workers.
+    intro: On each node an agent, the kubelet, starts the pods. Now cut the connections between the scheduler and all workers.
     question:
       ask: The scheduler cannot reach any worker. Does a new pod still start?
       answers:
@@ -92,7 +92,7 @@ stops:
       - break: { kind: partition, target: scheduler, to: [kind-worker, kind-worker2, kind-worker3] }
       - kubectl run second --image=nginx:1.27
     until: { pods: second, are: ready }
-    say: Those wires were never used, so the picture has none. The scheduler writes its choice at the API server, and the kubelet sees it in its own watch.
+    say: Those connections are never used, so the diagram has none. The scheduler writes its choice to the API server, and the kubelet sees it in its own watch.
 
   - name: After an outage
     prepare:

@@ -99,4 +99,4 @@ stops:
       - kubectl delete service web --wait=false
       - kubectl get service web
     until: { objects: Service/web, count: 0 }
-    say: 'kubectl still listed it, because a finalizer delays the deletion until the controller has cleaned up. It went seconds later, after its load balancer.'
+    say: 'kubectl still listed it, because a finalizer delays the deletion until the controller has cleaned up. It disappeared seconds later, once its load balancer was deleted.'

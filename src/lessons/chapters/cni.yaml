@@ -92,4 +92,4 @@ stops:
     do:
       - kubectl apply -f closed.yaml
     until: { requests: unanswered, count: 15.. }
-    say: The stranger’s packets are dropped now. The network plugin does that as well. With a plugin that cannot, a policy does nothing.
+    say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.

@@ -31,7 +31,7 @@ stops:
     say: containerd pulled the image, a package of files, and started one program from it. That isolated process is the container.
 
   - name: It lives as long as its process
-    intro: When the process ends, the container is over, and the kubelet asks for another. Choose how long this program lasts before it fails.
+    intro: When the process exits, the container stops, and the kubelet asks for another. Choose how long this program lasts before it fails.
     control:
       label: The program fails after
       slider: { from: 4, to: 120, step: 4, unit: s }
@@ -101,4 +101,4 @@ stops:
       - break: { kind: container-crash, target: default/app }
       - sleep 15; kubectl exec app -- cat /tmp/diary
     until: { restarts: app }
-    say: A restart is a new container from the untouched image. What has to last belongs in a volume.
+    say: A restart is a new container from the untouched image. Data that has to survive belongs in a volume.

@@ -49,7 +49,7 @@ stops:
 
   - name: Who talks to etcd?
     show: [kubectl, apiserver, etcd, workers, kubelet]
-    intro: Now cut every wire between etcd and the workers.
+    intro: Now cut every connection between etcd and the workers.
     question:
       ask: No worker can reach etcd. Do new pods still start?
       answers:
@@ -63,7 +63,7 @@ stops:
       - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
       - apply: web.yaml
     until: { rules: web, count: 3 }
-    say: Only the API server ever talks to etcd. Everybody else asks the API server. So the picture had no such wire to cut.
+    say: Only the API server ever talks to etcd. Everybody else asks the API server. That is why the diagram shows no such connection.
 
   - name: Without a majority
     prepare:

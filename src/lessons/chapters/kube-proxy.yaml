@@ -59,7 +59,7 @@ stops:
         - text: None, until all nodes agree
           misconception: same-state
           happens: { requests: unanswered }
-    say: Each node acts on what it last heard. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
+    say: Each node uses the last rules that it got. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
 
   - name: Catching up
     prepare:

@@ -43,7 +43,7 @@ stops:
     button: Let them work
     until: { pods: hello, are: ready }
     look: [workers]
-    say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce those who did it.
+    say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce the components that did the work.
 
   - name: Ask for anything
     intro: Try other pods, and see how far each one gets.

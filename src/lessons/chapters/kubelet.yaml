@@ -99,7 +99,7 @@ stops:
           right: true
           happens: { objects: Event, where: { reason: NodeNotReady }, count: 0 }
     say: The cluster waits 50 seconds from the last heartbeat. Beyond that the node counts as lost, though its container never stops.
-    notes: Let the class drag on to find the edge. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
+    notes: Let the class move the slider to find the limit. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
 
   - name: Who starts the control plane?
     show: [kubectl, apiserver, scheduler, control-planes, workers, kubelet]

@@ -63,7 +63,7 @@ stops:
     prepare:
       - kubectl delete pod hello
       - apply: tenants.yaml
-    intro: 'A pod says how much CPU it needs: its request. Drag it. Of the nodes with room, the one with most left over scores best.'
+    intro: 'A pod’s request says how much CPU it needs. Drag the slider to change it. Of the nodes with room, the one with the most CPU left scores best.'
     control:
       label: Pod asks for
       slider: { from: 0.1, to: 4, step: 0.1, unit: CPU, free: 2.5 }
@@ -98,7 +98,7 @@ stops:
     prepare:
       - kubectl taint node kind-worker gpu=true:NoSchedule
     look: [node/kind-worker]
-    intro: 'Room is not the only filter. kind-worker, the fullest node, now has a taint: only pods that tolerate it may come.'
+    intro: 'Room is not the only filter. kind-worker, the fullest node, now has a taint: only pods that tolerate it can be scheduled there.'
     question:
       ask: A pod tolerates the taint of the fullest node. Where does it go?
       answers:

@@ -41,7 +41,7 @@ stops:
     do:
       - break: { kind: container-crash, target: default/$pod }
     until: { requests: ended, count: 100.. }
-    say: The kubelet remembers its pods, and restarts their containers without asking. It only cannot report it.
+    say: The kubelet remembers its pods, and restarts their containers without asking. It just cannot report the restart.
 
   - name: One failure too many
     intro: Now a worker loses its power as well. Normally requests would avoid it within a minute.

@@ -7,7 +7,7 @@ cluster: { etcdMembers: 4, workers: 1 }
 stops:
   - name: One more, to be safe
     show: [kubectl, apiserver, etcd]
-    intro: Somebody thought three etcd members too few, and added a fourth.
+    intro: Somebody thought that three etcd members were too few, and added a fourth.
     button: Write something
     do:
       - kubectl create configmap first

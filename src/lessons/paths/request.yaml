@@ -66,4 +66,4 @@ stops:
         - text: They are all answered
           right: true
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
-    say: A request only meets Linux on one or two nodes, and your app. Kubernetes sets up the rules beforehand, and is not in the request’s path.
+    say: A request passes only through the Linux kernel of one or two nodes on its way to your app. Kubernetes sets up the rules beforehand, and is not in the request’s path.

@@ -1,4 +1,4 @@
-# Only guests reach the safe: who has no label `role: guest` hears nothing at all.
+# Only pods with the label `role: guest` can reach the pod `safe`. Requests from others time out.
 apiVersion: v1
 kind: Pod
 metadata:

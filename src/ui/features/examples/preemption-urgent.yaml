@@ -1,4 +1,4 @@
-# This pod fits nowhere, but it has a higher priority. Select it to see who had to go.
+# This pod fits nowhere, but it has a higher priority. Select it to see which pod it preempted.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:

@@ -14,7 +14,7 @@ spec:
     pods: "3"
     requests.cpu: "2"
 ---
-# Gives each container that does not say what it needs a request, which the quota asks for.
+# Gives a default request to each container that has none, because the quota requires one.
 apiVersion: v1
 kind: LimitRange
 metadata:

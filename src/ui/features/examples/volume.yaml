@@ -1,5 +1,5 @@
 # Each pod adds its name to a file in the volume and to one in an emptyDir, and prints both.
-# Delete the pod and read the log of the next one: only the volume remembers.
+# Delete the pod and read the log of the next one: only the file in the volume is still there.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,4 +1,4 @@
-# Three copies of a web server, and one address in front of them.
+# Three replicas of a web server, and one address in front of them.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
