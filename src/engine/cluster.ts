@@ -28,6 +28,7 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
+import type { NodeDetails, PodDetails, PortTree } from '../model/node-details.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
@@ -56,6 +57,8 @@ import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { type BaseBody, hasType, type Message as KernelMessage } from './kernel/types.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
 import { FrameBuilder } from './observe/frames.ts';
+import { nodeDetails, serviceRules } from './observe/inside/node.ts';
+import { podDetails } from './observe/inside/pod.ts';
 import { lightBody } from './observe/light-body.ts';
 import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
 import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
@@ -487,6 +490,21 @@ export class SimulatedCluster implements ActTarget {
   /** The node's rules by Service and as text, in kube-proxy's mode; undefined for a machine that does not exist. */
   rules(node: string): NodeRules | undefined {
     return this.kernel.machines.has(node) ? viewRules(this.kernel, node) : undefined;
+  }
+
+  /** A node's routes, veth pairs and images; undefined while it has no power. */
+  nodeDetails(node: string): NodeDetails | undefined {
+    return nodeDetails(this.kernel, node);
+  }
+
+  /** A node's rules for a Service (`namespace/name`), with what their last change replaced. */
+  serviceRules(node: string, service: string): PortTree[] {
+    return serviceRules(this.kernel, node, service);
+  }
+
+  /** What a node knows of a pod (`namespace/name`); without a node, how a pod that is gone has ended. */
+  podDetails(pod: string, node?: string): PodDetails | undefined {
+    return podDetails(this.kernel, pod, node);
   }
 
   ruleCounts(node: string): RuleCounts {

@@ -4,6 +4,7 @@ import type { Cause, Consequences, Trace } from './causes.ts';
 import type { FaultKind } from './faults.ts';
 import type { MessageView } from './frame.ts';
 import type { LessonCall, LessonReply } from './lessons/calls.ts';
+import type { NodeDetails, PodDetails, PortTree } from './node-details.ts';
 import type { NodeRules, RuleCounts } from './node-rules.ts';
 import type { Run, RunActs } from './run.ts';
 import type { TerminalView } from './terminal.ts';
@@ -20,6 +21,10 @@ export type Query =
   | { readonly ask: 'message'; readonly id: number }
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
   | { readonly ask: 'rules'; readonly node: string }
+  | { readonly ask: 'nodeDetails'; readonly node: string }
+  /** The Service and the pod are `namespace/name`. A pod that is gone has no node. */
+  | { readonly ask: 'serviceRules'; readonly node: string; readonly service: string }
+  | { readonly ask: 'podDetails'; readonly pod: string; readonly node?: string }
   | { readonly ask: 'ruleCounts'; readonly node: string }
   /** The request behind the first of these messages that has one, or else the user's latest. */
   | { readonly ask: 'request'; readonly messages: readonly number[] }
@@ -57,6 +62,9 @@ export interface QueryAnswers {
   readonly message: MessageDetail | null;
   readonly schedulingDecision: SchedulingDecision | null;
   readonly rules: NodeRules | null;
+  readonly nodeDetails: NodeDetails | null;
+  readonly serviceRules: readonly PortTree[];
+  readonly podDetails: PodDetails | null;
   readonly ruleCounts: RuleCounts;
   readonly request: RequestPath | null;
   readonly controller: ControllerLoop | null;

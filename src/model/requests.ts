@@ -3,7 +3,7 @@ import type { EndpointSlice, Pod } from './api/generated/types.ts';
 import { type ClusterState, objectsOf } from './cluster-state.ts';
 import { keyOf, splitKey } from './keys.ts';
 import { unansweredOf } from './tallies.ts';
-import type { UsersView } from './views/users.ts';
+import type { FollowedRequest, Stop, UsersView } from './views/users.ts';
 
 /** The users that the diagram shows: those who are sending requests, or else the last who did. */
 export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
@@ -77,3 +77,7 @@ export function rateOf({ isAsking, isScript, spec, seconds }: UsersView): number
   if (sent === 0) return lately[0]?.sent ?? 0;
   return Number(((sent * 1_000) / (lately.at(-1)!.at - lately[0]!.at)).toPrecision(2));
 }
+
+/** The place on a request's way whose rules for a Service have dealt with it. */
+export const decidingStop = ({ stops }: FollowedRequest): Stop | undefined =>
+  stops.find(({ matches }) => matches.some(({ rule }) => 'service' in rule.fact));

@@ -67,7 +67,7 @@ export type Action =
   | { readonly do: 'ask-for-address'; readonly services: readonly string[] }
   /** Folds, unfolds or turns a page: the value comes back in `Focus.choices`. */
   | { readonly do: 'choose'; readonly name: string; readonly value: string }
-  | { readonly do: 'open'; readonly view: string };
+  | { readonly do: 'open'; readonly view: string; readonly choices?: Readonly<Record<string, string>> };
 
 export type Mark = TextMark | IconMark | PodMark | RectMark | PathMark;
 

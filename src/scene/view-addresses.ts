@@ -8,6 +8,8 @@ export const VIEW_NAMES = [
   'control-plane/controllers',
   'control-plane/scheduler',
   'control-plane/cloud-controllers',
+  'node/NAME',
+  'pod/NAMESPACE/NAME',
 ] as const;
 
 export type ViewName = (typeof VIEW_NAMES)[number];

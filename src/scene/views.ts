@@ -17,6 +17,8 @@ const VIEWS: Readonly<Record<ViewName, (...names: string[]) => View | Promise<Vi
   'control-plane/controllers': () => controlPlane('controller-manager'),
   'control-plane/scheduler': () => controlPlane('scheduler'),
   'control-plane/cloud-controllers': () => controlPlane('cloud-controller-manager'),
+  'node/NAME': async (name) => (await import('./node/index.ts')).nodeView(name),
+  'pod/NAMESPACE/NAME': async (namespace, name) => (await import('./node/index.ts')).podView(namespace, name),
 };
 
 /** The view at an address. An address that names none gives the first view. */

@@ -21,6 +21,12 @@ export function answerOf(
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':
       return cluster.rules(query.node) ?? null;
+    case 'nodeDetails':
+      return cluster.nodeDetails(query.node) ?? null;
+    case 'serviceRules':
+      return cluster.serviceRules(query.node, query.service);
+    case 'podDetails':
+      return cluster.podDetails(query.pod, query.node) ?? null;
     case 'ruleCounts':
       return cluster.ruleCounts(query.node);
     case 'request':

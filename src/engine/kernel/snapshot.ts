@@ -323,6 +323,8 @@ class Digest {
     }
     let lanes: Lanes = Array.isArray(value) ? [1, 2] : [3, 4];
     for (const name in value) {
+      // What a component keeps only for the page decides nothing, and saved runs have digests without it.
+      if (name === 'forDisplay') continue;
       if (value[name] !== undefined) lanes = join(join(lanes, this.text(name)), this.of(value[name]));
     }
     return lanes;

@@ -96,7 +96,7 @@ export function podBox({ state, roles }: Context, pod: Pod, area: Rect, marks: r
   };
 }
 
-function podRow(context: Context, pod: Pod, area: Rect): Box {
+export function podRow(context: Context, pod: Pod, area: Rect): Box {
   const { apps, roles } = context;
   const { name, namespace = '' } = pod.metadata;
   const style = apps.styleOf(pod);

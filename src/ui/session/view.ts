@@ -3,7 +3,7 @@ import type { Link, Selection } from '../../model/selection.ts';
 import { isInside } from '../../scene/view-addresses.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
-import type { DockTab } from './view-state.ts';
+import type { DockTab, View } from './view-state.ts';
 
 export type * from './view-state.ts';
 
@@ -60,9 +60,9 @@ export function showTab(session: Session, dockTab: DockTab): void {
 }
 
 /** Shows another view of the same run. Time, the selection and the current step stay as they are. */
-export function openView(session: Session, address: string): void {
+export function openView(session: Session, address: string, choices: View['choices'] = {}): void {
   const { address: before, outer } = session.view.getState();
   if (before === address) return;
-  session.view.setState({ address, outer: isInside(before) ? outer : before, choices: {}, contextMenu: null });
+  session.view.setState({ address, outer: isInside(before) ? outer : before, choices, contextMenu: null });
   session.camera.setState({}, true);
 }

@@ -4,6 +4,7 @@ import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } f
 import { goDuration } from './backoff.ts';
 import { connectionError, type NetworkTarget } from './hooks.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet.ts';
+import { NO_RESULTS, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
 import { containerOf, containersOf, initContainersOf, isSidecar } from './resources.ts';
 import type { PodWorker, ProbeWorker, Run } from './state.ts';
@@ -90,6 +91,7 @@ function freshProbe(k: Kubelet, worker: PodWorker, container: Container, type: P
     output: '',
     probedAt: 0,
     isOpen: false,
+    forDisplay: NO_RESULTS,
   };
 }
 
@@ -284,6 +286,7 @@ function countResult(probe: ProbeWorker, spec: Probe, { result, output }: Outcom
     onHold,
     output,
     isOpen: false,
+    forDisplay: withResult(probe.forDisplay, result === 'success'),
   });
 }
 
@@ -302,6 +305,7 @@ function changed(probe: ProbeWorker, change: Partial<ProbeWorker>): ProbeWorker 
     output: change.output ?? probe.output,
     probedAt: change.probedAt ?? probe.probedAt,
     isOpen: change.isOpen ?? probe.isOpen,
+    forDisplay: change.forDisplay ?? probe.forDisplay,
   };
 }
 

@@ -1,5 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Termination } from '../../../model/node-details.ts';
 import {
   type ClientState,
   type Limiter,
@@ -187,6 +188,8 @@ export interface ProbeWorker {
   readonly probedAt: number;
   /** Its answer has not come yet. */
   readonly isOpen: boolean;
+  /** Its last results: see probe-history.ts. */
+  readonly forDisplay?: number;
 }
 
 /** A call to the runtime that is under way. */
@@ -252,6 +255,8 @@ export interface NodeState {
 export interface KubeletState {
   /** By `uid/volume`; absent until a pod has a claim. */
   claims?: Table<ClaimLookup>;
+  /** How pods have ended, by `namespace/name`: see termination-record.ts. */
+  forDisplay?: Table<Termination>;
   readonly config: KubeletConfig;
   /** Relists come at whole seconds after it. */
   startedAt: number;

@@ -10,6 +10,7 @@ import { removeWorker } from './remove-worker.ts';
 import { containerOf, initContainersOf, isSidecar } from './resources.ts';
 import { EVICTED, type PodWorker, type Run } from './state.ts';
 import { finishStatus, publish, refreshStatus } from './status-manager.ts';
+import { recordTermination } from './termination-record.ts';
 import { endSync, fail, NO_PLAN, proceed, syncSoon } from './work.ts';
 
 const DEFAULT_GRACE_SECONDS = 30;
@@ -31,6 +32,7 @@ export function beginTermination(k: Kubelet, worker: PodWorker, override: number
   for (const timer of ['retry', 'deadline', 'mount', 'volume']) k.out.push(cancel(`${timer}/${uid}`));
   k.state.waiting.delete(uid);
   const ending = update(k, worker, { stage: 'terminating', graceSeconds, killedAt: k.env.now });
+  recordTermination(k, ending);
   const at = ending.task?.at;
   // What only waits is given up; a call that changes the runtime is awaited.
   if (at === undefined || at === 'objects' || at === 'image' || at === 'pull' || at === 'post-start') {
@@ -163,6 +165,7 @@ function hasToWait(worker: PodWorker, name: string): boolean {
 
 function stop(k: Kubelet, worker: PodWorker, run: Run, timeoutSeconds: number): void {
   const about = { uid: worker.uid, container: run.name };
+  recordTermination(k, worker, run.name, timeoutSeconds);
   callRuntime<StopContainer>(k, { type: 'stopContainer', containerId: run.id, timeoutSeconds }, about);
 }
 
@@ -204,6 +207,7 @@ function killContainersLeft(k: Kubelet, worker: PodWorker): void {
 }
 
 function stopSandbox(k: Kubelet, worker: PodWorker): void {
+  recordTermination(k, worker);
   if (worker.sandbox === null || !worker.sandbox.ready) {
     sandboxStopped(k, worker);
     return;

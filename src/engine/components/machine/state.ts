@@ -1,5 +1,5 @@
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { PacketFilter } from '../network/packet-filter.ts';
+import type { PacketFilter, ServiceRules } from '../network/packet-filter.ts';
 import type { NodeRoute } from '../network/routes.ts';
 import type { MachineConfig, Service } from './messages.ts';
 
@@ -12,6 +12,8 @@ export interface MachineState {
   /** The rules in the OS packet filter, as kube-proxy last wrote them; they outlive kube-proxy, not the power. */
   packetFilter: PacketFilter | null;
   packetFilterAt: number;
+  /** The rules that were replaced last, oldest first, so that the view of the node can show before and after. */
+  forDisplay?: Table<ReplacedRules>;
   /** The ways to the pods of other nodes, as kindnet has given them; they outlive kindnet, not the power. */
   readonly routes: Table<NodeRoute>;
   /**
@@ -23,5 +25,14 @@ export interface MachineState {
   readonly counters: Table<number>;
 }
 
+export interface ReplacedRules {
+  readonly at: number;
+  /** The Service's `namespace/name`. */
+  readonly key: string;
+  /** Null: it had none. */
+  readonly rules: ServiceRules | null;
+}
+
+export const newReplaced = defineTable<ReplacedRules>('machine/replaced-rules');
 export const newRecent = defineTable<number>('machine/recent');
 export const newCounters = defineTable<number>('machine/counters');

@@ -7,10 +7,10 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
-import { restoreRules } from '../network/packet-filter.ts';
+import { type RuleChange, restoreRules } from '../network/packet-filter.ts';
 import { prefixOf } from '../network/routes.ts';
 import type { IptablesRestored, Service, ServiceRequest } from './messages.ts';
-import type { MachineState } from './state.ts';
+import { type MachineState, newReplaced } from './state.ts';
 
 /** Firmware and operating system, until systemd starts the services; a first boot of a kind node takes less. */
 const BOOT_MS = 2_000;
@@ -36,6 +36,7 @@ export const step: Step<MachineState, Body> = (state, message, env) => {
       return exited(state, body);
     case 'iptablesRestore': {
       const { requestId, rules } = body;
+      if (rules.full === undefined) rememberReplaced(state, rules, env.now);
       state.packetFilter = restoreRules(state.packetFilter, rules);
       state.packetFilterAt = env.now;
       const done: IptablesRestored = { type: 'iptablesRestored', reply: true, requestId };
@@ -48,6 +49,16 @@ export const step: Step<MachineState, Body> = (state, message, env) => {
       return [];
   }
 };
+
+const REPLACED_KEPT = 6;
+
+function rememberReplaced(state: MachineState, { set }: RuleChange, at: number): void {
+  state.forDisplay ??= newReplaced();
+  const { forDisplay: replaced, packetFilter } = state;
+  for (const [key] of set.slice(-REPLACED_KEPT))
+    replaced.set(`${at} ${key}`, { at, key, rules: packetFilter?.services.get(key) ?? null });
+  while (replaced.size > REPLACED_KEPT) replaced.delete(replaced.firstKey() as string);
+}
 
 function fire(state: MachineState, key: string, env: Env): Effect[] {
   if (key === 'boot') {

@@ -4,7 +4,7 @@ import type { MachineNetwork } from '../../traffic/packets/machine-network.ts';
 import { macOf } from '../shell/tools/ip.ts';
 import type { Device } from '../shell/world.ts';
 
-const vethOf = ({ id }: Sandbox): string => `veth${id.slice(0, 8)}`;
+export const vethOf = ({ id }: Sandbox): string => `veth${id.slice(0, 8)}`;
 const byNumbers = (text: string): string => text.replace(/\d+/g, (number) => number.padStart(3, '0'));
 const podsOn = ({ runtime }: MachineNetwork): Sandbox[] =>
   runtime?.sandboxes.by('ready', 'yes').filter(({ ip }) => ip !== '') ?? [];

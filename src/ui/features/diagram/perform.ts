@@ -36,7 +36,7 @@ export function perform(session: Session, action: Action): void {
       view.setState({ choices: { ...view.getState().choices, [action.name]: action.value } });
       break;
     case 'open':
-      openView(session, action.view);
+      openView(session, action.view, action.choices);
       break;
     // The handle scales by itself, when it is let go.
     case 'scale':

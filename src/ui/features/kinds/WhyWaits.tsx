@@ -1,11 +1,11 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
+import { requestedOn, requestsOf } from '../../../model/resource-requests.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
 import type { Mirror } from '../../session/mirror.ts';
-import { requestedOn, requestsOf } from '../../session/resource-requests.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { isReady } from '../health/apps/conditions.ts';

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { cpuMillis as millicores } from '../../../../model/api/quantity.ts';
+import { requestsOf } from '../../../../model/resource-requests.ts';
 import type { SchedulingDecision } from '../../../../model/views/scheduler.ts';
-import { requestsOf } from '../../../session/resource-requests.ts';
 import { TEXT } from '../../lesson/text.ts';
 import styles from './figures.module.css';
 import { type FigureProps, percent, Row } from './Row.tsx';

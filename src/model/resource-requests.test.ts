@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Pod } from '../../model/api/generated/types.ts';
+import type { Pod } from './api/generated/types.ts';
 import { requestsOf } from './resource-requests.ts';
 
 const container = (cpu: string, memory?: string, restartPolicy?: string): object => ({

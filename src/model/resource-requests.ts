@@ -1,20 +1,23 @@
-import type { Container, Pod } from '../../model/api/generated/types.ts';
-import { bytes, cpuMillis as millicores } from '../../model/api/quantity.ts';
-import type { Mirror } from './mirror.ts';
+import type { Container, Pod } from './api/generated/types.ts';
+import { bytes, cpuMillis as millicores } from './api/quantity.ts';
+import type { ClusterState } from './cluster-state.ts';
 
 export interface Requests {
   readonly cpuMillis: number;
   readonly memoryBytes: number;
 }
 
+/** Limits add up in the same way as requests. */
+type Sort = 'requests' | 'limits';
+
 /**
  * What a pod counts for at the scheduler: its containers and sidecars together, or more if an init container needs more
  * at its turn, and the overhead.
  * Source: staging/src/k8s.io/component-helpers/resource/helpers.go, PodRequests
  */
-export function requestsOf({ spec }: Pod): Requests {
+export function requestsOf({ spec }: Pod, sort: Sort = 'requests'): Requests {
   const of = (resource: 'cpu' | 'memory', quantity: (text: string | undefined) => number): number => {
-    const request = (container: Container): number => quantity(container.resources?.requests?.[resource]);
+    const request = (container: Container): number => quantity(container.resources?.[sort]?.[resource]);
     let sum = (spec?.containers ?? []).reduce((total, container) => total + request(container), 0);
     let sidecars = 0;
     let start = 0;
@@ -31,12 +34,16 @@ export function requestsOf({ spec }: Pod): Requests {
 }
 
 /** What the pods of a node reserve together. */
-export function requestedOn(node: string, mirror: Mirror): Requests & { readonly pods: number } {
+export function requestedOn(
+  node: string,
+  state: ClusterState,
+  sort: Sort = 'requests',
+): Requests & { readonly pods: number } {
   let [cpuMillis, memoryBytes, pods] = [0, 0, 0];
-  for (const key of mirror.podsOnNode(node)) {
-    const pod = mirror.object<Pod>(key);
+  for (const key of state.podsOnNode(node)) {
+    const pod = state.object<Pod>(key);
     if (pod === undefined || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue;
-    const requests = requestsOf(pod);
+    const requests = requestsOf(pod, sort);
     cpuMillis += requests.cpuMillis;
     memoryBytes += requests.memoryBytes;
     pods += 1;
