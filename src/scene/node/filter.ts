@@ -107,7 +107,7 @@ function tree(context: NodeContext, filter: Filter, sheet: Sheet, height: number
   const isMet = ({ name }: PortTree): boolean =>
     met.some(({ rule: { fact } }) => 'service' in fact && fact.service === name);
   const port = ports.find(({ name }) => name === focus.choices?.port) ?? ports.find(isMet) ?? ports[0];
-  const options = { met, isNft, isRoomy: height >= ROOMY || met.length > 0 };
+  const options = { met, isNft, isRoomy: height >= ROOMY };
   // The open Service comes first, so that it keeps its place; the others take the room that is left.
   const trunk: Mark[] = [];
   if (port !== undefined) {

@@ -33,7 +33,7 @@ it.each(clusters.map((spec, i) => [i, JSON.stringify(spec.options), spec.trouble
   'the nodes and pods of random cluster %i (%s, %s) are drawn without flaws at any size',
   (i, _options, _trouble, spec) => {
     const mode = i % 2 === 0 ? 'iptables' : 'nftables';
-    const watched = clusterOf({ ...spec, options: { ...spec.options, kubeProxyMode: mode } });
+    const watched = clusterOf({ ...spec, options: { ...spec.options, proxyConfig: { mode } } });
     const { cluster, state } = watched;
     cluster.apply([...WEB, ...TROUBLED]);
     cluster.advance(25_000);

@@ -49,7 +49,7 @@ describe('the packet filter', () => {
   });
 
   it('shows one number and a map in nftables mode', () => {
-    const scene = draw(nodeView('kind-worker'), clusterWith(WEB, { kubeProxyMode: 'nftables' }));
+    const scene = draw(nodeView('kind-worker'), clusterWith(WEB, { proxyConfig: { mode: 'nftables' } }));
     expect(figuresOf(scene)).toEqual(['0 1/3', '1 1/3', '2 1/3']);
     expect(read(scene, 'filter/')[0]).toMatch(/@service-ips.*service-\w+-default\/web\/tcp\/.*numgen random mod 3/);
     expect(textOf(scene.boxes)).not.toContain('KUBE-');
@@ -135,7 +135,7 @@ describe('a pod', () => {
     const scene = draw(view, watched);
     expect(textOf(scene.boxes)).toContain(`Pod ${name} has been deleted.`);
     expect(read(scene, 'termination')[0]).toMatch(
-      /preStop hook of nginx \S+ s Endpoint removed from Service web 5 s SIGTERM to nginx 5.1 s nginx exited with code 0 5.1 s SIGTERM to log-shipper 30.1 s SIGKILL to log-shipper$/,
+      /preStop hook of nginx \S+ s Endpoint removed from Service web 5 s SIGTERM to nginx 5.1 s nginx exited with code 0 5.1 s SIGTERM to log-shipper 30 s SIGKILL to log-shipper$/,
     );
   });
 });

@@ -24,7 +24,7 @@ const ENDPOINTS_SHOWN = 5;
 export interface TreeOptions {
   readonly met: readonly Match[];
   readonly isNft: boolean;
-  /** Each endpoint has a second line. */
+  /** There is room for a second line for each of a few endpoints. */
   readonly isRoomy: boolean;
 }
 
@@ -105,7 +105,7 @@ function pickerRules(context: NodeContext, sheet: Sheet, service: string, picker
     isTaken(line) || isAddedOrRemoved(line, picker) || (line.pod !== undefined && line.pod === context.open?.key);
   const ranked = [...new Set([...lines.filter(matters), ...lines.slice(0, 2), ...lines.slice(-1), ...lines])];
   const shown = new Set(ranked.slice(0, fold.shown));
-  const height = isRoomy ? 40 : CONTROL_HEIGHT;
+  const height = (isRoomy && lines.length < ENDPOINTS_SHOWN) || options.met.length > 0 ? 40 : CONTROL_HEIGHT;
   for (const line of lines.filter((one) => shown.has(one))) {
     const thickness = isTaken(line) ? 3 : 1.5;
     const isGone = line.now === undefined;
