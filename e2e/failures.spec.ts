@@ -109,7 +109,7 @@ test("an embed's player and engine are asked for again, and a diagram that throw
 });
 
 for (const { address, files, shows } of [
-  { address: 'index.html', files: /assets\/react-/, shows: 'Deploy a web app' },
+  { address: 'index.html', files: /assets\/shell-/, shows: 'Deploy a web app' },
   { address: 'index.html', files: /engine\.worker/, shows: 'Deploy a web app' },
   { address: 'learn/no-pods.html#1', files: /assets\/Playing-/, shows: '0 moves' },
   { address: 'class.html#room=none', files: /assets\/StudentPage-/, shows: 'link' },

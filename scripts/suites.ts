@@ -10,6 +10,8 @@ export const LONG: readonly string[] = [
   'src/engine/components/etcd/raft-simulation.test.ts',
   'src/engine/testing/properties.test.ts',
   'src/engine/testing/simulation/',
+  'src/scene/apps-view/layout.test.ts',
+  'src/scene/control-plane/layout.test.ts',
   'src/scene/machines/layout.test.ts',
   'e2e/random-use.spec.ts',
   // Every story, lesson and kind of fault, played to its end.
