@@ -8,22 +8,34 @@ import { readdirSync } from 'node:fs';
 export const LONG: readonly string[] = [
   // Many seeds, or random inputs.
   'src/engine/components/etcd/raft-simulation.test.ts',
+  'src/engine/programs/shell/random.test.ts',
   'src/engine/testing/properties.test.ts',
   'src/engine/testing/simulation/',
   'src/scene/apps-view/layout.test.ts',
   'src/scene/control-plane/layout.test.ts',
   'src/scene/machines/layout.test.ts',
+  'src/worker/history.test.ts',
   'e2e/random-use.spec.ts',
-  // Every story, lesson and kind of fault, played to its end.
+  // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/inputs/faults/faults.test.ts',
   'src/engine/observe/story/stories.test.ts',
+  'src/engine/testing/ha.test.ts',
+  'src/ui/features/examples/examples.test.ts',
+  'src/ui/features/lesson/runner.test.ts',
   'src/worker/lessons/proof.test.ts',
+  // Saved runs, replayed in full.
+  'src/engine/inputs/setup/restart.test.ts',
+  'src/worker/run-file.test.ts',
+  'src/worker/runs/loading.test.ts',
+  'src/worker/runs/released.test.ts',
   // What was recorded in the field, and real programs beside the model.
+  'src/engine/testing/field-cases.test.ts',
   'src/engine/testing/field-manifests.test.ts',
   'src/engine/testing/field-stories.test.ts',
   'src/engine/testing/real-network/',
   'src/engine/testing/traffic-cases.test.ts',
   'src/engine/testing/workload-cases.test.ts',
+  'src/server/bridge/client-node.test.ts',
   'src/server/bridge/kubectl.test.ts',
   // Other browsers.
   'e2e/firefox.spec.ts',

@@ -8,6 +8,7 @@ it('plays the default cluster at Story pace', () => {
     playing: true,
     speed: 'story',
     inPage: false,
+    view: 'machines',
     problems: [],
   });
 });
@@ -18,6 +19,7 @@ it('does what the address asks for', () => {
     playing: false,
     speed: 0.5,
     inPage: true,
+    view: 'machines',
     problems: [],
   });
   expect(startOptions('?paused=0&speed=story&engine=worker&profile=kind')).toEqual(startOptions(''));
@@ -39,7 +41,7 @@ it('says what of it is wrong, and what it does instead', () => {
     '“profile=mega” is not used: profile has to be kind, ha or cloud. Instead it is kind.',
     '“etcd=9” is not used: etcd has to be a whole number from 1 to 7. Instead it is 1.',
     '“engine=gpu” is not used: engine has to be worker or page. Instead it is worker.',
-    '“colour=red” is not a known option. The options are seed, workers, profile, etcd, proxy, paused, speed, lang, engine.',
+    '“colour=red” is not a known option. The options are seed, workers, profile, etcd, proxy, paused, speed, lang, view, engine.',
   ]);
   expect(startOptions('?workers=2.5&seed=').problems).toHaveLength(2);
   expect(startOptions('?engine=toString&paused=valueOf').problems).toHaveLength(2);
