@@ -80,6 +80,7 @@ export type { RestRequest, RestResponse } from '../model/api/rest.ts';
 export type * from '../model/cluster.ts';
 export type { SchedulingDecision } from '../model/views/scheduler.ts';
 export type { WatchEvent } from './api/client/messages.ts';
+export { outlineOf } from './api/manifests.ts';
 export { lineOfField } from './api/yaml.ts';
 export type { OutcomePoll } from './inputs/acts/act-target.ts';
 export { perform } from './inputs/acts/acts.ts';

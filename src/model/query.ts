@@ -41,6 +41,8 @@ export type Query =
   | ({ readonly ask: 'lesson' } & LessonCall)
   /** What the last word of a line may become there. */
   | { readonly ask: 'completions'; readonly id: string; readonly line: string }
+  /** The objects in a text, which is not applied. */
+  | { readonly ask: 'outline'; readonly text: string }
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
@@ -52,6 +54,15 @@ export interface MessageDetail {
   readonly message: MessageView;
   readonly body: unknown;
   readonly fact: Fact;
+}
+
+/** The objects of a text as they are written: nothing has defaulted or validated them. */
+export interface ManifestOutline {
+  readonly objects: readonly KubernetesObject[];
+  /** The line, from 1, at which each begins. */
+  readonly lines: readonly number[];
+  /** False when a mistake ended the reading early. */
+  readonly isWhole: boolean;
 }
 
 /** Answers by question; `null` when what was asked for does not exist (any more). */
@@ -76,6 +87,7 @@ export interface QueryAnswers {
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalView;
   readonly completions: readonly string[];
+  readonly outline: ManifestOutline;
   /** What can be broken, and how, by name. */
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */

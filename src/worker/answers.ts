@@ -1,4 +1,4 @@
-import { controllerLoop, FAULT_KINDS, requestPath, type SimulatedCluster } from '../engine/cluster.ts';
+import { controllerLoop, FAULT_KINDS, outlineOf, requestPath, type SimulatedCluster } from '../engine/cluster.ts';
 import { digestOf } from './digest.ts';
 import type { Query, QueryAnswers, Run } from './protocol.ts';
 
@@ -45,6 +45,8 @@ export function answerOf(
       return cluster.terminal(query.id, query.since);
     case 'completions':
       return cluster.completions(query.id, query.line);
+    case 'outline':
+      return outlineOf(query.text);
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readManifests, withRemarks } from './manifests.ts';
+import { outlineOf, readManifests, withRemarks } from './manifests.ts';
 
 const pod = (name: string): string => `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\n`;
 const refused = (text: string) => {
@@ -13,6 +13,14 @@ describe('manifests', () => {
     const read = readManifests(`# first\n---\n${pod('a')}---\n# nothing here\n---\n\n${pod('b')}`);
     expect(read).toMatchObject({ objects: [{ metadata: { name: 'a' } }, { metadata: { name: 'b' } }] });
     expect('sources' in read && read.sources.length).toBe(2);
+  });
+
+  it('outlines a text with the first line of each object, also inside a List', () => {
+    const item = (name: string): string => `- apiVersion: v1\n  kind: Pod\n  metadata: {name: ${name}}\n`;
+    const text = `${pod('a')}---\napiVersion: v1\nitems:\n${item('b')}${item('c')}kind: List\n`;
+    expect(outlineOf(text)).toMatchObject({ lines: [1, 7, 10], isWhole: true });
+    expect(outlineOf(`${text}---\nkind: Pod\n`)).toMatchObject({ lines: [1, 7, 10], isWhole: false });
+    expect(outlineOf('[')).toEqual({ objects: [], lines: [], isWhole: false });
   });
 
   it('takes Lists apart', () => {

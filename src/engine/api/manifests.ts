@@ -1,7 +1,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ApplyResult } from '../../model/cluster.ts';
+import type { ManifestOutline } from '../../model/query.ts';
 import { badRequest } from './status.ts';
-import { parseYaml, type YamlDocument } from './yaml.ts';
+import { linesOfItems, parseYaml, type YamlDocument } from './yaml.ts';
 
 /** What is wrong with a text, and where (from 1), when that is known. */
 export interface ManifestError {
@@ -43,6 +44,19 @@ export function readManifests(text: string): Manifests {
   }
   if (objects.length === 0) return { error: ended ?? { message: 'no objects passed to apply' } };
   return ended === undefined ? { objects, sources } : { objects, sources, ended };
+}
+
+export function outlineOf(text: string): ManifestOutline {
+  const read = readManifests(text);
+  if ('error' in read) return { objects: [], lines: [], isWhole: false };
+  const lines = [...new Set(read.sources)].flatMap((document) => {
+    const { value, line } = document;
+    if (itemsIn(value)[0] === value) return line;
+    // An item may be a list itself.
+    const starts = linesOfItems(document);
+    return (value as { items: unknown[] }).items.flatMap((item, i) => itemsIn(item).map(() => starts[i] ?? line));
+  });
+  return { objects: read.objects, lines, isWhole: read.ended === undefined };
 }
 
 /** What came of the objects of a text, with what the text itself has to be told. */

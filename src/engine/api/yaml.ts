@@ -102,6 +102,26 @@ export function lineOfField(document: YamlDocument, field: string): number {
   return document.line + countLines(document.text, offset);
 }
 
+/** The line (in the whole text) at which each of a List's items begins. */
+export function linesOfItems({ text, line }: YamlDocument): number[] {
+  const events = parseEvents(text, { maxDepth: YAML_LIMITS.depth });
+  const items = childOfMapping(text, events, 1, 'items');
+  if (items === undefined || events[items.index]?.type !== EVENT_ID.SEQUENCE) return [];
+  const lines: number[] = [];
+  let [row, counted] = [line, 0];
+  for (
+    let index = items.index + 1;
+    (events[index]?.type ?? EVENT_ID.POP) !== EVENT_ID.POP;
+    index = endOf(events, index)
+  ) {
+    const start = Math.max(counted, startOf(events[index] as Event));
+    row += countLines(text.slice(counted, start), start - counted);
+    counted = start;
+    lines.push(row);
+  }
+  return lines;
+}
+
 /** How often a document may be read anew, each time with one line moved to the right. */
 const MAX_REPAIRS = 1_000;
 /** And how many characters may be read in doing so. */

@@ -1,6 +1,6 @@
 import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Kbd } from '../../kit/Kbd.tsx';
@@ -10,11 +10,13 @@ import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { example } from '../examples/index.ts';
 import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from './code-mirror.ts';
+import { DumpPane } from './DumpPane.tsx';
 import { readDraft, saveDraft } from './draft.ts';
 import styles from './Editor.module.css';
 import { applyText, editorStore } from './editor-store.ts';
 import { openFiles } from './files.ts';
 import { Gallery } from './Gallery.tsx';
+import { readSoon } from './outline.ts';
 import { Results } from './Results.tsx';
 import { TEXT } from './text.ts';
 
@@ -51,6 +53,7 @@ export function Editor() {
       takeFocus(session, view);
     };
     take();
+    readSoon(session, () => text(session));
     const stops = [session.view.subscribe(take), showNewRemarks(session, view)];
     return () => {
       for (const stop of stops) stop();
@@ -66,6 +69,7 @@ export function Editor() {
         <div ref={host} className={styles.code} />
       </div>
       <div className={styles.aside}>
+        <DumpPane replace={(read, cleaned) => replaceRead(session, read, cleaned)} />
         {pane === 'examples' ? <Gallery /> : <Results goTo={(line) => goTo(session, line)} />}
       </div>
     </div>
@@ -80,7 +84,7 @@ function Toolbar() {
   const replaced = useStore(editorStore(session), (state) => state.replaced);
   const problem = useStore(editorStore(session), (state) => state.problem);
   const title = useView((state) => state.editorText?.title);
-  const file = useRef<HTMLInputElement>(null);
+  const skipped = useStore(editorStore(session), (state) => state.skipped);
   return (
     <div className={styles.toolbar}>
       <Button small look="primary" icon="play" onClick={() => apply(session)}>
@@ -97,22 +101,10 @@ function Toolbar() {
       >
         {pane === 'examples' ? TEXT.result : TEXT.examples}
       </Button>
-      <Button small look="plain" onClick={() => file.current?.click()}>
+      <OpenButton multiple accept=".yaml,.yml,.json,text/*">
         {TEXT.open}
-      </Button>
-      <input
-        ref={file}
-        type="file"
-        multiple
-        accept=".yaml,.yml,.json,text/*"
-        className="visually-hidden"
-        tabIndex={-1}
-        aria-hidden="true"
-        onChange={(event) => {
-          void openFiles(session, [...(event.target.files ?? [])]);
-          event.target.value = '';
-        }}
-      />
+      </OpenButton>
+      <OpenButton {...{ webkitdirectory: '' }}>{TEXT.openFolder}</OpenButton>
       {replaced !== undefined && (
         <Button small look="plain" onClick={() => restore(session)}>
           {TEXT.restore}
@@ -124,7 +116,36 @@ function Toolbar() {
           {problem}
         </span>
       )}
+      {skipped !== undefined && (
+        <span role="status" className={styles.skipped}>
+          {skipped}
+        </span>
+      )}
     </div>
+  );
+}
+
+function OpenButton({ children, ...input }: ComponentProps<'input'>): ReactNode {
+  const session = useSession();
+  const file = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button small look="plain" onClick={() => file.current?.click()}>
+        {children}
+      </Button>
+      <input
+        {...input}
+        ref={file}
+        type="file"
+        className="visually-hidden"
+        tabIndex={-1}
+        aria-hidden="true"
+        onChange={(event) => {
+          void openFiles(session, [...(event.target.files ?? [])]);
+          event.target.value = '';
+        }}
+      />
+    </>
   );
 }
 
@@ -134,7 +155,10 @@ function firstState(session: Session): EditorState {
   buffer.given = example('nginx-deployment').steps[0]?.text ?? '';
   return newEditorState(session, draft ?? buffer.given, {
     apply: () => apply(session),
-    changed: () => saveDraft(storage, () => text(session)),
+    changed: () => {
+      saveDraft(storage, () => text(session));
+      readSoon(session, () => text(session));
+    },
   });
 }
 
@@ -148,8 +172,17 @@ function takeText(session: Session, view: EditorView): void {
   if (old === editorText.text) return;
   const isOwn = old !== buffer.given && old.trim() !== '';
   buffer.given = editorText.text;
-  editorStore(session).setState({ outcome: undefined, remarks: [], ...(isOwn && { replaced: old }) });
+  editorStore(session).setState({ outcome: undefined, remarks: [], dump: undefined, ...(isOwn && { replaced: old }) });
   replaceText(session, view, editorText.text);
+}
+
+function replaceRead(session: Session, read: string, cleaned: string): boolean {
+  const { mounted } = bufferOf(session);
+  if (mounted === undefined || text(session) !== read) return false;
+  // If the dump has itself replaced the user's text, that is the one to restore. Undo brings the dump back.
+  if (editorStore(session).getState().replaced === undefined) editorStore(session).setState({ replaced: read });
+  replaceText(session, mounted, cleaned);
+  return true;
 }
 
 function takeFocus(session: Session, view: EditorView): void {
@@ -163,7 +196,7 @@ function restore(session: Session): void {
   const { replaced } = editorStore(session).getState();
   if (replaced === undefined || buffer.mounted === undefined) return;
   replaceText(session, buffer.mounted, replaced);
-  editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [] });
+  editorStore(session).setState({ replaced: undefined, outcome: undefined, remarks: [], dump: undefined });
   buffer.mounted.focus();
 }
 

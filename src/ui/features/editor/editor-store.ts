@@ -4,6 +4,7 @@ import type { Mirror } from '../../session/mirror.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
+import type { CleanedDump } from '../dump/clean.ts';
 import { TEXT } from './text.ts';
 
 /** One thing to say about one line of the text. */
@@ -30,6 +31,10 @@ interface EditorStore {
   readonly replaced?: string;
   /** A file that could not be opened: why. */
   readonly problem?: string;
+  /** Which files of a folder were not opened, and why. */
+  readonly skipped?: string;
+  /** What was left out of the text, if it was read from a cluster. */
+  readonly dump?: CleanedDump;
 }
 
 export const editorStore = perSession(() =>

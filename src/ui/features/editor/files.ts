@@ -1,9 +1,11 @@
+import { allOf } from '../../../words/lists.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';
 import { isLessonText } from '../lesson/recognise.ts';
 import { isRunText, loadRunText } from '../runs/runs.ts';
 import { editorStore } from './editor-store.ts';
+import { chosenFiles, droppedFiles, type FoundFile, joinFiles, type ReadFile, whySkipped } from './folders.ts';
 import { TEXT } from './text.ts';
 
 /** As the engine allows for one apply. */
@@ -12,67 +14,81 @@ const MOST_BYTES = 8 * 1024 * 1024;
 /** A saved run holds several of those. */
 const MOST_RUN_BYTES = 8 * MOST_BYTES;
 
+/** A sentence names this many files, and counts the rest. */
+const MOST_NAMED = 5;
+
 /** Text into the editor, which is shown. */
 export function openText(session: Session, text: string, title?: string): void {
-  editorStore(session).setState({ problem: undefined });
+  editorStore(session).setState({ problem: undefined, skipped: undefined });
   openEditorWith(session, text, title);
   showTab(session, 'yaml');
 }
 
-/** Files into the editor, one after the other as documents of one text. */
+/** Opens the files of a file input, which may be those of a folder. */
 export async function openFiles(session: Session, files: readonly File[]): Promise<void> {
-  if (files.length === 0) return;
-  const refuse = (problem: string): void => {
-    editorStore(session).setState({ problem });
-    showTab(session, 'yaml');
-  };
-  const size = files.reduce((sum, file) => sum + file.size, 0);
-  const names = files.map(({ name }) => name).join(', ');
-  if (size > MOST_RUN_BYTES) return refuse(TEXT.tooBig(names));
-  const texts: string[] = [];
-  for (const file of files) {
-    const read = await readTextFile(file);
-    if ('problem' in read) return refuse(read.problem);
-    if (files.length === 1 && isRunText(read.text)) return loadRunText(session, read.text, names);
-    if (size > MOST_BYTES) return refuse(TEXT.tooBig(names));
-    if (files.length === 1 && isLessonText(read.text))
-      return (await import('./lessons.ts')).playLesson(session, read.text, names);
-    texts.push(read.text);
-  }
-  openText(
-    session,
-    texts
-      .map((text) => text.trimEnd())
-      .join('\n---\n')
-      .concat('\n'),
-    names,
-  );
+  if (files.length > 0) await open(session, async () => chosenFiles(files));
 }
 
-/** Lets files be dropped anywhere on the page. `show` says whether some are held over it. */
-export function listenToDrops(session: Session, target: Document, show: (isOver: boolean) => void): () => void {
-  const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') === true;
-  const onDragOver = (event: DragEvent): void => {
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    show(true);
-  };
-  const onDragLeave = (event: DragEvent): void => {
-    // Leaving for another element of the page is not leaving.
-    if (event.relatedTarget === null) show(false);
-  };
-  const onDrop = (event: DragEvent): void => {
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    show(false);
-    void openFiles(session, [...(event.dataTransfer?.files ?? [])]);
-  };
-  target.addEventListener('dragover', onDragOver);
-  target.addEventListener('dragleave', onDragLeave);
-  target.addEventListener('drop', onDrop, { capture: true });
-  return () => {
-    target.removeEventListener('dragover', onDragOver);
-    target.removeEventListener('dragleave', onDragLeave);
-    target.removeEventListener('drop', onDrop, { capture: true });
-  };
+export async function openDropped(session: Session, dropped: readonly (File | FileSystemEntry)[]): Promise<void> {
+  if (dropped.length > 0) await open(session, () => droppedFiles(dropped));
 }
+
+async function open(session: Session, find: () => Promise<readonly FoundFile[]>): Promise<void> {
+  try {
+    const found = await find();
+    const [only] = found;
+    if (only !== undefined && found.length === 1 && !only.isInFolder) await openOne(session, only.file);
+    else await openSeveral(session, found);
+  } catch (error) {
+    // The file was moved since it was chosen, or may not be read.
+    if (!(error instanceof DOMException)) throw error;
+    refuse(session, TEXT.cannotRead(error.message));
+  }
+}
+
+function refuse(session: Session, problem: string): void {
+  editorStore(session).setState({ problem, skipped: undefined });
+  showTab(session, 'yaml');
+}
+
+/** A single file may also be a saved run or a lesson. */
+async function openOne(session: Session, file: File): Promise<void> {
+  const { name, size } = file;
+  if (size > MOST_RUN_BYTES) return refuse(session, TEXT.tooBig(name));
+  const read = await readTextFile(file);
+  if ('problem' in read) return refuse(session, read.problem);
+  if (isRunText(read.text)) return loadRunText(session, read.text, name);
+  if (size > MOST_BYTES) return refuse(session, TEXT.tooBig(name));
+  if (isLessonText(read.text)) return (await import('./lessons.ts')).playLesson(session, read.text, name);
+  openText(session, `${read.text.trimEnd()}\n`, name);
+}
+
+/** The manifests among them become the documents of one text. */
+async function openSeveral(session: Session, found: readonly FoundFile[]): Promise<void> {
+  const manifests: ReadFile[] = [];
+  const skipped = { kustomize: [] as string[], template: [] as string[], other: [] as string[] };
+  let size = 0;
+  for (const { file, path } of found) {
+    if (file.size > MOST_RUN_BYTES) return refuse(session, TEXT.tooBig(path));
+    const read = await readTextFile(file);
+    if ('problem' in read) return refuse(session, read.problem);
+    const why = whySkipped({ path, text: read.text });
+    if (why !== undefined) skipped[why].push(path);
+    else {
+      manifests.push({ path, text: read.text });
+      size += file.size;
+    }
+    if (size > MOST_BYTES) return refuse(session, TEXT.tooBigTogether);
+  }
+  const notes = (['kustomize', 'template', 'other'] as const)
+    .filter((why) => skipped[why].length > 0)
+    .map((why) => TEXT.skipped[why](namesOf(skipped[why])));
+  if (manifests.length === 0) return refuse(session, [TEXT.noManifests, ...notes].join(' '));
+  openText(session, joinFiles(manifests), TEXT.files(manifests.length));
+  if (notes.length > 0) editorStore(session).setState({ skipped: notes.join(' ') });
+}
+
+const namesOf = (paths: readonly string[]): string =>
+  allOf(
+    paths.length > MOST_NAMED ? [...paths.slice(0, MOST_NAMED - 1), TEXT.more(paths.length - MOST_NAMED + 1)] : paths,
+  );

@@ -1,0 +1,118 @@
+/** Which fields of a dumped object nobody wrote. */
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isBuiltIn } from '../../../model/references.ts';
+import { type Fields, fieldsAt, isFields, listAt, valueAt } from './dumped.ts';
+
+/** Removes fields and notes their names. */
+type Remove = (from: Fields, ...names: readonly string[]) => void;
+
+interface Stripping {
+  readonly object: KubernetesObject;
+  readonly spec: Fields;
+  /** The spec as `kubectl apply` last sent it, which tells a chosen value from an allocated one. */
+  readonly written: Fields;
+  readonly remove: Remove;
+  /** Whether the dump's remaining objects, or the cluster, have a cluster-scoped object. */
+  exists(kind: string, name: unknown): boolean;
+}
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+const METADATA = [
+  ...['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'selfLink'],
+  ...['managedFields', 'ownerReferences', 'finalizers'],
+];
+const CONTROLLER_ANNOTATIONS = [
+  /^(deployment|pv|volume|volume\.beta|endpoints|ingress|control-plane\.alpha|autoscaling\.alpha)\.kubernetes\.io\//,
+  /^(deprecated\.daemonset\.template\.generation|batch\.kubernetes\.io\/job-tracking|cloud\.google\.com\/neg-status)$/,
+];
+const JOB_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid', 'job-name', 'batch.kubernetes.io/job-name'];
+
+const BY_KIND = new Map<string, (stripping: Stripping) => void>([
+  ['Service', stripService],
+  ['Pod', stripPod],
+  ['Job', stripJob],
+  ['StatefulSet', stripClaimTemplates],
+  ['PersistentVolumeClaim', stripClaim],
+  ['PersistentVolume', ({ spec, remove }) => remove(fieldsAt(spec, 'claimRef'), 'uid', 'resourceVersion')],
+  ['Namespace', ({ spec, remove }) => remove(spec, 'finalizers')],
+  ['ServiceAccount', ({ object, remove }) => remove(fieldsAt(object), 'secrets')],
+]);
+
+/** A copy without what the server and controllers added. The names of those fields are added to `removed`. */
+export function stripped(
+  dumped: KubernetesObject,
+  exists: Stripping['exists'],
+  removed: Set<string>,
+): KubernetesObject {
+  // Through JSON, so that parts that share a YAML anchor no longer do.
+  const object: KubernetesObject = JSON.parse(JSON.stringify(dumped));
+  const remove: Remove = (from, ...names) => {
+    for (const name of names.filter((one) => Object.hasOwn(from, one))) {
+      delete from[name];
+      removed.add(name);
+    }
+  };
+  const metadata = fieldsAt(object, 'metadata');
+  const annotations = fieldsAt(metadata, 'annotations');
+  const written = fieldsAt(lastApplied(annotations), 'spec');
+  remove(fieldsAt(object), 'status');
+  remove(metadata, ...METADATA);
+  if (isBuiltIn(object))
+    BY_KIND.get(object.kind)?.({ object, spec: fieldsAt(object, 'spec'), written, remove, exists });
+  const ofControllers = Object.keys(annotations).filter((name) => CONTROLLER_ANNOTATIONS.some((one) => one.test(name)));
+  remove(annotations, LAST_APPLIED, ...ofControllers);
+  if (Object.keys(annotations).length === 0) delete metadata.annotations;
+  return object;
+}
+
+function lastApplied(annotations: Fields): unknown {
+  try {
+    return JSON.parse(String(annotations[LAST_APPLIED]));
+  } catch {
+    return undefined;
+  }
+}
+
+function stripService({ spec, written, remove }: Stripping): void {
+  // Even a chosen address belongs to the other cluster's range. `None` is no address: it makes the Service headless.
+  if (spec.clusterIP !== 'None') remove(spec, 'clusterIP');
+  remove(spec, 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort');
+  const chosen = listAt(written, 'ports').map(({ nodePort }) => nodePort);
+  for (const port of listAt(spec, 'ports')) if (!chosen.includes(port.nodePort)) remove(port, 'nodePort');
+}
+
+function stripPod({ spec, written, remove }: Stripping): void {
+  if (written.nodeName === undefined) remove(spec, 'nodeName');
+  remove(spec, 'priority', 'preemptionPolicy', 'overhead', 'ephemeralContainers');
+  const removeToken = (from: Fields, list: string): void => {
+    const others = listAt(from, list).filter(({ name }) => !String(name).startsWith('kube-api-access-'));
+    if (others.length > 0) from[list] = others;
+    else remove(from, list);
+  };
+  removeToken(spec, 'volumes');
+  for (const container of [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')])
+    removeToken(container, 'volumeMounts');
+}
+
+/** The server builds a Job's selector from its uid. */
+function stripJob({ object, spec, remove }: Stripping): void {
+  if (spec.manualSelector === true) return;
+  remove(spec, 'selector');
+  remove(fieldsAt(object, 'metadata', 'labels'), ...JOB_LABELS);
+  remove(fieldsAt(spec, 'template', 'metadata', 'labels'), ...JOB_LABELS);
+}
+
+function stripClaimTemplates(stripping: Stripping): void {
+  for (const claim of listAt(stripping.spec, 'volumeClaimTemplates')) {
+    stripping.remove(claim, 'status');
+    const spec = valueAt(claim, 'spec');
+    if (isFields(spec)) stripClaim({ ...stripping, spec });
+  }
+}
+
+/** Without the other cluster's volume and storage class, a claim gets a new volume of this cluster's default class. */
+function stripClaim({ spec, remove, exists }: Stripping): void {
+  if (spec.volumeName !== undefined && exists('PersistentVolume', spec.volumeName)) return;
+  remove(spec, 'volumeName');
+  if (spec.storageClassName && !exists('StorageClass', spec.storageClassName)) remove(spec, 'storageClassName');
+}

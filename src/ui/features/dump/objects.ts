@@ -1,0 +1,83 @@
+/** Which objects of a dump nobody wrote. */
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isSystemKey, isSystemNamespace, keyOf } from '../../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { isBuiltIn } from '../../../model/references.ts';
+import { fieldsAt, listAt, valueAt } from './dumped.ts';
+
+export type WhyLeftOut = 'made' | 'system' | 'records' | 'deleted' | 'nodes';
+
+export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
+  keyOf(kind, metadata.namespace, String(metadata.name));
+
+const RECORDS = [
+  ...['Event', 'Lease', 'ControllerRevision', 'CertificateSigningRequest', 'ComponentStatus', 'IPAddress'],
+  ...['CSINode', 'CSIStorageCapacity', 'VolumeAttachment', 'PodMetrics', 'NodeMetrics'],
+];
+const PROVIDER_NAMESPACE = /^(gke-managed-|gke-gmp-|gmp-)/;
+const SYSTEM_NAME = /^(system[:-]|kubeadm:|eks:)/;
+const SYSTEM_LABELS = [
+  'kubernetes.io/bootstrapping',
+  'addonmanager.kubernetes.io/mode',
+  'kube-aggregator.kubernetes.io/automanaged',
+];
+
+/** Undefined for an object that stays. `dump` has all of its objects by key. */
+export function whyLeftOut(
+  object: KubernetesObject,
+  dump: ReadonlyMap<string, KubernetesObject>,
+): WhyLeftOut | undefined {
+  if (isBuiltIn(object) && object.kind === 'Node') return 'nodes';
+  if (isOfCluster(object)) return 'system';
+  if (isBuiltIn(object) && RECORDS.includes(object.kind)) return 'records';
+  if (valueAt(object, 'type') === 'helm.sh/release.v1') return 'records';
+  if (isMadeByOwner(object, dump) || isMadeByController(object, dump)) return 'made';
+  return object.metadata.deletionTimestamp ? 'deleted' : undefined;
+}
+
+function isOfCluster(object: KubernetesObject): boolean {
+  const { kind, metadata } = object;
+  const namespace = (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? '';
+  if (isSystemKey(keyOfObject(object)) || isSystemNamespace(namespace) || PROVIDER_NAMESPACE.test(namespace))
+    return true;
+  if (kind === 'Namespace') return namespace === 'default';
+  const labels = fieldsAt(metadata, 'labels');
+  return namespace === '' && (SYSTEM_NAME.test(metadata.name) || SYSTEM_LABELS.some((label) => label in labels));
+}
+
+/** Only a built-in owner makes its objects again. No operator runs here, so what a custom resource owns has to stay. */
+function isMadeByOwner({ metadata }: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
+  const has = (kind: string, name: string): boolean => {
+    const owner = dump.get(keyOf(kind, metadata.namespace, name));
+    return owner !== undefined && isBuiltIn(owner);
+  };
+  return listAt(metadata, 'ownerReferences').some((owner) => {
+    const [kind, name] = [String(owner.kind), String(owner.name)];
+    if (kind === 'Node') return true;
+    // `kubectl get deployments,pods` skips the ReplicaSet between them.
+    if (kind === 'ReplicaSet' && has('Deployment', name.replace(/-[^-]+$/, ''))) return true;
+    return (WORKLOAD_KINDS.includes(kind) || kind === 'Pod' || kind === 'Service') && has(kind, name);
+  });
+}
+
+/** What controllers make without an owner reference. */
+function isMadeByController(object: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
+  const { name, namespace } = object.metadata;
+  const labels = fieldsAt(object, 'metadata', 'labels');
+  switch (object.kind) {
+    case 'ConfigMap':
+      return name === 'kube-root-ca.crt';
+    case 'ServiceAccount':
+      return name === 'default' && valueAt(object, 'imagePullSecrets') === undefined;
+    case 'Secret':
+      return valueAt(object, 'type') === 'kubernetes.io/service-account-token';
+    case 'PersistentVolume':
+      return 'pv.kubernetes.io/provisioned-by' in fieldsAt(object, 'metadata', 'annotations');
+    case 'EndpointSlice':
+      return /-controller\.k8s\.io$/.test(String(labels['endpointslice.kubernetes.io/managed-by']));
+    case 'Endpoints':
+      return valueAt(dump.get(keyOf('Service', namespace, name)), 'spec', 'selector') !== undefined;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { chosenFiles, joinFiles, whySkipped } from './folders.ts';
+
+const manifest = (kind: string): string => `apiVersion: v1\nkind: ${kind}\n`;
+
+it('takes the YAML and JSON files of a folder, except hidden ones and dependencies', () => {
+  const paths = ['app/k8s/web.YML', 'app/README.md', 'app/.github/ci.yaml', 'app/node_modules/a/b.json', 'app/db.json'];
+  const files = paths.map((webkitRelativePath) => ({ webkitRelativePath }) as File);
+  expect(chosenFiles(files).map(({ path }) => path)).toEqual(['app/k8s/web.YML', 'app/db.json']);
+});
+
+it('skips what kubectl could not apply', () => {
+  expect(whySkipped({ path: 'a/kustomization.yaml', text: manifest('Kustomization') })).toBe('kustomize');
+  expect(whySkipped({ path: 'a/templates/web.yaml', text: `${manifest('Pod')}{{ .Values }}` })).toBe('template');
+  expect(whySkipped({ path: 'a/Chart.yaml', text: 'apiVersion: v2\nname: a' })).toBe('other');
+  expect(whySkipped({ path: 'a/web.json', text: '{"apiVersion":"v1","kind":"Pod"}' })).toBeUndefined();
+});
+
+it('joins files in the order of their names, with Namespaces first', () => {
+  const text = joinFiles([
+    { path: '10-web.yaml', text: manifest('Pod').trim() },
+    { path: 'namespace.yaml', text: `---\n${manifest('Namespace')}` },
+    { path: '2-db.yaml', text: manifest('Service') },
+  ]);
+  expect(text.split('---\n')).toEqual([
+    `# Source: namespace.yaml\n${manifest('Namespace')}`,
+    `# Source: 2-db.yaml\n${manifest('Service')}`,
+    `# Source: 10-web.yaml\n${manifest('Pod')}`,
+  ]);
+});
