@@ -9,6 +9,7 @@ import { keyOf } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 import { podTemplateOf, referencesOf } from './references.ts';
 import { selectsLabels } from './relations.ts';
+import type { UsersSpec } from './views/users.ts';
 
 export interface InferredCall {
   /** The key of the Service. */
@@ -49,6 +50,27 @@ export function inferCalls(store: ObjectStore, workload: KubernetesObject): Infe
     }
   }
   return [...calls.values()];
+}
+
+/** The highest rate at which requests continue along calls, because each may lead to dozens. */
+export const MOST_WITH_CALLS = 100;
+
+/** How `UsersSpec.callSwitches` names a call, from the keys of the workload and the Service. */
+export const callId = (from: string, to: string): string => `${from}>${to}`;
+
+/** A Service that does not exist often belongs to an optional feature, so its call is off until the reader turns it on. */
+export const isCallMade = ({ callSwitches }: UsersSpec, from: string, { service, exists }: InferredCall): boolean =>
+  callSwitches?.[callId(from, service)] ?? exists;
+
+/** The port that is written, or else the Service's first. Undefined for UDP and for servers outside the cluster. */
+export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Service | undefined): number | undefined {
+  const { ports = [], type, clusterIP } = service?.spec ?? {};
+  const meant = ports.filter((one) => port === undefined || one.port === port);
+  const tcp = meant.find(({ protocol = 'TCP' }) => protocol === 'TCP');
+  if (type === 'ExternalName' || (meant.length > 0 && tcp === undefined)) return undefined;
+  // The name of a headless Service leads straight to its pods.
+  const direct = clusterIP === 'None' && typeof tcp?.targetPort === 'number' ? tcp.targetPort : undefined;
+  return port ?? direct ?? tcp?.port ?? 80;
 }
 
 interface Setting extends Omit<CallSource, 'text'> {

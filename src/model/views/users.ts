@@ -30,6 +30,16 @@ export interface UsersSpec {
   readonly waits?: boolean;
   /** They keep the address of a name for as long as its answer allows, as Java and nginx do. */
   readonly keepsNames?: boolean;
+  /**
+   * Before it answers, a pod calls every Service that its spec or its ConfigMaps name, and answers with status 500 if a
+   * call fails. This is an assumption about the app. At most 100 requests a second.
+   */
+  readonly followsCalls?: boolean;
+  /**
+   * Turns single calls off or on: `{ 'Deployment/default/web>Service/default/db': false }`. A call is on by default,
+   * unless its Service has never existed.
+   */
+  readonly callSwitches?: Readonly<Record<string, boolean>>;
 }
 
 /**
@@ -93,6 +103,19 @@ export interface Flight {
   readonly status?: number;
 }
 
+/** A call that the users' requests have led to. */
+export interface CallTally {
+  /** The keys of the calling workload and of the Service. */
+  readonly from: string;
+  readonly to: string;
+  readonly made: number;
+  readonly failed: number;
+  /** Of its last ten; zero when it is no longer being made. */
+  readonly lately: { readonly made: number; readonly failed: number };
+  /** Why it has failed lately. */
+  readonly failure?: Failure;
+}
+
 /** Users and what they have seen. */
 export interface UsersView {
   readonly name: string;
@@ -113,6 +136,8 @@ export interface UsersView {
   readonly endpoints: readonly EndpointTally[];
   /** The same by the machine of the endpoint. */
   readonly nodes?: Readonly<Record<string, Tally>>;
+  /** With `followsCalls`: the calls that were seen. */
+  readonly calls?: readonly CallTally[];
   /** Absent before the first answer. */
   readonly latency?: Latency;
   /** A sample of what is on its way. */
@@ -176,6 +201,8 @@ export interface FollowedRequest extends Omit<Flight, 'hops' | 'stoppedAt'> {
   readonly failure?: Failure;
   /** Of one that came to nothing: what to ask `why` of, to learn what made it so. */
   readonly about?: About;
+  /** The calls that the pod made before it answered, in the order in which they ended. */
+  readonly calls?: readonly { readonly from: string; readonly to: string; readonly request: FollowedRequest }[];
 }
 
 /** Why a request came to nothing. */
@@ -188,5 +215,7 @@ export type Failure =
   | { readonly because: 'too-late'; readonly patienceMs: number }
   /** An Ingress controller knows no ready pod of that Service (`namespace/name`). */
   | { readonly because: 'no-backend'; readonly service: string }
+  /** The pod answered with an error, because its call to the Service with this key failed. */
+  | { readonly because: 'call-failed'; readonly service: string }
   /** The process ended while it worked on the request. */
   | { readonly because: 'reset'; readonly machine: string; readonly address: string };

@@ -1,5 +1,6 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
+import { mainUsers } from '../../model/requests.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';
 import type { Mirror } from './mirror.ts';
@@ -39,3 +40,15 @@ export function letUsersIn(
 }
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });
+
+/** The users begin again, with another assumption about the calls between apps. */
+function changeUsers(session: Session, change: (spec: UsersSpec) => Partial<UsersSpec>): void {
+  const { spec } = mainUsers(session.mirror.users) ?? {};
+  if (spec !== undefined) letUsersIn(session, spec.to, { from: 'outside', ...spec, ...change(spec) });
+}
+
+export const followCalls = (session: Session, followsCalls: boolean): void =>
+  changeUsers(session, () => ({ followsCalls }));
+
+export const switchCall = (session: Session, id: string, isOn: boolean): void =>
+  changeUsers(session, ({ callSwitches }) => ({ callSwitches: { ...callSwitches, [id]: isOn } }));

@@ -20,6 +20,7 @@ export function beginUsers(usersState: UsersState, spec: UsersSpec, now: number)
   if (place < 0 && others >= MAX_USERS) throw new Refusal(`there are ${MAX_USERS} users already`);
   usersState.users.splice(place < 0 ? others : place, place < 0 ? 0 : 1, {
     ...newUsers(usersState, name, spec, now),
+    ...(before?.calledServices && { calledServices: before.calledServices }),
     connection: isSameWay ? (before?.connection ?? null) : null,
   });
 }

@@ -6,7 +6,7 @@ import { networkOf } from '../packets/machine-network.ts';
 import type { Site } from '../packets/site.ts';
 import { OUTSIDE } from '../packets/wires.ts';
 import { placesOf } from './request.ts';
-import type { Request, UsersState } from './state.ts';
+import type { AppCall, Request, UsersState } from './state.ts';
 import { stopsOf } from './times.ts';
 
 /** A request with its whole way; without an id the newest that is over. Undefined when it is not kept any more. */
@@ -16,19 +16,30 @@ export function followRequest(
   faults: readonly ActiveFault[],
   id: number | RequestLike = {},
 ): FollowedRequest | undefined {
-  const { over, underWay, users } = usersState;
+  const { over, underWay } = usersState;
   const key = String(id);
   const found = typeof id === 'object' ? newestLike(usersState, id) : (over.get(key) ?? underWay.get(key));
-  if (found === undefined) return undefined;
+  return found && followed(usersState, site, faults, found);
+}
+
+function followed(usersState: UsersState, site: Site, faults: readonly ActiveFault[], found: Request): FollowedRequest {
   const { sentAt, target, tries, endpoint, endsAt, end, status, isLost, isKept } = found;
   // What has stopped the request of an Ingress controller has stopped the one that it was sent for.
   const failure = found.inner?.failure ?? found.failure;
   const known = end ?? (isLost ? 'lost' : undefined);
   const stops = stopsOf(found);
-  const about = failure && (staleBy(site.kernel, faults, found, stops) ?? aboutOf(site, failure, found));
+  const calls = (found.inner ?? found).calls?.map((call) => {
+    const { from, to } = call.call as AppCall;
+    return { from, to, request: followed(usersState, site, faults, call) };
+  });
+  const about =
+    failure?.because === 'call-failed'
+      ? calls?.find(({ to }) => to === failure.service)?.request.about
+      : failure && (staleBy(site.kernel, faults, found, stops) ?? aboutOf(site, failure, found));
+  const users = found.call ? undefined : usersState.users.find((one) => one.id === found.users);
   return {
     id: found.id,
-    users: users.find((one) => one.id === found.users)?.name ?? '',
+    users: users?.name ?? '',
     sentAt,
     host: target.host,
     path: target.path,
@@ -42,6 +53,7 @@ export function followRequest(
     ...(status !== null && { status }),
     ...(failure && { failure }),
     ...(about !== undefined && { about }),
+    ...(calls && { calls }),
   };
 }
 
@@ -49,6 +61,7 @@ function newestLike({ over, underWay, users }: UsersState, like: RequestLike): R
   const senders = users.find(({ name }) => name === like.users)?.id;
   const isLike = (request: Request): boolean =>
     request.outer === undefined &&
+    request.call === undefined &&
     (like.users === undefined || request.users === senders) &&
     (like.endpoint === undefined || like.endpoint === request.endpoint?.address) &&
     (like.isBad === undefined || like.isBad === (request.end !== 'answered'));

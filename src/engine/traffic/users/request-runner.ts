@@ -16,12 +16,13 @@ import { answerOf, connectFor, routeAt, serverAt } from '../packets/servers.ts';
 import type { Site } from '../packets/site.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../packets/way.ts';
 import { isOn } from '../packets/wires.ts';
+import { endCall, failedCallOf, startCalls } from './app-calls.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
 import { answeredWith, arrivedAs, askedBy, newRequest, placesOf } from './request.ts';
 import { answerPing, answerScript, replyTo, targetOfScript, usersOfScript } from './scripts.ts';
 import type { Due, Request, Users, UsersState } from './state.ts';
-import { type Target, targetOf } from './target.ts';
+import { NOWHERE, targetOf } from './target.ts';
 import { isOpenFor } from './waiting.ts';
 
 /** A packet that was lost is sent again after a second, then after two, four ... (Linux: TCP_TIMEOUT_INIT). */
@@ -250,20 +251,35 @@ export class RequestRunner {
       this.lose(request, back);
       return;
     }
-    const served = { ...request, servedAt: kernel.now };
+    // A request whose pod has made calls comes here a second time, for its answer.
+    const served = request.calls === undefined ? { ...request, servedAt: kernel.now } : request;
     const asked = askedBy(request);
     const route = routeAt(kernel, machine, request.server, asked);
     if (route !== undefined) {
       this.relay(served, machine, route);
       return;
     }
+    if (upstream === undefined && this.makeCalls(served)) return;
     const answer = answerOf(kernel, machine, request.server, asked, upstream);
-    if (answer?.forward) {
+    const service = failedCallOf(request)?.call?.to;
+    if (answer !== undefined && service !== undefined) {
+      const failed = answeredWith(this.unlost(served), 500, '');
+      this.endLater(WORK_MS + back, { ...failed, failure: { because: 'call-failed', service } });
+    } else if (answer?.forward) {
       const connect = connectFor(kernel, machine, request.server, answer.forward);
       this.sendFromPod(machine, connect, { requestId: 0, cause: 0, periodic: true, waiting: served });
     } else if (answer !== undefined)
       this.endLater(WORK_MS + back, answeredWith(served, answer.status, answer.body, answer.headers));
     else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
+  }
+
+  /** Whether the pod first calls other apps. */
+  private makeCalls(served: Request): boolean {
+    const calls = startCalls(this.usersState, this.site, served);
+    for (const { request, failure } of calls)
+      if (failure === undefined) this.begin(request);
+      else this.refuse(request, failure, GIVEN_UP_MS / 2);
+    return calls.length > 0;
   }
 
   /** An Ingress controller hands the request on to a pod, as a client of its own, or answers itself. */
@@ -356,6 +372,11 @@ export class RequestRunner {
       this.relayed({ ...request, endsAt: now }, request.outer);
       return;
     }
+    if (request.call !== undefined) {
+      const caller = endCall(this.usersState, { ...request, endsAt: now }, request.call);
+      if (caller !== undefined) this.serve(caller);
+      return;
+    }
     const { server, isLost } = request;
     const end = request.end ?? 'lost';
     const users = this.usersOf(request);
@@ -373,10 +394,8 @@ export class RequestRunner {
     if (over.size > OVER_KEPT) over.delete(over.firstKey() as string);
   }
 
-  /** Undefined for what an Ingress controller asks, and when they have begun anew since. */
-  private usersOf({ users, outer }: Request): Users | undefined {
-    return outer !== undefined ? undefined : this.usersState.users.find(({ id }) => id === users);
+  /** Undefined for what an Ingress controller or another app asks, and when they have begun anew since. */
+  private usersOf({ users, outer, call }: Request): Users | undefined {
+    return outer !== undefined || call !== undefined ? undefined : this.usersState.users.find(({ id }) => id === users);
   }
 }
-
-const NOWHERE: Target = { sender: '', from: '', first: '', source: '', destination: '', port: 0, host: '', path: '' };

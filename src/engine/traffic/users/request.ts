@@ -1,4 +1,5 @@
 import type { Hop, Packet } from '../../../model/packet.ts';
+import { CONNECT_ONLY } from '../../programs/shell/network.ts';
 import type { Asked } from '../packets/servers.ts';
 import { FIRST_PORT, type Request, type Users, type UsersState } from './state.ts';
 import type { Target } from './target.ts';
@@ -52,6 +53,8 @@ export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).
 export function askedBy(request: Request): Asked {
   const { source, sourcePort, port } = arrivedAs(request);
   const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
+  // Nothing is known of a call's protocol, so it succeeds when its connection is accepted.
+  if (request.call !== undefined) return { ...asked, method: CONNECT_ONLY };
   const sent = (request.outer ?? request).script?.sent;
   return sent ? { ...sent, ...asked } : asked;
 }

@@ -1,5 +1,6 @@
+import type { Service } from '../../../model/api/generated/types.ts';
 import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
-import type { Failure, LookUp, RequestEnd, Tally, UsersSpec } from '../../../model/views/users.ts';
+import type { CallTally, Failure, LookUp, RequestEnd, Tally, UsersSpec } from '../../../model/views/users.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { HttpRequest } from '../../programs/shell/network.ts';
 import type { Target } from './target.ts';
@@ -41,6 +42,19 @@ export interface Users {
   readonly took: number[];
   /** The connection that is kept alive. */
   connection: Connection | null;
+  /** The calls that their requests have led to, by id. `recent` says of the latest results whether they were failures. */
+  calls?: Record<string, Omit<CallTally, 'lately'> & { readonly recent: readonly boolean[]; readonly lastAt: number }>;
+  /** The Services that were called, as they were last seen, by key. */
+  calledServices?: Readonly<Record<string, Service>>;
+}
+
+/** What makes a request a call of one app to another: see app-calls.ts. */
+export interface AppCall extends Pick<CallTally, 'from' | 'to'> {
+  /** The ids of the request that waits for it, and of the first request of the chain. */
+  readonly caller: number;
+  readonly root: number;
+  /** The workloads of the chain so far. */
+  readonly callers: readonly string[];
 }
 
 /** An open connection: its packets go the way of the first one, to the process that took it. */
@@ -67,6 +81,12 @@ export interface Request {
   readonly outer?: Request;
   /** The other way round: what it has sent. */
   readonly inner?: Request;
+  readonly call?: AppCall;
+  /** Of one whose pod has made calls: those that are over, and how many are not. */
+  readonly calls?: readonly Request[];
+  readonly openCalls?: number;
+  /** Of the first request of a chain: the ids of all calls made for it. */
+  readonly madeCalls?: readonly string[];
   /** Whether it goes over a connection that an earlier one has made. */
   readonly isKept: boolean;
   /** Whether the connection is open: packets go the way of its first one. */

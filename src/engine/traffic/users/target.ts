@@ -1,5 +1,6 @@
 import { Refusal } from '../../../model/act.ts';
 import type { Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { MOST_WITH_CALLS } from '../../../model/calls.ts';
 import type { Failure, UsersSpec } from '../../../model/views/users.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { candidates } from '../../components/coredns/search-list.ts';
@@ -52,6 +53,18 @@ export interface Target {
   readonly portThen?: number;
 }
 
+/** The target of a request that cannot be sent. */
+export const NOWHERE: Target = {
+  sender: '',
+  from: '',
+  first: '',
+  source: '',
+  destination: '',
+  port: 0,
+  host: '',
+  path: '',
+};
+
 export function wantedBy(spec: Pick<UsersSpec, 'to'>): Wanted {
   let wanted = read.get(spec);
   if (wanted === undefined) {
@@ -89,10 +102,22 @@ export function checkUsers(spec: UsersSpec, kernel: Kernel): void {
   within('perSecond', spec.perSecond, MAX_PER_SECOND, false);
   within('times', spec.times, Number.MAX_SAFE_INTEGER);
   within('patienceMs', spec.patienceMs, MAX_PATIENCE_MS, false);
+  checkCalls(spec);
   const { from = OUTSIDE, via } = spec;
   const isPlace = from === OUTSIDE || /^Pod\/[^/]+\/[^/]+$/.test(from) || kernel.machines.has(from);
   if (!isPlace) throw new Refusal(`from: "${from}" is neither outside, nor Pod/NAMESPACE/NAME, nor a machine`);
   if (via !== undefined && !kernel.machines.has(via)) throw new Refusal(`via: there is no machine named ${via}`);
+}
+
+function checkCalls({ followsCalls = false, callSwitches = {}, perSecond = 1 }: UsersSpec): void {
+  if (typeof followsCalls !== 'boolean') throw new Refusal(`followsCalls: ${followsCalls} is neither true nor false`);
+  if (followsCalls && perSecond > MOST_WITH_CALLS)
+    throw new Refusal(`followsCalls: perSecond may be at most ${MOST_WITH_CALLS}, not ${perSecond}`);
+  for (const [id, isOn] of Object.entries(callSwitches ?? {}))
+    if (typeof isOn !== 'boolean' || !/^\w+\/[^/]+\/[^/]+>Service\/[^/]+\/[^/]+$/.test(id))
+      throw new Refusal(
+        `callSwitches: "${id}" has to be KIND/NAMESPACE/NAME>Service/NAMESPACE/NAME, set to true or false`,
+      );
 }
 
 /** The machine by whose address users come in when they name none: the second worker, if there is one. */

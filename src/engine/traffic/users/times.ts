@@ -6,11 +6,12 @@ import type { Request } from './state.ts';
  * There within the time until a process works on it, and back until its end. The connection is made first, which takes
  * the same way twice; that is told as one journey.
  */
-export function stopsOf({ beganAt, target, packet, way, servedAt, endsAt, isLost, end, inner }: Request): Stop[] {
+export function stopsOf(request: Request): Stop[] {
+  const { beganAt, target, packet, way, servedAt, endsAt, isLost, end, inner, calls } = request;
   const there = [{ place: target.sender, afterMs: 0, came: packet, goes: packet, matches: [] }, ...way.hops];
   const wholeMs = (there.at(-1) as { afterMs: number }).afterMs || 1;
   const reached = servedAt ?? beganAt + wholeMs;
-  const leaves = inner?.endsAt ?? reached;
+  const leaves = (inner ?? calls?.at(-1))?.endsAt ?? reached;
   const stops: Stop[] = there.map(({ afterMs, ...hop }) => {
     return { ...hop, at: beganAt + ((reached - beganAt) * afterMs) / wholeMs, isBack: false };
   });

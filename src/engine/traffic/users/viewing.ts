@@ -1,5 +1,6 @@
 import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../packets/site.ts';
+import { talliesOfCalls } from './app-calls.ts';
 import { sumOf } from './counting.ts';
 import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
@@ -46,9 +47,10 @@ function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: nu
     })),
     endpoints,
     nodes,
+    ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
     ...(latency && { latency }),
     inFlight: [...underWay.values()]
-      .filter(({ users }) => users === id)
+      .filter((request) => request.users === id && (request.outer ?? request).call === undefined)
       .slice(-MAX_FLIGHTS)
       .map(flightOf),
     ended: ended.slice(-MAX_FLIGHTS).map(flightOf),

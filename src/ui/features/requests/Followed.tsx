@@ -13,6 +13,8 @@ import { stopFollowing } from '../../session/followed-request.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { Why } from '../panel/Why.tsx';
+import { CallChain } from './CallChain.tsx';
+import { CALLS } from './calls-text.ts';
 import styles from './Followed.module.css';
 import { MetRules } from './MetRules.tsx';
 import { reasonOf } from './reasons.ts';
@@ -46,13 +48,29 @@ function useKeys(move: (by: number) => void): void {
   }, [move]);
 }
 
-/** One request on the stage, step by step: the machine that decides is large, and the packet's "to" is level with its pod. */
+/** A request, or one of the calls that it has led to. */
 export function Followed({ request }: { readonly request: FollowedRequest }) {
+  const [call, setCall] = useState<FollowedRequest>();
+  if (call !== undefined && call !== request)
+    return <Path key={call.id} request={call} follow={setCall} goBack={() => setCall(request)} />;
+  return <Path request={request} follow={setCall} startsAtCalls={call === request} />;
+}
+
+interface PathProps {
+  readonly request: FollowedRequest;
+  readonly startsAtCalls?: boolean;
+  follow(call: FollowedRequest): void;
+  goBack?(): void;
+}
+
+/** One request on the stage, step by step: the machine that decides is large, and the packet's "to" is level with its pod. */
+function Path({ request, startsAtCalls, follow, goBack }: PathProps) {
   const session = useSession();
   const steps = useMemo(() => stepsOf(request), [request]);
-  const [place, setPlace] = useState(0);
+  const [place, setPlace] = useState(startsAtCalls ? Math.max(0, steps.findIndex(isAtPod)) : 0);
   const root = useRef<HTMLElement>(null);
-  const move = (by: number): void => (place + by >= steps.length ? leave(session) : setPlace(Math.max(0, place + by)));
+  const end = goBack ?? (() => leave(session));
+  const move = (by: number): void => (place + by >= steps.length ? end() : setPlace(Math.max(0, place + by)));
   useKeys(move);
   useEffect(() => root.current?.focus({ preventScroll: true }), []);
   const step = steps[place]!;
@@ -77,7 +95,7 @@ export function Followed({ request }: { readonly request: FollowedRequest }) {
           <Button small icon="arrowLeft" label={STORY_TEXT.previous} disabled={place === 0} onClick={() => move(-1)} />
           <Button small look="primary" icon="arrowRight" label={STORY_TEXT.next} onClick={() => move(1)} />
           {STORY_TEXT.placeOf(place + 1, steps.length)}
-          <Button small look="plain" icon="close" label={TEXT.leave} onClick={() => leave(session)} />
+          <Button small look="plain" icon="close" label={goBack ? CALLS.back : TEXT.leave} onClick={end} />
           <p aria-live="polite">
             <Explained text={lead} />
           </p>
@@ -95,6 +113,7 @@ export function Followed({ request }: { readonly request: FollowedRequest }) {
               <Explained text={reasonOf(session.mirror, request) ?? ''} />
             </p>
           )}
+          {isAtPod(step) && <CallChain request={request} follow={follow} />}
           {step.matches.length > 0 && <MetRules matches={step.matches} />}
           {place === steps.length - 1 && request.about !== undefined && <Why target={request.about} title={TEXT.why} />}
         </div>
@@ -105,6 +124,8 @@ export function Followed({ request }: { readonly request: FollowedRequest }) {
     </section>
   );
 }
+
+const isAtPod = ({ what }: Step): boolean => what === 'served' || what === 'fails';
 
 function leave(session: Session): void {
   stopFollowing(session);
@@ -195,6 +216,7 @@ function Candidates({ request }: { readonly request: FollowedRequest }) {
 function Senders({ request }: { readonly request: FollowedRequest }) {
   const { mirror } = useSession();
   const { service, address } = mirror.users.find(({ name }) => name === request.users) ?? {};
+  const [sender] = request.stops;
   return (
     <>
       {service !== undefined && (
@@ -208,8 +230,8 @@ function Senders({ request }: { readonly request: FollowedRequest }) {
       )}
       <p className={styles.bar}>
         <span>
-          <b>{TEXT.title}</b>
-          <code>{address}</code>
+          <b>{request.users === '' && sender ? TEXT.place(sender.place) : TEXT.title}</b>
+          <code>{address ?? sender?.goes.source}</code>
         </span>
         <span>{request.host !== '' && TEXT.asksFor(request.host.replace(/^[\d.]+$/, '') + request.path)}</span>
       </p>

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { MOST_WITH_CALLS } from '../../../model/calls.ts';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { mainUsers } from '../../../model/requests.ts';
@@ -14,6 +15,7 @@ import type { Session } from '../../session/session.ts';
 import { letUsersIn, senderFor, sendUsersAway, useUsers } from '../../session/users.ts';
 import { select } from '../../session/view.ts';
 import { Facts, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
+import { CallsSection } from './CallsSection.tsx';
 import styles from './requests.module.css';
 import { someAddress } from './some-address.ts';
 import { TEXT } from './text.ts';
@@ -34,6 +36,7 @@ export function UsersPanel() {
       </Head>
       <Asking key={users?.spec.to} users={users} />
       {users !== undefined && users.total.sent > 0 && <Counts users={users} />}
+      {users !== undefined && !users.isScript && <CallsSection users={users} />}
     </>
   );
 }
@@ -126,6 +129,8 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
               ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
               ...(from && { from }),
               keepAlive,
+              ...(users?.spec.followsCalls && rate <= MOST_WITH_CALLS && { followsCalls: true }),
+              ...(users?.spec.callSwitches && { callSwitches: users.spec.callSwitches }),
             })
           }
         >

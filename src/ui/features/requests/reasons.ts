@@ -8,7 +8,7 @@ import { TEXT } from './text.ts';
 /** What the cluster shows now of why a failed request went where it did: a label, a timer that still runs, old rules. */
 export function reasonOf(mirror: Mirror, { failure, endpoint, users, isKept }: FollowedRequest): string | undefined {
   const { service } = mirror.users.find(({ name }) => name === users) ?? {};
-  if (failure === undefined || service === undefined || isKept) return undefined;
+  if (failure === undefined || failure.because === 'call-failed' || service === undefined || isKept) return undefined;
   if (endpoint === undefined) {
     const line = appsOf(mirror).lines.find(({ of }) => of === service);
     return line && say(line.why);

@@ -39,7 +39,8 @@ function failureText(failure: Failure): string {
     case 'too-late':
       return failures['too-late'](durationText(failure.patienceMs));
     case 'no-backend':
-      return failures['no-backend'](nameOf(failure.service));
+    case 'call-failed':
+      return failures[failure.because](nameOf(failure.service));
     case 'reset':
     case 'nobody-there':
       return failures[failure.because](failure);
