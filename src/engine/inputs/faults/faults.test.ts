@@ -450,9 +450,9 @@ describe('every kind of fault', () => {
     'message-drop': 'What travels between the kubelet on kind-worker and kind-control-plane is not lost any more.',
     'etcd-slow-disk': 'The disk of etcd on kind-control-plane is as quick as before.',
     'image-pull-error': 'The image registry answers again.',
-    'probe-fail': 'Probes of default/p say again what its containers answer.',
+    'probe-fail': 'Probes of default/p work normally again.',
     'clock-skew': 'The clock of kind-worker is right again.',
-    chaos: 'Nothing breaks by chance any more; what has, is healed.',
+    chaos: 'Chaos has ended, and its faults are healed.',
   };
 
   const captionsOf = (cluster: SimulatedCluster): string[] => {
