@@ -24,6 +24,7 @@ import type { ControllerManagerState } from '../components/controllers/state.ts'
 import type { Kernel } from '../kernel/kernel.ts';
 import { componentOf } from '../kernel/types.ts';
 import { viewMessage } from './labels.ts';
+import { splitPath } from './path.ts';
 
 const LISTED = 8;
 const MOST_WRITES = 24;
@@ -80,7 +81,7 @@ export function controllerLoop(
     subject: subject && keyOfObject(subject),
     related: related.slice(0, LISTED).map(keyOfObject),
     relatedCount: related.length,
-    writes: writesOf(kernel, address, account),
+    writes: writesOf(kernel, address, account, subject?.metadata.namespace),
   };
 }
 
@@ -162,7 +163,13 @@ const COMPARED: Readonly<Record<string, readonly [InformerName, (subject: never,
   ],
 };
 
-function writesOf(kernel: Kernel, address: string, account: string): ControllerLoop['writes'] {
+/** Writes in other namespaces than that of the compared object are left out. */
+function writesOf(
+  kernel: Kernel,
+  address: string,
+  account: string,
+  namespace: string | undefined,
+): ControllerLoop['writes'] {
   const writes: ControllerLoop['writes'][number][] = [];
   const statuses = new Map<number, number>();
   const startedAt = kernel.processes.get(address)?.startedAt ?? 0;
@@ -177,6 +184,8 @@ function writesOf(kernel: Kernel, address: string, account: string): ControllerL
         ? body.method !== 'GET' && !/\/events(\/|$)/.test(body.path)
         : body.type === 'cloudRequest';
     if (from !== address || !isWrite || !('user' in body) || !body.user?.endsWith(`:${account}`)) continue;
+    const where = body.type === 'apiRequest' ? splitPath(body.path)?.namespace : undefined;
+    if (namespace && where && where !== namespace) continue;
     writes.push({
       message: viewMessage(message, (id) => kernel.message(id)),
       status: statuses.get(body.requestId as number),

@@ -42,7 +42,7 @@ export function apiServerBoxes(context: Context, place: Place): Box[] {
 
 function pathBoxes(context: Context, room: Rect): Box[] {
   const { request } = context;
-  const width = room.width >= 480 ? 156 : room.width >= 390 ? 140 : 104;
+  const width = room.width >= 480 ? 156 : room.width >= 380 ? 140 : 104;
   const each = (room.height - WATCHES_HEIGHT) / (STAGES.length - 1 + REQUEST_SHARE);
   const topOf = (i: number): number => Math.round(room.y + (i === 0 ? 0 : i - 1 + REQUEST_SHARE) * each);
   const refusing = request ? refusingStage(request) : undefined;

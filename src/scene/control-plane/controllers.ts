@@ -61,12 +61,16 @@ function chosenController(context: Context, part: Manager, names: readonly strin
   // Several controllers share this service account, and only one of them deletes pods.
   const evicts = actor === 'node-controller' && label.startsWith('DELETE pods');
   const acting = evicts ? 'taint-eviction-controller' : actor;
+  const ownerKind = (key: string): string => state.object(key)?.metadata.ownerReferences?.[0]?.kind ?? '';
   const wanted = [
     chosenAt === `${stepId(context)}` ? chosen : undefined,
     selection?.type === 'component' ? selection.actor : undefined,
+    ...(focus.points ?? [])
+      .filter((name) => name.startsWith('controller/'))
+      .map((name) => name.slice('controller/'.length)),
     acting,
     chosen,
-    ...about.map((key) => controllerOfKind(splitKey(key).kind)),
+    ...about.map((key) => controllerOfKind(splitKey(key).kind) ?? controllerOfKind(ownerKind(key))),
     'service-controller',
   ];
   const known = wanted.map((one) => one && controllerPart(one).replace('controller/', ''));

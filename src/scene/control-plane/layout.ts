@@ -26,11 +26,11 @@ const SIDES: readonly (readonly Part[])[] = [
 
 /** The width that a part needs, the width that it gets when the address names it, and the height that it needs. */
 const NEEDS: Readonly<Record<Part, { readonly least: number; readonly roomy: number; readonly height: number }>> = {
-  apiserver: { least: 420, roomy: 620, height: 400 },
-  etcd: { least: 270, roomy: 640, height: 200 },
-  'controller-manager': { least: 470, roomy: 620, height: 300 },
-  'cloud-controller-manager': { least: 470, roomy: 620, height: 300 },
-  scheduler: { least: 470, roomy: 780, height: 250 },
+  apiserver: { least: 400, roomy: 620, height: 400 },
+  etcd: { least: 230, roomy: 640, height: 200 },
+  'controller-manager': { least: 420, roomy: 620, height: 300 },
+  'cloud-controller-manager': { least: 420, roomy: 620, height: 300 },
+  scheduler: { least: 420, roomy: 780, height: 250 },
 };
 
 const FOLDED_WIDTH = 124;

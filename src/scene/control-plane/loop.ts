@@ -140,7 +140,7 @@ function writePanel({ focus }: Context, loop: ControllerLoop | undefined, hue: C
   const lines = distinct.map(({ message: { id, label }, status }): Line => {
     const isCurrent = told.has(id) || status === undefined;
     const colour = status !== undefined && status >= 400 && !ROUTINE.includes(status) ? BAD : isCurrent ? hue : SOFT;
-    const times = writes.filter(({ message }) => message.label === label).length;
+    const times = writes.filter((one) => one.message.label === label && one.status === status).length;
     const said = (words: string) => mono(words, { colour, isBold: isCurrent, isName: true });
     const left = [
       either(2, said(label), said(label.replace(/ \S+\/status$/, ' …/status'))),

@@ -42,12 +42,18 @@ export function schedulerBoxes(context: Context, place: Place): Box[] {
 const podName = (pod: string): string => pod.replace(/^default\//, '');
 
 /** About the pod that the reader or the story is on, or else the last one. */
-function decisionOf({ about, questions }: Context, { lastDecision }: SchedulerView): SchedulingDecision | undefined {
-  const [named] = about.filter((key) => key.startsWith('Pod/'));
+function decisionOf(
+  { about, focus, questions, request }: Context,
+  { lastDecision }: SchedulerView,
+): SchedulingDecision | undefined {
+  const { subresource, namespace, name } = request?.record?.asked ?? {};
+  const bound = subresource === 'binding' ? [`Pod/${namespace}/${name}`] : [];
+  const selected = about.filter((key) => focus.selection?.type === 'object' && focus.selection.key === key);
+  const named = [...selected, ...bound, ...about].find((key) => key.startsWith('Pod/'));
   const answers = [named, lastDecision && `Pod/${lastDecision.pod}`].map((key) => {
     if (key === undefined) return undefined;
-    const { namespace, name } = splitKey(key);
-    return questions.ask({ ask: 'schedulingDecision', namespace, pod: name });
+    const pod = splitKey(key);
+    return questions.ask({ ask: 'schedulingDecision', namespace: pod.namespace, pod: pod.name });
   });
   return answers.find(Boolean) ?? lastDecision;
 }

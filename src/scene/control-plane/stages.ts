@@ -35,6 +35,7 @@ export function findingsOf(request: RequestPath, stage: RequestStage): Finding[]
   if (record === undefined) return stage === 'authentication' ? [faint(WORDS.api.unrecorded)] : [];
   const added = additionsOf(record, stage);
   const isEntered = record.stages.includes(stage);
+  const nothing = faint(request.method === 'GET' ? SAID.notForReads : SAID.nothingAdded);
   switch (stage) {
     case 'request':
       return sentFields(record).map((field) => ({ field }));
@@ -46,14 +47,14 @@ export function findingsOf(request: RequestPath, stage: RequestStage): Finding[]
       return outcomeOf(request, record);
     case 'decoding':
       if (added.length > 0) return added;
-      return [record.sent ? passed(SAID.noDefaults) : faint(SAID.notForThis)];
+      return [record.sent ? passed(SAID.noDefaults) : nothing];
     case 'mutating':
       if (added.length > 0) return added;
-      return [isEntered ? passed(SAID.noChange) : faint(SAID.notForThis)];
+      return [isEntered ? passed(SAID.noChange) : nothing];
     case 'validation':
-      return isEntered ? [...added.slice(0, 1), passed(SAID.valid), ...added.slice(1)] : [faint(SAID.notForThis)];
+      return isEntered ? [...added.slice(0, 1), passed(SAID.valid), ...added.slice(1)] : [nothing];
     case 'validating':
-      return isEntered ? [...added, passed(SAID.noObjection)] : [faint(SAID.notForThis)];
+      return isEntered ? [...added, passed(SAID.noObjection)] : [nothing];
   }
 }
 
@@ -101,12 +102,13 @@ function permissionOf({ user, bindings }: RequestRecord): string {
 }
 
 function outcomeOf({ answer, revision, isDryRun, method }: RequestPath, { write }: RequestRecord): Finding[] {
-  if (answer === undefined) return [faint(SAID.waiting)];
+  const stored: Finding[] = revision === undefined ? [] : [{ sign: 'plus', code: `resourceVersion: "${revision}"` }];
+  if (answer === undefined) return stored.length > 0 ? stored : [faint(SAID.waiting)];
   const status = passed(`${answer.code} ${answer.code === 201 ? 'Created' : answer.code === 202 ? 'Accepted' : 'OK'}`);
   if (isDryRun) return [status, faint(SAID.dryRun)];
   if (write === undefined) return /^(PUT|PATCH)$/.test(method) ? [status, faint(SAID.unchanged)] : [status];
   if (write.value === undefined) return [passed(SAID.deleted), status];
-  return revision === undefined ? [status] : [{ sign: 'plus', code: `resourceVersion: "${revision}"` }, status];
+  return [...stored, status];
 }
 
 /** Why a request was refused: the status, and then the missing rule, the invalid fields or the server's message. */

@@ -3,7 +3,6 @@ import { Table } from '../../kit/Table.tsx';
 import { spaced } from '../panel/numbers.ts';
 import { Facts, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import styles from './component.module.css';
 
 export function ApiServer({ process }: { readonly process: RunningComponent<'apiserver'> }) {
   const { phase, revision, served, objects, watches, waiting } = process.view;
@@ -22,15 +21,6 @@ export function ApiServer({ process }: { readonly process: RunningComponent<'api
             [TEXT.revision, spaced(revision)],
           ]}
         />
-      </Section>
-      <Section title={TEXT.pipeline}>
-        <ol className={styles.stages}>
-          {Object.values(TEXT.stages).map(({ name, what }) => (
-            <li key={name}>
-              <b>{name}</b> <span>{what}</span>
-            </li>
-          ))}
-        </ol>
       </Section>
       {rows.length > 0 && (
         <Section title={TEXT.resources}>
