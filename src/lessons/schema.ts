@@ -1,5 +1,6 @@
 import { FAULT_KINDS } from '../engine/inputs/faults/catalogue.ts';
 import { FIGURES, MEASURES, POD_STATES } from '../model/lessons/lesson.ts';
+import { VIEW_NAMES } from '../model/view-addresses.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
 /** The part of JSON Schema that lessons need. */
@@ -294,6 +295,12 @@ const PART: Schema = {
   examples: [...DRAWN, 'node/kind-worker', 'Service/default/web'],
 };
 
+const VIEW: Schema = {
+  ...text('The view that is shown from here on.'),
+  pattern: `^(${VIEW_NAMES.map((view) => view.replace(/[A-Z]+/g, () => '([a-z0-9.-]|\\$\\w+\\b)+')).join('|')})$`,
+  examples: VIEW_NAMES.map((view) => view.replace('NAMESPACE/NAME', 'default/web').replace('NAME', 'kind-worker')),
+};
+
 const STOP = fields(
   'A stop.',
   {
@@ -326,6 +333,7 @@ const STOP = fields(
     show: list('The parts that are drawn from here on.', PART),
     look: list('The parts that are highlighted.', PART),
     notes: sentence('Notes for the speaker.', 4_000),
+    view: VIEW,
     control: CONTROL,
     goal: GOAL,
   },

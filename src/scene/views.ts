@@ -1,8 +1,9 @@
 /** The code of each view. To add one, see CONTRIBUTING.md. */
+
+import { FIRST_VIEW, parseViewAddress, type ViewName } from '../model/view-addresses.ts';
 import type { Part } from './control-plane/context.ts';
 import { machinesView } from './machines/index.ts';
 import type { View } from './scene.ts';
-import { FIRST_VIEW, parseViewAddress, type ViewName } from './view-addresses.ts';
 
 const controlPlane = async (part?: Part): Promise<View> =>
   (await import('./control-plane/index.ts')).controlPlaneView(part);

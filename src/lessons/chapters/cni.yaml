@@ -93,3 +93,10 @@ stops:
       - kubectl apply -f closed.yaml
     until: { requests: unanswered, count: 15.. }
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
+
+  - name: Inside the node
+    let:
+      pod: { pods: app=web, take: metadata.name }
+    view: pod/default/$pod
+    look: [cni]
+    say: This is what the plugin built. A veth pair joins the pod’s sandbox to its node, and a route leads the pod’s address there. The other nodes’ ranges are reached through eth0.

@@ -22,6 +22,7 @@ files:
           envFrom: [{ configMapRef: { name: settings } }]
 stops:
   - name: From image to process
+    view: node/kind-worker
     show: [apiserver, workers, kubelet, containerd]
     intro: The kubelet decides what has to run. To run it, the kubelet calls containerd on the same node.
     button: Start a pod
@@ -47,6 +48,7 @@ stops:
     say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
   - name: Between two tries
+    view: pod/default/brief
     intro: Did you see the pauses grow? During one, kubectl shows Error or CrashLoopBackOff. A pod also has a phase, which scripts often check. Start a second pod that keeps crashing.
     question:
       ask: A pod’s container crashes again and again. What is the pod’s phase?
@@ -67,6 +69,7 @@ stops:
     say: The phase is Running as long as the kubelet keeps trying. To know whether an app works, look at “ready”.
 
   - name: Fixed at the start
+    view: pod/default/app
     prepare:
       - kubectl delete pod brief
     intro: The web server got `COLOUR=blue` in its environment, from a ConfigMap. Change the ConfigMap, and wait a good while.

@@ -6,6 +6,7 @@ minutes: 5
 parts: [kube-proxy]
 stops:
   - name: One address, three pods
+    view: node/kind-worker2
     prepare:
       - kubectl create deployment web --image=nginx:1.27 --replicas=3
     show: [apiserver, workers, kube-proxy, services]
@@ -73,6 +74,7 @@ stops:
     say: kube-proxy read the current endpoints and rewrote its rules. It is one more loop that compares and corrects.
 
   - name: Whose turn is it?
+    view: machines
     prepare:
       - users: stop
       - kubectl scale deployment web --replicas=3

@@ -17,6 +17,7 @@ files:
           readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
 stops:
   - name: Pods assigned to this node
+    view: node/kind-worker
     show: [apiserver, workers, kubelet]
     intro: 'Every node runs a kubelet. It watches for one thing: pods that are assigned to its own node.'
     button: Assign a pod to kind-worker
@@ -26,6 +27,7 @@ stops:
     say: The kubelet started the container, and reported its status. What `kubectl get pods` shows for a running pod is that report.
 
   - name: A crash
+    view: pod/default/app
     show: [apiserver, controller-manager, workers, kubelet]
     intro: The pod’s container is about to crash. To make it harder, the controller manager is stopped too.
     question:
@@ -102,6 +104,7 @@ stops:
     notes: Let the class move the slider to find the limit. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
 
   - name: Who starts the control plane?
+    view: machines
     show: [kubectl, apiserver, scheduler, control-planes, workers, kubelet]
     intro: The scheduler runs in a pod too, on the control-plane node. But who would schedule the scheduler?
     question:

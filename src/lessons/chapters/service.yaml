@@ -77,6 +77,7 @@ stops:
     say: A Service knows nothing about Deployments. Every pod with the label is an endpoint, and a typo in the selector leaves it with none, without an error.
 
   - name: Endpoints and readiness
+    view: pod/default/$pod
     prepare:
       - kubectl delete pod stray
       - users: { to: Service/default/web, perSecond: 5 }
@@ -98,6 +99,7 @@ stops:
     say: The label and readiness decide together. The pod is left alone, and gets requests again as soon as its probe passes.
 
   - name: Ready, and wrong
+    view: machines
     prepare:
       - heal: all
       - wait: [{ rules: web, count: 3 }, { requests: answered, count: 60.. }]

@@ -28,6 +28,7 @@ stops:
     say: Every node has the rules. They change the packet’s destination to the pod’s address, and the pod network carries it there.
 
   - name: A random pick for each connection
+    view: node/kind-worker2
     intro: With more pods, the rules have a choice.
     button: Add two pods
     do:
@@ -36,6 +37,7 @@ stops:
     say: The rules pick a pod at random. They know nothing about load, and do not even prefer the pod on their own node.
 
   - name: What is on the way?
+    view: machines
     intro: To find out what a request needs, take things away.
     control:
       label: Switch off

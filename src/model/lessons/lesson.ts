@@ -30,6 +30,8 @@ export interface Stop {
   readonly say?: string;
   readonly show?: readonly string[];
   readonly look?: readonly string[];
+  /** The address of the view that is shown from here on. */
+  readonly view?: string;
   readonly notes?: string;
   readonly control?: Control;
   readonly goal?: Goal;
@@ -167,4 +169,10 @@ export const startOf = ({ start, slider }: Control): number => start ?? slider?.
 export function shownAt({ stops }: Lesson, index: number): readonly string[] | undefined {
   const parts = stops.slice(0, index + 1).findLast(({ show }) => show !== undefined)?.show;
   return parts?.includes('all') ? undefined : parts;
+}
+
+/** The view of a stop: its own, or that of the last stop that named one. A lesson that names none leaves it to the reader. */
+export function viewAt({ stops }: Lesson, index: number): string | undefined {
+  if (stops.every(({ view }) => view === undefined)) return undefined;
+  return stops.slice(0, index + 1).findLast(({ view }) => view !== undefined)?.view ?? 'machines';
 }

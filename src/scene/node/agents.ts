@@ -2,7 +2,7 @@
 import { hostOf } from '../../model/address.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { BAD, BRAND, FAINT, hueOf, INK, LINE, ON_BRAND, SURFACE, WARN } from '../colours.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, hueOf, INK, LINE, ON_BRAND, SURFACE, WARN } from '../colours.ts';
 import { acting, DOWN, ground, INSET } from '../drawing/boxes.ts';
 import { chip, code, either, group, icon, optional, row, SMALL, stepNumber, text, title } from '../drawing/row.ts';
 import type { Rect } from '../geometry.ts';
@@ -22,6 +22,10 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
     ({ from, to, traffic }) => ['request', 'watch'].includes(traffic) && [from, to].map(hostOf).includes(node),
   );
   const number = roles.numberOf('apiserver');
+  const stopped = Object.entries(TEXT.parts).flatMap(([part, name]) =>
+    foremost(replicasOf(state, part))?.running === false ? name : [],
+  );
+  const trouble = stopped.length > 0 && TEXT.stopped(stopped.join(', '));
   const heading = [
     icon('apiserver', ink),
     title(SCENE.apiServer.title, 14, ink),
@@ -29,13 +33,14 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
     optional(1, text(isDown ? SCENE.notRunning : TEXT.apiServer, { size: SMALL, colour: ink })),
   ];
   const message = said && chip(code(said.label, { size: SMALL }), { fill: SURFACE });
+  const warning = trouble && chip(note(trouble, BAD), { fill: BAD_SURFACE });
   return {
     ...{ id: 'apiserver', layer: 'card', ...area, term: 'API server', opens: 'control-plane' },
     marks: [
       ground(area, 9, isDown ? DOWN : { fill: BRAND }),
-      ...row(12, area.width - 6, area.height / 2, heading, [message], 8),
+      ...row(12, area.width - 6, area.height / 2, heading, [message, warning], 8),
     ],
-    label: `${SCENE.apiServer.title}, ${isDown ? SCENE.down : SCENE.running}`,
+    label: [SCENE.apiServer.title, isDown ? SCENE.down : SCENE.running, trouble].filter(Boolean).join(', '),
     selects: shown && { type: 'component', address: shown.address },
   };
 }

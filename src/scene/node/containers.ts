@@ -113,6 +113,8 @@ export function containerCard(
       [code(spec.image ?? '', { size: SMALL, colour: SOFT, isName: false })],
       [restarts && note(restarts, INK)],
     );
+    const sources = environmentSources(spec);
+    if (sources.length > 0) sheet.paragraph(WORDS.environment(sources.join(', ')), {}, 2);
     spoken.push(...troubleLines(context, sheet, container));
     if (details?.usage !== undefined) spoken.push(...meters(context, sheet, spec, details.usage));
     spoken.push(...probeLines(sheet, spec, details));
@@ -124,6 +126,15 @@ export function containerCard(
     action: { do: 'choose', name: choice, value: isOpen ? 'closed' : 'open' },
   };
   return sheet.finish(box, { fill: SURFACE, stroke: isWrong ? BAD : LINE, isDashed: state.is === 'waiting' });
+}
+
+function environmentSources({ envFrom = [], env = [] }: Container): string[] {
+  const all = [
+    ...envFrom.map(({ configMapRef, secretRef }) => [configMapRef, secretRef]),
+    ...env.map(({ valueFrom }) => [valueFrom?.configMapKeyRef, valueFrom?.secretKeyRef]),
+  ];
+  const names = all.flatMap(([map, secret]) => (map ? `ConfigMap ${map.name}` : secret ? `Secret ${secret.name}` : []));
+  return [...new Set(names)];
 }
 
 /** A meter is use against the limit, with a tick at the request. Without a limit it ends at what the machine has. */

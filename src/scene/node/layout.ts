@@ -56,7 +56,7 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
   const routes = routesCard(context, { ...whole, y: Math.max(runningEnd, bottom(rules[0])) + WIRED });
   const area = { ...frame.slot, height: bottom(routes[0]) + GAP - frame.slot.y };
   const tabsArea = rect(bar.x, bottom(area) + PAD, bar.width, TAB_HEIGHT);
-  const tabs = otherNodes(context, tabsArea);
+  const tabs = otherNodes(context, tabsArea, filter.open);
 
   const parts = { bar, kubelet, runtime, proxy, rules: rules[0], routes: routes[0], running, tabs, isWide };
   const { wires, labels } = wiring(context, parts);

@@ -1,8 +1,11 @@
 /** A node's interfaces and routes, and the other nodes to which they lead. */
 
-import { hueOf, INK, LINE, SOFT, SURFACE } from '../colours.ts';
+import { entryOf, rateOf } from '../../model/requests.ts';
+import { percentNow } from '../../model/tallies.ts';
+import { viewOf } from '../../model/views/components.ts';
+import { BAD, hueOf, INK, LINE, SOFT, SURFACE } from '../colours.ts';
 import { acting, CARD, ground, INSET } from '../drawing/boxes.ts';
-import { chip, code, group, type Item, icon, optional, row, SMALL, title } from '../drawing/row.ts';
+import { chip, code, group, type Item, type Items, icon, optional, row, SMALL, space, title } from '../drawing/row.ts';
 import { clamp, columns, type Rect } from '../geometry.ts';
 import { machinesOf } from '../machines/context.ts';
 import type { Box } from '../scene.ts';
@@ -39,8 +42,8 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
   const [address, hue] = [`cni@${node}`, hueOf('cni')];
   const sheet = new Sheet(slot);
   const device = group([title('eth0', 13), code(state.machine(node)?.internalIP ?? '', { size: SMALL })], GAP);
-  const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(1, note(TEXT.network.note))];
-  sheet.line(heading, [device], 22);
+  const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
+  sheet.line(heading, [...usersOf(context), space(8), device], 22);
   const routes = routesOf(context);
   const chips = routes.map(({ to, by }) =>
     chip(group([code(to, { size: SMALL }), icon('arrow', SOFT, 12), code(by, { size: SMALL, colour: SOFT })]), {
@@ -68,6 +71,19 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
   );
 }
 
+/** Where the requests of users come in, and how they have fared lately. */
+function usersOf({ state, users, node }: NodeContext): Items {
+  if (users?.isAsking !== true) return [];
+  const [entry, rate] = [entryOf(state, users), Math.round(rateOf(users))];
+  const failing = 100 - (percentNow(users.seconds) ?? 100);
+  return [
+    icon('users', SOFT),
+    optional(2, note(entry === node ? TEXT.network.usersHere(rate) : TEXT.network.users(rate, entry), INK)),
+    failing > 0 && optional(1, note(TEXT.network.failing(failing), BAD)),
+    entry === node && icon('arrow', SOFT, 12),
+  ];
+}
+
 function linesOf(items: readonly Item[], width: number): Item[][] {
   const lines: Item[][] = [];
   let used = Number.POSITIVE_INFINITY;
@@ -85,8 +101,8 @@ function linesOf(items: readonly Item[], width: number): Item[][] {
 const TAB_WIDTH = 165;
 const MOST_TABS = 6;
 
-/** The neighbouring nodes as tabs that open them. The rest are counted in a tab that leads to all machines. */
-export function otherNodes({ state, node }: NodeContext, area: Rect): Box[] {
+/** The neighbouring nodes as tabs that open them. The rest are counted in a tab that leads to all machines. Each says how many endpoints its rules have for `service`. */
+export function otherNodes({ state, node }: NodeContext, area: Rect, service?: string): Box[] {
   const all = machinesOf(state, 'control-plane', 'worker');
   const others = all.filter((name) => name !== node);
   if (others.length === 0) return [];
@@ -96,7 +112,7 @@ export function otherNodes({ state, node }: NodeContext, area: Rect): Box[] {
   const cells = columns(area, Math.min(room, others.length), 10);
   return cells.map((cell, i): Box => {
     const name = i < count ? others[first + i] : undefined;
-    const tab = (left: Item[], right: Item[] = []) => ({
+    const tab = (left: Items, right: Items = []) => ({
       ...cell,
       layer: 'card' as const,
       marks: [ground(cell, 8, CARD), ...row(10, cell.width - 10, cell.height / 2, left, right)],
@@ -107,9 +123,15 @@ export function otherNodes({ state, node }: NodeContext, area: Rect): Box[] {
     }
     const ip = optional(2, code(state.machine(name)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
     const called = { ...title(name, 13), cut: code(name, { size: SMALL }).cut };
+    const endpoints = service && viewOf(state.component(`machine@${name}`), 'machine')?.endpoints?.[service];
+    const rules =
+      endpoints && group([icon('filter', hueOf('kube-proxy'), 13), note(TEXT.network.rules(endpoints.length))]);
     return {
       id: `node/${name}`,
-      ...tab([optional(5, icon('machine', SOFT, 14)), called, ip], [statusItem(nodeStatus(state, name), SMALL)]),
+      ...tab(
+        [optional(5, icon('machine', SOFT, 14)), called, ip],
+        [rules && optional(1, rules), statusItem(nodeStatus(state, name), SMALL)],
+      ),
       label: TEXT.network.goTo(name),
       action: { do: 'open', view: `node/${name}` },
     };

@@ -72,6 +72,7 @@ function header(context: NodeContext, sheet: Sheet, pod: Pod, { key, details }: 
   ];
   const status = [
     text(said, { size: SMALL, colour, isBold: colour !== FAINT }),
+    pod.status?.phase && optional(1, note(WORDS.phase(pod.status.phase))),
     containers > 1 && !said.includes('/') && optional(3, note(WORDS.ready(ready, containers))),
   ];
   sheet.marks.push(

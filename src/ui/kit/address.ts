@@ -1,4 +1,4 @@
-import { isViewAddress, VIEW_NAMES } from '../../scene/view-addresses.ts';
+import { isViewAddress, VIEW_NAMES } from '../../model/view-addresses.ts';
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
 

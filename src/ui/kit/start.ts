@@ -1,5 +1,5 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
-import { FIRST_VIEW } from '../../scene/view-addresses.ts';
+import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
 import { type Grammar, LANGUAGE, readAddress, SEED, SPEED, VIEW, wholeNumber, wordFor } from './address.ts';

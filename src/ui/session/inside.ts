@@ -3,7 +3,7 @@ import { componentOf, hostOf } from '../../model/address.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Selection } from '../../model/selection.ts';
-import { isInside, isViewAddress } from '../../scene/view-addresses.ts';
+import { isInside, isViewAddress } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
 import { openView } from './view.ts';
 

@@ -39,7 +39,7 @@ export interface ContextMenu {
 
 export interface View {
   readonly selection: Selection | null;
-  /** The view that the stage shows, such as `machines`: see src/scene/view-addresses.ts. */
+  /** The view that the stage shows, such as `machines`: see src/model/view-addresses.ts. */
   readonly address: string;
   /** The view to which the way out of a node, a pod or the control plane leads. */
   readonly outer: string;

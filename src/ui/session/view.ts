@@ -1,6 +1,6 @@
 import { splitKey } from '../../model/keys.ts';
 import type { Link, Selection } from '../../model/selection.ts';
-import { isInside } from '../../scene/view-addresses.ts';
+import { isInside } from '../../model/view-addresses.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
 import type { DockTab, View } from './view-state.ts';

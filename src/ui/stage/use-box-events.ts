@@ -1,9 +1,9 @@
 /** One listener each for the clicks, keys and context menus of all boxes. */
 import { useReactFlow } from '@xyflow/react';
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useEffect } from 'react';
+import { isViewAddress } from '../../model/view-addresses.ts';
 import type { Point } from '../../scene/geometry.ts';
 import type { Action, Box, Scene } from '../../scene/scene.ts';
-import { isViewAddress } from '../../scene/view-addresses.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
 import { type LineTo, openView, select } from '../session/view.ts';

@@ -1,37 +1,24 @@
 import type { RunningComponent } from '../../../model/cluster.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { spaced } from '../panel/numbers.ts';
-import { ComponentLink, Facts, Folded, Meter, Section, Sure } from '../panel/parts.tsx';
+import { ComponentLink, Facts, Folded, Section, Sure } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import styles from './component.module.css';
 
 export function Containerd({ process }: { readonly process: RunningComponent<'containerd'> }) {
-  const { images, sandboxes, containers, running, pulls, network, memoryUsedBytes } = process.view;
+  const { sandboxes, containers, running, network, memoryUsedBytes } = process.view;
   return (
-    <>
-      <Section title={TEXT.status}>
-        <Facts
-          rows={[
-            [TEXT.sandboxes, spaced(sandboxes)],
-            [TEXT.containers, spaced(containers)],
-            [TEXT.containersRunning, spaced(running)],
-            [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
-            [TEXT.network, network],
-          ]}
-        />
-      </Section>
-      {pulls.length > 0 && (
-        <Section title={TEXT.pulls}>
-          {pulls.map(({ image, quarter }) => (
-            <div key={image} className={styles.pull}>
-              <code>{image}</code>
-              <Meter label={image} share={quarter / 4} />
-            </div>
-          ))}
-        </Section>
-      )}
-      <Folded title={`${TEXT.images} (${images.length})`}>{() => <CodeList lines={images} />}</Folded>
-    </>
+    <Section title={TEXT.status}>
+      <Facts
+        rows={[
+          [TEXT.sandboxes, spaced(sandboxes)],
+          [TEXT.containers, spaced(containers)],
+          [TEXT.containersRunning, spaced(running)],
+          [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
+          [TEXT.network, network],
+        ]}
+      />
+    </Section>
   );
 }
 

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { KubeletPod } from '../../../model/views/kubelet.ts';
-import { Badge } from '../../kit/Badge.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
@@ -9,13 +8,12 @@ import { useObject } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { virtualTime } from '../panel/api-time.ts';
 import { cpuText } from '../panel/numbers.ts';
-import { Facts, Meter, Note, ObjectLink, Section, Sure } from '../panel/parts.tsx';
+import { Facts, Note, ObjectLink, Section, Sure } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import styles from './component.module.css';
 
 export function Kubelet({ process }: { readonly process: RunningComponent<'kubelet'> }) {
-  const { registered, runtimeReady, networkReady, memoryPressure, requested, pods, podCount, pulls, probes } =
-    process.view;
+  const { registered, runtimeReady, networkReady, memoryPressure, requested, pods, podCount } = process.view;
   return (
     <>
       <Section title={TEXT.status}>
@@ -33,19 +31,6 @@ export function Kubelet({ process }: { readonly process: RunningComponent<'kubel
           ]}
         />
       </Section>
-      {pulls.length > 0 && (
-        <Section title={TEXT.pulls}>
-          {pulls.map(({ image, container, pod, doneBytes, totalBytes }) => (
-            <div key={`${pod} ${container}`} className={styles.pull}>
-              <code>{image}</code>
-              <small>
-                {bytesText(doneBytes)} / {bytesText(totalBytes)}
-              </small>
-              <Meter label={image} share={totalBytes === 0 ? 0 : doneBytes / totalBytes} />
-            </div>
-          ))}
-        </Section>
-      )}
       <Section title={`${TEXT.pods} (${podCount})`}>
         <Table
           label={TEXT.pods}
@@ -59,46 +44,11 @@ export function Kubelet({ process }: { readonly process: RunningComponent<'kubel
         />
         {pods.length > SHOWN && <Note>{TEXT.more(pods.length - SHOWN)}</Note>}
       </Section>
-      {probes.length > 0 && (
-        <Section title={TEXT.probes}>
-          <Table
-            label={TEXT.probes}
-            rows={probes.slice(0, SHOWN)}
-            rowKey={({ pod, container, type }) => `${pod} ${container} ${type}`}
-            columns={[
-              {
-                id: 'pod',
-                label: TEXT.pod,
-                cell: ({ pod, container }) => (
-                  <>
-                    <ObjectLink of={`Pod/${pod}`} /> <small>{container}</small>
-                  </>
-                ),
-              },
-              { id: 'type', label: TEXT.probe, cell: ({ type }) => type },
-              {
-                id: 'result',
-                label: TEXT.result,
-                cell: ({ last, result, run, output }) => (
-                  <span title={output}>
-                    <Badge tone={toneOf(last || result)}>{last || result}</Badge>
-                    {run > 1 && <small> ×{run}</small>}
-                  </span>
-                ),
-              },
-            ]}
-          />
-        </Section>
-      )}
     </>
   );
 }
 
 const SHOWN = 40;
-
-function toneOf(result: string): 'good' | 'bad' | 'unknown' {
-  return result === 'success' ? 'good' : result === 'unknown' || result === '' ? 'unknown' : 'bad';
-}
 
 function PodState({ pod: { containers, waiting, doing, stage, isStatic } }: { readonly pod: KubeletPod }) {
   const reasons = waiting.filter(({ reason }) => reason !== '');

@@ -56,6 +56,16 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
   expect((await run(session)).digest).toBe(digest);
 });
 
+it('a stop opens the view that it names, and going back restores the earlier one', async () => {
+  const shown = () => session.view.getState().address;
+  await openLesson(session, EXAMPLE.replace('  - name: Take one away\n', '$&    view: pod/default/$$pod\n'));
+  expect(shown()).toBe('machines');
+  await goTo(session, 1);
+  expect(shown()).toBe(`pod/default/${state().visits[1]?.names.pod}`);
+  await previous(session);
+  expect(shown()).toBe('machines');
+});
+
 it('a condition that never comes true is named, and nothing is done', async () => {
   await openLesson(session, EXAMPLE.replace('count: 3', 'count: 4'));
   await next(session);

@@ -1,7 +1,8 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
 import { LessonError } from '../../../model/lessons/calls.ts';
-import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
+import { filled, type Lesson, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
+import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
@@ -10,6 +11,7 @@ import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
+import { openView } from '../../session/view.ts';
 import {
   call,
   isAtEnd,
@@ -57,6 +59,9 @@ function subscribe(session: Session): void {
     const { lesson, index, phase, saysOnStage } = now;
     const stop = stopOf(now);
     if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
+    // Within a stop the reader may look elsewhere.
+    const view = viewOf(now);
+    if (view !== undefined && (index !== before.index || view !== viewOf(before))) openView(session, view);
     const lead = saysOnStage ? sentenceOf(now)?.replaceAll('`', '') : undefined;
     const points = phase === 'playing' ? undefined : stop?.look;
     direct(session, {
@@ -65,6 +70,12 @@ function subscribe(session: Session): void {
       says: lead === undefined ? undefined : { lead },
     });
   });
+}
+
+/** The address of the view that the current stop names; undefined until the values of its `$names` are known. */
+function viewOf({ lesson, index, visits }: LessonState): string | undefined {
+  const address = lesson && filled(viewAt(lesson, index), visits[index]?.names ?? {});
+  return address !== undefined && isViewAddress(address) ? address : undefined;
 }
 
 /** Opens a lesson, or its text, in a new cluster; false, with `problems` in the store and all else as it was, when it has mistakes. */

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { decidingStop, endpointsOf } from '../../../model/requests.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';
@@ -12,6 +12,7 @@ import { useSession } from '../../session/context.ts';
 import { stopFollowing } from '../../session/followed-request.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
+import { openView } from '../../session/view.ts';
 import { Why } from '../panel/Why.tsx';
 import { CallChain } from './CallChain.tsx';
 import { CALLS } from './calls-text.ts';
@@ -95,6 +96,7 @@ function Path({ request, startsAtCalls, follow, goBack }: PathProps) {
           <Button small icon="arrowLeft" label={STORY_TEXT.previous} disabled={place === 0} onClick={() => move(-1)} />
           <Button small look="primary" icon="arrowRight" label={STORY_TEXT.next} onClick={() => move(1)} />
           {STORY_TEXT.placeOf(place + 1, steps.length)}
+          <LookInside request={request} />
           <Button small look="plain" icon="close" label={goBack ? CALLS.back : TEXT.leave} onClick={end} />
           <p aria-live="polite">
             <Explained text={lead} />
@@ -123,6 +125,19 @@ function Path({ request, startsAtCalls, follow, goBack }: PathProps) {
       </div>
     </section>
   );
+}
+
+/** Opens the node whose rules chose the pod, with the rules that the request met lit. */
+function LookInside({ request }: { readonly request: FollowedRequest }) {
+  const session = useSession();
+  const node = decidingStop(request)?.place;
+  if (node === undefined) return null;
+  const open = (): void => {
+    stopFollowing(session);
+    openView(session, `node/${node}`);
+    session.view.setState({ choices: { request: `${request.id}` }, selection: null });
+  };
+  return <Button small look="plain" icon="search" label={TEXT.inFilter(node)} onClick={open} />;
 }
 
 const isAtPod = ({ what }: Step): boolean => what === 'served' || what === 'fails';

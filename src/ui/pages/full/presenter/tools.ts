@@ -1,4 +1,4 @@
-import { isInside } from '../../../../scene/view-addresses.ts';
+import { isInside } from '../../../../model/view-addresses.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { isPressable, isWriting } from '../../../features/actions/shortcuts.ts';
 import { MOVE_KEYS } from '../../../features/teach/notes-line.ts';
