@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../engine/index.ts';
+import type { Lease } from '../../model/api/generated/types.ts';
 import type { Focus } from '../focus.ts';
 import { answered } from '../testing/answered.ts';
 import { type Watched, watch } from '../testing/clusters.ts';
@@ -173,11 +174,9 @@ describe('the controllers', () => {
 
   it('say who holds the Lease', () => {
     const watched = clusterAfter([], { profile: 'ha' });
-    const lease = watched.cluster.run(
-      'kubectl get lease -n kube-system kube-scheduler -o jsonpath={.spec.holderIdentity}',
-    );
+    const lease = watched.cluster.get('Lease', 'kube-system', 'kube-scheduler') as Lease;
     expect(read(watched, 'scheduler', 'scheduler')).toContain(
-      `${lease.text.split('_')[0]} holds the Lease kube-scheduler`,
+      `${lease.spec?.holderIdentity?.split('_')[0]} holds the Lease kube-scheduler`,
     );
   });
 });
