@@ -1,5 +1,5 @@
 /** The lines between the units of a namespace: routes, inferred calls and calls that were seen. */
-import type { Pod, Service } from '../../model/api/generated/types.ts';
+import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { Template } from '../../model/api/pod-template.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import { type InferredCall, inferCalls } from '../../model/calls.ts';
@@ -76,6 +76,9 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
   }
   return { units, calls, missing };
 }
+
+/** A controller gives an Ingress its address when it begins to serve it. */
+export const isServed = ({ status }: Ingress): boolean => Boolean(status?.loadBalancer?.ingress?.length);
 
 /** The keys of the Services to which an Ingress routes. */
 export const routesOf = ({ object }: Pick<Unit, 'object'>): string[] =>

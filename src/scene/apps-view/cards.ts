@@ -8,7 +8,7 @@ import { bottom, type Rect, rect, right } from '../geometry.ts';
 import { podBox, statusOf } from '../machines/pods.ts';
 import type { Box, Paint } from '../scene.ts';
 import { summaryOf } from '../summaries.ts';
-import { type CallGraph, callText } from './calls.ts';
+import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, LINE_HEIGHT, nameOf, note, objectBox, paintOf, problemBoxes, tileBox, toggle } from './figure.ts';
@@ -165,8 +165,7 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
 function objectNote({ state }: AppsContext, { object }: Unit): Item {
   const summary = summaryOf(state, object);
   if (object.kind !== 'Ingress') return note(summary?.long ?? '', summary?.isBad ? BAD : FAINT);
-  const isServed = Boolean((object as Ingress).status?.loadBalancer?.ingress?.length);
-  return isServed ? code(summary?.long ?? '', { size: SMALL, isName: false }) : note(WORDS.ingress.waits);
+  return isServed(object as Ingress) ? code(summary?.long ?? '', { size: SMALL, isName: false }) : note(WORDS.ingress.waits);
 }
 
 function serviceNotes({ isElsewhere }: Unit, { service }: Port): [Item, Item] {

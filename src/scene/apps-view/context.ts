@@ -1,10 +1,11 @@
-import type { Ingress, Service } from '../../model/api/generated/types.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
+import type { Ingress, IngressRule, Service } from '../../model/api/generated/types.ts';
+import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
+import { keyOfObject } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 import { type Context, contextOf } from '../machines/context.ts';
-import { routesOf } from './calls.ts';
+import { isServed, routesOf } from './calls.ts';
 import { type Change, changesOf } from './changes.ts';
 
 export interface AppsContext extends Context {
@@ -33,15 +34,17 @@ export function appsContextOf(state: ClusterState, focus: Focus): AppsContext {
 
 const INGRESS_CONTROLLER = 'ingress-nginx';
 
-/** What users really call; or else a route, then a LoadBalancer or NodePort Service. */
+/** What users really call; or else a route that a controller serves, then a LoadBalancer or NodePort Service. */
 function entranceOf({ state, users, services }: Context): string | undefined {
-  const routes = state.keysOfKind('Ingress');
-  const called = users?.spec.from?.startsWith('Pod/') ? undefined : users?.service;
-  if (called !== undefined && (splitKey(called).namespace !== INGRESS_CONTROLLER || routes.length === 0)) return called;
-  const host = users?.spec.host ?? users?.spec.to ?? '';
-  const isAsked = (key: string): boolean =>
-    state.object<Ingress>(key)?.spec?.rules?.some((rule) => rule.host && host.includes(rule.host)) === true;
-  const ofType = (type: string): string | undefined =>
-    services.find((key) => !isSystemKey(key) && state.object<Service>(key)?.spec.type === type);
-  return routes.find(isAsked) ?? routes[0] ?? ofType('LoadBalancer') ?? ofType('NodePort');
+  const routes = objectsOf<Ingress>(state, state.keysOfKind('Ingress')).filter(isServed);
+  if (users === undefined || users.spec.from?.startsWith('Pod/')) {
+    const ofType = (type: string): string | undefined =>
+      services.find((key) => !isSystemKey(key) && state.object<Service>(key)?.spec.type === type);
+    return routes.map(keyOfObject)[0] ?? ofType('LoadBalancer') ?? ofType('NodePort');
+  }
+  if (users.service !== undefined && splitKey(users.service).namespace !== INGRESS_CONTROLLER) return users.service;
+  const host = users.spec.host || /^http:\/\/([^/:]*)/.exec(users.spec.to)?.[1];
+  const isAsked = ({ spec }: Ingress): boolean =>
+    (spec?.rules ?? [{}]).some((rule: IngressRule) => rule.host === undefined || rule.host === host);
+  return routes.filter(isAsked).map(keyOfObject)[0] ?? users.service;
 }

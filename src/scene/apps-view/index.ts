@@ -52,7 +52,7 @@ export const appsView: View = (state, focus, size) => {
   const drawn = new Set(open.flatMap(({ apps }) => apps.map(({ key }) => key)));
   const boxes = [
     ...controlStrip(context, rect(margin, GAP, inner, STRIP)),
-    ...(hasUsers ? usersBoxes(context, users) : []),
+    ...(hasUsers ? usersBoxes(context, users, context.entrance) : []),
     ...frames.boxes,
     ...moved(others, margin, end + GAP).boxes,
     ...nodeStrip(context, rect(margin, end + below - STRIP - GAP, inner, STRIP), drawn),

@@ -14,9 +14,9 @@ import type { Context } from './context.ts';
 import type { Layout } from './layout.ts';
 import { paragraph } from './part.ts';
 
-export function usersBoxes(context: Context, area: Rect): Box[] {
+/** `offered` is the key of the Service or Ingress to which its button sends requests. */
+export function usersBoxes(context: Context, area: Rect, offered = entrance(context)): Box[] {
   const { users, roles, hasControls, state } = context;
-  const offered = entrance(context);
   const says = saysOf(users, offered);
   const isStrip = area.height < 60;
   const isAsked = users !== undefined && users.total.sent > 0;
@@ -123,6 +123,7 @@ function entrance({ state, services, service, focus }: Context): string | undefi
 }
 
 function saysOf(users: UsersView | undefined, offered: string | undefined): string {
+  if (users === undefined && offered?.startsWith('Ingress/')) return TEXT.users.notYetRoute(splitKey(offered).name);
   if (users === undefined) return offered === undefined ? TEXT.users.nobody : TEXT.users.notYet(splitKey(offered).name);
   const { service, spec, total, isAsking } = users;
   const whom =

@@ -8,7 +8,7 @@ import { useMirror } from './selectors.ts';
 import type { Session } from './session.ts';
 
 /** Enough to see shares, few enough to follow one with the eye. */
-const PER_SECOND = 10;
+export const PER_SECOND = 10;
 
 export const useUsers = (): readonly UsersView[] => {
   const { mirror } = useSession();

@@ -2,7 +2,7 @@ import type { Action } from '../../../scene/scene.ts';
 import { attempt } from '../../session/cluster.ts';
 import { followOne } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';
-import { letUsersIn } from '../../session/users.ts';
+import { letUsersIn, PER_SECOND } from '../../session/users.ts';
 import { openBreak, openView, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 
@@ -20,7 +20,8 @@ export function perform(session: Session, action: Action): void {
       runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });
       break;
     case 'send-requests':
-      letUsersIn(session, action.service);
+      if (action.service.startsWith('Ingress/')) void sendThrough(session, action.service);
+      else letUsersIn(session, action.service);
       break;
     case 'follow':
       void followOne(session, { users: action.users, isBad: action.isBad, endpoint: action.endpoint });
@@ -42,4 +43,10 @@ export function perform(session: Session, action: Action): void {
     case 'scale':
       break;
   }
+}
+
+async function sendThrough(session: Session, ingress: string): Promise<void> {
+  const { someAddress } = await import('../requests/some-address.ts');
+  const { to, host } = someAddress(session.mirror, ingress);
+  letUsersIn(session, to, { perSecond: PER_SECOND, ...(host !== '' && { host }) });
 }
