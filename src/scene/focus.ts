@@ -22,7 +22,8 @@ export interface Focus {
   readonly answers?: Readonly<Record<string, unknown>>;
 }
 
-export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'>;
+export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'> &
+  Partial<Pick<Beat, 'fact'>>;
 
 /** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
 export function boxesFor(address: string): readonly string[] {

@@ -165,7 +165,9 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
 function objectNote({ state }: AppsContext, { object }: Unit): Item {
   const summary = summaryOf(state, object);
   if (object.kind !== 'Ingress') return note(summary?.long ?? '', summary?.isBad ? BAD : FAINT);
-  return isServed(object as Ingress) ? code(summary?.long ?? '', { size: SMALL, isName: false }) : note(WORDS.ingress.waits);
+  return isServed(object as Ingress)
+    ? code(summary?.long ?? '', { size: SMALL, isName: false })
+    : note(WORDS.ingress.waits);
 }
 
 function serviceNotes({ isElsewhere }: Unit, { service }: Port): [Item, Item] {

@@ -21,7 +21,7 @@ export interface Change {
   readonly values?: string;
 }
 
-/** An object shows one change: a new desired number before what follows from it. */
+/** An object shows one change: a new desired number, unless the step's sentence is about the pods that follow from it. */
 export function changesOf(state: ClusterState, step: Step | undefined): ReadonlyMap<string, Change> {
   const writes = (step?.messages ?? []).filter(
     ({ from, actor, label, sentAt }) =>
@@ -35,7 +35,9 @@ export function changesOf(state: ClusterState, step: Step | undefined): Readonly
   const written = state.captions.filter(
     ({ at, component }) => at >= first.sentAt && component === 'controller-manager',
   );
-  const all = [...acting, ...podCounts(state, written), ...valueChanges(written)];
+  const [pods, values] = [podCounts(state, written), valueChanges(written)];
+  const isOfPods = step?.fact?.say === 'pods-made' || step?.fact?.say === 'apps-pods-made';
+  const all = [...acting, ...(isOfPods ? [...values, ...pods] : [...pods, ...values])];
   return new Map(all.map((change) => [change.key, change]));
 }
 

@@ -19,6 +19,8 @@ import { controlStrip, foldedNamespaces, nodeStrip, STRIP } from './strips.ts';
 import { WORDS } from './text.ts';
 
 const GAP = 8;
+/** The stage has its credit in the lower right corner. */
+const FOOT = 14;
 const USERS: Size = { width: 164, height: 132 };
 const USERS_STRIP = 44;
 /** In a narrower room the users stand above the frames. */
@@ -36,7 +38,7 @@ export const appsView: View = (state, focus, size) => {
   const top = 2 * GAP + STRIP + (hasUsers && !isBeside ? USERS_STRIP + GAP : 0);
   const left = margin + (hasUsers && isBeside ? USERS.width + 14 : 0);
   const others = foldedNamespaces(context, folded, inner);
-  const below = (others.height > 0 ? others.height + GAP : 0) + STRIP + 2 * GAP;
+  const below = (others.height > 0 ? others.height + GAP : 0) + GAP + STRIP + FOOT;
   const room = { width: size.width - margin - left, height: Math.max(USERS.height, size.height - top - below) };
   const frames = moved(framesIn(context, open, room), left, top);
   const end = top + Math.max(room.height, frames.height);
@@ -55,7 +57,7 @@ export const appsView: View = (state, focus, size) => {
     ...(hasUsers ? usersBoxes(context, users, context.entrance) : []),
     ...frames.boxes,
     ...moved(others, margin, end + GAP).boxes,
-    ...nodeStrip(context, rect(margin, end + below - STRIP - GAP, inner, STRIP), drawn),
+    ...nodeStrip(context, rect(margin, end + below - STRIP - FOOT, inner, STRIP), drawn),
   ];
   const wires = [...frames.wires, ...(hasUsers && entrance ? [usersWire(context, users, entrance, isBeside)] : [])];
   const width = Math.max(size.width, left + frames.width + margin);
@@ -67,7 +69,8 @@ const MOST_OPEN = 3;
 /** A rollout makes an open card taller, which must not close it. So its height is judged by this figure alone. */
 const USUAL_OPEN_HEIGHT = 270;
 const OPEN_WIDTHS = [
-  { card: 372, port: 176 },
+  { card: 372, port: 196 },
+  { card: 340, port: 164 },
   { card: 310, port: 150 },
   { card: 270, port: 124 },
   { card: 216, port: 112 },
@@ -79,7 +82,7 @@ const MOST_FITTED = 24;
 function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], room: Size): Figure {
   const count = namespaces.reduce((sum, { apps }) => sum + apps.length, 0);
   const isTall = room.height >= 440;
-  const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[3];
+  const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
   if (count <= MOST_OPEN)
     for (const widths of OPEN_WIDTHS) {
       const frames = framesOf(context, namespaces, room, {

@@ -2,7 +2,7 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemNamespace, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { referencesOf } from '../../model/references.ts';
 import { type App, keyOfObject } from '../apps.ts';
@@ -30,45 +30,48 @@ const MOST_FRAMES = 6;
 /** So many objects that belong to no workload are drawn unasked, and so many at most. */
 const [FEW_LOOSE, MOST_LOOSE] = [3, 100];
 
-/** The namespace of the entrance comes first. */
 export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; folded: Namespace[] } {
-  const { state, focus, entrance, selected } = context;
-  const all = new Map<string, { name: string; apps: App[]; services: Service[] }>();
-  const named = (name = ''): { apps: App[]; services: Service[] } =>
-    all.get(name) ?? (all.set(name, { name, apps: [], services: [] }).get(name) as never);
-  if (entrance !== undefined) named(splitKey(entrance).namespace);
-  for (const app of context.apps.all) named(app.object.metadata.namespace).apps.push(app);
-  for (const service of objectsOf<Service>(state, state.keysOfKind('Service')))
-    if (keyOfObject(service) !== 'Service/default/kubernetes') named(service.metadata.namespace).services.push(service);
-  for (const key of state.keysOfKind('Namespace')) named(splitKey(key).name);
-  const wanted = [selected, entrance].map(
-    (key) => key && (key.startsWith('Namespace/') ? splitKey(key).name : splitKey(key).namespace),
-  );
+  const { focus, entrance, selected, apps } = context;
+  const wanted = [selected, entrance].map((key) => key && namespaceOf(key));
+  const isBare = !apps.all.some(isOwn);
+  const selectedApp = apps.of(selected);
   const open: OpenNamespace[] = [];
   const folded: Namespace[] = [];
-  let workloads = 0;
-  for (const whole of all.values()) {
+  let [workloads, frames] = [0, 0];
+  for (const whole of allNamespaces(context)) {
     const choice = focus.choices?.[`namespace/${whole.name}`];
     const own = isSystemNamespace(whole.name) ? installedIn(whole) : whole;
-    const hasRoom = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && open.length < MOST_FRAMES);
-    const isEmpty =
-      own.apps.length + own.services.length === 0 && (whole.name !== 'default' || context.apps.all.some(isOwn));
-    const isWanted = wanted.includes(whole.name);
-    if (choice === 'folded' || !(choice === 'open' || isWanted || (hasRoom && !isEmpty))) folded.push(whole);
-    else
-      open.push(
-        opened(
-          context,
-          choice === 'open' ||
-            (isWanted && isSystemKey(selected ?? '') && !own.apps.includes(context.apps.of(selected) as App)) ||
-            isEmpty
-            ? whole
-            : own,
-        ),
-      );
-    if (hasRoom) workloads += own.apps.length;
+    const isEmpty = own.apps.length + own.services.length === 0;
+    const hasRoom = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && frames < MOST_FRAMES);
+    const opensUnasked = isEmpty ? isBare && whole.name === 'default' : hasRoom;
+    if (opensUnasked) [workloads, frames] = [workloads + own.apps.length, frames + 1];
+    const isOpen = choice === undefined ? opensUnasked || wanted.includes(whole.name) : choice === 'open';
+    const showsAll = choice === 'open' || isEmpty || (selectedApp !== undefined && !isOwn(selectedApp));
+    if (isOpen) open.push(opened(context, showsAll ? whole : own));
+    else folded.push(whole);
   }
   return { open, folded };
+}
+
+function namespaceOf(key: string): string {
+  const { kind, namespace, name } = splitKey(key);
+  return kind === 'Namespace' ? name : namespace;
+}
+
+/** The namespace of the entrance comes first, and the others follow in the order of their first workloads. */
+function allNamespaces({ state, apps, entrance }: AppsContext): Namespace[] {
+  const all = new Map<string, { name: string; apps: App[]; services: Service[] }>();
+  const named = (name = ''): { apps: App[]; services: Service[] } => {
+    const found = all.get(name) ?? { name, apps: [], services: [] };
+    all.set(name, found);
+    return found;
+  };
+  if (entrance !== undefined) named(namespaceOf(entrance));
+  for (const app of apps.all) named(app.object.metadata.namespace).apps.push(app);
+  for (const service of objectsOf<Service>(state, state.keysOfKind('Service')))
+    if (keyOfObject(service) !== 'Service/default/kubernetes') named(service.metadata.namespace).services.push(service);
+  for (const key of state.keysOfKind('Namespace')) named(namespaceOf(key));
+  return [...all.values()];
 }
 
 /** In a namespace of the cluster itself, what people have applied carries kubectl's annotation. */

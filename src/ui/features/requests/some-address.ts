@@ -5,7 +5,10 @@ const takesWebPort = (pod: Pod | undefined): boolean =>
   pod?.spec?.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort === 80)) ?? false;
 
 /** An address to begin with: the first host and path of an Ingress, on a node where a pod takes port 80. */
-export function someAddress(mirror: Mirror, ingress = mirror.keysOfKind('Ingress')[0]): { readonly to: string; readonly host: string } {
+export function someAddress(
+  mirror: Mirror,
+  ingress = mirror.keysOfKind('Ingress')[0],
+): { readonly to: string; readonly host: string } {
   const [rule] = mirror.object<Ingress>(ingress ?? '')?.spec?.rules ?? [];
   const controller =
     rule &&

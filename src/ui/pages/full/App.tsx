@@ -22,6 +22,7 @@ import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
 import { Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
 import { TopBar, WITH_BREADCRUMB } from './TopBar.tsx';
+import { OtherView } from './ViewSwitch.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
@@ -239,6 +240,7 @@ function OnPhone({ stage }: ArrangementProps) {
         )}
       </main>
       <nav className={styles.tabBar} aria-label={TEXT.besideDiagram}>
+        <OtherView className={styles.phoneTab} />
         {PHONE_TABS.map(({ sheet: tab, icon, label }) => (
           <Button
             key={tab}

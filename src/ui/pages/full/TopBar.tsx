@@ -70,7 +70,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         {!isPhone && <ClassButton />}
       </div>
       <TimeControls />
-      <ViewSwitch isPhone={isPhone} />
+      {!isPhone && <ViewSwitch />}
       {hasBreadcrumb && <Breadcrumb isInBar />}
       <div className={styles.end}>
         <Health />

@@ -1,22 +1,27 @@
 import type { ReactNode } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
 import { openView } from '../../session/view.ts';
 import { TEXT } from './parts/text.ts';
 import styles from './TopBar.module.css';
 
-/** "Machines | Apps". The views inside a machine count as Machines. A phone has room only for the way to the other. */
-export function ViewSwitch({ isPhone }: { readonly isPhone: boolean }): ReactNode {
+/** The views inside a machine count as Machines. */
+const useShown = (): 'apps' | 'machines' => useView(({ address }) => (address === 'apps' ? 'apps' : 'machines'));
+
+/** "Machines | Apps". A narrow bar has room only for the way to the other view. */
+export function ViewSwitch(): ReactNode {
   const session = useSession();
-  const shown = useView(({ address }) => (address === 'apps' ? 'apps' : 'machines'));
-  const offered = (['machines', 'apps'] as const).filter((view) => !isPhone || view !== shown);
+  const shown = useShown();
+  if (useMedia('(max-width: 1099px)')) return <OtherView />;
   return (
     <fieldset className={styles.views} aria-label={TEXT.views.title}>
-      {offered.map((view) => (
+      {(['machines', 'apps'] as const).map((view) => (
         <button
-          key={isPhone ? 'other' : view}
+          key={view}
           type="button"
-          aria-pressed={isPhone ? undefined : view === shown}
+          aria-pressed={view === shown}
           title={`${TEXT.views[view]} (V)`}
           onClick={() => openView(session, view)}
         >
@@ -24,5 +29,15 @@ export function ViewSwitch({ isPhone }: { readonly isPhone: boolean }): ReactNod
         </button>
       ))}
     </fieldset>
+  );
+}
+
+export function OtherView({ className }: { readonly className?: string }): ReactNode {
+  const session = useSession();
+  const other = useShown() === 'apps' ? 'machines' : 'apps';
+  return (
+    <Button look="plain" className={className} onClick={() => openView(session, other)}>
+      {TEXT.views[other]}
+    </Button>
   );
 }

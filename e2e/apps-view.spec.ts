@@ -1,0 +1,46 @@
+import { expect, test } from '@playwright/test';
+import { button } from './free-play.ts';
+
+test.use({ viewport: { width: 1600, height: 1000 } });
+
+const BLOG = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: blog}
+spec:
+  selector: {matchLabels: {app: blog}}
+  template:
+    metadata: {labels: {app: blog}}
+    spec:
+      containers:
+      - {name: blog, image: nginx, env: [{name: DB_HOST, value: db}], envFrom: [{secretRef: {name: password}}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 3306}]}}
+`;
+
+test('the Apps view shows why an app does not start, and keeps the selection when the view changes', async ({
+  page,
+}) => {
+  await page.goto('index.html?seed=1&speed=30');
+  await button(page, 'YAML').first().click();
+  const editor = page.getByRole('textbox', { name: 'Manifest' });
+  await editor.fill(BLOG);
+  await editor.press('Control+Enter');
+  await page.getByRole('button', { name: 'Apps', exact: true }).click();
+
+  const diagram = page.getByRole('application');
+  const pod = diagram.getByRole('button', { name: /^Pod blog-.*CreateContainerConfigError/ });
+  await expect(pod).toBeVisible();
+  await expect(diagram.locator('.react-flow__edge title')).toContainText('inferred from DB_HOST=db');
+  await diagram.getByRole('button', { name: 'Secret password, does not exist' }).press('Enter');
+  await expect(page.getByRole('heading', { name: 'Used by' })).toBeVisible();
+
+  await page.keyboard.press('/');
+  await page.getByLabel('Name or label').fill('pod blog');
+  await page.getByLabel('Name or label').press('Enter');
+  await expect(pod).toHaveAttribute('aria-pressed', 'true');
+
+  await page.keyboard.press('v');
+  await expect(diagram).toHaveAttribute('data-view', 'machines');
+  await expect(pod).toHaveAttribute('aria-pressed', 'true');
+});
