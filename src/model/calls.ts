@@ -88,11 +88,15 @@ function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Te
     );
   // The app's own containers come first, so that an init container that only waits for a Service is not the source.
   const containers = containersOf(template).toReversed();
-  return [...containers.flatMap((container) => settingsOfContainer(container, dataOf)), ...files];
+  return [
+    ...containers.flatMap((container) => settingsOfContainer(container, workload.metadata.namespace, dataOf)),
+    ...files,
+  ];
 }
 
 function settingsOfContainer(
   { env = [], envFrom = [], command = [], args = [] }: Container,
+  namespace: string | undefined,
   dataOf: (configMap?: string) => Readonly<Record<string, string>>,
 ): Setting[] {
   const variables = new Map<string, Setting>();
@@ -106,7 +110,10 @@ function settingsOfContainer(
     const data = from && dataOf(from.name);
     if (from && data && Object.hasOwn(data, from.key))
       variables.set(name, { name, value: data[from.key] ?? '', in: 'env', configMap: from.name });
-    else variables.set(name, { name, value: expand(value), in: 'env' });
+    else if (valueFrom === undefined) variables.set(name, { name, value: expand(value), in: 'env' });
+    else if (valueFrom.fieldRef?.fieldPath === 'metadata.namespace')
+      variables.set(name, { name, value: namespace ?? 'default', in: 'env' });
+    else variables.delete(name);
   }
   return [...variables.values(), { name: 'command', value: expand([...command, ...args].join(' ')), in: 'command' }];
 }
@@ -136,6 +143,8 @@ function* mentionsIn(value: string, name: string, where: CallSource['in']): Gene
     const [host = '', digits] = word.split(':');
     // What comes before an `@` is a user and a password.
     if (/^[^\s/@,"']*@/.test(value.slice(index, index + CONTEXT))) continue;
+    // A name that goes on with a variable is not known.
+    if (value[index + word.length] === '$' || /[)}]$/.test(before)) continue;
     const port = digits === undefined ? undefined : Number(digits);
     const isWhole = isVariable && /^(?:[\w.:-]+,)*$/.test(before) && /^(?:,|$)/.test(value.slice(index + word.length));
     const isSpelledOut = /\.svc(?:\.|$)/.test(host);
@@ -157,7 +166,7 @@ function serviceNamed(store: ObjectStore, host: string, own: string): [namespace
   const labels = short.split('.');
   const [last = '', beforeLast = ''] = labels.toReversed();
   if (labels.length === 1) return LABEL.test(host) && !NO_SERVICES.includes(host) ? [own, host] : undefined;
-  if (labels.length > 3 || !LABEL.test(beforeLast)) return undefined;
+  if (labels.length > 3 || labels.includes('') || !LABEL.test(beforeLast)) return undefined;
   if (short !== host || store.get('Namespace', '', last) !== undefined) return [last, beforeLast];
   const headless = labels.length === 2 ? (store.get('Service', own, last) as Service | undefined) : undefined;
   return headless?.spec.clusterIP === 'None' ? [own, last] : undefined;

@@ -106,12 +106,19 @@ describe('inferred calls', () => {
     ['DNS', 'kube-dns.kube-system.svc.cluster.local', ['kube-system/kube-dns']],
     ['CART_ADDR', 'cart:7070', ['default/cart?']],
     ['API', 'http://api/web', ['default/api?']],
+    ['API', 'http://api-$(STAGE):80', []],
+    ['API', 'http://api.$(SPACE).svc', []],
     ['DB_NAME', 'db', []],
     ['API_URL', 'https://example.com/web', []],
     ['DB_HOST', 'localhost', []],
     ['DB_HOST', '10.0.0.1:5432', []],
     ['GREETING', 'welcome to the web', []],
   ])('%s=%s', (name, value, wanted) => expect(callsOf({ env: [{ name, value }] })).toEqual(wanted));
+
+  it('know the namespace of the downward API', () => {
+    const own = { name: 'NS', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } };
+    expect(callsOf({ env: [own], args: ['--store=db.$(NS).svc'] })).toEqual(['default/db']);
+  });
 
   it.each([
     ['until nc -z db 5432; do echo web; done', ['default/db']],

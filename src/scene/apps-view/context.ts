@@ -1,4 +1,5 @@
 import type { Ingress, IngressRule, Service } from '../../model/api/generated/types.ts';
+import { inferCalls } from '../../model/calls.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { type ObjectStore, storeOf } from '../../model/object-store.ts';
@@ -24,7 +25,7 @@ export function appsContextOf(state: ClusterState, focus: Focus): AppsContext {
   const route = entrance?.startsWith('Ingress/') ? state.object(entrance) : undefined;
   return {
     ...context,
-    service: route === undefined ? entrance : routesOf({ object: route })[0],
+    service: route === undefined ? (entrance ?? frontOf(context)) : routesOf({ object: route })[0],
     store: storeOf(state),
     selected: focus.selection?.type === 'object' ? focus.selection.key : undefined,
     entrance,
@@ -32,6 +33,17 @@ export function appsContextOf(state: ClusterState, focus: Focus): AppsContext {
   };
 }
 
+/** Where nothing is open to the outside, users are offered the Service of the app that calls the most others. */
+function frontOf({ state, apps, services }: Context): string | undefined {
+  const callsOf = (service: string): number => {
+    const app = apps.of(service);
+    return app === undefined ? 0 : inferCalls(storeOf(state), app.object).length;
+  };
+  const counts = services.slice(0, MOST_CANDIDATES).map(callsOf);
+  return services[counts.indexOf(Math.max(...counts))];
+}
+
+const MOST_CANDIDATES = 20;
 const INGRESS_CONTROLLER = 'ingress-nginx';
 
 /** What users really call; or else a route that a controller serves, then a LoadBalancer or NodePort Service. */

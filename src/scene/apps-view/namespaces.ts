@@ -93,7 +93,9 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
     ports.sort((one, other) => Number(other.key === entrance) - Number(one.key === entrance));
   const loose = looseIn(context, namespace);
   const choice = focus.choices?.[`objects/${name}`];
-  const showsLoose = choice === undefined ? loose.length <= FEW_LOOSE && apps.length <= FEW_LOOSE : choice === 'yes';
+  // A ServiceAccount's tile names its roles already.
+  const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !loose.some(({ kind }) => kind.startsWith('Role'));
+  const showsLoose = choice === undefined ? isFew : choice === 'yes';
   const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);
   return {
     ...namespace,

@@ -205,7 +205,7 @@ function podRow(context: AppsContext, pod: Pod, area: Rect, port: Port | undefin
   const node = pod.spec.nodeName && optional(2, note(`· ${pod.spec.nodeName}`));
   const status = note(said, colour);
   const words = isTall
-    ? [...row(from, to, 12, [called], [first]), ...row(from, to, 30, [status, node], [second], 4)]
+    ? [...row(from, to, 12, [called], [second && first]), ...row(from, to, 30, [status, node], [second ?? first], 4)]
     : row(from, to, 12, [colour === FAINT ? called : optional(1, called), style.look !== 'running' && status], [first]);
   return podBox(context, pod, area, [
     ground(area, isTall ? 8 : 6, { fill: SURFACE, stroke, isDashed: isOver }),

@@ -41,7 +41,8 @@ export function portBox(context: AppsContext, port: Port, area: Rect, words: rea
 export function closedPort(context: AppsContext, port: Port, area: Rect, isNamed: boolean): Box {
   const { service } = port;
   const to = area.width - 4;
-  const number = code(portText(service), { size: SMALL, isName: false });
+  const numbers = [portText(service), portText(service).split(' ')[0] ?? ''];
+  const [all, first] = numbers.map((words) => code(words, { size: SMALL, isName: false })) as [Item, Item];
   const words =
     area.width < 50
       ? centred(0, area.width, ANCHOR, [icon('service', HUE)])
@@ -51,7 +52,7 @@ export function closedPort(context: AppsContext, port: Port, area: Rect, isNamed
             7,
             to,
             29,
-            [isNamed && note(isOpenToOutside(service) ? typeOf(service) : 'Service'), optional(1, number)],
+            [isNamed && note(isOpenToOutside(service) ? typeOf(service) : 'Service'), optional(1, all, first)],
             [],
             3,
           ),

@@ -39,7 +39,8 @@ export function shorten(text: string, type: Type, width: number, isName = false)
   const tail =
     last > 0 && text.length - last <= 9 ? text.slice(last) : isName ? (/\d{1,3}$/.exec(text)?.[0] ?? '') : '';
   const before = text.lastIndexOf('-', last - 1);
-  if (before > 0 && fits(`${text.slice(0, before)}-…${tail}`)) return `${text.slice(0, before)}-…${tail}`;
+  if (before > 0 && tail.startsWith('-') && fits(`${text.slice(0, before)}-…${tail}`))
+    return `${text.slice(0, before)}-…${tail}`;
   const most = Math.min(text.length - tail.length - 1, Math.floor(width / (type.size * 0.25)));
   for (let kept = most; kept >= (isName ? 3 : 1); kept--) {
     const shorter = `${text.slice(0, kept).trimEnd()}…${tail}`;

@@ -39,7 +39,7 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
   if (!isAsked) {
     const words = isStrip
       ? row(from, to, 22, [...name, optional(1, text(says, { size: SMALL }))], [taken])
-      : [...row(from, to, 20, name), ...paragraph(says, rect(from, 34, to - from, 60))];
+      : [...row(from, to, 20, name), ...paragraph(says, rect(from, 34, to - from, Math.max(60, area.height - 68)))];
     marks.push(...words);
   } else {
     const rate = optional(4, text(TEXT.users.rate(rateOf(users)), { size: SMALL }));
