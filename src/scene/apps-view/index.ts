@@ -22,6 +22,7 @@ const GAP = 8;
 /** The stage has its credit in the lower right corner. */
 const FOOT = 14;
 const USERS: Size = { width: 164, height: 132 };
+const PHONE = 600;
 const USERS_STRIP = 44;
 /** In a narrower room the users stand above the frames. */
 const LEAST_BESIDE = 1100;
@@ -29,7 +30,7 @@ const LEAST_BESIDE = 1100;
 export const appsView: View = (state, focus, size) => {
   const context = appsContextOf(state, focus);
   const { open, folded } = namespacesOf(context);
-  const margin = size.width < 600 ? GAP : 16;
+  const margin = size.width < PHONE ? GAP : 16;
   const inner = size.width - 2 * margin;
   const hasUsers =
     context.shows('users') &&
@@ -84,7 +85,8 @@ function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], ro
   const isTall = room.height >= 440;
   const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
   if (count <= MOST_OPEN)
-    for (const widths of OPEN_WIDTHS) {
+    // The narrowest cards cut most names, so they are only for a phone.
+    for (const widths of room.width < PHONE ? OPEN_WIDTHS : OPEN_WIDTHS.slice(0, -1)) {
       const frames = framesOf(context, namespaces, room, {
         closed: USUAL_CARD,
         open: { ...widths, isTall },

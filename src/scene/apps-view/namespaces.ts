@@ -9,7 +9,7 @@ import { type App, keyOfObject } from '../apps.ts';
 import { type CallGraph, callGraph } from './calls.ts';
 import type { AppsContext } from './context.ts';
 import { guardsOf, isGiven } from './notes.ts';
-import { plainUnit, selectsApp, unitsOf } from './units.ts';
+import { type Port, plainUnit, selectsApp, unitsOf } from './units.ts';
 
 export interface Namespace {
   readonly name: string;
@@ -89,8 +89,9 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const { store, focus, selected, entrance } = context;
   const { name, apps, services } = namespace;
   const units = unitsOf(store, apps, services, name);
-  for (const { ports } of units)
-    ports.sort((one, other) => Number(other.key === entrance) - Number(one.key === entrance));
+  // A card opens its first port, which should be the one that requests come through.
+  const rankOf = ({ key, differsIn }: Port): number => (key === entrance ? 0 : differsIn === undefined ? 1 : 2);
+  for (const { ports } of units) ports.sort((one, other) => rankOf(one) - rankOf(other));
   const loose = looseIn(context, namespace);
   const choice = focus.choices?.[`objects/${name}`];
   // A ServiceAccount's tile names its roles already.
