@@ -1,4 +1,5 @@
 import type { Fact } from '../words/facts.ts';
+import type { ApplyResult } from './act.ts';
 import type { KubernetesObject, ObjectRef } from './api/object.ts';
 import type { Cause, Consequences, Trace } from './causes.ts';
 import type { FaultKind } from './faults.ts';
@@ -43,6 +44,8 @@ export type Query =
   | { readonly ask: 'completions'; readonly id: string; readonly line: string }
   /** The objects in a text, which is not applied. */
   | { readonly ask: 'outline'; readonly text: string }
+  /** What applying a text would give now. It is tried in a copy of the cluster. */
+  | { readonly ask: 'preview'; readonly text: string }
   | { readonly ask: 'faultKinds' }
   /** Inputs from that place on, if that is still the branch; otherwise all. */
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
@@ -88,6 +91,7 @@ export interface QueryAnswers {
   readonly terminal: TerminalView;
   readonly completions: readonly string[];
   readonly outline: ManifestOutline;
+  readonly preview: readonly ApplyResult[];
   /** What can be broken, and how, by name. */
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */

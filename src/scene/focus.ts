@@ -1,5 +1,6 @@
 /** What the reader is looking at, apart from the cluster's state. */
 import { componentOf, hostOf } from '../model/address.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
 import type { Selection } from '../model/selection.ts';
 import type { Beat } from '../model/story.ts';
 
@@ -16,6 +17,8 @@ export interface Focus {
   readonly reached?: readonly string[];
   /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
   readonly choices?: Readonly<Record<string, string>>;
+  /** Objects that are not applied. The Apps view draws them among the others. */
+  readonly preview?: readonly KubernetesObject[];
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */

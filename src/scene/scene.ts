@@ -62,6 +62,8 @@ export type Action =
   | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly step: number }
   | { readonly do: 'send-requests'; readonly service: string }
   | { readonly do: 'follow'; readonly users: string; readonly isBad: boolean; readonly endpoint?: string }
+  | { readonly do: 'follow-calls'; readonly isOn: boolean }
+  | { readonly do: 'switch-call'; readonly id: string; readonly isOn: boolean }
   /** Without an id there are several faults to choose from. */
   | { readonly do: 'heal'; readonly id?: string }
   | { readonly do: 'ask-for-address'; readonly services: readonly string[] }
@@ -131,6 +133,8 @@ export interface Wire {
   readonly colour: Colour;
   readonly width: number;
   readonly isDashed?: boolean;
+  /** What a click does. The keyboard needs another way to it. */
+  readonly action?: Action;
   readonly start?: WireEnd;
   readonly end?: WireEnd;
   /** Shown when the pointer rests on it. */

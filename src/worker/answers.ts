@@ -47,6 +47,8 @@ export function answerOf(
       return cluster.completions(query.id, query.line);
     case 'outline':
       return outlineOf(query.text);
+    case 'preview':
+      return cluster.fork().apply(query.text);
     case 'faultKinds':
       return FAULT_KINDS;
     case 'run':

@@ -2,7 +2,7 @@
 import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { Template } from '../../model/api/pod-template.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
-import { type InferredCall, inferCalls } from '../../model/calls.ts';
+import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../model/calls.ts';
 import type { UsersView } from '../../model/cluster.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
 import { policiesAgainst } from '../../model/network-policies.ts';
@@ -10,7 +10,8 @@ import type { ObjectStore } from '../../model/object-store.ts';
 import { podTemplateOf, referencesOf } from '../../model/references.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { percentNow } from '../../model/tallies.ts';
-import { BAD, INK, SOFT, WIRE } from '../colours.ts';
+import type { CallTally } from '../../model/views/users.ts';
+import { BAD, INK, OUTLINE, SOFT, WIRE } from '../colours.ts';
 import type { Point } from '../geometry.ts';
 import type { Wire } from '../scene.ts';
 import type { AppsContext } from './context.ts';
@@ -24,8 +25,17 @@ export interface Call {
   /** An Ingress's route is neither inferred nor seen. */
   readonly inferred?: InferredCall;
   readonly seen?: UsersView;
+  /** Present while the users' requests continue along calls, if they can follow this one. */
+  readonly followed?: Followed;
   /** The key of a NetworkPolicy that forbids it. */
   readonly blockedBy?: string;
+}
+
+interface Followed {
+  readonly id: string;
+  readonly isOn: boolean;
+  /** Absent until a request has made the call. */
+  readonly tally?: CallTally;
 }
 
 export interface CallGraph {
@@ -71,11 +81,27 @@ export function callGraph(context: AppsContext, own: readonly Unit[]): CallGraph
         const callee = to.app ?? (to.isElsewhere ? apps.of(key) : undefined);
         const ends = [from.app, callee].map((app) => app && podTemplateIn(app.object));
         const blockedBy = blockingPolicy(store, ends[0], ends[1], port.service, call?.port);
-        calls.push({ from, to, port, inferred: call, seen: latest, blockedBy });
+        const followed = call && followedCall(context, from, call, port.service);
+        calls.push({ from, to, port, inferred: call, followed, seen: latest, blockedBy });
       }
   }
   return { units, calls, missing };
 }
+
+function followedCall(
+  { users }: AppsContext,
+  { app }: Unit,
+  call: InferredCall,
+  service: Service,
+): Followed | undefined {
+  if (app === undefined || !users?.spec.followsCalls || portOfCall(call, service) === undefined) return undefined;
+  const tally = users.calls?.find(({ from, to }) => from === app.key && to === call.service);
+  return { id: callId(app.key, call.service), isOn: isCallMade(users.spec, app.key, call), tally };
+}
+
+export const wasSeen = ({ seen, followed }: Call): boolean => seen !== undefined || followed?.tally !== undefined;
+
+const fails = ({ seen, followed }: Call): boolean => isFailing(seen) || Boolean(followed?.tally?.lately.failed);
 
 /** A controller gives an Ingress its address when it begins to serve it. */
 export const isServed = ({ status }: Ingress): boolean => Boolean(status?.loadBalancer?.ingress?.length);
@@ -120,13 +146,16 @@ export function sourceText({ source: { text, configMap } }: InferredCall): strin
 }
 
 /** What a call is, how it is known and how it fares. */
-export function callText({ state }: AppsContext, { from, port, inferred, seen, blockedBy }: Call): string {
+export function callText({ state }: AppsContext, call: Call): string {
+  const { from, port, inferred, seen, followed, blockedBy } = call;
   const { name } = port.service.metadata;
   const isRefused = port.service.spec.selector && !endpointsOf(state, port.key).some(({ isReady }) => isReady);
   return [
     seen && WORDS.call.wasSeen(name),
-    isFailing(seen) && WORDS.call.fails,
     inferred && (seen ? sourceText(inferred) : WORDS.call.inferredFrom(name, sourceText(inferred))),
+    followed && !followed.isOn && WORDS.call.isOff,
+    followed?.tally && WORDS.call.assumed,
+    fails(call) && WORDS.call.fails,
     from.app === undefined && WORDS.ingress.routes(name),
     blockedBy && WORDS.call.blocked(splitKey(blockedBy).name, from.object.metadata.name),
     isRefused && WORDS.call.refused,
@@ -136,15 +165,22 @@ export function callText({ state }: AppsContext, { from, port, inferred, seen, b
 }
 
 export function callWire(context: AppsContext, call: Call, points: readonly Point[]): Wire {
-  const { from, to, port, inferred, seen, blockedBy } = call;
-  const isBad = blockedBy !== undefined || isFailing(seen);
+  const { from, to, port, inferred, seen, followed, blockedBy } = call;
+  const isBad = blockedBy !== undefined || fails(call);
+  // The cross is where a chain breaks. The calls before it arrive, and get an error back.
+  const isStopped = isBad && followed?.tally?.failure?.because !== 'call-failed';
+  const isOff = followed?.isOn === false;
   const isSelected = [from.id, to.id, port.key].includes(context.selected ?? '');
+  const quiet = wasSeen(call) ? SOFT : isOff ? OUTLINE : WIRE;
+  const control = context.hasControls ? followed : undefined;
+  const hint = control && (isOff ? WORDS.call.turnOn : WORDS.call.turnOff);
   return {
     ...{ id: `call/${from.id}/${port.id}`, from: from.id, to: port.id, points },
-    colour: isBad ? BAD : isSelected ? INK : seen ? SOFT : WIRE,
-    width: isBad || isSelected || seen?.isAsking ? 2 : 1.3,
-    isDashed: inferred !== undefined && seen === undefined,
-    end: isBad ? 'cross' : 'arrow',
-    tooltip: callText(context, call),
+    colour: isBad ? BAD : isSelected ? INK : quiet,
+    width: isBad ? 2.5 : isSelected || seen?.isAsking ? 2 : 1.3,
+    isDashed: inferred !== undefined && !wasSeen(call),
+    end: isStopped ? 'cross' : isOff ? undefined : 'arrow',
+    tooltip: [callText(context, call), hint].filter(Boolean).join(' '),
+    action: control && { do: 'switch-call', id: control.id, isOn: isOff },
   };
 }

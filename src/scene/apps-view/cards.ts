@@ -7,10 +7,9 @@ import { code, either, type Item, optional, pod as podItem, row, SMALL, text } f
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import { podBox, statusOf } from '../machines/pods.ts';
 import type { Box, Paint } from '../scene.ts';
-import { summaryOf } from '../summaries.ts';
 import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
-import type { AppsContext } from './context.ts';
+import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, LINE_HEIGHT, nameOf, note, objectBox, paintOf, problemBoxes, tileBox, toggle } from './figure.ts';
 import { guardsOf, missingOf, problemsOf } from './notes.ts';
 import { closedPort, isOpenToOutside, PORT_HEIGHT, portBox, portText, typeOf } from './ports.ts';
@@ -61,7 +60,7 @@ export function workloadBox(
   area: Rect,
   words: Box['marks'],
 ): Box {
-  const summary = summaryOf(context.state, app.object);
+  const summary = summaryIn(context, app.object);
   const trouble = troubleOf(context, app);
   const isDown = summary?.isBad || (trouble !== undefined && summary?.counts?.actual === 0);
   const paint: Paint = isDown ? { ...acting(CARD, BAD), strokeWidth: 1.5 } : paintOf(context, app.key);
@@ -75,7 +74,7 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
   const { kind, metadata } = app.object;
   const left = portWidthOf(unit, size);
   const area = rect(left, 0, size.card, Math.max(CARD_HEIGHT, 12 + unit.ports.length * (PORT_HEIGHT + 4) - 4));
-  const summary = summaryOf(state, app.object);
+  const summary = summaryIn(context, app.object);
   const trouble = troubleOf(context, app);
   const fitting = Math.floor((size.card - 40) / GLYPH_PITCH);
   const shown = app.pods.slice(
@@ -156,14 +155,14 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
           key,
           area,
           [ground(area, 10, paintOf(context, key)), ...words],
-          [summaryOf(context.state, object)?.long],
+          [summaryIn(context, object)?.long],
         )
       : portBox(context, port, area, words);
   return withFlaws(context, unit, graph, { ...area, boxes: [box], wires: [] });
 }
 
-function objectNote({ state }: AppsContext, { object }: Unit): Item {
-  const summary = summaryOf(state, object);
+function objectNote(context: AppsContext, { object }: Unit): Item {
+  const summary = summaryIn(context, object);
   if (object.kind !== 'Ingress') return note(summary?.long ?? '', summary?.isBad ? BAD : FAINT);
   return isServed(object as Ingress)
     ? code(summary?.long ?? '', { size: SMALL, isName: false })

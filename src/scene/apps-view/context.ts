@@ -1,4 +1,5 @@
 import type { Ingress, IngressRule, Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { inferCalls } from '../../model/calls.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
@@ -6,11 +7,16 @@ import { type ObjectStore, storeOf } from '../../model/object-store.ts';
 import { keyOfObject } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 import { type Context, contextOf } from '../machines/context.ts';
+import { summaryOf } from '../summaries.ts';
 import { isServed, routesOf } from './calls.ts';
 import { type Change, changesOf } from './changes.ts';
+import { withPreview } from './preview.ts';
+import { WORDS } from './text.ts';
 
 export interface AppsContext extends Context {
   readonly store: ObjectStore;
+  /** The keys of the objects in `state` that are not applied. */
+  readonly previewed: ReadonlySet<string>;
   /** The key of the selected object. */
   readonly selected: string | undefined;
   /** The key of the Ingress or Service at which users come in, or would. */
@@ -19,7 +25,8 @@ export interface AppsContext extends Context {
   readonly changes: ReadonlyMap<string, Change>;
 }
 
-export function appsContextOf(state: ClusterState, focus: Focus): AppsContext {
+export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
+  const state = focus.preview === undefined ? real : withPreview(real, focus.preview);
   const context = contextOf(state, focus);
   const entrance = entranceOf(context);
   const route = entrance?.startsWith('Ingress/') ? state.object(entrance) : undefined;
@@ -29,6 +36,7 @@ export function appsContextOf(state: ClusterState, focus: Focus): AppsContext {
     store: storeOf(state),
     selected: focus.selection?.type === 'object' ? focus.selection.key : undefined,
     entrance,
+    previewed: new Set(focus.preview?.map(keyOfObject)),
     changes: changesOf(state, focus.step),
   };
 }
@@ -59,4 +67,10 @@ function entranceOf({ state, users, services }: Context): string | undefined {
   const isAsked = ({ spec }: Ingress): boolean =>
     (spec?.rules ?? [{}]).some((rule: IngressRule) => rule.host === undefined || rule.host === host);
   return routes.filter(isAsked).map(keyOfObject)[0] ?? users.service;
+}
+
+/** An object that is not applied has no status to summarize. */
+export function summaryIn({ state, previewed }: AppsContext, object: KubernetesObject): ReturnType<typeof summaryOf> {
+  const { notApplied } = WORDS.preview;
+  return previewed.has(keyOfObject(object)) ? { short: notApplied, long: notApplied } : summaryOf(state, object);
 }

@@ -5,7 +5,8 @@ import { button, ground } from '../drawing/boxes.ts';
 import { group, type Item, optional, row, SMALL, title } from '../drawing/row.ts';
 import { point, rect, right, type Size } from '../geometry.ts';
 import type { Box, Colour } from '../scene.ts';
-import { type Call, callWire } from './calls.ts';
+import { type Call, callWire, wasSeen } from './calls.ts';
+import { callsSwitch } from './calls-switch.ts';
 import { type CardSize, closedCard, plainCard, portWidthOf } from './cards.ts';
 import type { AppsContext } from './context.ts';
 import { type Figure, moved, nameOf, note, objectBox, toggle, withOwnIds } from './figure.ts';
@@ -136,13 +137,16 @@ export function framed(context: AppsContext, namespace: OpenNamespace, content: 
   const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
   const holds = WORDS.namespace.holds(apps.length, services.length);
   const legend = [
-    graph.calls.some(({ inferred, seen }) => inferred && !seen) && optional(1, sample(WORDS.call.inferred, WIRE, true)),
-    graph.calls.some(({ seen }) => seen) && optional(1, sample(WORDS.call.seen, SOFT, false)),
+    graph.calls.some((call) => call.inferred && !wasSeen(call)) && optional(1, sample(WORDS.call.inferred, WIRE, true)),
+    graph.calls.some(wasSeen) &&
+      optional(1, sample(context.users?.spec.followsCalls ? WORDS.call.madeAsAssumed : WORDS.call.seen, SOFT, false)),
   ];
+  const end = hasKey ? key.x : width - 30;
+  const switches = callsSwitch(context, name, graph, end - 8);
   const heading = [optional(2, note(WORDS.namespace.kind)), nameOf(name), optional(3, note(holds))];
   const marks = [
     ground(area, 14, { stroke: LINE, strokeWidth: 1.5 }),
-    ...row(FRAME_PAD, (hasKey ? key.x : width - 30) - 10, 17, heading, legend, 8),
+    ...row(FRAME_PAD, (switches[0]?.x ?? end) - 10, 17, heading, legend, 8),
     ...(graph.units.length === 0 && name === 'default'
       ? row(FRAME_PAD, width - FRAME_PAD, FRAME_HEAD + 10, [note(WORDS.empty)])
       : []),
@@ -155,10 +159,11 @@ export function framed(context: AppsContext, namespace: OpenNamespace, content: 
       layer: 'frame',
       isActive: false,
       tooltip: undefined,
-      handle: rect(0, 0, Math.min(200, hasKey ? key.x : width - 30), 30),
+      handle: rect(0, 0, Math.min(200, end), 30),
     },
     ...(hasKey ? [button(`objects/${name}`, key, caption, choose, { size: SMALL })] : []),
     toggle(`namespace/${name}`, 'folded', 'up', WORDS.namespace.fold(name), right(area) - 30, 5),
+    ...switches,
     ...inside.boxes,
   ];
   return { width, height, boxes, wires: inside.wires };

@@ -15,6 +15,7 @@ import { contentOf, type Detail, FRAME_HEAD, FRAME_PAD, framed } from './frame.t
 import { namespacesOf, type OpenNamespace } from './namespaces.ts';
 import { pack } from './pack.ts';
 import { ANCHOR } from './ports.ts';
+import { markPreviewed, previewBanner } from './preview.ts';
 import { controlStrip, foldedNamespaces, nodeStrip, STRIP } from './strips.ts';
 import { WORDS } from './text.ts';
 
@@ -29,14 +30,17 @@ const LEAST_BESIDE = 1100;
 
 export const appsView: View = (state, focus, size) => {
   const context = appsContextOf(state, focus);
+  const { previewed } = context;
+  const banner = focus.preview === undefined ? 0 : STRIP + GAP;
   const { open, folded } = namespacesOf(context);
   const margin = size.width < PHONE ? GAP : 16;
   const inner = size.width - 2 * margin;
   const hasUsers =
     context.shows('users') &&
+    !previewed.has(context.entrance ?? '') &&
     (context.entrance !== undefined || context.users !== undefined || context.services.length > 0);
   const isBeside = size.width >= LEAST_BESIDE;
-  const top = 2 * GAP + STRIP + (hasUsers && !isBeside ? USERS_STRIP + GAP : 0);
+  const top = 2 * GAP + STRIP + banner + (hasUsers && !isBeside ? USERS_STRIP + GAP : 0);
   const left = margin + (hasUsers && isBeside ? USERS.width + 14 : 0);
   const others = foldedNamespaces(context, folded, inner);
   const below = (others.height > 0 ? others.height + GAP : 0) + GAP + STRIP + FOOT;
@@ -56,7 +60,8 @@ export const appsView: View = (state, focus, size) => {
   const boxes = [
     ...controlStrip(context, rect(margin, GAP, inner, STRIP)),
     ...(hasUsers ? usersBoxes(context, users, context.entrance) : []),
-    ...frames.boxes,
+    ...(banner > 0 ? [previewBanner(previewed.size, rect(margin, 2 * GAP + STRIP, inner, STRIP))] : []),
+    ...frames.boxes.map((box) => markPreviewed(box, previewed, state)),
     ...moved(others, margin, end + GAP).boxes,
     ...nodeStrip(context, rect(margin, end + below - STRIP - FOOT, inner, STRIP), drawn),
   ];

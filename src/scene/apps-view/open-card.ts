@@ -6,11 +6,10 @@ import { ground, INSET } from '../drawing/boxes.ts';
 import { optional, row } from '../drawing/row.ts';
 import { bottom, centre, columns, point, type Rect, rect, right } from '../geometry.ts';
 import type { Box, Wire } from '../scene.ts';
-import { summaryOf } from '../summaries.ts';
 import type { CallGraph } from './calls.ts';
 import { troubleOf, workloadBox } from './cards.ts';
 import { changeChip } from './changes.ts';
-import type { AppsContext } from './context.ts';
+import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, LINE_HEIGHT, nameOf, note, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
 import { guardsOf, missingOf, needsOf, problemsOf, type Tile } from './notes.ts';
 import { ownedBoxes } from './owned.ts';
@@ -68,7 +67,7 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
 
 function headMarks(context: AppsContext, app: App, width: number): Box['marks'] {
   const { kind, metadata } = app.object;
-  const summary = kind === 'Pod' ? undefined : summaryOf(context.state, app.object);
+  const summary = kind === 'Pod' ? undefined : summaryIn(context, app.object);
   const counts = summary && optional(1, note(summary.long, troubleOf(context, app) === undefined ? FAINT : BAD));
   const strategy = kind === 'Deployment' && optional(1, note(`· ${strategyOf(app.object as Deployment)}`));
   return [

@@ -60,7 +60,13 @@ export function controlStrip(context: AppsContext, area: Rect): Box[] {
   ];
 }
 
-function partBox({ state, roles }: AppsContext, component: string, name: string, sign: IconName, area: Rect): Box {
+function partBox(
+  { state, roles, previewed }: AppsContext,
+  component: string,
+  name: string,
+  sign: IconName,
+  area: Rect,
+): Box {
   const process = foremost(replicasOf(state, component));
   const isDown = process?.running !== true;
   const hue = hueOf(component);
@@ -70,7 +76,7 @@ function partBox({ state, roles }: AppsContext, component: string, name: string,
   const words = [
     icon(sign, isDown ? BAD : hue),
     optional(1, title(name, 13)),
-    isServer && optional(3, note(isDown ? TEXT.notRunning : WORDS.holds)),
+    isServer && (isDown || previewed.size === 0) && optional(3, note(isDown ? TEXT.notRunning : WORDS.holds)),
   ];
   const label = `${name}, ${isDown ? TEXT.down : TEXT.running}`;
   return {

@@ -1,3 +1,4 @@
+import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
 import type { Link, Selection } from '../../model/selection.ts';
 import type { Input } from '../../worker/protocol.ts';
@@ -47,6 +48,8 @@ export interface View {
   readonly choices: Readonly<Record<string, string>>;
   /** On a first visit the picture begins nearly empty, and each part appears when the first story reaches it. */
   readonly isIntroducing: boolean;
+  /** Objects of the editor's text that are drawn although they are not applied. */
+  readonly preview?: readonly KubernetesObject[];
   readonly dockTab: DockTab;
   readonly sheet: Sheet | null;
   readonly dialog: Dialog | null;

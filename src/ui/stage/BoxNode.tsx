@@ -7,10 +7,11 @@ import type { Box } from '../../scene/scene.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import { useSession } from '../session/context.ts';
+import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
 import styles from './Diagram.module.css';
 import type { FlowNode } from './flow.ts';
-import { hasOwnTabStop, isShownBy, tabStopStore } from './keyboard.ts';
+import { hasOwnTabStop, isShownBy, objectKeyOf, tabStopStore } from './keyboard.ts';
 import { ScaleHandle } from './ScaleHandle.tsx';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
@@ -33,6 +34,7 @@ export const BoxNode = memo(function BoxNode({ data: { box, hasWires, way } }: N
 function Target({ box }: { readonly box: Box }): ReactNode {
   const { id, label, handle, tooltip, term, selects } = box;
   const isTabStop = useStore(tabStopStore(useSession()), (state) => state.id === id);
+  const isPointed = useStore(pointingStore(useSession()), ({ fromEditor }) => fromEditor.has(objectKeyOf(box)));
   const isSelected = useView(({ selection }) => isShownBy(box, selection));
   return (
     <button
@@ -40,6 +42,7 @@ function Target({ box }: { readonly box: Box }): ReactNode {
       className={styles.target}
       style={handle && { left: handle.x, top: handle.y, width: handle.width, height: handle.height }}
       data-part={id}
+      data-pointed={isPointed || undefined}
       data-term={isSelected ? undefined : term}
       title={tooltip}
       aria-label={label}

@@ -13,7 +13,14 @@ export const WireEdge = memo(function WireEdge({ data }: EdgeProps<FlowEdge>): R
     <>
       <Shapes shapes={wireShapes(wire)} />
       {wire.tooltip && (
-        <path d={svgPath(wire.points)} fill="none" strokeWidth={10} pointerEvents="stroke" cursor="help">
+        <path
+          d={svgPath(wire.points)}
+          fill="none"
+          strokeWidth={10}
+          pointerEvents="stroke"
+          cursor={wire.action ? 'pointer' : 'help'}
+          data-wire={wire.id}
+        >
           <title>{wire.tooltip}</title>
         </path>
       )}

@@ -58,3 +58,6 @@ export function neighbour(boxes: readonly Box[], from: Box, key: string): Box | 
   }
   return best;
 }
+
+/** The key of the object that a box stands for, if it stands for one. */
+export const objectKeyOf = ({ id, selects }: Box): string => (selects?.type === 'object' ? selects.key : id);

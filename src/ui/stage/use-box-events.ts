@@ -6,13 +6,16 @@ import type { Point } from '../../scene/geometry.ts';
 import type { Action, Box, Scene } from '../../scene/scene.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
+import { pointingStore } from '../session/pointing.ts';
 import { type LineTo, openView, select } from '../session/view.ts';
 import { putOnSide } from './cutting/put-on-side.ts';
 import { wireAt } from './cutting/wires.ts';
-import { handleOf, isShownBy, isWalkable, neighbour, tabStopStore } from './keyboard.ts';
+import { handleOf, isShownBy, isWalkable, neighbour, objectKeyOf, tabStopStore } from './keyboard.ts';
 import type { Camera } from './use-camera.ts';
 
 interface BoxEvents {
+  onPointerOver(event: MouseEvent): void;
+  onPointerLeave(): void;
   onClick(event: MouseEvent): void;
   onDoubleClick(event: MouseEvent): void;
   onContextMenu(event: MouseEvent): void;
@@ -35,6 +38,8 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
     const id = target instanceof Element ? target.closest<HTMLElement>('.react-flow__node')?.dataset.id : undefined;
     return scene.boxes.find((box) => box.id === id);
   };
+  const pointAt = (box: Box | undefined): void =>
+    pointingStore(session).setState({ fromPicture: box && objectKeyOf(box) });
   const open = (box: Box | undefined): boolean => {
     const isOpened =
       box?.opens !== undefined && box.opens !== session.view.getState().address && isViewAddress(box.opens);
@@ -46,7 +51,11 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
       contextMenu: { target: box.selects ?? null, lines: linesTo(scene, box), onlyFaults, ...at },
     });
   return {
+    onPointerOver: (event) => pointAt(boxAt(event)),
+    onPointerLeave: () => pointAt(undefined),
     onClick(event) {
+      const wire = scene.wires.find(({ id }) => id === (event.target as SVGElement).dataset.wire);
+      if (wire?.action !== undefined) return perform(wire.action);
       const box = boxAt(event);
       if (box === undefined || putOnSide(session, box.id)) return;
       if (box.action !== undefined) perform(box.action);
@@ -84,6 +93,7 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
     onFocus(event) {
       const box = boxAt(event);
       if (box === undefined) return;
+      pointAt(box);
       if (isWalkable(box)) tabStop.setState({ id: box.id });
       if (event.target.matches(':focus-visible')) camera.reveal(handleOf(box));
     },

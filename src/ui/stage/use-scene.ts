@@ -40,17 +40,18 @@ function useFocus(hasControls: boolean): Focus {
   const sentence = useSentence();
   const selection = useView((state) => state.selection);
   const choices = useView((state) => state.choices);
+  const preview = useView((state) => state.preview);
   const isIntroducing = useView((state) => state.isIntroducing);
   const { only, points } = useStore(session.direction);
   const reached = useStore(session.story, (story) => (isIntroducing ? reachedIn(story) : undefined));
   return useMemo(
     () => ({
-      ...{ selection, choices, only, points, hasControls },
+      ...{ selection, choices, preview, only, points, hasControls },
       step: sentence?.beat,
       numbered: sentence?.numbered,
       reached: reached?.split(' ').filter(Boolean),
     }),
-    [sentence, selection, choices, only, points, hasControls, reached],
+    [sentence, selection, choices, preview, only, points, hasControls, reached],
   );
 }
 

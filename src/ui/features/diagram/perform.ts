@@ -2,7 +2,7 @@ import type { Action } from '../../../scene/scene.ts';
 import { attempt } from '../../session/cluster.ts';
 import { followOne } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';
-import { letUsersIn, PER_SECOND } from '../../session/users.ts';
+import { followCalls, letUsersIn, PER_SECOND, switchCall } from '../../session/users.ts';
 import { openBreak, openView, showTab } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 
@@ -25,6 +25,12 @@ export function perform(session: Session, action: Action): void {
       break;
     case 'follow':
       void followOne(session, { users: action.users, isBad: action.isBad, endpoint: action.endpoint });
+      break;
+    case 'follow-calls':
+      followCalls(session, action.isOn);
+      break;
+    case 'switch-call':
+      switchCall(session, action.id, action.isOn);
       break;
     case 'heal':
       if (action.id === undefined) openBreak(session, null);

@@ -17,6 +17,7 @@ import { applyText, editorStore } from './editor-store.ts';
 import { openFiles } from './files.ts';
 import { Gallery } from './Gallery.tsx';
 import { readSoon } from './outline.ts';
+import { PreviewButton } from './PreviewButton.tsx';
 import { Results } from './Results.tsx';
 import { TEXT } from './text.ts';
 
@@ -93,6 +94,7 @@ function Toolbar() {
       <span className={styles.keys}>
         <Kbd value={TEXT.applyKeys} />
       </span>
+      {!isLesson && <PreviewButton />}
       <Button
         small
         look="plain"

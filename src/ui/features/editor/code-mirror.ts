@@ -19,6 +19,7 @@ import type { Session } from '../../session/session.ts';
 import { colours, theme } from './colours.ts';
 import { editorStore, type Remark } from './editor-store.ts';
 import { lessonHelp } from './lesson-help.ts';
+import { linking } from './linking.ts';
 import { TEXT } from './text.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
 
@@ -98,6 +99,7 @@ function extensions(session: Session, { apply, changed }: Hooks): Extension {
     lintGutter(),
     yamlSyntax,
     lessonHelp(session),
+    linking(session),
     colours,
     remarkLines,
     theme,

@@ -85,6 +85,7 @@ export const theme = EditorView.theme({
     borderColor: 'var(--line)',
     color: 'var(--ink-soft)',
   },
+  '.cm-line.linked': { backgroundColor: 'color-mix(in srgb, var(--focus) 14%, transparent)' },
   '.key': { color: 'var(--hue-apiserver)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },
   '.string': { color: 'var(--hue-kubelet)' },

@@ -21,6 +21,7 @@ interface EditorStore {
   /** The text is a lesson: it is played, not applied. */
   readonly isLesson?: boolean;
   readonly isApplying: boolean;
+  readonly isPreviewing?: boolean;
   /** What was asked for meanwhile: applied as soon as the present apply is answered. */
   readonly next?: { readonly text: string; readonly title?: string };
   readonly outcome?: InputResult;
@@ -71,7 +72,14 @@ export async function applyText(session: Session, text: string, title?: string):
     showOutcome(session, { error: { message: TEXT.nothing } });
     return;
   }
-  editorStore(session).setState({ isApplying: true, pane: 'result', outcome: undefined, remarks: [], next: undefined });
+  editorStore(session).setState({
+    isApplying: true,
+    isPreviewing: false,
+    pane: 'result',
+    outcome: undefined,
+    remarks: [],
+    next: undefined,
+  });
   const turn = ++applies.asked;
   applies.askedIn = shownPlace(session.mirror);
   const { run } = session.mirror;

@@ -6,7 +6,7 @@ import { loadRun } from '../../session/load-run.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
-import { select } from '../../session/view.ts';
+import { openView, select } from '../../session/view.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonNamed } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
@@ -28,6 +28,7 @@ export function sightNow(session: Session): Sight {
   return {
     telling: preferences.getState().telling,
     selection: session.view.getState().selection ?? undefined,
+    view: session.view.getState().address,
     camera: session.camera.getState().shown,
     lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
   };
@@ -48,6 +49,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   const { selection = null, lesson } = sight;
   closeLesson(session);
   if (lesson && source) await openLesson(session, source, { id: lesson.id, place: lesson.place, auto: 'nothing' });
+  if (sight.view !== undefined) openView(session, sight.view);
   select(session, selection);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
   showWaitingQuestion(session);

@@ -1,5 +1,6 @@
 import type { Selection } from '../../../model/selection.ts';
 import type { Telling } from '../../../model/story.ts';
+import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { Run } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import type { Camera } from '../../session/camera.ts';
@@ -10,6 +11,8 @@ import type { LessonPlace } from '../lesson/store.ts';
 export interface Sight {
   readonly telling?: Telling;
   readonly selection?: Selection;
+  /** The address of the view. */
+  readonly view?: string;
   readonly camera?: Camera;
   /** By its name, or with its text. */
   readonly lesson?: { readonly id?: string; readonly text?: string; readonly place: LessonPlace };
@@ -23,10 +26,11 @@ export interface Moment extends Run {
 /** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
 export function readMoment(text: string): Moment {
   const run = readRun(text);
-  const { telling, selection, camera, lesson } = Object(JSON.parse(text).sight);
+  const { telling, selection, view, camera, lesson } = Object(JSON.parse(text).sight);
   const sight: Sight = {
     ...(TELLINGS.includes(telling) && { telling }),
     ...(SELECTIONS.has(selection?.type) && has(selection, SELECTIONS.get(selection.type)) && { selection }),
+    ...(typeof view === 'string' && isViewAddress(view) && { view }),
     ...(has(camera, { x: 'number', y: 'number', zoom: 'number' }) && camera.zoom > 0 && { camera }),
     ...(typeof (lesson?.text ?? lesson?.id) === 'string' && isPlace(lesson.place) && { lesson }),
   };

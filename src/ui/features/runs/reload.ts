@@ -1,14 +1,19 @@
 import { markOwnFrom } from '../../session/authorship.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { openView } from '../../session/view.ts';
 import { addressNow, type Kept } from './kept.ts';
 import { loadRunText } from './runs.ts';
 import { TEXT } from './text.ts';
 
 /** Shows the kept work again, if there is any; from then on what is shown is kept. */
 export async function keepForReload(session: Session, before: Kept | undefined): Promise<void> {
+  const { address } = session.view.getState();
   if (before !== undefined) await bringBack(session, before);
-  const { keepWork } = await import('./keep.ts');
+  // The view that an address names counts for more than the one that was kept.
+  if (before !== undefined && /[?&]view=/.test(location.search)) openView(session, address);
+  const { keepWork, keepViewInAddress } = await import('./keep.ts');
+  keepViewInAddress(session);
   keepWork(session, addressNow);
 }
 

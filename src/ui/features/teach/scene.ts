@@ -3,6 +3,7 @@ import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
+import type { View } from '../../session/view.ts';
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../lesson/store.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
 import { wallStore } from './wall.ts';
@@ -24,6 +25,8 @@ export interface Scene {
   readonly question?: Asked;
   /** A lesson of one stop, with nothing but its control: every screen tries it out with its own engine. */
   readonly experiment?: Pick<LessonState, 'lesson' | 'visits' | 'phase' | 'value'>;
+  /** The address of the view, and what is folded or unfolded in it. */
+  readonly view?: Pick<View, 'address' | 'choices'>;
   readonly camera?: Camera;
   readonly spot?: string;
   readonly isBlank: boolean;
@@ -80,13 +83,14 @@ export function sceneNow(session: Session): Scene {
   const state = lessonStore(session).getState();
   const lead = isUndirected(session) ? undefined : sentenceOf(state)?.replaceAll('`', '');
   const { isBlank, spot } = wallStore(session).getState();
-  const { selection, dockTab } = session.view.getState();
+  const { selection, dockTab, address, choices } = session.view.getState();
   return {
     title: state.lesson?.title,
     direction: { ...session.direction.getState(), ...(lead !== undefined && { says: { lead } }) },
     selection,
     question: questionNow(session),
     experiment: experimentNow(session),
+    view: { address, choices },
     camera: session.camera.getState().shown,
     spot,
     isBlank,

@@ -1,4 +1,5 @@
 import { type News, repeated } from '../../../classroom/wire.ts';
+import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { LedRun, RunActs } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import { lessonStore, NO_LESSON } from '../../features/lesson/store.ts';
@@ -9,7 +10,7 @@ import { createCluster } from '../../session/cluster.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { selectionId } from '../../session/view.ts';
+import { openView, selectionId } from '../../session/view.ts';
 
 interface Following {
   readonly scene?: Scene;
@@ -56,6 +57,10 @@ function show(session: Session, { acts, lead, scene }: News<Scene>): void {
   if (!isSame(scene.experiment, received.shown?.scene.experiment))
     lessonStore(session).setState({ ...NO_LESSON, ...scene.experiment }, true);
   if (!isSame(scene.direction, session.direction.getState())) direct(session, scene.direction);
+  if (scene.view && isViewAddress(scene.view.address) && !isSame(scene.view, received.shown?.scene.view)) {
+    openView(session, scene.view.address);
+    session.view.setState({ choices: { ...scene.view.choices } });
+  }
   if (!isSame(scene.camera, received.shown?.scene.camera))
     session.camera.setState({ shown: scene.camera, wanted: scene.camera });
   // What the user has selected stays.

@@ -1,7 +1,9 @@
 /** `<kube-orrery>`: an embed that comes when it is scrolled to, has the height that it needs, and follows its page's theme. */
 import { type Command, type EmbedEvent, heightFor, VERSION } from './protocol.ts';
 
-const OPTIONS = 'scenario lesson run from to picture seed level lang theme speed autoplay caption accent'.split(' ');
+const OPTIONS = 'scenario lesson run from to picture seed view level lang theme speed autoplay caption accent'.split(
+  ' ',
+);
 const EMBED = new URL('embed.html', (document.currentScript as HTMLScriptElement | null)?.src ?? location.href);
 const all = new Set<KubeOrrery>();
 

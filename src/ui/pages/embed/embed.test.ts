@@ -5,10 +5,11 @@ import { SCENARIO_NAMES } from './scenario-names.ts';
 
 describe('the address of an embed', () => {
   it('is read', () => {
-    const search = '?v=1&scenario=node-death&seed=7&theme=dark&autoplay=1&speed=2&caption=0';
+    const search = '?v=1&scenario=node-death&seed=7&theme=dark&autoplay=1&speed=2&caption=0&view=apps';
     expect(embedOptions(search)).toEqual({
       scenario: 'node-death',
       seed: 7,
+      view: 'apps',
       level: 'gist',
       lang: 'en',
       theme: 'dark',
@@ -32,8 +33,8 @@ describe('the address of an embed', () => {
       '“seed=-1” is not used: seed has to be a whole number from 0 to 4294967295. Instead it is 3.',
       '“theme=pink” is not used: theme has to be light, dark or auto. Instead it is auto.',
       '“speed” is not used: speed has to be story, or a number from 0.001 to 1000. Instead it is story.',
-      '“colour=red” is not a known option. The options are v, scenario, lesson, run, from, to, picture, seed, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
-      '“__proto__=1” is not a known option. The options are v, scenario, lesson, run, from, to, picture, seed, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
+      '“colour=red” is not a known option. The options are v, scenario, lesson, run, from, to, picture, seed, view, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
+      '“__proto__=1” is not a known option. The options are v, scenario, lesson, run, from, to, picture, seed, view, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
     ]);
     expect(options).toMatchObject({ scenario: 'deploy', seed: 3, theme: 'system', speed: 'story' });
   });

@@ -1,7 +1,17 @@
 import type { Telling } from '../../../model/story.ts';
+import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import type { LanguageCode } from '../../../words/languages.ts';
 import type { Speed } from '../../../worker/protocol.ts';
-import { type AddressOption, type Grammar, LANGUAGE, readAddress, SEED, SPEED, wordFor } from '../../kit/address.ts';
+import {
+  type AddressOption,
+  type Grammar,
+  LANGUAGE,
+  readAddress,
+  SEED,
+  SPEED,
+  VIEW,
+  wordFor,
+} from '../../kit/address.ts';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.ts';
 
 /** What the address of an embed may say: `embed.html?scenario=node-death&seed=7&theme=auto&autoplay=1`. */
@@ -17,6 +27,8 @@ export interface EmbedOptions {
   readonly picture?: string;
   /** In the place of a lesson's own. */
   readonly seed?: number;
+  /** The view that the story begins in. */
+  readonly view: string;
   readonly level: Telling;
   readonly lang: LanguageCode;
   /** Colours of the page around, as six hex digits. */
@@ -34,6 +46,7 @@ export interface EmbedOptions {
 
 const DEFAULTS: Omit<EmbedOptions, 'problems'> = {
   scenario: 'deploy',
+  view: FIRST_VIEW,
   level: 'gist',
   lang: 'en',
   theme: 'system',
@@ -80,6 +93,7 @@ const GRAMMAR: Grammar<Asked> = {
   to: matching('to', 'a stop of the lesson or a second of the run'),
   picture: matching('picture', 'as “Copy embed” wrote it'),
   seed: { ...SEED, inForce: ({ seed = 1 }) => `${seed}` },
+  view: VIEW,
   level: {
     allowed: 'gist, parts or messages',
     read: (text) => LEVELS.filter((level) => level === text).map((level) => ({ level }))[0],
@@ -113,12 +127,13 @@ export function embedOptions(search: string, hash = ''): EmbedOptions {
 const isScenario = (text: string): text is ScenarioName => (SCENARIO_NAMES as readonly string[]).includes(text);
 
 /** The address of the whole page with the same story, from its beginning. */
-export function linkOf({ run, scenario, lesson = scenario, seed, lang }: EmbedOptions): string {
+export function linkOf({ run, scenario, lesson = scenario, seed, view, lang }: EmbedOptions): string {
   // A payload has capitals, and neither dots nor slashes.
   const isNamed = run === undefined && /^[a-z\d-]+$|[./]/.test(lesson);
   const search = {
     ...(isNamed && { lesson }),
     ...(seed !== undefined && { seed: `${seed}` }),
+    ...(view !== FIRST_VIEW && { view }),
     ...(lang !== 'en' && { lang }),
   };
   const fragment = isNamed ? '' : `#${new URLSearchParams(run === undefined ? { lesson } : { run })}`;

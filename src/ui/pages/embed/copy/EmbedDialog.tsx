@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { toPayload } from '../../../../worker/payload.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
@@ -6,6 +7,7 @@ import form from '../../../kit/Form.module.css';
 import { copyText } from '../../../kit/files.ts';
 import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
+import { useView } from '../../../session/selectors.ts';
 import type { Picture } from '../picture.ts';
 import { TEXT } from '../text.ts';
 import styles from './copy.module.css';
@@ -43,11 +45,13 @@ function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
   const [picture, setPicture] = useState<Picture>();
   const last = Math.max(first, wantedLast);
   const names = parts.map(({ name }) => name);
+  const view = useView((state) => state.address);
   const { telling } = preferences.getState();
   const { lang } = document.documentElement;
   const story = {
     ...(first > 0 && { from: parts[first]?.from }),
     ...(last < parts.length - 1 && { to: parts[last]?.to }),
+    ...(view !== FIRST_VIEW && { view }),
     ...(telling !== 'gist' && { level: telling }),
     ...(lang !== 'en' && { lang }),
     ...whole,

@@ -21,6 +21,7 @@ export const openPlayer: OpenPlayer = async (opening) => {
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
+  session.view.setState({ address: options.view });
   const first = await Promise.race([openShow(session, opening), engineFails(session)]).catch((error) => {
     // The next press of Play starts another engine, so nothing may go on waiting for this one's scripts.
     session.close();

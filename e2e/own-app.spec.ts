@@ -1,0 +1,79 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+
+/** A Deployment, its ReplicaSet and its Service, as `kubectl get -o json` prints them. */
+function dumped(name: string, env: readonly object[]): object[] {
+  const metadata = { name, namespace: 'default', uid: name, resourceVersion: '7' };
+  const labels = { app: name };
+  const template = { metadata: { labels }, spec: { containers: [{ name, image: 'nginx:1.27', env }] } };
+  const spec = { selector: { matchLabels: labels }, template };
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name, uid: name, controller: true }];
+  const service = { type: name === 'web' ? 'NodePort' : 'ClusterIP', clusterIP: '172.20.4.9', ports: [{ port: 80 }] };
+  return [
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec, status: { replicas: 1 } },
+    { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { ...metadata, name: `${name}-1`, ownerReferences }, spec },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { ...service, selector: labels } },
+  ];
+}
+
+const list = (items: readonly object[]): string => JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 4);
+
+test('a folder with a dump is cleaned, previewed and applied, and its dead database fails the front page', async ({
+  page,
+}, info) => {
+  test.slow();
+  const folder = info.outputPath('shop');
+  mkdirSync(folder, { recursive: true });
+  const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gke-pool-1', uid: 'node' } };
+  writeFileSync(`${folder}/web.json`, list([...dumped('web', [{ name: 'DB_HOST', value: 'db' }]), node]));
+  writeFileSync(`${folder}/db.json`, list(dumped('db', [])));
+  writeFileSync(`${folder}/package.json`, '{}');
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const part = (id: string) => page.locator(`[data-part="${id}"]`);
+  const db = part('Deployment/default/db');
+
+  await page.goto('index.html?speed=10');
+
+  await page.getByRole('button', { name: 'YAML' }).click();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button('Open a folder…').click()]);
+  await chooser.setFiles(folder);
+  await expect(page.getByText('Skipped shop/package.json')).toBeVisible();
+  await button('Leave those out').click();
+  await expect(page.getByText('4 objects remain')).toBeVisible();
+  await expect(page.getByText('2 objects that controllers make')).toBeVisible();
+  await button('Start a cluster with these nodes').click();
+  await expect(part('node/gke-pool-1')).toBeVisible();
+
+  await button('Preview').click();
+  await expect(db).toHaveAccessibleName(/would be created/);
+  await expect(page).toHaveURL(/\?speed=10&view=apps$/);
+  await button('Apply').click();
+  await expect(db).toHaveAccessibleName(/1 of 1/);
+  await expect(part('preview')).toHaveCount(0);
+
+  await page.locator('.cm-line', { hasText: 'kind: Deployment' }).first().hover();
+  await expect(db).toHaveAttribute('data-pointed', 'true');
+  await part('Deployment/default/web').hover();
+  await expect(page.locator('.cm-line.linked', { hasText: 'name: web' }).first()).toBeVisible();
+
+  await part('users/button').click();
+  await part('calls/default').click();
+  await expect(part('Deployment/default/web')).toHaveAccessibleName(/assumed to make this call/);
+  await db.click();
+  await page.keyboard.press('Delete');
+  await expect(part('Deployment/default/web')).toHaveAccessibleName(/They are failing/);
+  await expect(part('users')).toHaveAccessibleName(/\b0 ?%/);
+  await part('users').click();
+  await button('Follow one that failed').click();
+  await button('It gets status 500').click();
+  await expect(page.getByRole('region', { name: 'The calls that the pod made' })).toContainText('db has no ready');
+  await page.keyboard.press('Escape');
+  await part('users').click();
+  await page.getByRole('checkbox', { name: 'web → db' }).click();
+  await expect(part('users')).toHaveAccessibleName(/100 ?%/);
+
+  await page.reload();
+  await expect(page.locator('[data-view="apps"] [data-part="Deployment/default/web"]')).toBeVisible();
+  await page.goto('embed.html?view=apps&autoplay=1');
+  await expect(page.locator('[data-view="apps"]')).toBeVisible();
+});

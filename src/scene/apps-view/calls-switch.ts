@@ -1,0 +1,34 @@
+/** The switch that lets the users' requests continue along the inferred calls. */
+import { MOST_WITH_CALLS } from '../../model/calls.ts';
+import { button } from '../drawing/boxes.ts';
+import { SMALL, title } from '../drawing/row.ts';
+import { rect } from '../geometry.ts';
+import type { Box } from '../scene.ts';
+import type { CallGraph } from './calls.ts';
+import type { AppsContext } from './context.ts';
+import { WORDS } from './text.ts';
+
+/** The heading keeps this much room for the namespace's name. */
+const LEAST_HEADING = 200;
+
+/** In a frame's heading, ending at `end`. Where it has no room, the Users panel still has it. */
+export function callsSwitch(
+  { users, hasControls }: AppsContext,
+  namespace: string,
+  graph: CallGraph,
+  end: number,
+): Box[] {
+  if (!hasControls || users === undefined || users.isScript || (users.spec.perSecond ?? 1) > MOST_WITH_CALLS) return [];
+  const captions = [WORDS.call.follow, WORDS.call.following];
+  const width = Math.max(...captions.map((caption) => title(caption, SMALL).width)) + 36;
+  if (end - width < LEAST_HEADING || !graph.calls.some(({ inferred }) => inferred)) return [];
+  const isOn = users.spec.followsCalls === true;
+  const box = button(
+    `calls/${namespace}`,
+    rect(end - width, 5, width, 24),
+    isOn ? WORDS.call.following : WORDS.call.follow,
+    { do: 'follow-calls', isOn: !isOn },
+    { size: SMALL, icon: isOn ? 'check' : 'arrow' },
+  );
+  return [{ ...box, tooltip: WORDS.call.assumption }];
+}

@@ -1,0 +1,44 @@
+import { type ReactNode, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
+import { useView } from '../../session/selectors.ts';
+import { useAnswer } from '../../session/use-answer.ts';
+import { openView } from '../../session/view.ts';
+import styles from './Editor.module.css';
+import { editorStore } from './editor-store.ts';
+import { outlineStore } from './outline.ts';
+import { TEXT } from './text.ts';
+
+/** While it is pressed, the Apps view also shows the objects of the text. Applying the text ends that. */
+export function PreviewButton(): ReactNode {
+  const session = useSession();
+  const store = editorStore(session);
+  const isApps = useView((state) => state.address === 'apps');
+  const isOn = useStore(store, (state) => state.isPreviewing === true) && isApps;
+  const text = useStore(outlineStore(session), (state) => state.outline?.text);
+  const results = useAnswer(isOn && text !== undefined ? { ask: 'preview', text } : null);
+  useEffect(() => {
+    if (!results) return;
+    const changed = results.filter(({ verb }) => verb === 'created' || verb === 'configured');
+    session.view.setState({ preview: changed.flatMap(({ object }) => object ?? []) });
+  }, [session, results]);
+  useEffect(() => (isOn ? () => session.view.setState({ preview: undefined }) : undefined), [session, isOn]);
+  const refused = results?.filter(({ verb }) => verb === 'failed') ?? [];
+  const toggle = (): void => {
+    store.setState({ isPreviewing: !isOn });
+    if (!isOn) openView(session, 'apps');
+  };
+  return (
+    <>
+      <Button small aria-pressed={isOn} onClick={toggle}>
+        {isOn ? TEXT.endPreview : TEXT.preview}
+      </Button>
+      {refused.length > 0 && (
+        <span role="status" className={styles.problem}>
+          {TEXT.notPreviewed(refused.length, refused[0]?.status?.message ?? '')}
+        </span>
+      )}
+    </>
+  );
+}
