@@ -108,7 +108,7 @@ test('one bad object does not stop the good one before it', async ({ page }) => 
   await open(page, 'speed=1');
   await apply(page, `${POD}---\n${POD.replace('name: web', 'name: Web')}`);
   await expect(result(page).getByText('1 applied, 1 refused and left unchanged')).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Pod web,/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Pod web, .* on kind-worker/ })).toBeVisible();
 });
 
 test('a file dropped anywhere lands in the editor', async ({ page }) => {

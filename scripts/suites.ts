@@ -14,6 +14,7 @@ export const LONG: readonly string[] = [
   'src/scene/apps-view/layout.test.ts',
   'src/scene/control-plane/layout.test.ts',
   'src/scene/machines/layout.test.ts',
+  'src/scene/node/layout.test.ts',
   'src/worker/history.test.ts',
   'e2e/random-use.spec.ts',
   // Every story, example, lesson and kind of fault, played to its end.
