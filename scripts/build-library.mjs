@@ -55,7 +55,7 @@ function writeTypes() {
   const found = new Set([join(all, 'engine/index.d.ts')]);
   // A set may grow while it is walked.
   for (const file of found) {
-    const text = readFileSync(file, 'utf8').replace(/((?:from |import\()['"]\.[^'"]+)\.ts(?=['"])/g, '$1.js');
+    const text = withoutPackages(file).replace(/((?:from |import\()['"]\.[^'"]+)\.ts(?=['"])/g, '$1.js');
     for (const [, name] of text.matchAll(/(?:from |import\()['"](\.[^'"]+)\.js['"]/g))
       found.add(`${resolve(dirname(file), name)}.d.ts`);
     const target = file.replace(all, join(root, 'lib/types'));
@@ -72,6 +72,14 @@ function withOpenBodies(text) {
   const union = 'export type Body = Bodies[keyof Bodies];';
   if (!text.includes(union)) throw new Error(`src/engine/kernel/types.ts does not declare "${union}"`);
   return text.replace(union, 'export type Body = BaseBody;');
+}
+
+/** The package has no dependencies, so its declarations may import none. Only the kernel's own code uses a draft. */
+function withoutPackages(file) {
+  const text = readFileSync(file, 'utf8').replace("import { type Draft } from 'immer';", 'type Draft<S> = S;');
+  const name = /^(?:import|export) .*from ['"]([^.][^'"]*)/m.exec(text)?.[1];
+  if (name !== undefined) throw new Error(`${file} imports ${name}, which programs that use the package do not have.`);
+  return text;
 }
 
 function run(program, ...args) {
