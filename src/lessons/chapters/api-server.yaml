@@ -6,6 +6,7 @@ minutes: 5
 parts: [apiserver]
 stops:
   - name: Everything is an object
+    view: control-plane/api-server
     show: [kubectl, apiserver]
     intro: The API server is the cluster’s front end. Everything that the cluster knows is stored as an object. The simplest is a ConfigMap, which holds a few settings.
     button: Write one, and read it back
@@ -58,6 +59,7 @@ stops:
     notes: The names are authentication, authorization, validation and admission. Mutating admission runs before validation, validating admission after it.
 
   - name: Changes arrive through watches
+    view: control-plane
     show: [kubectl, apiserver, scheduler, workers]
     intro: The scheduler picks a node for each new pod. But first it has to hear of it.
     question:
@@ -75,6 +77,7 @@ stops:
     say: 'The scheduler asked once to be told of every change to pods. That open request is a watch, and every component has some.'
 
   - name: Components never call each other
+    view: machines
     prepare:
       - wait: { pods: first, are: ready }
     show: [kubectl, apiserver, scheduler, workers, kubelet]

@@ -7,6 +7,7 @@ parts: [cloud]
 cluster: { profile: cloud }
 stops:
   - name: A public address, please
+    view: machines
     prepare:
       - kubectl create deployment web --image=nginx:1.27 --replicas=3
     show: [kubectl, apiserver, cloud, workers, services]
@@ -34,6 +35,7 @@ stops:
     say: The cloud built a load balancer in front of the nodes. The controller wrote its address into the Service.
 
   - name: When the order goes wrong
+    view: control-plane/cloud-controllers
     intro: Ask for a second one, under other circumstances.
     control:
       label: This time
@@ -66,6 +68,7 @@ stops:
     say: The controller tries again until it works. Without such a controller, as in a cluster on a laptop, the address stays pending for ever.
 
   - name: A machine vanishes
+    view: machines
     intro: The cluster gives an unreachable node almost six minutes, because it might come back. Now the cloud deletes a worker’s machine.
     question:
       ask: The cloud deletes a node’s machine. When is its pod replaced?
@@ -85,6 +88,7 @@ stops:
     say: When the heartbeats stopped, the controller asked the cloud. The machine was gone for good, so it deleted the Node without waiting.
 
   - name: Leave nothing behind
+    view: control-plane/cloud-controllers
     intro: A load balancer costs money for as long as it exists.
     question:
       ask: You delete a Service that has a load balancer, and list it right afterwards. Is it gone?

@@ -6,6 +6,7 @@ minutes: 5
 parts: [controller-manager]
 stops:
   - name: A pod on its own
+    view: machines
     prepare:
       - kubectl run lonely --image=nginx:1.27
     show: [kubectl, apiserver, workers]
@@ -24,6 +25,7 @@ stops:
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
+    view: control-plane/controllers
     show: [kubectl, apiserver, controller-manager, workers]
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     question:
@@ -42,6 +44,7 @@ stops:
     say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
 
   - name: Compare, and close the gap
+    look: [controller/replicaset-controller]
     intro: Three pods run. Drag the slider to the number that you want.
     control:
       label: You ask for
@@ -53,6 +56,7 @@ stops:
     say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
 
   - name: Take one away
+    look: [controller/replicaset-controller]
     let:
       pod: { pods: app=web, take: metadata.name }
     intro: The desired state says three. This time, change the actual state.
@@ -74,6 +78,7 @@ stops:
     say: The ReplicaSet wanted three pods, found two, and created one. A pod is never moved or revived. It is replaced.
 
   - name: While the controller is down
+    look: [controller/replicaset-controller]
     prepare:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=web

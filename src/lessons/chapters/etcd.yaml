@@ -7,8 +7,9 @@ parts: [etcd]
 cluster: { etcdMembers: 3, workers: 2 }
 stops:
   - name: The only data store
+    view: control-plane/etcd
     show: [kubectl, apiserver, etcd]
-    intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members. They are the band across the three machines.
+    intro: The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database. Here etcd has three members.
     button: Write something
     do:
       - kubectl create configmap note --from-literal=text=hello
@@ -48,6 +49,7 @@ stops:
     notes: Any two majorities share a member. That is why nothing that was confirmed can be forgotten.
 
   - name: Who talks to etcd?
+    view: machines
     show: [kubectl, apiserver, etcd, workers, kubelet]
     intro: Now cut every connection between etcd and the workers.
     question:
@@ -92,6 +94,7 @@ stops:
     say: The cluster is frozen, not dead. Nothing can be changed, but what runs keeps running.
 
   - name: The power returns
+    view: control-plane/etcd
     intro: Switch both members on again, and look for the note from the beginning.
     question:
       ask: etcd was without a majority for a while. What is left of the data from before?

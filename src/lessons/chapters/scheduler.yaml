@@ -43,6 +43,7 @@ files:
           containers: [{ name: app, image: 'nginx:1.27', resources: { requests: { cpu: 2, memory: 2Gi } } }]
 stops:
   - name: A pod without a node
+    view: control-plane/scheduler
     show: [kubectl, apiserver, scheduler, workers]
     intro: A new pod belongs to no node. The scheduler watches for such pods.
     question:
@@ -60,6 +61,7 @@ stops:
     say: The scheduler fills in one field, `nodeName`. Starting the pod is up to that node. The hard part is the choice.
 
   - name: Who has room?
+    view: machines
     prepare:
       - kubectl delete pod hello
       - apply: tenants.yaml
@@ -95,6 +97,7 @@ stops:
     notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: Keep out
+    view: control-plane/scheduler
     prepare:
       - kubectl taint node kind-worker gpu=true:NoSchedule
     look: [node/kind-worker]
@@ -114,6 +117,7 @@ stops:
     say: A toleration allows a node, but does not prefer it. The tainted node passed the filter, and lost on score. To ask for a node, use a node selector.
 
   - name: Closed for new pods
+    view: machines
     prepare:
       - kubectl taint node kind-worker gpu-
     intro: Before maintenance you mark a node as unschedulable, which is called cordoning. kind-worker runs two pods.

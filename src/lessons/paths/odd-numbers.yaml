@@ -6,6 +6,7 @@ parts: [etcd, apiserver, etcd]
 cluster: { etcdMembers: 4, workers: 1 }
 stops:
   - name: One more, to be safe
+    view: control-plane/etcd
     show: [kubectl, apiserver, etcd]
     intro: Somebody thought that three etcd members were too few, and added a fourth.
     button: Write something
