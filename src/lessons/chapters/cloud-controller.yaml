@@ -35,7 +35,6 @@ stops:
     say: The cloud built a load balancer in front of the nodes. The controller wrote its address into the Service.
 
   - name: When the order goes wrong
-    view: control-plane/cloud-controllers
     intro: Ask for a second one, under other circumstances.
     control:
       label: This time
@@ -68,7 +67,6 @@ stops:
     say: The controller tries again until it works. Without such a controller, as in a cluster on a laptop, the address stays pending for ever.
 
   - name: A machine vanishes
-    view: machines
     intro: The cluster gives an unreachable node almost six minutes, because it might come back. Now the cloud deletes a worker’s machine.
     question:
       ask: The cloud deletes a node’s machine. When is its pod replaced?

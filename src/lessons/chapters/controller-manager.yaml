@@ -44,7 +44,6 @@ stops:
     say: One controller made a ReplicaSet for this version of the app. A second made pods for the ReplicaSet. Each has one small job.
 
   - name: Compare, and close the gap
-    look: [controller/replicaset-controller]
     intro: Three pods run. Drag the slider to the number that you want.
     control:
       label: You ask for
@@ -78,7 +77,7 @@ stops:
     say: The ReplicaSet wanted three pods, found two, and created one. A pod is never moved or revived. It is replaced.
 
   - name: While the controller is down
-    look: [controller/replicaset-controller]
+    view: machines
     prepare:
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=web

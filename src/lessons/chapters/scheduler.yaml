@@ -61,7 +61,6 @@ stops:
     say: The scheduler fills in one field, `nodeName`. Starting the pod is up to that node. The hard part is the choice.
 
   - name: Who has room?
-    view: machines
     prepare:
       - kubectl delete pod hello
       - apply: tenants.yaml
@@ -97,7 +96,6 @@ stops:
     notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: Keep out
-    view: control-plane/scheduler
     prepare:
       - kubectl taint node kind-worker gpu=true:NoSchedule
     look: [node/kind-worker]

@@ -7,7 +7,7 @@ import { hueOf, INK, mix, SOFT } from '../colours.ts';
 import { controllerOfKind, controllerPart } from '../controllers.ts';
 import { CARD, ground } from '../drawing/boxes.ts';
 import { centred, icon, title } from '../drawing/row.ts';
-import { bottom, type Rect, rect } from '../geometry.ts';
+import { bottom, clamp, type Rect, rect } from '../geometry.ts';
 import type { Action, Box } from '../scene.ts';
 import { foremost, replicasOf } from '../status.ts';
 import { TEXT } from '../text.ts';
@@ -22,6 +22,7 @@ export type Manager = 'controller-manager' | 'cloud-controller-manager';
 
 const CHIP = 24;
 const CHIP_GAP = 4;
+const MOST_ROWS = 2;
 /** The loop takes this height before the buttons get a second row, and never more than the other. */
 const LOOP_HEIGHT = 290;
 const MOST_LOOP_HEIGHT = 420;
@@ -39,7 +40,7 @@ export function controllersBoxes(context: Context, place: Place, part: Manager):
     inside(room) {
       const own = controllers.find((one) => one.name === name);
       if (process === undefined || own === undefined) return [];
-      const rows = Math.max(1, Math.floor((room.height - LOOP_HEIGHT) / (CHIP + CHIP_GAP)));
+      const rows = clamp(Math.floor((room.height - LOOP_HEIGHT) / (CHIP + CHIP_GAP)), 1, MOST_ROWS);
       const pages = pagesOf(names, room.width, rows);
       const taken = Math.min(rows, Math.max(...pages.map(({ length }) => length))) * (CHIP + CHIP_GAP);
       const ring = { ...room, height: Math.min(MOST_LOOP_HEIGHT, room.height - taken - 4) };

@@ -15,7 +15,7 @@ import { mono } from './lines.ts';
 const MOST_NAMED = 6;
 
 export function surroundingBoxes(context: Context, { frame, kubectl, workers, isNarrow }: Layout): Box[] {
-  const { state, focus } = context;
+  const { state, focus, request } = context;
   const hosts = replicasOf(state, 'apiserver').map(({ host }) => host);
   const machine = (name: string, i: number) =>
     optional(
@@ -30,7 +30,9 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
     ...row(Math.max(wire, 0) + name.width + 40, frame.width - 14, 18, [], hosts.map(machine), 16),
   ];
   const paint = { fill: GROUND_CONTROL, stroke: mix(hueOf('apiserver'), 30) };
-  const [command] = state.marks.flatMap(({ fact }) => (fact.say === 'command' ? [fact.command] : [])).slice(-1);
+  // Later commands have nothing to do with the request that is shown.
+  const earlier = state.marks.filter(({ messageId = 0 }) => !request || messageId <= request.id);
+  const [command] = earlier.flatMap(({ fact }) => (fact.say === 'command' ? [fact.command] : [])).slice(-1);
   const [before, after] = [kubectl.x - frame.x - 10, right(frame) - right(kubectl) - 10];
   const isBefore = before > 2 * after;
   const typed = isBefore
