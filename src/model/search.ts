@@ -22,9 +22,10 @@ export function search(state: ClusterState, query: string): { keys: string[] } |
     return words.every((word) => said.includes(word));
   };
   const rankOf = (key: string): number => {
-    const { name } = splitKey(key);
+    const { kind, name } = splitKey(key);
     const nearness = words.includes(name) ? 0 : words.some((word) => name.includes(word)) ? 2 : 4;
-    return nearness + Number(isSystemKey(key));
+    const isOfNamedKind = words.includes(kind.toLowerCase());
+    return (isOfNamedKind ? 0 : 6) + nearness + Number(isSystemKey(key));
   };
   const kinds = state
     .kinds()

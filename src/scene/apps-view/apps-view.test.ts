@@ -111,6 +111,8 @@ describe('what is wrong', () => {
     });
     const { keys } = search(watched.state, 'app in (store)') as { keys: string[] };
     expect(keys.map((key) => key.split('/')[0])).toEqual(['Deployment', 'ReplicaSet', 'Pod']);
+    // A ReplicaSet has the word in its label pod-template-hash.
+    expect(search(watched.state, 'pod cache')).toHaveProperty('keys.0', expect.stringMatching(/^Pod\/default\/cache-/));
     expect(search(watched.state, 'app=<b>')).toHaveProperty('error');
   });
 });

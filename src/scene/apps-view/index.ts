@@ -82,7 +82,7 @@ const OPEN_WIDTHS = [
   { card: 216, port: 112 },
 ] as const;
 /** More workloads than this are not expected to fit, so no smaller cards are tried for them. */
-const MOST_FITTED = 24;
+const MOST_FITTED = 20;
 
 /** The frames with the most detail that fits. If none does, they have the one that needs the least panning. */
 function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], room: Size): Figure {

@@ -34,6 +34,8 @@ interface Slot {
   readonly before: Slot[];
   readonly after: Slot[];
   y: number;
+  /** The level at which its neighbours would have it. */
+  wanted: number;
 }
 
 const [ROW_GAP, LANE_GAP, TRACK, MARGIN] = [16, 9, 8, 14];
@@ -43,19 +45,19 @@ export function layOut(nodes: readonly LayerNode[], edges: readonly LayerEdge[],
   const ranks = ranksOf(nodes, edges, tallest);
   const columns: Slot[][] = Array.from({ length: Math.max(...ranks) + 1 }, () => []);
   const slot = (column: number, height: number, anchor: number): Slot => {
-    const made = { column, height, anchor, isLane: height === 0, before: [], after: [], y: 0 };
+    const made = { column, height, anchor, isLane: height === 0, before: [], after: [], y: 0, wanted: 0 };
     columns[column]?.push(made);
     return made;
   };
   const slots = nodes.map(({ height, exit }, i) => slot(ranks[i] ?? 0, height, exit));
-  const lanes = new Map<string, Slot>();
+  const lanes = new Map<number, Slot>();
   const ways = edges.map(({ from, to }) => {
     const [start, end] = [slots[from] as Slot, slots[to] as Slot];
     const isBack = end.column <= start.column;
     const count = isBack ? start.column - end.column + 1 : end.column - start.column - 1;
     const between = Array.from({ length: count }, (_, i) => {
       const column = isBack ? start.column - i : start.column + 1 + i;
-      const id = `${from} ${column}`;
+      const id = from * columns.length + column;
       if (!lanes.has(id)) lanes.set(id, slot(column, 0, 0));
       return lanes.get(id) as Slot;
     });
@@ -148,44 +150,37 @@ function arrange(columns: readonly Slot[][]): number {
   const stacked = (column: readonly Slot[]): number =>
     column.reduce((sum, slot) => sum + slot.height + (slot.isLane ? LANE_GAP + 4 : ROW_GAP), 0);
   const height = Math.max(...columns.map(stacked)) - LANE_GAP;
-  for (const column of columns)
-    settle(
-      column,
-      column.map(() => 0),
-      height,
-    );
+  for (const column of columns) settle(column, height);
   for (const side of ['before', 'after', 'before', 'after', 'before'] as const)
     for (const column of side === 'before' ? columns : columns.toReversed()) {
-      const meanOf = (slot: Slot): number =>
-        slot[side].length === 0
-          ? levelOf(slot)
-          : slot[side].reduce((sum, other) => sum + levelOf(other), 0) / slot[side].length;
-      const wanted = new Map(column.map((slot) => [slot, meanOf(slot)]));
-      column.sort((one, other) => (wanted.get(one) ?? 0) - (wanted.get(other) ?? 0));
-      settle(
-        column,
-        column.map((slot) => (wanted.get(slot) ?? 0) - slot.anchor),
-        height,
-      );
+      for (const slot of column) slot.wanted = slot[side].length === 0 ? levelOf(slot) : meanLevel(slot[side]);
+      column.sort((one, other) => one.wanted - other.wanted);
+      settle(column, height);
     }
-  const slots = columns.flat();
-  const top = Math.min(...slots.map(({ y }) => y));
-  for (const slot of slots) slot.y -= top;
-  return Math.max(...slots.map((slot) => slot.y + slot.height));
+  const top = Math.min(...columns.flatMap(([first]) => first?.y ?? []));
+  let end = 0;
+  for (const column of columns)
+    for (const slot of column) {
+      slot.y -= top;
+      end = Math.max(end, slot.y + slot.height);
+    }
+  return end;
 }
 
-/** Puts slots as near to their wanted tops as their order allows: those that would overlap move as one group. */
-function settle(column: readonly Slot[], wanted: readonly number[], height: number): void {
-  let taken = 0;
-  const offsets = column.map((slot, i) => {
-    const offset = taken;
-    const next = column[i + 1];
-    taken += slot.height + (next === undefined ? 0 : gapBetween(slot, next));
-    return offset;
-  });
+function meanLevel(slots: readonly Slot[]): number {
+  let sum = 0;
+  for (const slot of slots) sum += levelOf(slot);
+  return sum / slots.length;
+}
+
+/** Puts slots as near to their wanted levels as their order allows: those that would overlap move as one group. */
+function settle(column: readonly Slot[], height: number): void {
   const groups: { sum: number; count: number }[] = [];
-  for (const [i, offset] of offsets.entries()) {
-    const group = { sum: (wanted[i] ?? 0) - offset, count: 1 };
+  let above: Slot | undefined;
+  for (const slot of column) {
+    slot.y = above === undefined ? 0 : above.y + above.height + gapBetween(above, slot);
+    above = slot;
+    const group = { sum: slot.wanted - levelOf(slot), count: 1 };
     for (let last = groups.at(-1); last && last.sum / last.count > group.sum / group.count; last = groups.at(-1)) {
       group.sum += last.sum;
       group.count += last.count;
@@ -193,10 +188,12 @@ function settle(column: readonly Slot[], wanted: readonly number[], height: numb
     }
     groups.push(group);
   }
-  const shifts = groups.flatMap(({ sum, count }) =>
-    Array<number>(count).fill(clamp(Math.round(sum / count), 0, height - taken)),
-  );
-  for (const [i, slot] of column.entries()) slot.y = (offsets[i] ?? 0) + (shifts[i] ?? 0);
+  const spare = height - (above === undefined ? 0 : above.y + above.height);
+  let next = 0;
+  for (const { sum, count } of groups) {
+    const shift = clamp(Math.round(sum / count), 0, spare);
+    for (const end = next + count; next < end; next++) (column[next] as Slot).y += shift;
+  }
 }
 
 /** Arrowheads at one port are spread over this height. */

@@ -41,10 +41,15 @@ export function unitsOf(
   namespace: string,
 ): Unit[] {
   const workloads = apps.map((app) => ({ id: cardIdOf(app), object: app.object, app, ports: [] as Port[] }));
+  const labels = apps.map(labelsOf);
   const alone: Unit[] = [];
   for (const service of services.toSorted(byAge)) {
     const key = keyOfObject(service);
-    const selected = workloads.filter(({ app }) => selectsApp(service, app));
+    // One label rules out most workloads, which keeps hundreds of them cheap.
+    const [label = '', value] = Object.entries(service.spec.selector ?? {})[0] ?? [];
+    const mayMatch = (app: App, i: number): boolean =>
+      labels[i]?.[label] === value || app.pods.some(({ metadata }) => metadata.labels?.[label] === value);
+    const selected = workloads.filter(({ app }, i) => mayMatch(app, i) && selectsApp(service, app));
     for (const [i, { id, ports }] of selected.entries())
       ports.push({ id: i === 0 ? key : `${key}#${id}`, key, service });
     if (selected.length > 0) continue;
