@@ -28,7 +28,7 @@ test('the Apps view shows why an app does not start, and keeps the selection whe
   await editor.press('Control+Enter');
   await page.getByRole('button', { name: 'Apps', exact: true }).click();
 
-  const diagram = page.getByRole('application');
+  const diagram = page.getByRole('application', { name: 'Diagram of the cluster' });
   const pod = diagram.getByRole('button', { name: /^Pod blog-.*CreateContainerConfigError/ });
   await expect(pod).toBeVisible();
   await expect(diagram.locator('.react-flow__edge title')).toContainText('inferred from DB_HOST=db');
