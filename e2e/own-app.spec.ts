@@ -65,7 +65,8 @@ test('a folder with a dump is cleaned, previewed and applied, and its dead datab
   await expect(part('users')).toHaveAccessibleName(/\b0 ?%/);
   await part('users').click();
   await button('Follow one that failed').click();
-  await button('It gets status 500').click();
+  await expect(page.getByRole('region', { name: 'One request' })).toContainText('1 of 5');
+  for (let step = 1; step < 5; step++) await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('region', { name: 'The calls that the pod made' })).toContainText('db has no ready');
   await page.keyboard.press('Escape');
   await part('users').click();
