@@ -65,10 +65,11 @@ test('a folder with a dump is cleaned, previewed and applied, and its dead datab
   await expect(part('users')).toHaveAccessibleName(/\b0 ?%/);
   await part('users').click();
   await button('Follow one that failed').click();
-  await expect(page.getByRole('region', { name: 'One request' })).toContainText('1 of 5');
-  for (let step = 1; step < 5; step++) await page.keyboard.press('ArrowRight');
+  const followed = page.getByRole('region', { name: 'One request' });
+  await expect(followed).toContainText('1 of 5');
+  for (let step = 1; step < 5; step++) await followed.getByRole('button', { name: 'Next' }).click();
   await expect(page.getByRole('region', { name: 'The calls that the pod made' })).toContainText('db has no ready');
-  await page.keyboard.press('Escape');
+  await button('Back to the cluster').click();
   await part('users').click();
   await page.getByRole('checkbox', { name: 'web → db' }).click();
   await expect(part('users')).toHaveAccessibleName(/100 ?%/);
