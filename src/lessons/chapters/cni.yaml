@@ -95,8 +95,11 @@ stops:
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
 
   - name: Inside the node
+    prepare:
+      - users: stop
     let:
       pod: { pods: app=web, take: metadata.name }
     view: pod/default/$pod
     look: [cni]
-    say: This is what the plugin built. A veth pair joins the pod’s sandbox to its node, and a route leads the pod’s address there. The other nodes’ ranges are reached through eth0.
+    intro: Finally, look at what the plugin built for your pod.
+    say: A veth pair joins the pod’s sandbox to its node, and a route leads the pod’s address there. The other nodes’ ranges are reached through eth0.

@@ -144,7 +144,9 @@ const portRow = ({ name, entries, protocol }: PortTree): Row => ({
 const shortName = (name: string): string => name.replace(/^default\//, '');
 
 /** The Services that are closed. Too many are divided into ranges of names, each of which opens in the same way. */
-function serviceRows({ state, focus }: NodeContext, { services, open }: Filter, most: number): Row[] {
+function serviceRows({ state, focus }: NodeContext, { services: all, open }: Filter, most: number): Row[] {
+  // A lesson is about its own Services.
+  const services = focus.only === undefined ? all : all.filter((name) => !isSystemKey(`Service/${name}`));
   const [from = 0, to = services.length] = focus.choices?.services?.match(/\d+/g)?.map(Number) ?? [];
   const range = services.slice(from, to);
   const choose = (value: string): Action => ({ do: 'choose', name: 'services', value });

@@ -5,7 +5,7 @@ import { percentNow } from '../../model/tallies.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { BAD, hueOf, INK, LINE, SOFT, SURFACE } from '../colours.ts';
 import { acting, CARD, ground, INSET } from '../drawing/boxes.ts';
-import { chip, code, group, type Item, type Items, icon, optional, row, SMALL, space, title } from '../drawing/row.ts';
+import { chip, code, group, type Item, type Items, icon, optional, row, SMALL, title } from '../drawing/row.ts';
 import { clamp, columns, type Rect } from '../geometry.ts';
 import { machinesOf } from '../machines/context.ts';
 import type { Box } from '../scene.ts';
@@ -43,7 +43,7 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
   const sheet = new Sheet(slot);
   const device = group([title('eth0', 13), code(state.machine(node)?.internalIP ?? '', { size: SMALL })], GAP);
   const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
-  sheet.line(heading, [...usersOf(context), space(8), device], 22);
+  sheet.line(heading, [device], 22);
   const routes = routesOf(context);
   const chips = routes.map(({ to, by }) =>
     chip(group([code(to, { size: SMALL }), icon('arrow', SOFT, 12), code(by, { size: SMALL, colour: SOFT })]), {
@@ -72,15 +72,14 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
 }
 
 /** Where the requests of users come in, and how they have fared lately. */
-function usersOf({ state, users, node }: NodeContext): Items {
+export function usersOf({ state, users, node }: NodeContext): Items {
   if (users?.isAsking !== true) return [];
   const [entry, rate] = [entryOf(state, users), Math.round(rateOf(users))];
   const failing = 100 - (percentNow(users.seconds) ?? 100);
   return [
-    icon('users', SOFT),
+    optional(1, icon('users', SOFT)),
     optional(2, note(entry === node ? TEXT.network.usersHere(rate) : TEXT.network.users(rate, entry), INK)),
     failing > 0 && optional(1, note(TEXT.network.failing(failing), BAD)),
-    entry === node && icon('arrow', SOFT, 12),
   ];
 }
 

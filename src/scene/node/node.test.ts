@@ -78,7 +78,9 @@ describe('the packet filter', () => {
     watched.cluster.advance(3_000);
     const { action } = draw(nodeView('kind-control-plane'), watched).boxes.find(({ id }) => id === 'follow') ?? {};
     const { view, choices } = action as Extract<Action, { do: 'open' }>;
-    const lit = draw(nodeView(view.slice('node/'.length)), watched, choices).boxes.filter(({ isActive }) => isActive);
+    const scene = draw(nodeView(view.slice('node/'.length)), watched, choices);
+    expect(read(scene, 'filter/')[0]).toMatch(/came by .*KUBE-NODEPORTS,\s+KUBE-EXT-/);
+    const lit = scene.boxes.filter(({ isActive }) => isActive);
     expect(lit.map(({ id }) => id.split('/').at(-1))).toEqual([
       watched.cluster.follow(Number(choices?.request))?.endpoint,
     ]);
@@ -141,6 +143,17 @@ describe('a pod', () => {
 });
 
 describe('a node', () => {
+  it("shows only the half that a lesson names, and fits the lesson's stage", () => {
+    const watched = clusterWith(WEB);
+    const size = { width: 720, height: 500 };
+    const cards = (only: readonly string[]) => {
+      const { boxes, height } = answered(nodeView('kind-worker'), watched, { only }, size);
+      return [height, ...boxes.flatMap(({ id }) => /^(.*)@kind-worker$/.exec(id)?.[1] ?? [])];
+    };
+    expect(cards(['workers', 'kubelet'])).toEqual([size.height, 'kubelet', 'containerd']);
+    expect(cards(['workers', 'kube-proxy'])).toEqual([size.height, 'kube-proxy']);
+  });
+
   it('says when it has no power, and still shows its pods', () => {
     const watched = clusterWith(WEB);
     const { name, node, view } = firstWebPod(watched);

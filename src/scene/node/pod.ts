@@ -49,7 +49,12 @@ export function podCard(context: NodeContext, open: OpenPod, service: string | u
       selects: { type: 'object', key },
       isActive: context.roles.concerns(key),
     },
-    { fill: mix(colour, 12), stroke: WIRE, strokeWidth: 1.5, isDashed: details?.sandbox?.isReady !== true },
+    {
+      fill: mix(colour, 12),
+      stroke: WIRE,
+      strokeWidth: 1.5,
+      isDashed: details ? details.sandbox?.isReady !== true : !pod.status?.podIP,
+    },
   );
 }
 
@@ -73,7 +78,7 @@ function header(context: NodeContext, sheet: Sheet, pod: Pod, { key, details }: 
   const status = [
     text(said, { size: SMALL, colour, isBold: colour !== FAINT }),
     pod.status?.phase && optional(1, note(WORDS.phase(pod.status.phase))),
-    containers > 1 && !said.includes('/') && optional(3, note(WORDS.ready(ready, containers))),
+    containers > 1 && !said.includes('/') && optional(3, note(`· ${WORDS.ready(ready, containers)}`)),
   ];
   sheet.marks.push(
     ...podItem(context.apps.styleOf(pod), GLYPH).draw(sheet.left, middle),

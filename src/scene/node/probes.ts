@@ -53,7 +53,7 @@ function targetOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
 }
 
 function verdictOf(type: ProbeType, spec: Probe, history: ProbeHistory | undefined): { says: string; colour: Colour } {
-  if (history === undefined || history.results.length === 0) return { says: WORDS.notYet, colour: FAINT };
+  if (history === undefined || history.results.length === 0) return { says: WORDS.noResults, colour: FAINT };
   const { results, result } = history;
   if (results.at(-1) === true) {
     if (result !== 'success') return { says: WORDS.recovering, colour: WARN };

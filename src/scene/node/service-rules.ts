@@ -60,6 +60,8 @@ export function openPort(context: NodeContext, sheet: Sheet, port: PortTree, opt
   );
   const label = [called, first, ...ways].join(', ');
   sheet.add([{ id: key, layer: 'item', ...area, marks, label, selects: { type: 'object', key } }], 0);
+  const way = wayOf(port, options.met);
+  if (way.length > 0) sheet.paragraph(WORDS.way(way.join(', ')), { colour: HUE }, 2, INDENT);
   const refusal = entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP');
   if (refusal !== undefined) {
     const says = `${refusal.jump}: ${refusal.jump === 'REJECT' ? WORDS.rejects : WORDS.drops}`;
@@ -72,6 +74,13 @@ export function openPort(context: NodeContext, sheet: Sheet, port: PortTree, opt
   if (stickySeconds > 0) sheet.paragraph(WORDS.sticky(stickySeconds), {}, 2, INDENT);
   sheet.take(4);
   return middle;
+}
+
+/** The chains by which the followed request reached this port's chain. From a node port, that is not the tree's own way. */
+function wayOf({ pickers }: PortTree, met: readonly Match[]): string[] {
+  const end = met.findIndex(({ rule }) => pickers.some(({ chain }) => chain === rule.chain));
+  const chains = met.slice(0, Math.max(0, end)).map(({ rule }) => rule.chain);
+  return [...new Set(chains)].filter((chain) => !/masq/i.test(chain));
 }
 
 /** One endpoint, now and before the change. A rule that is new has no `before`, and one that was removed no `now`. */

@@ -7,7 +7,7 @@ import { useSession } from '../session/context.ts';
 /** Asks again when the queries or `version` change. One round is under way at a time, so a busy engine is asked less often. */
 export function useAnswers(queries: readonly Query[], version: number, receive: (answers: Answers) => void): void {
   const { source } = useSession();
-  const round = useRef<{ isUnderWay: boolean; next?: readonly Query[] }>({ isUnderWay: false });
+  const round = useRef<{ isUnderWay: boolean; next?: readonly Query[]; last?: string }>({ isUnderWay: false });
   const ids = queries.map(queryId).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the ids stand for the queries, and a new version is a reason to ask again.
   useEffect(() => {
@@ -19,7 +19,11 @@ export function useAnswers(queries: readonly Query[], version: number, receive: 
         current.next = undefined;
         // A query fails when the engine is replaced meanwhile. The next frame asks again.
         const answers = await Promise.all(asked.map((query) => source.query(query).catch(() => undefined)));
-        receive(Object.fromEntries(asked.map((query, i) => [queryId(query), answers[i]])));
+        const all = Object.fromEntries(asked.map((query, i) => [queryId(query), answers[i]]));
+        // The view need not run again for the same answers.
+        const text = JSON.stringify(all);
+        if (text !== current.last) receive(all);
+        current.last = text;
       }
       current.isUnderWay = false;
     };

@@ -4,6 +4,7 @@ import { useSession } from '../../session/context.ts';
 import { insideOf } from '../../session/inside.ts';
 import { useView } from '../../session/selectors.ts';
 import { openView } from '../../session/view.ts';
+import styles from './parts.module.css';
 import { TEXT } from './text.ts';
 
 /** Opens the view that shows the inside of what is selected, unless it is open already. */
@@ -13,7 +14,7 @@ export function LookInside(): ReactNode {
   const address = useView((state) => state.address);
   if (inside === undefined || inside === address) return null;
   return (
-    <p>
+    <p className={styles.lookInside}>
       <Button small icon="search" onClick={() => openView(session, inside)}>
         {TEXT.lookInside}
       </Button>
