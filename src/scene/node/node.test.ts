@@ -86,6 +86,15 @@ describe('the packet filter', () => {
     ]);
   });
 
+  it('marks a rule that leads to a pod that is gone while kube-proxy is stopped', () => {
+    const watched = clusterWith(manifestsOf({ name: 'web', replicas: 3 }));
+    watched.cluster.inject({ kind: 'kube-proxy-stop', target: 'kind-worker' });
+    watched.cluster.run('kubectl scale deployment web --replicas=2');
+    watched.cluster.advance(10_000);
+    const rules = read(draw(nodeView('kind-worker'), watched), 'rule/');
+    expect(rules.map((line) => line.includes('no longer an endpoint')).sort()).toEqual([false, false, true]);
+  });
+
   it('says that a Service without endpoints refuses connections', () => {
     const watched = clusterWith(manifestsOf({ name: 'web', replicas: 0 }));
     expect(read(draw(nodeView('kind-worker'), watched), 'filter/')[0]).toContain('REJECT: No ready endpoint');

@@ -89,6 +89,8 @@ interface Line {
   readonly now?: Chances;
   readonly before?: Chances;
   readonly pod?: string;
+  /** The rule leads to an address that the EndpointSlices no longer list. */
+  readonly isStale: boolean;
   /** The followed request's match of this rule, or its miss. */
   readonly match?: Match;
 }
@@ -145,6 +147,7 @@ function linesOf({ state }: NodeContext, service: string, picker: Picker, { met,
       now: now.get(rule.address),
       before: earlier.get(rule.address),
       pod: pods.get(rule.address.split(':')[0] ?? ''),
+      isStale: now.has(rule.address) && !pods.has(rule.address.split(':')[0] ?? ''),
       match: met.findLast((one) => one.rule.chain === chain && one.rule.text.includes(rule.chain)),
     }));
 }
@@ -214,11 +217,17 @@ function ruleBox(
     ...{ id: `rule/${picker.chain}/${address}`, layer: 'item', ...area, tooltip: chain },
     marks: [
       ground(area, 7, paint),
-      ...row(7, area.width - widthOf(columns), y, [called, aside && optional(1, aside)]),
+      ...row(7, area.width - widthOf(columns), y, [
+        called,
+        aside && optional(2, aside),
+        line.isStale && optional(1, note(WORDS.stale, WARN)),
+      ]),
       ...cells(area.width, y, columns, figures),
       ...(isTall ? row(7, area.width - 7, 29, [below]) : []),
     ],
-    label: [spoken ?? WORDS.wasRemoved(address), where, outcome].filter(Boolean).join(', '),
+    label: [spoken ?? WORDS.wasRemoved(address), where, line.isStale && WORDS.stale, outcome]
+      .filter(Boolean)
+      .join(', '),
     selects: pod === undefined ? undefined : { type: 'object', key: pod },
     opens: pod && `p${pod.slice(1)}`,
     isActive: isTaken(line) || (isNews && roles.agentActs(`kube-proxy@${node}`, focus)),
