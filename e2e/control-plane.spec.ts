@@ -16,7 +16,10 @@ test('inside the control plane, the picture says why a request was forbidden', a
   await page.getByRole('button', { name: 'Show the ReplicaSet controller' }).click();
   await expect(stage.getByText('ReplicaSet controller')).toBeVisible();
   await expect(stage.getByText('pods that it owns')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Escape');
-  await expect(stage.getByText('Packet filter').first()).toBeVisible();
+  const breadcrumb = page.getByRole('navigation', { name: 'Where you are' });
+  await breadcrumb.getByRole('button', { name: 'Control plane' }).click();
+  await expect(stage.getByText('Mutating admission')).toBeVisible();
+  await breadcrumb.getByRole('button', { name: /^Go out/ }).click();
+  await expect(stage.getByText('Mutating admission')).toBeHidden();
+  await expect(page.getByRole('button', { name: /^Node kind-worker, Ready/ })).toBeAttached();
 });
