@@ -92,8 +92,7 @@ test('workloads, storage and extensions are judged as a server of the version be
     'policies',
     // v1.34 drops the field.
     'nodeAllocatableUpdatePeriodSeconds',
-    // CEL is not compiled beforehand.
-    'expression',
+
     // An empty text counts as none.
     'deprecationWarning',
   ]);

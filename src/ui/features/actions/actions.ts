@@ -1,5 +1,6 @@
 import type { Selection } from '../../../model/selection.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
+import { PHONE } from '../../kit/use-media.ts';
 import { insideOf, leaveView } from '../../session/inside.ts';
 import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
@@ -125,7 +126,8 @@ const VIEW: readonly Action[] = [
       else {
         session.view.setState({ sheet: null, selection: null });
         // Going into a box selects it, so that selection does not take an Escape of its own.
-        if (sheet === null && (selection === null || insideOf(selection) === address)) leaveView(session);
+        const closedSheet = sheet !== null && matchMedia(PHONE).matches;
+        if (!closedSheet && (selection === null || insideOf(selection) === address)) leaveView(session);
       }
     },
   },

@@ -46,7 +46,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
         <h1 className={styles.name}>
           <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session)}>
             <Logo />
-            {TEXT.product}
+            <span className={styles.product}>{TEXT.product}</span>
             <Icon name="chevronDown" size={12} />
           </MenuButton>
         </h1>

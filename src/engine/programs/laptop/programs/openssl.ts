@@ -22,14 +22,27 @@ export function openssl(argv: readonly string[], io: Io): number {
   if (verb === 'rand') return put(`${randomText(io, amountOf(argv.at(-1) ?? ''), argv.includes('-hex'))}\n`);
   if (verb !== 'req' && verb !== 'x509') throw new NotModelled(`the cryptography of openssl ${verb}`);
   const text = read(io, option('-in') ?? option('-key'));
-  const subject = option('-subj')?.split('/').filter(Boolean).join() ?? subjectIn(text);
+  const [named = '', ...inherited] = subjectIn(text).split('\n');
+  const subject = option('-subj')?.split('/').filter(Boolean).join() ?? named;
   if (!/^\w+=/.test(subject)) throw new Failure('no subject was found; name one as in -subj "/CN=name/O=group".');
   const spaced = subject.replaceAll('=', ' = ').replaceAll(',', ', ');
   if (argv.includes('-subject')) return print(io, [`subject=${spaced}`]);
   if (argv.includes('-text') || argv.includes('-noout'))
     return print(io, [`Subject: ${spaced}`, 'Certificates in this model hold a subject and nothing else.']);
   if (argv.includes('-keyout')) put(KEY, option('-keyout'));
-  return put(pem(verb === 'req' && !argv.includes('-x509') ? 'CERTIFICATE REQUEST' : 'CERTIFICATE', subject));
+  const configFile = option('-config') ?? option('-extfile');
+  const config = configFile === undefined ? '' : read(io, configFile);
+  const content = [subject, ...inherited, ...alternativeNames([...argv, ...config.split('\n')])].join('\n');
+  return put(pem(verb === 'req' && !argv.includes('-x509') ? 'CERTIFICATE REQUEST' : 'CERTIFICATE', content));
+}
+
+/** `DNS:a` for each name in `-addext subjectAltName=DNS:a` or in a configuration's line `DNS.1 = a`. */
+function alternativeNames(lines: readonly string[]): string[] {
+  return lines.flatMap((line) => {
+    const [, kind, value] = /^\s*(subjectAltName|DNS|IP|email|URI)(?:\.\d+)?\s*=\s*([^@\s].*)/.exec(line) ?? [];
+    if (value === undefined) return [];
+    return kind === 'subjectAltName' ? value : `${kind}:${value}`;
+  });
 }
 
 function randomText(io: Io, length: number, isHex: boolean): string {
