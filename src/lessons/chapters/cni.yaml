@@ -87,6 +87,7 @@ stops:
     say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
 
   - name: Isolation has to be declared
+    view: apps
     intro: If you want isolation, you have to declare it. This NetworkPolicy only lets in pods from your own namespace.
     button: Apply the policy
     do:

@@ -25,7 +25,7 @@ stops:
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
-    view: control-plane/controllers
+    view: apps
     show: [kubectl, apiserver, controller-manager, workers]
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     question:
@@ -55,6 +55,7 @@ stops:
     say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
 
   - name: Take one away
+    view: control-plane/controllers
     look: [controller/replicaset-controller]
     let:
       pod: { pods: app=web, take: metadata.name }

@@ -80,6 +80,8 @@ stops:
     notes: This is why a pipeline needs kubectl rollout status or kubectl wait after an apply.
 
   - name: Deleting a pod
+    view: pod/default/slow
+    show: [kubectl, apiserver, workers, kubelet, containerd]
     prepare:
       - kubectl run slow --image=busybox:1.36 -- sleep 3600
       - wait: { pods: slow, are: ready }

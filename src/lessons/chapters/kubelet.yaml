@@ -74,6 +74,7 @@ stops:
     say: 'It is Running, but 0/1 ready, so it gets no requests. Only a failed liveness probe causes a restart. The one restart here is from the earlier crash.'
 
   - name: Still here
+    view: machines
     prepare:
       - heal: all
       - wait: [{ pods: app, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]

@@ -22,11 +22,13 @@ stops:
     say: The API server checked the desired state, and etcd stores it. Your part is over. From here on, each component reacts to the one before it.
 
   - name: Pods are created
+    view: apps
     show: [kubectl, apiserver, etcd, controller-manager]
     until: { pods: app=web, count: 3 }
     say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. So far they are only objects in etcd.
 
   - name: Pods are scheduled
+    view: machines
     show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers]
     until: { pods: app=web, are: placed, count: 3 }
     say: The scheduler assigned each pod to a node. Not even a second has passed.

@@ -29,7 +29,7 @@ stops:
       - break: { kind: link-latency, target: kube-proxy@kind-worker2, to: apiserver, ms: 2000 }
       - users: { to: Service/default/web, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
-    show: [apiserver, controller-manager, workers, services, users]
+    show: [apiserver, controller-manager, workers, kubelet, kube-proxy, services, users]
     intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, changes take two seconds to reach kube-proxy here.
     question:
       ask: In a rolling update three pods are ready at all times. Can requests be lost?
@@ -75,6 +75,7 @@ stops:
     say: Every request was answered. The readiness probe protects requests when a pod starts, and the pause protects them when it stops.
 
   - name: A bad version
+    view: apps
     prepare:
       - heal: all
       - kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":30}}'
