@@ -24,5 +24,7 @@ test('a pending address leads to the answer of the cloud', async ({ page }) => {
   await expect(page.getByText('Last refusal')).toBeVisible();
   await select('Service/default/web');
   await expect(page.getByRole('heading', { name: 'Why is it still pending?' })).toBeVisible();
-  await expect(page.getByRole('complementary', { name: 'Details' })).toContainText(/The cloud refuses .*QuotaExceeded/);
+  await expect(page.getByRole('complementary', { name: 'Details' })).toContainText(
+    /The cloud answers .* with an error: “QuotaExceeded/,
+  );
 });
