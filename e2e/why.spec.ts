@@ -20,7 +20,7 @@ test('a pod tells why it is there, back to the act, and what it led to', async (
   await deployAndSelectPod(page);
   const lines = why(page).getByRole('listitem');
   await expect(lines.first()).toContainText(/reports pod web-\S+ Ready/);
-  await expect(lines.last()).toContainText('You: kubectl apply deployment/web service/web');
+  await expect(lines.last()).toContainText('You: kubectl apply -f web.yaml');
   await lines.filter({ hasText: 'The scheduler binds' }).hover();
   await expect(page.locator('svg[data-trail]')).toHaveCount(1);
   await page.getByRole('button', { name: 'What did this cause?' }).click();
@@ -62,7 +62,7 @@ test('an act is found on the timeline by keyboard, and tells what it caused', as
   await strip.focus();
   await page.keyboard.press('Home');
   for (let lane = 0; lane < 7; lane++) await page.keyboard.press('ArrowDown');
-  await expect(strip.getByRole('option')).toHaveText(/^kubectl apply deployment\/web service\/web, T\+/);
+  await expect(strip.getByRole('option')).toHaveText(/^kubectl apply -f web\.yaml, T\+/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'kubectl apply' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'What did this cause?' })).toHaveAttribute('aria-expanded', 'true');

@@ -133,7 +133,7 @@ describe('etcd', () => {
       expect(read(watched, 'etcd', 'raft/quorum', {}, size)).toContain(
         'No writes. A write needs a majority, 3 of 4 members, and only 2 are running.',
       );
-    expect(read(watched, 'etcd', 'etcd@')).toContain('2 of 3 votes');
+    expect(read(watched, 'etcd', 'etcd@')).toContain('votes: 2, needs 3');
   });
 });
 

@@ -20,7 +20,9 @@ export function etcdBoxes(context: Context, area: Rect): Box[] {
   const { state } = context;
   const members = replicasOf(state, 'etcd');
   const leader = foremost(members);
-  const { voters = members.length, needed = 1, inTouch = 0 } = viewOf(leader, 'etcd')?.quorum ?? {};
+  const { voters = members.length, needed = 1, inTouch: heard = 0 } = viewOf(leader, 'etcd')?.quorum ?? {};
+  // A leader still counts a dead member until it has missed its heartbeats.
+  const inTouch = Math.min(heard, members.filter(({ running }) => running).length);
   const hasQuorum = isLeader(leader) === true && inTouch >= needed;
   const quorum = hasQuorum
     ? TEXT.etcd.quorum(inTouch, voters)

@@ -25,6 +25,6 @@ export function view({ server: state }: ApiServerProcess, _now: number): ApiServ
     served: state.served,
     objects: state.objects.size,
     watches,
-    waiting: state.waiting.size - state.caches.size,
+    waiting: [...state.waiting.values()].filter((waiting) => 'from' in waiting).length,
   };
 }

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { Selection } from '../../../model/selection.ts';
-import { Badge } from '../../kit/Badge.tsx';
 import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
@@ -29,9 +28,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
       <Head
         kicker={namespace === '' ? kind : `${kind} · ${namespace}`}
         title={name}
-        badge={
-          object === undefined ? <Badge tone="unknown">{TEXT.none}</Badge> : KindBadge && <KindBadge of={objectKey} />
-        }
+        badge={object !== undefined && KindBadge && <KindBadge of={objectKey} />}
       >
         <Lead>{about}</Lead>
       </Head>

@@ -26,7 +26,7 @@ export function WhyWaits({ pod }: { readonly pod: Pod }) {
   const why = isOver || isReady(pod) ? undefined : whyPod(pod, around);
   if (why === undefined) return null;
   return (
-    <Section title={TEXT.whyWaits}>
+    <Section title={status?.phase === 'Pending' ? TEXT.whyWaits : TEXT.whyNotReady}>
       <Lead>{say(why)}</Lead>
     </Section>
   );
