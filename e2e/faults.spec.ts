@@ -53,6 +53,9 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
   await page.getByRole('menuitem', { name: 'Cancel: kind-control-plane has no power. in 30 s' }).click();
   await expect(page.getByRole('button', { name: '1 planned' })).toBeHidden();
   await plan();
+  // Both plans have the same sentence, so only the guide shows that the second one has been told.
+  await expect(page.getByRole('button', { name: /A fault is planned$/ })).toHaveCount(2);
+  await told('Step 1 of 2');
   await page.keyboard.press('.');
   await expect(page.getByRole('button', { name: '1 fault' })).toBeVisible();
   await told('kind-control-plane loses power.');
