@@ -1,5 +1,6 @@
 // Builds what runs in Node, into lib/: the engine with its types, and the servers and commands that bin/ starts.
 // `--no-types` leaves out what only programs that import the package need.
+// `--serve-only DIR` builds only what `kube-orrery serve` needs, into that folder.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -21,12 +22,15 @@ const ENTRIES = {
   ...Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, `src/server/commands/${name}.ts`])),
 };
 
-rmSync(join(root, 'lib'), { recursive: true, force: true });
-await bundle();
-writeLicences('lib');
-if (!process.argv.includes('--no-types')) writeTypes();
+if (process.argv[2] === '--serve-only') await bundle({ headless: ENTRIES.headless }, process.argv[3], false);
+else {
+  rmSync(join(root, 'lib'), { recursive: true, force: true });
+  await bundle(ENTRIES, 'lib', true);
+  writeLicences('lib');
+  if (!process.argv.includes('--no-types')) writeTypes();
+}
 
-async function bundle() {
+async function bundle(input, outDir, minify) {
   await build({
     root,
     configFile: false,
@@ -42,11 +46,12 @@ async function bundle() {
     },
     build: {
       ssr: true,
-      outDir: 'lib',
+      outDir,
+      emptyOutDir: false,
       target: 'node20',
-      minify: true,
+      minify,
       copyPublicDir: false,
-      rolldownOptions: { input: ENTRIES, output: { entryFileNames: '[name].js', chunkFileNames: 'shared-[hash].js' } },
+      rolldownOptions: { input, output: { entryFileNames: '[name].js', chunkFileNames: 'shared-[hash].js' } },
     },
   });
 }
