@@ -1,6 +1,7 @@
 // How fast and how large the engine is, without a page around it: `npm run bench [-- name ...]`.
 // One line of JSON per figure. Each is measured in a process of its own, so that none warms up another; CPU time, not
 // wall time: the garbage collector's and the compiler's threads count too.
+// `--against COMMIT` compares two engines instead; see bench-against.mjs.
 
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -135,6 +136,11 @@ const [first, ...rest] = process.argv.slice(2);
 if (first === MEASURE) {
   const { measure } = FIGURES[rest[0] ?? ''] as Figure;
   process.stdout.write(JSON.stringify(await measure()));
+} else if (first?.startsWith('--')) {
+  const comparison = spawnSync(process.execPath, [resolve('scripts/bench-against.mjs'), first, ...rest], {
+    stdio: 'inherit',
+  });
+  process.exitCode = comparison.status ?? 1;
 } else {
   const known = [...Object.keys(FIGURES), ...Object.keys(SIZES), ...Object.keys(PAGE)];
   const wanted = first === undefined ? known : [first, ...rest];

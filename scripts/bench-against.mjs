@@ -1,0 +1,100 @@
+// Compares the working tree's engine with that of a commit: `npm run bench -- --against COMMIT [ROW ...]`.
+// A row is `create`, `idle`, `idle-ha` or NODESxPODSxSERVICES, and each is measured in a process of its own.
+// `--rows [ROW ...]` measures only the working tree, and `--profile FOLDER` keeps its CPU profiles and its bundle there.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { build } from 'vite';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const ROW_SCRIPT = 'scripts/bench-row.ts';
+const DEFAULT_ROWS = ['create', 'idle-ha', '10x1000x1', '200x4000x10', '1000x20000x20'];
+const isRow = (row) => /^(create|idle|idle-ha|[1-9]\d*x[1-9]\d*x[1-9]\d*)$/.test(row);
+
+const { against, profile, rows } = readArguments();
+const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
+try {
+  const old = against && (await bundle(checkOut(against), join(folder, 'old')));
+  const current = await bundle(root, profile ?? join(folder, 'current'));
+  for (const row of rows) {
+    const flags = profile ? ['--cpu-prof', `--cpu-prof-dir=${profile}`, `--cpu-prof-name=${row}.cpuprofile`] : [];
+    const now = measure(current, row, flags);
+    const before = old && measure(old, row, []);
+    const timesFaster = before && now && rounded(before.seconds / now.seconds);
+    console.log(JSON.stringify({ row, timesFaster, ...now, ...(before && { [against]: before }) }));
+  }
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
+
+function readArguments() {
+  const options = { against: { type: 'string' }, rows: { type: 'boolean' }, profile: { type: 'string' } };
+  try {
+    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    const wrong = positionals.find((row) => !isRow(row));
+    if (wrong) throw new Error(`No such row: ${wrong}. A row is create, idle, idle-ha or NODESxPODSxSERVICES.`);
+    const { against, profile } = values;
+    if (against && spawnSync('git', ['cat-file', '-e', `${against}^{commit}`], { cwd: root }).status !== 0)
+      throw new Error(`This repository has no commit ${against}.`);
+    return { against, profile: profile && resolve(profile), rows: positionals.length > 0 ? positionals : DEFAULT_ROWS };
+  } catch (error) {
+    console.error(error.message);
+    process.exit(2);
+  }
+}
+
+/** The commit's sources, with today's dependencies and today's rows. */
+function checkOut(commit) {
+  const tree = join(folder, 'tree');
+  const archive = join(folder, 'tree.tar');
+  mkdirSync(tree);
+  execFileSync('git', ['archive', '--output', archive, commit, 'src'], { cwd: root });
+  execFileSync('tar', ['-xf', archive, '-C', tree]);
+  symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction');
+  cpSync(join(root, ROW_SCRIPT), join(tree, ROW_SCRIPT));
+  return tree;
+}
+
+async function bundle(tree, outDir) {
+  await build({
+    root: tree,
+    configFile: false,
+    logLevel: 'warn',
+    ssr: { noExternal: true },
+    define: { 'process.env.NODE_ENV': '"production"' },
+    build: {
+      ssr: join(tree, ROW_SCRIPT),
+      outDir,
+      emptyOutDir: false,
+      copyPublicDir: false,
+      minify: false,
+      target: 'node20',
+      rolldownOptions: { output: { entryFileNames: 'row.mjs' } },
+    },
+  });
+  return join(outDir, 'row.mjs');
+}
+
+/** CPU seconds with the collector's and the compiler's threads, delivered messages, and the peak of resident memory. */
+function measure(program, row, flags) {
+  const { status, stdout } = spawnSync(process.execPath, ['--max-old-space-size=8192', ...flags, program, row], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  if (status !== 0) {
+    console.error(`${row} could not be measured.`);
+    process.exitCode = 1;
+    return undefined;
+  }
+  const measured = JSON.parse(stdout);
+  const pods = Number(row.split('x')[1]);
+  if (pods) measured.msPerPod = (measured.seconds * 1000) / pods;
+  return Object.fromEntries(Object.entries(measured).map(([name, value]) => [name, rounded(value)]));
+}
+
+function rounded(value) {
+  return value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+}
