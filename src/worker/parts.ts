@@ -20,6 +20,11 @@ export const PARTS: Readonly<Record<PartName | 'teaching', Part>> = {
       /"act":"(type|copyFiles)"|"ask":"(terminal|completions)"|"call":"(enter|begin|attempt|draft|grade|cause)"|"(file|can|succeeds)":|etcdctl|jq\b|openssl|\/kubectl\b|alpine\/k8s|Corefile/,
     script: () => import('../engine/parts/terminal.ts'),
   },
+  agnhost: {
+    // A command may apply a file that no message shows.
+    namedBy: new RegExp(`${USES_LAPTOP.source}|agnhost`),
+    script: () => import('../engine/parts/agnhost.ts'),
+  },
   descriptions: { namedBy: /\bexplain\b|openapi/, script: () => import('../engine/parts/descriptions.ts') },
   helm: {
     // Not the labels `helm.sh/…`. Real gzip data begins with U+001F, and Tab after the start of its name offers helm.

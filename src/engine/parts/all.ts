@@ -1,4 +1,5 @@
 import * as administration from './administration.ts';
+import * as agnhost from './agnhost.ts';
 import * as descriptions from './descriptions.ts';
 import * as helm from './helm.ts';
 import * as installFiles from './install-files.ts';
@@ -7,7 +8,7 @@ import * as routing from './routing.ts';
 import * as terminal from './terminal.ts';
 
 /** The parts of the engine that a page loads on first use (src/worker/parts.ts). Each has a file in this folder. */
-const PARTS = { terminal, administration, descriptions, helm, installFiles, localClusters, routing };
+const PARTS = { terminal, administration, agnhost, descriptions, helm, installFiles, localClusters, routing };
 
 export type PartName = keyof typeof PARTS;
 

@@ -245,11 +245,11 @@ const ROWS: Record<string, Row> = {
   'registry.k8s.io/e2e-test-images/agnhost': {
     ...GO,
     sizeMB: 50,
-    versions: '2.57',
+    versions: '2.59',
     hasShell: true,
     entrypoint: ['/agnhost'],
     cmd: ['pause'],
-    programs: ['agnhost'],
+    programs: ['agnhost-2'],
     ports: [8080],
     routes: HOSTNAME,
   },

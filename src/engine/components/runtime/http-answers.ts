@@ -2,10 +2,10 @@ import { CONNECT_ONLY, type HttpQuestion, type HttpReply, STAND_IN, urlOf } from
 import type { Route } from '../cri/image-description.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
+import { type Exchange, imagePrograms } from './image-programs.ts';
 import { imageFor } from './images.ts';
 import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
-import type { Behaviour } from './software/behaviour.ts';
 import { COMMAND } from './software/database-command.ts';
 import { answerCommand } from './software/databases.ts';
 import { errorPage, type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
@@ -13,18 +13,6 @@ import type { Container, ContainerdState, Incoming } from './state.ts';
 import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
 
 export type { HttpAnswer };
-
-/** One request while it is answered. */
-interface Exchange {
-  readonly state: ContainerdState;
-  readonly row: Container;
-  readonly program: Behaviour;
-  readonly request: Incoming;
-  readonly upMs: number;
-  /** By the container's clock. */
-  readonly at: number;
-  readonly upstream: HttpReply | undefined;
-}
 
 /**
  * One HTTP request to a container that listens. If the answer has `forward`, the caller sends that from the container's
@@ -46,6 +34,8 @@ export function answerHttp(
   const proxied = answerAsProxy(state, row, request, at, upstream);
   if (proxied) return proxied;
   const exchange = { state, row, program, request, upMs: now - since, at, upstream };
+  const own = program.answeredBy && imagePrograms.get(program.answeredBy);
+  if (own) return own.answer(exchange);
   if (program.http) return fromFiles(exchange);
   if (program.routes) return fromRoutes(exchange, program.routes);
   if (program.isUnknown) return standIn('OK!');

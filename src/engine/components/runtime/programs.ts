@@ -6,6 +6,7 @@ import { baseName } from '../../programs/shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../../programs/shell/tools/sh.ts';
 import { filesOf } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
+import { imagePrograms } from './image-programs.ts';
 import { imageFor, versionOf } from './images.ts';
 import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';
@@ -143,6 +144,7 @@ export function afterEntrypoint(launch: Launch): Launch {
 export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Behaviour | undefined {
   if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   const name = baseName(launch.argv[0] ?? '');
+  if (imagePrograms.has(name) && isOwn(launch.image, name)) return undefined;
   const from = (table: Behaviours): Behaviour | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
   // An image without a shell has no tool of that name: `whoami` is a web server there.

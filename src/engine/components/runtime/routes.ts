@@ -12,14 +12,6 @@ export const LIVENESS: readonly Route[] = [
   { path: '/started', body: '{uptime}' },
 ];
 
-export const NETEXEC: readonly Route[] = [
-  { path: '/hostname', body: '{hostname}', log: '{klog} log.go:245] GET /hostname' },
-  { path: '/hostName', body: '{hostname}', log: '{klog} log.go:245] GET /hostName' },
-  { path: '/clientip', body: '{client}', log: '{klog} log.go:245] GET /clientip' },
-  { path: '/healthz' },
-  { body: 'NOW: {iso}', log: '{klog} log.go:245] GET /' },
-];
-
 export const HELLO_APP: readonly Route[] = [
   { body: 'Hello, world!\nVersion: {major}.0.0\nHostname: {hostname}\n', log: '{time} Serving request: {path}' },
 ];

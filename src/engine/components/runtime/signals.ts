@@ -1,7 +1,13 @@
 import { type Effect, timer } from '../../kernel/types.ts';
 import { killedBy, signalJob } from '../../programs/shell/jobs.ts';
 import { isQuestion } from '../../programs/shell/network.ts';
-import { endForeground, isLastCommand, type ShellState, signalShell } from '../../programs/shell/state.ts';
+import {
+  endForeground,
+  isLastCommand,
+  type ShellState,
+  signalForeground,
+  signalShell,
+} from '../../programs/shell/state.ts';
 import { afterEntrypoint, launchOf } from './programs.ts';
 import { setProcesses } from './scripts.ts';
 import { nginx } from './software/nginx.ts';
@@ -29,7 +35,12 @@ export function deliver(state: ContainerdState, sent: Signal): Effect[] {
     if (signal === 'HUP') reload(state, row);
     return isFirst && program.onTerm === undefined ? [] : stops;
   }
-  const next = pid === 1 ? atFirstProcess(shell, signal, running?.onTerm) : atChild(shell, sent, running?.onTerm);
+  const next =
+    running?.catchesSignals && !target?.isJob && signal !== 'KILL'
+      ? signalForeground(shell, signal)
+      : pid === 1
+        ? atFirstProcess(shell, signal, running?.onTerm)
+        : atChild(shell, sent, running?.onTerm);
   if (next === shell) return isFirst ? [] : stops;
   state.containers.set(id, { ...row, shell: next });
   // A script that waits for the network goes on when it is answered.

@@ -62,6 +62,8 @@ export interface Container {
   readonly assumed?: readonly string[];
   /** How many requests it has answered, where its answers depend on that. */
   readonly requests?: number;
+  /** What its servers remember between requests, by their command lines. */
+  readonly remembered?: Readonly<Record<string, unknown>>;
   /** How often the script has waited. */
   readonly waits: number;
   /** What its own script and those of execs are running. */

@@ -8,9 +8,11 @@ import { macOf } from '../../programs/shell/tools/ip.ts';
 import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../programs/shell/world.ts';
 import { throttled } from './cpu-limits.ts';
 import { filesOf, userOf } from './files.ts';
-import { isNamesake } from './image-content.ts';
+import { isNamesake, isOwn } from './image-content.ts';
+import { imagePrograms } from './image-programs.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
+import { neighboursOf, programsOf } from './processes.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
 import { type Behaviour, type Launch, option } from './software/behaviour.ts';
 import { isClient, runClient } from './software/clients.ts';
@@ -40,11 +42,13 @@ export interface ScriptContext {
 }
 
 /** What the programs of an image need beside what every world has. */
-interface ContainerWorld extends ShellWorld {
+export interface ContainerWorld extends ShellWorld {
   /** What a program does; a number or a script if that is over at once. */
   launch(argv: readonly string[], io: Started): Outcome | Behaviour;
   /** Fills in the lines that a program prints. */
   filled(lines: readonly string[]): readonly string[];
+  /** The programs that run on the pod's address, with their ports. */
+  neighbours(): readonly Behaviour[];
   /** Signals the container's nginx. */
   signalServer(signal: string): void;
 }
@@ -92,18 +96,20 @@ export function worldOf(context: ScriptContext, env: Env, assumptions: Assumptio
     find: (argv) => {
       const [path = ''] = argv;
       const name = baseName(path);
+      if (imagePrograms.has(name) && isOwn(launch.image, name)) return imagePrograms.get(name)?.run;
       const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
       if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
         return undefined;
       if (isClient(name)) return runClient;
       if (PACKAGE_MANAGER.test(argv.join(' '))) return install;
-      const isOwn = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
-      return isOwn || afterEntrypoint({ ...launch, argv }).isPrepared
+      const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
+      return isSoftware || afterEntrypoint({ ...launch, argv }).isPrepared
         ? runSoftware
         : (words, io) => inspect(state, container, words, io);
     },
     launch: (argv, started) => launched(context, launch, argv, started),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
+    neighbours: () => neighboursOf(state, container).flatMap((one) => programsOf(one).map(({ program }) => program)),
     signalServer: (signal) => {
       const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
       signals.push({ containerId: container.id, pid: target, signal });

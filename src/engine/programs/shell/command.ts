@@ -38,7 +38,7 @@ export function runCommand(m: Machine, command: Command): ShellWait | undefined 
 /** Goes on with the command that waited; a wait if it still does. */
 export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait | undefined {
   if (!m.s.pending) return undefined;
-  const { argv, wait, cleanup, progress } = m.s.pending;
+  const { argv, wait, cleanup, progress, signal } = m.s.pending;
   const isOver = argv[0] === 'wait' || (wait.for === 'time' && wait.until <= m.world.now) || answer?.for === wait.for;
   if (!isOver) return wait;
   m.s.pending = undefined;
@@ -46,7 +46,7 @@ export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait
   const find = (): Program => programOf(m.world, argv) ?? (() => 127);
   return proceed(m, argv, cleanup, (io) =>
     progress
-      ? resumeProgram(find, withShortName(argv), io, progress, answer?.reply)
+      ? resumeProgram(find, withShortName(argv), io, progress, signal ?? answer?.reply)
       : specials[name]?.(m, args, cleanup, io, answer),
   );
 }

@@ -133,6 +133,8 @@ export interface Pending {
   readonly cleanup: Cleanup;
   /** How far a program has come; absent for the shell's own commands, which are simply called again. */
   readonly progress?: Progress;
+  /** The signal that has ended the wait of a program that catches it. */
+  readonly signal?: string;
 }
 
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -189,6 +191,10 @@ export function endForeground(state: ShellState, code: number): ShellState {
     pending: { cleanup: state.pending.cleanup, argv: [END_WITH, String(code)], wait: { for: 'time', until: 0 } },
   };
 }
+
+/** Resumes the program in the foreground with the name of a signal. */
+export const signalForeground = (state: ShellState, signal: string): ShellState =>
+  state.pending ? { ...state, pending: { ...state.pending, signal, wait: { for: 'time', until: 0 } } } : state;
 
 /** Whether the command in the foreground runs in the shell's own place: after `exec`, or as the last of `sh -c`. */
 export function isLastCommand({ frames, subs, traps, pending }: ShellState, cleanup = pending?.cleanup): boolean {

@@ -23,6 +23,10 @@ export interface Behaviour {
   readonly http: HttpKind | undefined;
   readonly docRoot: string;
   readonly routes?: readonly Route[] | undefined;
+  /** The entry of `imagePrograms` that answers its requests. */
+  readonly answeredBy?: string;
+  /** Its code is told of a signal that would end it, and decides for itself. */
+  readonly catchesSignals?: boolean;
   /** The servers of nginx's configuration. */
   readonly sites?: readonly Site[];
   /** CoreDNS's configuration, where it is not that of kubeadm. */

@@ -1,5 +1,4 @@
 import { absolute } from '../../../programs/shell/streams.ts';
-import { HOSTNAME, LIVENESS, NETEXEC } from '../routes.ts';
 import {
   type Behaviour,
   type Behaviours,
@@ -51,7 +50,7 @@ const fileOf = ({ read, cwd }: Launch, path: string | undefined): string | undef
 
 /** Servers that have settings of their own. Source: the documentation of each image. */
 export const servers: Behaviours = {
-  ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, coredns, agnhost },
+  ...{ nginx, 'nginx-debug': nginx, postgres, mysqld: mysql, mariadbd: mysql, coredns },
   ...{ 'redis-server': redis, 'redis-sentinel': redis, 'httpd-foreground': apache, httpd: apache },
   'http-echo': (launch) => {
     const text = option(launch.argv, 'text') ?? launch.env('ECHO_TEXT') ?? 'hello-world';
@@ -107,36 +106,6 @@ function apache(launch: Launch): Behaviour {
     docRoot: setting(file, 'DocumentRoot') ?? launch.image.docRoot,
     http: 'listing',
   };
-}
-
-function agnhost(launch: Launch): Behaviour {
-  const port = (fallback: number, name = 'http-port'): number => portOf(option(launch.argv, name)) ?? fallback;
-  switch (launch.argv[1]) {
-    case 'liveness':
-      return serves(launch, [8080], LIVENESS);
-    case 'netexec':
-      return {
-        ...serves(launch, [port(8080), port(8081, 'udp-port')], NETEXEC),
-        logs: [
-          `{klog} log.go:245] Started HTTP server on port ${port(8080)}`,
-          `{klog} log.go:245] Started UDP server on port  ${port(8081, 'udp-port')}`,
-        ],
-      };
-    case 'serve-hostname':
-      return serves(launch, [port(9376, 'port')], HOSTNAME);
-    case 'test-webserver':
-      return serves(launch, [port(80, 'port')]);
-    case 'guestbook':
-      return serves(launch, [port(3000)]);
-    case 'webhook':
-      return { ...serves(launch, [port(443, 'port')]), tls: [port(443, 'port')] };
-    case 'grpc-health-checking':
-      return { ...serves(launch, [port(5000, 'port'), port(8080)], HOSTNAME), grpc: [port(5000, 'port')] };
-    default:
-      return launch.taskMs === undefined || launch.argv[1] === 'pause'
-        ? serves(launch)
-        : unknown(launch, launch.argv.join(' '));
-  }
 }
 
 /** A small tool that listens. */

@@ -1,0 +1,27 @@
+import type { HttpReply } from '../../programs/shell/network.ts';
+import type { Program } from '../../programs/shell/world.ts';
+import type { Behaviour } from './software/behaviour.ts';
+import type { HttpAnswer } from './software/web-servers.ts';
+import type { Container, ContainerdState, Incoming } from './state.ts';
+
+/** One request while it is answered. */
+export interface Exchange {
+  readonly state: ContainerdState;
+  readonly row: Container;
+  readonly program: Behaviour;
+  readonly request: Incoming;
+  readonly upMs: number;
+  /** By the container's clock. */
+  readonly at: number;
+  readonly upstream: HttpReply | undefined;
+}
+
+/** The program of one image, where that is code and not a description. */
+export interface ImageProgram {
+  readonly run: Program<never>;
+  /** Is called for a `Behaviour` whose `answeredBy` names this program. */
+  answer(exchange: Exchange): HttpAnswer;
+}
+
+/** By the program's name. Parts of the engine fill it when they are loaded. */
+export const imagePrograms = new Map<string, ImageProgram>();
