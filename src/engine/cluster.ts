@@ -50,6 +50,7 @@ import { EventLoop, type Position } from './inputs/event-loop.ts';
 import { FaultScheduler } from './inputs/faults/fault-scheduler.ts';
 import { LAPTOP, type MachineLayout } from './inputs/setup/machines.ts';
 import { type InputState, momentParts, newParts } from './inputs/setup/parts.ts';
+import { SharedWatches } from './inputs/shared-watches/groups.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
@@ -145,6 +146,7 @@ export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedC
 export class SimulatedCluster implements ActTarget {
   readonly kernel: Kernel;
   readonly calls: Calls;
+  readonly sharedWatches: SharedWatches;
   private readonly inputs: InputState;
   private readonly reader: ClusterReader;
   private readonly faultScheduler: FaultScheduler;
@@ -171,6 +173,8 @@ export class SimulatedCluster implements ActTarget {
       list: (kind, namespace) => this.reader.list(kind, namespace),
     };
     this.bringUsers();
+    this.sharedWatches = new SharedWatches(kernel);
+    kernel.listener = this.sharedWatches;
     kernel.tap = (message) => this.delivered(message);
     kernel.log.lighten = lightBody;
   }
@@ -665,6 +669,7 @@ export class SimulatedCluster implements ActTarget {
   }
 
   private delivered(message: KernelMessage): void {
+    this.sharedWatches.delivered(message);
     followGroupChange(this.kernel, message);
     if (hasType(message, 'connect')) this.requestRunner().take(message);
     if (message.body.type === 'machineRequest' && hasLaptop())

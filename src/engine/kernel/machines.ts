@@ -22,6 +22,9 @@ export class Machines extends Traffic {
   /** What is held up by `disturbances`; null until there is the first. */
   cutWires: CutWires | null = null;
 
+  /** Told before a process ends and after a disturbance has begun; set by the layer above. */
+  listener: { ending(process: Process): void; disturbed(): void } | undefined;
+
   override clear(): void {
     super.clear();
     this.machines.clear();
@@ -137,6 +140,7 @@ export class Machines extends Traffic {
 
   /** A process that loses its power ends silently, and its peers notice later. */
   endProcess(process: Process, isSilent = false): void {
+    this.listener?.ending(process);
     const { address, component, host, state } = process;
     const definition = this.definition(component);
     if (definition.save) this.machine(host).disks[component] = definition.save(state);
@@ -158,6 +162,7 @@ export class Machines extends Traffic {
   /** Begins a disturbance of wires, clocks or speed; `undisturb` with the same id ends it, whatever else goes on. */
   disturb(id: string, disturbance: Disturbance): void {
     this.disturbed().begin(id, disturbance);
+    this.listener?.disturbed();
     if (disturbance.kind === 'order') this.order(disturbance.to, disturbance.body);
   }
 

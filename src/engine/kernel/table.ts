@@ -89,6 +89,14 @@ export class Table<V> {
     return this.kept;
   }
 
+  /** A table with the same content, which changes by itself from now on. */
+  copy(): Table<V> {
+    const copy = this.image().table();
+    // A moment takes tables with one image for one table.
+    copy.kept = undefined;
+    return copy;
+  }
+
   get size(): number {
     return this.rows.size;
   }

@@ -12,7 +12,6 @@ import { timeOf } from '../api/time.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
 import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
-import type { MachineState } from '../components/machine/state.ts';
 import { assumptionsOf, newestContainer, readLog } from '../components/runtime/logs.ts';
 import type { Container, ContainerdState } from '../components/runtime/state.ts';
 import { schedulingDecision } from '../components/scheduler/index.ts';
@@ -120,10 +119,9 @@ export class ClusterReader {
   /** The node's packet filter as `iptables-save` prints it; throws a `FaultError` for a machine that does not exist. */
   iptablesSave(node: string): string {
     if (!this.kernel.machines.has(node)) throw new FaultError(`there is no machine named ${node}`);
-    const state = this.kernel.state<MachineState>(`machine@${node}`);
     const machine = networkOf(this.kernel, node);
     const cni = cniChains(machine.runtime, machine.podSubnet);
-    return iptablesSave(state?.packetFilter ?? null, this.kernel.now, true, cni);
+    return iptablesSave(machine.state?.packetFilter ?? null, this.kernel.now, true, cni);
   }
 
   /** Events about an object, oldest first. */

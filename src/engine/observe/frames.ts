@@ -9,6 +9,7 @@ import { LAPTOP } from '../inputs/setup/machines.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MAX_FRAME_HAPPENED, MAX_FRAME_IN_FLIGHT } from '../kernel/limits.ts';
 import type { Machine, Message } from '../kernel/types.ts';
+import { sharersOf } from '../traffic/packets/shared-rules.ts';
 import { componentView } from './component-view.ts';
 import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
@@ -221,6 +222,7 @@ export class FrameBuilder {
   }
 
   private components(full: boolean): ComponentView[] {
+    for (const address of [...this.touched]) for (const sharer of sharersOf(this.kernel, address)) this.touched.add(sharer);
     const addresses = full ? this.everRun() : this.touched;
     return [...addresses].flatMap((address) => componentView(this.kernel, address) ?? []);
   }

@@ -50,6 +50,11 @@ function list(client: ClientState, informer: InformerState, env: Env): Effect {
 }
 
 function watch(client: ClientState, informer: InformerState): Effect {
+  return send(client.server, watchAgain(client, informer));
+}
+
+/** The request that continues an informer's watch from the last version that it has seen. */
+export function watchAgain(client: ClientState, informer: InformerState): ApiRequest {
   informer.phase = 'watching';
   informer.requestId = client.nextRequestId++;
   for (const dormant of carriedBy(client, informer)) dormant.requestId = client.nextRequestId++;
@@ -59,7 +64,7 @@ function watch(client: ClientState, informer: InformerState): Effect {
     allowWatchBookmarks: 'true',
     resourceVersion: informer.resourceVersion,
   };
-  return send(client.server, request(client, informer, query));
+  return request(client, informer, query);
 }
 
 function request(client: ClientState, informer: InformerState, query: Record<string, string>): ApiRequest {

@@ -19,6 +19,10 @@ export interface ClientState {
   /** The least deadline of the calls under way, or one before it: then the timer rings. */
   expiresAt: number;
   readonly informers: Record<string, InformerState>;
+  /** The process whose watches keep some of its stores current, in place of its own (inputs/shared-watches/). */
+  follows?: Address;
+  /** The processes for which it does that, and what they have in common. */
+  leads?: { readonly key: string; readonly followers: Table<true> };
 }
 
 /** A call under way. */
@@ -52,7 +56,7 @@ export interface InformerState {
   resourceVersion: string;
   synced: boolean;
   failures: number;
-  readonly objects: Table<KubernetesObject>;
+  objects: Table<KubernetesObject>;
 }
 
 /** One change of an informer's store. `old` is undefined for `add`, `object` is the last known one for `delete`. */

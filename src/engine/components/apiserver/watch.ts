@@ -24,6 +24,11 @@ const BOOKMARK_MS = 60_000;
 const MIN_WATCH_MS = 1_800_000;
 /** Longer than anybody watches the watch. */
 const MAX_WATCH_MS = 1e12;
+/**
+ * With more watches than this, those of one object or of one node's pods get a bookmark only before they end. Each node
+ * has several, and a client needs a bookmark only to continue after the end. The API promises no interval.
+ */
+const MANY_WATCHES = 1_000;
 export const BOOKMARKS = 'bookmarks';
 const CLOSE = 'close/';
 const byPrefix = new Map(KINDS.map((resource) => [resource.storage, resource]));
@@ -237,13 +242,13 @@ export function bookmark(state: ApiServerState, env: Env): Effect[] {
   const effects: Effect[] = [timer(BOOKMARKS, BOOKMARK_MS, { periodic: true })];
   const ended: string[] = [];
   const marks = new Map<Kind, readonly WatchEvent[]>();
+  const isSparing = state.watchers.size > MANY_WATCHES;
   for (const [key, watcher] of state.watchers.entries()) {
-    const { peer, watchId, prefix, table } = watcher;
+    const { peer, watchId, prefix, table, topic } = watcher;
     const kind = kindWatched(state, watcher);
-    if (kind === undefined || watcher.until <= env.now) {
-      ended.push(key);
-      effects.push(send(peer, { type: 'watchClosed', reply: true, watchId } as never, { periodic: true }));
-    } else if (watcher.bookmarks && table === undefined && (watcher.after ?? 0) <= knownTo(state, prefix)) {
+    const ends = kind === undefined || watcher.until <= env.now;
+    const isMarked = isSparing && !topic.endsWith('/') ? ends : !ends;
+    if (kind && isMarked && watcher.bookmarks && !table && (watcher.after ?? 0) <= knownTo(state, prefix)) {
       let events = marks.get(kind);
       if (events === undefined) {
         events = [{ type: 'BOOKMARK', object: mark(kind, knownTo(state, prefix)) }];
@@ -251,6 +256,9 @@ export function bookmark(state: ApiServerState, env: Env): Effect[] {
       }
       effects.push(send(peer, { type: 'watchEvents', reply: true, watchId, events } as never, { periodic: true }));
     }
+    if (!ends) continue;
+    ended.push(key);
+    effects.push(send(peer, { type: 'watchClosed', reply: true, watchId } as never, { periodic: true }));
   }
   for (const key of ended) state.watchers.delete(key);
   return effects;

@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClientState, newClient, newRecorder, type Recorder } from '../../api/client/index.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
+import type { ProxyNode } from '../network/fragments.ts';
 import type { RuleConfig, ServiceRules } from '../network/packet-filter.ts';
 import { LABEL_SERVICE_PROXY_NAME } from '../network/service-ports.ts';
 
@@ -67,7 +68,10 @@ export interface KubeProxyState {
   nodeEligible: boolean;
   readonly changed: Table<Change>;
   /** What this process has written into the kernel, by Service. */
-  readonly written: Table<ServiceRules>;
+  written: Table<ServiceRules>;
+  /** The newest resourceVersion of a Service or slice that it has heard of, and the newest as of its last sync. */
+  heardVersion: number;
+  writtenVersion: number;
   /** Endpoints of all Services: above a thousand the cluster counts as large. */
   endpoints: number;
   needFullSync: boolean;
@@ -138,6 +142,8 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
     nodeEligible: true,
     changed: newChanged(),
     written: newWritten(),
+    heardVersion: 0,
+    writtenVersion: 0,
     endpoints: 0,
     needFullSync: true,
     restoring: 0,
@@ -148,6 +154,10 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
     queuedAt: 0,
     last: null,
   };
+}
+
+export function nodeOf({ nodeName, nodeIP, zone }: KubeProxyState): ProxyNode {
+  return { name: nodeName, ip: nodeIP, zone };
 }
 
 /** /healthz fails when a change waits longer than this. Source: kubernetes/pkg/proxy/healthcheck/proxy_health.go */

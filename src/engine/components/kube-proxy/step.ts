@@ -9,7 +9,7 @@ import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
 import { rulesFor } from './port-rules.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from './rules.ts';
-import { isCurrent, type KubeProxyState, type SyncChange, serviceKeyOf } from './state.ts';
+import { isCurrent, type KubeProxyState, nodeOf, type SyncChange, serviceKeyOf } from './state.ts';
 
 /** A full sync at least this often, whatever has changed. Source: kubernetes/pkg/proxy/util (FullSyncPeriod). */
 const FULL_SYNC_MS = 3_600_000;
@@ -66,6 +66,7 @@ function started(state: KubeProxyState, env: Env): Effect[] {
 // Notes which Service needs new rules; false if the change has no effect on any.
 function observe(state: KubeProxyState, delta: Delta, message: Message, env: Env): boolean {
   if (delta.informer === 'nodes') return observeNode(state, delta);
+  state.heardVersion = Math.max(state.heardVersion, Number(delta.object.metadata.resourceVersion ?? 0));
   const key =
     delta.informer === 'services'
       ? `${delta.object.metadata.namespace}/${delta.object.metadata.name}`
@@ -103,7 +104,7 @@ function observeNode(state: KubeProxyState, { type, object }: Delta): boolean {
 
 /** The next sync: at once, or when the minimum time since the last one has passed. */
 function schedule(state: KubeProxyState, env: Env): Effect[] {
-  if (!hasSynced(state.client) || state.restoring !== 0) return [];
+  if (!hasSynced(state.client) || state.restoring !== 0 || state.client.follows !== undefined) return [];
   const dueAt = Math.max(env.now, state.lastSyncAt + state.minSyncMs);
   if (state.dueAt !== 0 && state.dueAt <= dueAt) return [];
   state.dueAt = dueAt;
@@ -139,6 +140,7 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
   state.changed.clear();
   state.needFullSync = false;
   state.syncs++;
+  state.writtenVersion = state.heardVersion;
   state.last = { at: env.now, full, services: set.length + remove.length, changes };
   state.restoring = state.nextRequestId++;
   const rules: RuleChange = {
@@ -178,10 +180,6 @@ function countEndpoints(rules: ServiceRules | null | undefined, node: ProxyNode)
   let count = 0;
   for (const { port } of serviceFragments(rules.service, rules.slices, node)) count += port.endpoints.length;
   return count;
-}
-
-function nodeOf({ nodeName, nodeIP, zone }: KubeProxyState): ProxyNode {
-  return { name: nodeName, ip: nodeIP, zone };
 }
 
 function restored(state: KubeProxyState, message: Message, env: Env): Effect[] {

@@ -296,7 +296,7 @@ export interface KubeletState {
   readonly calls: Table<CriCall>;
   readonly callers: Table<Caller>;
   readonly images: Table<RuntimeImage>;
-  readonly serviceEnv: Table<readonly EnvVariable[]>;
+  serviceEnv: Table<readonly EnvVariable[]>;
   /** The runtime has said what it runs: workers may start. */
   ready: boolean;
   cleaned: boolean;

@@ -14,6 +14,8 @@ export interface MachineState {
   /** The rules in the OS packet filter, as kube-proxy last wrote them; they outlive kube-proxy, not the power. */
   packetFilter: PacketFilter | null;
   packetFilterAt: number;
+  /** The machine whose rules stand for its own, while their kube-proxies share watches. Read them through `networkOf`. */
+  rulesFrom?: string;
   /** The rules that were replaced last, oldest first, so that the view of the node can show before and after. */
   forDisplay?: Table<ReplacedRules>;
   /** The ways to the pods of other nodes, as kindnet has given them; they outlive kindnet, not the power. */

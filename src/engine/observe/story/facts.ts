@@ -90,7 +90,9 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   rules: ({ list }, scene) => {
     const last = list.at(-1) as Happening;
     if (last.key === undefined) return { say: 'rules-renewed', nodes: distinct(list, ({ host }) => host) };
-    const isEverywhere = distinct(list, ({ host }) => host).length >= scene.nodes;
+    let nodes = 0;
+    for (const sharers of new Map(list.map(({ host, sharers = 0 }) => [host, sharers])).values()) nodes += 1 + sharers;
+    const isEverywhere = nodes >= scene.nodes;
     const ip = addressOf(last.object as Service | undefined);
     return { say: 'rules-written', isEverywhere, service: nameIn(last), ip, ready: last.ready ?? 0 };
   },

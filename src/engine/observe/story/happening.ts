@@ -91,6 +91,8 @@ export interface Happening {
   /** How many ready endpoints a Service has after it, and had before, where that was known. */
   readonly ready?: number;
   readonly wasReady?: number;
+  /** How many other nodes share the rules that were written. */
+  readonly sharers?: number;
   /** What is to be said of requests, or of a machine's news. */
   readonly fact?: BeatFact;
 }

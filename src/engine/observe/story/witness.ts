@@ -7,6 +7,7 @@ import type { RuleChange } from '../../components/network/packet-filter.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hasType, hostOf, type Message, type MessageOf } from '../../kernel/types.ts';
+import { sharersOf } from '../../traffic/packets/shared-rules.ts';
 import { cloudObjects } from '../message-types/cloud.ts';
 import { splitPath } from '../path.ts';
 import type { Happening, What } from './happening.ts';
@@ -65,7 +66,7 @@ export class Witness {
         yield { ...onNode, ...this.started(to, body.containerId) };
         return;
       case 'iptablesRestore':
-        yield* this.rules(onNode, body.rules);
+        yield* this.rules({ ...onNode, sharers: sharersOf(this.kernel, from).length }, body.rules);
         return;
       case 'machineNews':
         if (body.isNewData) this.revision = 0;

@@ -14,6 +14,7 @@ import type { Machine } from '../../kernel/types.ts';
 import { cloudRouteTo } from './cloud-network.ts';
 import { hostPortChains } from './cni-rules.ts';
 import type { FilterHost } from './filter.ts';
+import { withRules } from './shared-rules.ts';
 
 /** The network of one machine as its kernel has it: addresses, routes, and the namespaces of pods. */
 export class MachineNetwork implements FilterHost {
@@ -42,7 +43,8 @@ export class MachineNetwork implements FilterHost {
   }
 
   get state(): MachineState | undefined {
-    return this.kernel.state<MachineState>(this.system);
+    const state = this.kernel.state<MachineState>(this.system);
+    return state && withRules(this.kernel, this.name, state);
   }
 
   /** What runs in containers: it goes on when containerd does not. */

@@ -1,0 +1,170 @@
+/**
+ * In a large cluster, a change that every node's kube-proxy or kubelet would receive is delivered and applied once.
+ * Processes in the same state form a group: its leader keeps watching, and the followers end those watches and share
+ * the leader's tables. A follower gets a copy and its own watches back as soon as anything could set it apart: a fault
+ * on its link, the loss of its connection, or its end. It joins again when it has caught up.
+ * See docs/decisions/0006-shared-watches.md.
+ */
+
+import { watchAgain } from '../../api/client/informer.ts';
+import type { ClientState, InformerState } from '../../api/client/state.ts';
+import type { LoadBalancerState } from '../../components/load-balancer/state.ts';
+import { NOTHING } from '../../kernel/disturbances.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { defineTable } from '../../kernel/table.ts';
+import { type Address, type Body, componentOf, type Message, type Process } from '../../kernel/types.ts';
+import { type Member, SHARING, type Sharing } from './components.ts';
+
+/** In a cluster with at most this many machines, every node receives every change, and the diagram shows it. */
+const MAX_MACHINES_APART = 80;
+
+const newFollowers = defineTable<true>('shared-watches/followers');
+
+/** Forms and splits the groups. Who follows whom is kept in the processes' clients, and so in every snapshot. */
+export class SharedWatches {
+  /** Tests change it, to compare the same cluster with and without groups. */
+  maxMachinesApart = MAX_MACHINES_APART;
+  private readonly kernel: Kernel;
+  /** Only a cache: the leader that was last found for each key. */
+  private readonly leaders = new Map<string, Address>();
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
+
+  /** After each message, its receiver may have lost its watches, or caught up with the others. */
+  delivered({ to, body }: Message): void {
+    if (this.kernel.machines.size <= this.maxMachinesApart) return;
+    const member = this.memberAt(to);
+    if (member === undefined) return;
+    const { follows, leads } = member.state.client;
+    if (follows === undefined && leads === undefined) {
+      // These messages show that it works; a watch that it has only just asked for may still be refused.
+      if (body.type === 'watchEvents' || body.type === 'iptablesRestored') this.join(member);
+    } else if (isWatching(member)) return;
+    else if (follows !== undefined) this.leave(member);
+    else this.dissolve(member);
+  }
+
+  /** A process is about to end. A machine that loses its power takes its rules with it, so its kube-proxy goes first. */
+  ending({ address, component, host }: Process): void {
+    const member = this.memberAt(component === 'machine' ? `kube-proxy@${host}` : address);
+    if (member !== undefined) this.leave(member);
+  }
+
+  /** A fault has begun. Leaders go last, so that they hand their groups to followers that stay. */
+  disturbed(): void {
+    const members = [...this.kernel.processes.keys()].flatMap((address) => this.memberAt(address) ?? []);
+    const apart = members.filter((member) => this.isDisturbed(member));
+    for (const member of apart) if (member.state.client.follows !== undefined) this.leave(member);
+    for (const member of apart) this.leave(member);
+  }
+
+  private join(member: Member): void {
+    const { client } = member.state;
+    const sharing = sharingOf(member);
+    if (!isWatching(member) || this.isDisturbed(member) || sharing.isBusy?.(member)) return;
+    const key = `${member.component} ${this.serverOf(member)} ${sharing.settingsOf?.(member) ?? ''}`;
+    const leader = this.leaderOf(key);
+    if (leader === undefined) client.leads = { key, followers: newFollowers() };
+    else if (!sharing.isAhead?.(member, leader)) {
+      for (const informer of informersOf(member)) {
+        this.send(member, { type: 'stopWatch', watchId: informer.requestId });
+        informer.requestId = 0;
+      }
+      this.follow(member, leader);
+    }
+  }
+
+  private follow(member: Member, leader: Member): void {
+    const theirs = informersOf(leader);
+    informersOf(member).forEach((informer, i) => {
+      informer.objects = (theirs[i] as InformerState).objects;
+    });
+    member.state.client.follows = leader.address;
+    leader.state.client.leads?.followers.set(member.address, true);
+    sharingOf(member).follow(member, leader, this.kernel);
+  }
+
+  private leave(member: Member): void {
+    const { client } = member.state;
+    if (client.leads !== undefined) this.handOver(member);
+    if (client.follows === undefined) return;
+    const leader = this.memberAt(client.follows) as Member;
+    leader.state.client.leads?.followers.delete(member.address);
+    client.follows = undefined;
+    sharingOf(member).leave(member, leader, this.kernel);
+    const theirs = informersOf(leader);
+    informersOf(member).forEach((informer, i) => {
+      informer.objects = informer.objects.copy();
+      informer.resourceVersion = (theirs[i] as InformerState).resourceVersion;
+      // The API server sends what has happened since. An informer that has lost its connection lists anew by itself.
+      if (informer.phase === 'watching') this.send(member, watchAgain(client, informer));
+    });
+  }
+
+  private handOver(leader: Member): void {
+    const { client } = leader.state;
+    const [heir, ...others] = this.followersOf(client);
+    if (heir !== undefined) {
+      this.leave(heir);
+      heir.state.client.leads = client.leads;
+      for (const follower of others) this.follow(follower, heir);
+    }
+    client.leads = undefined;
+  }
+
+  /** What has broken the leader's watch would most likely have broken those of all. Each finds out for itself. */
+  private dissolve({ state: { client } }: Member): void {
+    for (const follower of this.followersOf(client)) this.leave(follower);
+    client.leads = undefined;
+  }
+
+  private followersOf({ leads }: ClientState): Member[] {
+    return [...(leads?.followers.keys() ?? [])].map((address) => this.memberAt(address) as Member);
+  }
+
+  private leaderOf(key: string): Member | undefined {
+    const leads = (address: Address): boolean => this.memberAt(address)?.state.client.leads?.key === key;
+    let address = this.leaders.get(key);
+    if (address === undefined || !leads(address)) address = [...this.kernel.processes.keys()].find(leads);
+    if (address === undefined) return undefined;
+    this.leaders.set(key, address);
+    return this.memberAt(address);
+  }
+
+  private memberAt(address: Address): Member | undefined {
+    const process = this.kernel.processes.get(address);
+    return process !== undefined && SHARING.has(process.component) ? (process as Member) : undefined;
+  }
+
+  private isDisturbed({ address, host, state: { client } }: Member): boolean {
+    const { disturbances } = this.kernel;
+    if (disturbances === null || disturbances.active.size === 0) return false;
+    const isSlow = disturbances.slowness(address) + disturbances.slowness(`machine@${host}`) > 0;
+    return isSlow || disturbances.wire(address, client.server) !== NOTHING;
+  }
+
+  /** Each of several API servers can fall behind by itself, so there is a group for each. */
+  private serverOf({ address, state: { client } }: Member): Address | undefined {
+    if (componentOf(client.server) !== 'load-balancer') return client.server;
+    const balancer = this.kernel.state<LoadBalancerState>(client.server);
+    return balancer?.connections.get(String(balancer.current.get(address)))?.backend;
+  }
+
+  private send({ address, state: { client } }: Member, body: Body): void {
+    const { kernel } = this;
+    kernel.post(address, client.server, body, kernel.arrival(address, client.server, kernel.now), kernel.current, true);
+  }
+}
+
+const sharingOf = ({ component }: Member): Sharing => SHARING.get(component) as Sharing;
+
+const informersOf = (member: Member): InformerState[] =>
+  sharingOf(member).informers.map((name) => member.state.client.informers[name] as InformerState);
+
+function isWatching(member: Member): boolean {
+  const { informers } = member.state.client;
+  for (const name of sharingOf(member).informers) if (informers[name]?.phase !== 'watching') return false;
+  return true;
+}
