@@ -222,7 +222,8 @@ export class FrameBuilder {
   }
 
   private components(full: boolean): ComponentView[] {
-    for (const address of [...this.touched]) for (const sharer of sharersOf(this.kernel, address)) this.touched.add(sharer);
+    for (const address of [...this.touched])
+      for (const sharer of sharersOf(this.kernel, address)) this.touched.add(sharer);
     const addresses = full ? this.everRun() : this.touched;
     return [...addresses].flatMap((address) => componentView(this.kernel, address) ?? []);
   }

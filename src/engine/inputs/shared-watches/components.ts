@@ -1,10 +1,10 @@
 /** What each kind of process shares with the leader of its group (groups.ts). */
 
 import type { ClientState } from '../../api/client/state.ts';
+import { LARGE_CLUSTER_ENDPOINTS } from '../../components/kube-proxy/rules.ts';
 import { type KubeProxyState, nodeOf } from '../../components/kube-proxy/state.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { MachineState } from '../../components/machine/state.ts';
-import { LARGE_CLUSTER_ENDPOINTS } from '../../components/kube-proxy/rules.ts';
 import { restoreRules } from '../../components/network/packet-filter.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { MessageOf, Process } from '../../kernel/types.ts';

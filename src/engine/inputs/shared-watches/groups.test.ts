@@ -66,11 +66,11 @@ const followerIn = (cluster: SimulatedCluster): string =>
   WORKERS.find((node) => clientOf(cluster, `kube-proxy@${node}`)?.follows !== undefined) as string;
 
 const FAULTS: readonly ((node: string) => Fault)[] = [
-  (target) => ({ kind: 'partition', target, to: '*' }),
+  (target) => ({ kind: 'partition', target }),
   (target) => ({ kind: 'kube-proxy-stop', target }),
   (target) => ({ kind: 'kubelet-stop', target }),
   (target) => ({ kind: 'node-power-off', target }),
-  (node) => ({ kind: 'link-latency', target: `kube-proxy@${node}`, to: '*', ms: 15_000 }),
+  (node) => ({ kind: 'link-latency', target: `kube-proxy@${node}`, ms: 15_000 }),
 ];
 
 describe('nodes that share watches', () => {
@@ -154,7 +154,7 @@ describe('nodes that share watches', () => {
     cluster.apply(serviceOf(1));
     cluster.advance(3_000);
     cluster.apply(serviceOf(2));
-    cluster.inject({ kind: 'partition', target: followerIn(cluster), to: '*', forMs: 5_000 });
+    cluster.inject({ kind: 'partition', target: followerIn(cluster), forMs: 5_000 });
     const copies = [restore(JSON.parse(JSON.stringify(cluster.snapshot()))), cluster.fork()].map(sharing);
     const digests = [cluster, ...copies].map((one) => {
       one.apply(serviceOf(3));
