@@ -104,7 +104,8 @@ export function summarizePod(pod: Pod): PodSummary {
         ready++;
       }
     }
-    if (text === 'Completed' && running) text = hasCondition(pod, 'Ready') ? 'Running' : (failure ?? 'NotReady');
+    if (text === 'Completed')
+      text = running && hasCondition(pod, 'Ready') ? 'Running' : (failure ?? (running ? 'NotReady' : text));
   }
   if (pod.metadata.deletionTimestamp !== undefined) {
     if (status.reason === 'NodeLost') text = 'Unknown';

@@ -22,7 +22,7 @@ export const PARTS: Readonly<Record<PartName | 'teaching', Part>> = {
   },
   agnhost: {
     // A command may apply a file that no message shows.
-    namedBy: new RegExp(`${USES_LAPTOP.source}|agnhost`),
+    namedBy: new RegExp(`${USES_LAPTOP.source}|agnhost|e2e-test-images`),
     script: () => import('../engine/parts/agnhost.ts'),
   },
   descriptions: { namedBy: /\bexplain\b|openapi/, script: () => import('../engine/parts/descriptions.ts') },
@@ -42,6 +42,12 @@ export const PARTS: Readonly<Record<PartName | 'teaching', Part>> = {
     // The word at the start of a command, and not the field of every object.
     namedBy: /(\b|\\n)kind(\s|\\[nt]|;)|minikube/,
     script: () => import('../engine/parts/local-clusters.ts'),
+  },
+  procfs: {
+    namedBy: new RegExp(
+      `${USES_LAPTOP.source}|(\\b|\\\\[nt])(proc|sys|sysctl|mount|df|free|netstat|nproc|clear|hexdump)\\b`,
+    ),
+    script: () => import('../engine/parts/procfs.ts'),
   },
   routing: {
     // A command may install a controller from a file that no message shows.

@@ -1,3 +1,4 @@
+import type { ContainerUser } from '../../../model/api/generated/types.ts';
 import type { PortRequest, StreamInput } from '../../api/client/kubelet-api.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 import type { ListUsage } from './usage.ts';
@@ -25,6 +26,10 @@ export interface PodSandboxConfig {
   readonly portMappings: readonly PortMapping[];
   /** Name of the headless Service's zone that the pod's own name belongs to. */
   readonly domain?: string;
+  /** By name, with dots. */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** The pod's cgroup, where that is more than the sum of its containers. 0 is no limit. */
+  readonly resources?: Omit<ContainerConfig['linux'], 'oomScoreAdj'>;
   /** More lines of /etc/hosts. */
   readonly hosts?: readonly string[];
   /** Without one, the cluster's DNS, or on the host's network the node's. */
@@ -194,6 +199,14 @@ export interface ContainerConfig {
     readonly add?: readonly string[];
     readonly drop?: readonly string[];
     readonly isPrivileged?: true;
+    /** `allowPrivilegeEscalation: false`. */
+    readonly noNewPrivileges?: true;
+    /** It has a seccomp profile. */
+    readonly isFiltered?: true;
+    /** `supplementalGroupsPolicy: Strict`. */
+    readonly ignoresImageGroups?: true;
+    /** `fsGroupChangePolicy: OnRootMismatch`. */
+    readonly keepsOwners?: true;
   };
   readonly linux: {
     readonly cpuRequestMillis: number;
@@ -221,8 +234,13 @@ export interface Mount {
   readonly readonly: boolean;
   /** What the kubelet has written there (ConfigMap, Secret, downward API, projected), by path below `hostPath`. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Permissions of those files that have others than 0644. */
+  /** Permissions of those files that have others than `defaultMode`, which is 0644 if absent. */
   readonly modes?: Readonly<Record<string, number>>;
+  readonly defaultMode?: number;
+  /** Users of those files that are not root's. */
+  readonly owners?: Readonly<Record<string, number>>;
+  /** The end of `hostPath` that lies inside the volume. Not in CRI. */
+  readonly subPath?: string;
   /** It is a file, a socket or a device, and no directory. Not in CRI. */
   readonly isFile?: true;
   /** It lies in memory, and takes so much. */
@@ -247,6 +265,7 @@ export interface StartContainer extends BaseBody {
 }
 export interface StartContainerResponse extends CriResponse {
   readonly type: 'startContainerResponse';
+  readonly runsAs?: ContainerUser['linux'];
   /** When the process began to run. */
   readonly startedAt: number;
 }
@@ -293,6 +312,8 @@ export interface ContainerStatus {
   /** `docker.io/library/nginx@sha256:...`. */
   readonly imageRef: string;
   readonly hash: string;
+  /** Whom it runs as, if its image has a say in that. */
+  readonly runsAs?: ContainerUser['linux'];
 }
 
 // --- what there is ------------------------------------------------------------------------------------------------

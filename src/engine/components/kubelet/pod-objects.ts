@@ -25,11 +25,13 @@ export function runtimeHandlerOf({ state }: Kubelet, name: string | undefined): 
   return found?.handler;
 }
 
-/** Content of a ConfigMap, or of a Secret in clear. */
-export function dataOf(object: ConfigMap | Secret): Record<string, string> {
-  if (object.kind === 'ConfigMap') return object.data ?? {};
-  const data: Record<string, string> = {};
-  for (const [key, value] of Object.entries(object.data ?? {})) data[key] = decodeBase64(value);
+/** Content of a ConfigMap, or of a Secret in clear. A ConfigMap's `binaryData` is only for volumes. */
+export function dataOf(object: ConfigMap | Secret, isForVolume = false): Record<string, string> {
+  const isPlain = object.kind === 'ConfigMap';
+  if (isPlain && !(isForVolume && object.binaryData)) return object.data ?? {};
+  const data: Record<string, string> = isPlain ? { ...object.data } : {};
+  for (const [key, value] of Object.entries((isPlain ? object.binaryData : object.data) ?? {}))
+    data[key] = decodeBase64(value);
   return data;
 }
 

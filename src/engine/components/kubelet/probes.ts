@@ -229,6 +229,11 @@ function outcomeOf(
       return { result: 'failure', output };
     }
     if (answer.grpcStatus === 'SERVING') return { result: 'success', output: '' };
+    if (answer.grpcStatus === 'NOT_FOUND')
+      return {
+        result: 'failure',
+        output: 'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service',
+      };
     return { result: 'failure', output: `service unhealthy (responded with "${answer.grpcStatus ?? 'UNKNOWN'}")` };
   }
   const code = answer.statusCode ?? 0;
@@ -263,6 +268,10 @@ export function probeAnswered(k: Kubelet, key: string, answer: ExecSyncResponse 
       `${kindOf(probe)} probe failed: ${outcome.output}`,
       probe.container,
     );
+  }
+  if (answer.type === 'networkProbeResponse' && outcome.result === 'success' && (answer.statusCode ?? 0) >= 300) {
+    const text = `${kindOf(probe)} probe warning: Probe terminated redirects, Response body: ${outcome.output}`;
+    podEvent(k, worker.pod, 'Warning', 'ProbeWarning', text, probe.container);
   }
   const next = countResult(probe, spec, outcome);
   state.probes.set(key, next);

@@ -116,19 +116,23 @@ export function actuate(k: Kubelet, worker: PodWorker): PodWorker {
     const run = runs[container.name];
     if (run?.state !== 'RUNNING' || !differs(container, resize.actual) || restartsForResize(worker, container))
       continue;
-    const request = { type: 'updateContainerResources', containerId: run.id, linux: cgroupOf(container) } as const;
+    const request = {
+      type: 'updateContainerResources',
+      containerId: run.id,
+      linux: cgroupOf(container, worker.pod),
+    } as const;
     callRuntime<UpdateContainerResources>(k, request, { uid, container: container.name });
   }
   syncAtRelist(k, uid);
   return update(k, worker, { resize: { ...resize, isApplied: true } });
 }
 
-/** A container's resources as the runtime takes them. */
-export const cgroupOf = ({ resources }: Container) => ({
+/** A container's resources as the runtime takes them. Without a limit of its own it has that of the whole pod. */
+export const cgroupOf = ({ resources }: Pick<Container, 'resources'>, { spec }: Pod) => ({
   cpuRequestMillis: cpuMillis(resources?.requests?.cpu),
-  cpuLimitMillis: cpuMillis(resources?.limits?.cpu),
+  cpuLimitMillis: cpuMillis(resources?.limits?.cpu ?? spec.resources?.limits?.cpu),
   memoryRequestBytes: bytes(resources?.requests?.memory),
-  memoryLimitBytes: bytes(resources?.limits?.memory),
+  memoryLimitBytes: bytes(resources?.limits?.memory ?? spec.resources?.limits?.memory),
 });
 
 /** A resize that the runtime refuses stays in progress, until another one is asked for. */

@@ -82,7 +82,10 @@ export function oomScoreAdj(pod: Pod, container: Container, capacityBytes: numbe
   const qos = qosClass(pod);
   if (qos === 'Guaranteed') return -997;
   if (qos === 'BestEffort') return 1000;
-  const request = bytes(container.resources?.requests?.memory);
+  const requestOf = ({ resources }: Container): number => bytes(resources?.requests?.memory);
+  // A sidecar is not killed before the containers that it serves.
+  const isServing = isSidecar(container) && initContainersOf(pod).includes(container);
+  const request = Math.max(requestOf(container), isServing ? Math.min(...containersOf(pod).map(requestOf)) : 0);
   const score = 1000 - Math.floor((1000 * request) / Math.max(1, capacityBytes));
   return Math.min(999, Math.max(3, score));
 }
@@ -112,26 +115,20 @@ const servesOthers = (pod: Pod, { name, image }: Container): boolean =>
 
 /** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
 export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
-  const {
-    runAsUser: uid,
-    runAsGroup: gid,
-    fsGroup,
-    supplementalGroups = [],
-    readOnlyRootFilesystem,
-  } = { ...spec.securityContext, ...securityContext };
+  const all = { ...spec.securityContext, ...securityContext };
+  const { runAsUser: uid, runAsGroup: gid, fsGroup, supplementalGroups = [], capabilities } = all;
   const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
-  const { add, drop } = securityContext?.capabilities ?? {};
-  const isPrivileged = securityContext?.privileged;
-  if (!uid && !gid && !add && !drop && !isPrivileged && groups.length === 0 && !readOnlyRootFilesystem)
-    return undefined;
-  return {
-    ...(uid && { uid }),
-    ...(gid && { gid }),
-    groups,
-    ...(readOnlyRootFilesystem && { isReadOnly: true }),
+  const given: ContainerConfig['security'] = {
+    ...(uid !== undefined && { uid }),
+    ...(gid !== undefined && { gid }),
+    ...(all.readOnlyRootFilesystem && { isReadOnly: true }),
     ...(fsGroup && { fsGroup }),
-    ...(add && { add }),
-    ...(drop && { drop }),
-    ...(isPrivileged && { isPrivileged }),
+    ...capabilities,
+    ...(all.privileged && { isPrivileged: true }),
+    ...(all.allowPrivilegeEscalation === false && { noNewPrivileges: true }),
+    ...(all.seccompProfile && all.seccompProfile.type !== 'Unconfined' && { isFiltered: true }),
+    ...(all.supplementalGroupsPolicy === 'Strict' && { ignoresImageGroups: true }),
+    ...(all.fsGroupChangePolicy === 'OnRootMismatch' && { keepsOwners: true }),
   };
+  return groups.length > 0 || Object.keys(given).length > 0 ? { ...given, groups } : undefined;
 }

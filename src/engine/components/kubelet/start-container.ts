@@ -115,8 +115,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     ...(envFiles?.length && { envFiles }),
     ...(security && { security }),
     linux: {
-      ...cgroupOf(container),
-      memoryLimitBytes: bytes(container.resources?.limits?.memory ?? pod.spec.resources?.limits?.memory),
+      ...cgroupOf(container, pod),
       oomScoreAdj: oomScoreAdj(worker.pod, container, bytes(k.state.config.memory)),
     },
   };
@@ -170,7 +169,7 @@ export function containerStarted(
   k: Kubelet,
   worker: PodWorker,
   container: Container,
-  { error, startedAt }: StartContainerResponse,
+  { error, startedAt, runsAs }: StartContainerResponse,
 ): void {
   const { name } = container;
   const created = worker.runs[name] as Run;
@@ -197,7 +196,8 @@ export function containerStarted(
   }
   podEvent(k, worker.pod, 'Normal', 'Started', 'Container started', name);
   // A process that ends at once may have been reported before the answer came.
-  const run: Run = created.state === 'EXITED' ? created : { ...created, state: 'RUNNING', startedAt };
+  const run: Run =
+    created.state === 'EXITED' ? created : { ...created, state: 'RUNNING', startedAt, ...(runsAs && { runsAs }) };
   const plan = { ...(worker.plan ?? NO_PLAN), started: true };
   const reasons = withoutReason(worker.reasons, name);
   const next = update(k, worker, { runs: { ...worker.runs, [name]: run }, reasons, plan });

@@ -221,7 +221,7 @@ function containerStatus(
     if (resources?.requests) status.allocatedResources = resources.requests;
     const actual = worker.resize?.actual;
     status.resources = (actual ? containerOf(actual, name)?.resources : resources) ?? NO_RESOURCES;
-    if (run.state === 'RUNNING') status.user = userOf(pod, container);
+    if (run.state === 'RUNNING') status.user = run.runsAs ? { linux: run.runsAs } : userOf(pod, container);
   } else if (old?.containerID) status.containerID = old.containerID;
   const volumeMounts = old?.volumeMounts ?? mountStatuses(container);
   if (volumeMounts) status.volumeMounts = volumeMounts;

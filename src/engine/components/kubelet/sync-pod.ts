@@ -16,7 +16,7 @@ import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
 import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
-import { actuate, allocate, restartsForResize } from './resize.ts';
+import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
 import type { PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
@@ -142,6 +142,7 @@ function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
 function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxConfig {
   const { metadata, spec } = pod;
   const { hostNetwork = false, hostAliases, subdomain, dnsPolicy, dnsConfig } = spec;
+  const sysctls = spec.securityContext?.sysctls;
   const namespace = metadata.namespace ?? 'default';
   const short = (spec.hostname ?? metadata.name).slice(0, 63);
   const domain = subdomain && `${subdomain}.${namespace}.svc.cluster.local`;
@@ -167,6 +168,10 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
     ...((dnsPolicy === 'None' || dnsPolicy === 'Default') && { dnsPolicy }),
     ...(dnsPolicy === 'ClusterFirstWithHostNet' && { dnsPolicy: 'ClusterFirst' }),
     ...(dnsConfig && { dns: ownDns(dnsConfig) }),
+    ...(sysctls && {
+      sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value])),
+    }),
+    ...(spec.resources && { resources: cgroupOf(spec, pod) }),
   };
 }
 

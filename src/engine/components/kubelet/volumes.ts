@@ -1,4 +1,11 @@
-import type { Container, DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../../../model/api/generated/types.ts';
+import type {
+  Container,
+  DownwardAPIVolumeFile,
+  KeyToPath,
+  Pod,
+  Volume,
+  VolumeProjection,
+} from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { extended } from '../../api/share.ts';
 import { ROOT_CA_BUNDLE, TOKEN_ISSUER, tokenOf } from '../../api/tokens.ts';
@@ -9,7 +16,7 @@ import { expand, podField, resourceField } from './env.ts';
 import { hostPathProblem } from './host-paths.ts';
 import { after, type Kubelet } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
-import { containerOf, containersOf } from './resources.ts';
+import { containerOf, containersOf, initContainersOf } from './resources.ts';
 import type { PodWorker } from './state.ts';
 
 /** A changed ConfigMap reaches the files at the pod's next regular sync, once a minute. */
@@ -111,7 +118,7 @@ function keysOf(
   const object = storedObject(k, plural, `${worker.pod.metadata.namespace}/${name}`);
   const word = plural === 'configmaps' ? 'configmap' : 'secret';
   if (object === undefined) return optional ? {} : `${word} "${name}" not found`;
-  const data = dataOf(object);
+  const data = dataOf(object, true);
   if (items === undefined) return data;
   const files: Record<string, string> = {};
   for (const { key, path } of items) {
@@ -205,8 +212,8 @@ export function mountsOf(
       Object.assign(mount, { isFile: true });
     if (volume.emptyDir?.medium === 'Memory')
       Object.assign(mount, { memoryBytes: bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory) });
-    const modes = typeof files === 'object' ? modesOf(volume, files) : undefined;
-    if (modes) Object.assign(mount, { modes: part(modes, below) });
+    if (below) Object.assign(mount, { subPath: below });
+    if (typeof files === 'object') Object.assign(mount, permissionsOf(worker.pod, volume, below));
     mounts.push(
       files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),
     );
@@ -225,18 +232,48 @@ function part<T>(files: Readonly<Record<string, T>>, below: string | undefined):
   return found;
 }
 
-/** The permissions of a volume's files, unless all have the usual ones. */
-function modesOf(
-  { configMap, secret, downwardAPI, projected }: Volume,
-  files: Files,
-): Record<string, number> | undefined {
+/** The permissions of a volume's files, where they are not the usual ones. Source: pkg/volume/projected/projected.go */
+function permissionsOf(
+  pod: Pod,
+  volume: Volume,
+  below: string | undefined,
+): Pick<Mount, 'defaultMode' | 'modes' | 'owners'> {
+  const { configMap, secret, downwardAPI, projected } = volume;
   const { defaultMode = USUAL_MODE } = configMap ?? secret ?? downwardAPI ?? projected ?? {};
-  const sources = projected?.sources ?? [{ configMap, secret, downwardAPI }];
-  const items = sources.flatMap(
-    (one): { path: string; mode?: number }[] => (one.configMap ?? one.secret ?? one.downwardAPI)?.items ?? [],
-  );
-  if (defaultMode === USUAL_MODE && items.every(({ mode }) => mode === undefined)) return undefined;
-  return Object.fromEntries(
-    Object.keys(files).map((name) => [name, items.find(({ path }) => path === name)?.mode ?? defaultMode]),
-  );
+  const modes: Record<string, number> = {};
+  const owners: Record<string, number> = {};
+  for (const source of projected?.sources ?? [{ configMap, secret, downwardAPI } as VolumeProjection]) {
+    for (const { path, mode } of (source.configMap ?? source.secret ?? source.downwardAPI)?.items ?? [])
+      if (mode !== undefined) modes[path] = mode;
+    // A token is private to the pod's user or group, if it has one.
+    const { path } = source.serviceAccountToken ?? {};
+    if (path === undefined) continue;
+    const user = commonUserOf(pod);
+    if (user !== undefined) owners[path] = user;
+    if (user !== undefined || pod.spec.securityContext?.fsGroup !== undefined) modes[path] = 0o600;
+  }
+  return {
+    ...(defaultMode !== USUAL_MODE && { defaultMode }),
+    ...(Object.keys(modes).length > 0 && { modes: part(modes, below), owners: part(owners, below) }),
+  };
 }
+
+/** Source: pkg/volume/util/util.go (FsUserFrom) */
+function commonUserOf(pod: Pod): number | undefined {
+  const userOf = ({ securityContext }: Container) => securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser;
+  const user = userOf(containersOf(pod)[0] as Container);
+  const isCommon = (one: Container): boolean => userOf(one) === user;
+  return user !== undefined && containersOf(pod).every(isCommon) && initContainersOf(pod).every(isCommon)
+    ? user
+    : undefined;
+}
+
+/** A sync that a change of the pod has caused also brings its volumes up to date. */
+export function refreshSoon(k: Kubelet, { pod, uid, sandbox }: PodWorker): void {
+  const mayChange = ({ name, configMap, secret, downwardAPI, projected }: Volume): boolean =>
+    Boolean(configMap ?? secret ?? downwardAPI ?? projected) && !name.startsWith('kube-api-access-');
+  if (sandbox && pod.spec.volumes?.some(mayChange)) after(k, `volume/${uid}`, REMOUNT_MS);
+}
+
+/** The volume manager's next round, which comes after the sync has granted a resize. */
+const REMOUNT_MS = 1100;

@@ -12,6 +12,7 @@ import { isMirrorOf } from './static-pods.ts';
 import { observeStored, publish, setStatus } from './status-manager.ts';
 import { goOn, syncPod } from './sync-pod.ts';
 import { beginTermination, syncTerminated, syncTerminating } from './termination.ts';
+import { refreshSoon } from './volumes.ts';
 import { syncSoon } from './work.ts';
 
 const NOTHING_FOUND: Found = { sandbox: null, oldSandboxes: [], runs: {}, before: {} };
@@ -111,7 +112,9 @@ export function updatePod(k: Kubelet, worker: PodWorker, pod: Pod): void {
     deepEqual(labels, old.metadata.labels) &&
     deepEqual(annotations, old.metadata.annotations) &&
     (pod.spec?.readinessGates === undefined || deepEqual(pod.status?.conditions, old.status?.conditions));
-  if (!isSame && worker.stage === 'sync') syncSoon(k, worker.uid);
+  if (isSame || worker.stage !== 'sync') return;
+  syncSoon(k, worker.uid);
+  refreshSoon(k, next);
 }
 
 /** The object is gone from the API server: what still runs has to end. */

@@ -1,6 +1,6 @@
 import { COURSE_IMAGES } from './course-images.ts';
 import { GO, type Image, make, type Row } from './image.ts';
-import { APACHE_FILES, NGINX, OFFICIAL_IMAGES, SHELL_ONLY } from './official-images.ts';
+import { NGINX, OFFICIAL_IMAGES, SHELL_ONLY } from './official-images.ts';
 import { BOOTCAMP, ECHO, ECHO_BASIC, HEALTH, HELLO_APP, HOSTNAME, LIVENESS, NGINX_HELLO, PODINFO } from './routes.ts';
 import { nginxFiles } from './software/nginx-files.ts';
 
@@ -84,7 +84,6 @@ const ROWS: Record<string, Row> = {
   },
   'gcr.io/google-samples/xtrabackup': { sizeMB: 95, cmd: ['bash'] },
   'registry.k8s.io/busybox': { ...SHELL_ONLY, system: 'busybox', sizeMB: 0.7, versions: '1.37' },
-  'registry.k8s.io/e2e-test-images/busybox': { ...SHELL_ONLY, system: 'busybox', sizeMB: 0.8, versions: '1.37' },
   'curlimages/curl': {
     ...SHELL_ONLY,
     system: 'alpine',
@@ -242,28 +241,6 @@ const ROWS: Record<string, Row> = {
     ports: [8080],
     routes: LIVENESS,
   },
-  'registry.k8s.io/e2e-test-images/agnhost': {
-    ...GO,
-    sizeMB: 50,
-    versions: '2.59',
-    hasShell: true,
-    entrypoint: ['/agnhost'],
-    cmd: ['pause'],
-    programs: ['agnhost-2'],
-    ports: [8080],
-    routes: HOSTNAME,
-  },
-  'registry.k8s.io/e2e-test-images/nginx': { ...NGINX, system: 'alpine', sizeMB: 7, versions: '1.15' },
-  'registry.k8s.io/e2e-test-images/httpd': {
-    files: APACHE_FILES,
-    sizeMB: 40,
-    cmd: ['httpd-foreground'],
-    ports: [80],
-    http: 'files',
-    docRoot: '/usr/local/apache2/htdocs',
-    versions: '2.4',
-  },
-  'registry.k8s.io/e2e-test-images/jessie-dnsutils': { ...SHELL_ONLY, sizeMB: 110, versions: '1.7' },
   'registry.k8s.io/serve_hostname': { ...GO, entrypoint: ['/serve_hostname'], ports: [9376], routes: HOSTNAME },
   'registry.k8s.io/fluentd-gcp': { sizeMB: 180, cmd: ['/run.sh'], memoryMiB: 90, versions: '1.40' },
   'fluent/fluentd': {
@@ -356,6 +333,11 @@ const kubectlRow = (name: string): Row => ({
   ...(name !== 'alpine/k8s' && { entrypoint: ['kubectl'], cmd: [] }),
   ...(name.startsWith('bitnami') && { user: '1001' }),
 });
+
+/** For the parts of the engine that bring images of their own. */
+export function addImages(rows: Readonly<Record<string, Row>>): void {
+  Object.assign(ROWS, rows);
+}
 
 /** The image of an application that Kubernetes' documentation uses, by its short name. */
 export function catalogueImage(name: string): Image | undefined {

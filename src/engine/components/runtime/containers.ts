@@ -19,7 +19,7 @@ import { componentProcess } from './component-config.ts';
 import { reload } from './corefile-reload.ts';
 import { throttled } from './cpu-limits.ts';
 import { withEnvFiles } from './env-files.ts';
-import { filesOf, prepareMounts } from './files.ts';
+import { filesOf, reportedUser } from './files.ts';
 import { chosenId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
@@ -34,6 +34,7 @@ import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
+import { prepareMounts, withSubPaths } from './volumes.ts';
 import type { Signal } from './world.ts';
 
 /** Work of the runtime itself, in ms. */
@@ -58,7 +59,8 @@ export function createContainer(
   const sandbox = state.sandboxes.get(podSandboxId);
   if (sandbox?.state !== 'READY')
     return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
-  const config = withEnvFiles(state, request.config);
+  const mounted = withSubPaths(state, request.config);
+  const config = typeof mounted === 'string' ? mounted : withEnvFiles(state, mounted);
   if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
   const parsed = parseImageReference(config.image);
   const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
@@ -83,7 +85,11 @@ export function createContainer(
     program: NOT_STARTED,
     waits: 0,
   });
-  prepareMounts(state, config.mounts, env.wallNow);
+  prepareMounts(state, config, env.wallNow, (path) =>
+    state.containers
+      .by('sandbox', podSandboxId)
+      .every((one) => one.id === id || !one.config.mounts.some(({ hostPath }) => hostPath === path)),
+  );
   return answer({ containerId: id });
 }
 
@@ -131,7 +137,7 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
   const read = isAdministered(state.config, state.files) ? administration.launch?.(state, usual, env) : undefined;
   const started = read ? { ...usual, program: read.program } : usual;
   const effects = [
-    answer({ startedAt: env.wallNow }),
+    answer({ startedAt: env.wallNow, ...reportedUser(started) }),
     ...(read?.effects ?? []),
     ...startProcess(state, started, read?.config),
   ];
@@ -254,15 +260,16 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
 export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
-  const { shell, wait: _wait, processes: _processes, stopping = [], ...rest } = row;
+  const { shell, wait, processes: _processes, stopping = [], ...rest } = row;
   if (shell?.partial) appendLog(state, row.id, env.wallNow, [shell.partial]);
+  if (shell?.partial || (wait?.for === 'exit' && wait.lacksLineEnd)) rest.lacksLineEnd = true;
   const done: Container = {
     ...rest,
     state: 'EXITED',
     finishedAt: env.wallNow,
     exitCode,
     reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
-    message: terminationMessage(state, row, exitCode),
+    message: terminationMessage(state, { ...row, ...rest }, exitCode),
   };
   const component = row.program.component === undefined ? undefined : row.program.component;
   state.containers.set(row.id, done);
@@ -373,5 +380,6 @@ export function statusOf(row: Container): ContainerStatus {
     image,
     imageRef,
     hash,
+    ...(state === 'RUNNING' && reportedUser(row)),
   };
 }

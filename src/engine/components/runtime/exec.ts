@@ -9,7 +9,7 @@ import {
 } from '../../programs/shell/interactive.ts';
 import { isQuestion } from '../../programs/shell/network.ts';
 import type { ShellResult } from '../../programs/shell/run.ts';
-import { type ShellState, startShell } from '../../programs/shell/state.ts';
+import { type ShellState, type ShellWait, startShell } from '../../programs/shell/state.ts';
 import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
 import type { Answer } from '../../programs/shell/world.ts';
 import type { ExecSync } from '../cri/messages.ts';
@@ -134,7 +134,7 @@ function runExec(
     : { ...exec, shell: result.state, wait, lines: lastOf(exec.lines.concat(result.lines)) };
   if (wait.for === 'exit') {
     state.execs.delete(key);
-    effects.push(reply(next, { exitCode: wait.code, stdout: text(next.lines) }), cancel(`exec-timeout/${key}`));
+    effects.push(reply(next, { exitCode: wait.code, stdout: text(next.lines, wait) }), cancel(`exec-timeout/${key}`));
   } else {
     state.execs.set(key, next);
     if (wait.for === 'time') effects.push(waitTimer(`exec/${key}`, wait, 0, env));
@@ -158,7 +158,7 @@ const lastOf = (lines: readonly string[]): readonly string[] =>
 
 /** What a session says is told at once, and not kept. */
 function tell(exec: Exec, { state: shell, wait, lines }: ShellResult, effects: Effect[]): Exec {
-  const said = text(lines) + shell.partial;
+  const said = text(lines, wait) + shell.partial;
   for (const piece of said.split(ERRORS).filter(Boolean))
     effects.push(sendData(exec.from, exec.requestId, piece.replaceAll(ERROR_MARK, ''), piece.startsWith(ERROR_MARK)));
   return { ...exec, shell: { ...shell, partial: '' }, wait };
@@ -201,6 +201,6 @@ function reply({ from, requestId }: Exec, more: object): Effect {
   return send(from, body as Body, { delayMs: EXEC_MS });
 }
 
-function text(lines: readonly string[]): string {
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+function text(lines: readonly string[], wait?: ShellWait): string {
+  return lines.join('\n') + (lines.length === 0 || (wait?.for === 'exit' && wait.lacksLineEnd) ? '' : '\n');
 }

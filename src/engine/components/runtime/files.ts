@@ -1,36 +1,36 @@
-import { isAdministered, KUBEADM_FILES } from '../../programs/laptop/administration.ts';
-import { placeOnNode } from '../../programs/laptop/node-files.ts';
-import { bytesBelow, type Content, putFile } from '../../programs/shell/disk.ts';
-import { OutOfMemory } from '../../programs/shell/failure.ts';
+import type { Content } from '../../programs/shell/disk.ts';
 import { type FileSystem, fileSystem, type Place, type User } from '../../programs/shell/file-system.ts';
-import type { Mount } from '../cri/messages.ts';
+import type { ContainerStatus, Mount } from '../cri/messages.ts';
 import { canHave, imageTree } from './image-content.ts';
 import { imageFor } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';
 import { processTable } from './process-table.ts';
 import { programsOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
-import { systemFile } from './system-files.ts';
+import { procfs, systemFile } from './system-files.ts';
+import { KUBELET, namesBelow, placeInVolume, resolved } from './volumes.ts';
 
 const SHARED_MEMORY_BYTES = 64 * 1_048_576;
-/** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */
-const KUBELET = '/var/lib/kubelet/';
 /** Where a described image lets its user write. */
 const WRITABLE = /^\/(home|data|var\/lib)(\/|$)/;
 
-/** /var/run is a link to /run. */
-const resolved = (path: string): string => path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
-
 export function userOf({ config }: Container): User {
   const { security } = config;
-  const { user, accounts, known } = imageFor(config);
+  const { user, accounts, known, memberships } = imageFor(config);
   const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
   return {
     uid,
     gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0),
-    groups,
-    isAssumed: !known && !security?.uid,
+    groups: memberships?.[uid] && !security?.ignoresImageGroups ? [...memberships[uid], ...groups] : groups,
+    isAssumed: !known && security?.uid === undefined,
   };
+}
+
+/** For the container's status, where its image has a say in who its user is. */
+export function reportedUser(container: Container): Pick<ContainerStatus, 'runsAs'> | undefined {
+  const { uid, gid, groups, isAssumed } = userOf(container);
+  if (uid === 0 || isAssumed) return undefined;
+  return { runsAs: { gid, supplementalGroups: [...new Set([gid, ...groups])], uid } };
 }
 
 /** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
@@ -45,19 +45,6 @@ export function filesOf(state: ContainerdState, container: Container, now = 0): 
     mayHave: (path) => mayHave(state, container, resolved(path)),
     makesDirectory: (path) => imageFor(container.config).system === undefined && !mountAt(container, resolved(path)),
   });
-}
-
-/** The runtime makes what is to be mounted from the node and is not there yet. */
-export function prepareMounts(state: ContainerdState, mounts: readonly Mount[], now: number): void {
-  for (const { hostPath, files, isFile } of mounts) {
-    if (files) state.volumes.set(hostPath, files);
-    if (files || hostPath.startsWith(KUBELET)) continue;
-    if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
-    const { key, given } = placeOnNode(state, resolved(hostPath));
-    const row = state.files.get(key);
-    if (row ? row.isRemoved : given() === undefined)
-      putFile(state.files, key, { at: now, ...(isFile && { text: '' }) });
-  }
 }
 
 /** The mount with the longest fitting path, and what is left of the path below it. */
@@ -94,7 +81,8 @@ function placeOf(state: ContainerdState, container: Container, path: string): Pl
   const place = found ? placeInVolume(state, container, found.mount, found.rest) : placeInImage(state, container, path);
   const { mounts, workingDir } = container.config;
   const given = (): Content | undefined => {
-    const own = place.given();
+    const isCgroup = found?.mount.hostPath.match(/^\/(sys|$)/);
+    const own = (isCgroup && procfs.nodeFile?.(state, place.key)) || place.given();
     if (typeof own === 'string') return own;
     const made = namesBelow(path.replace(/\/?$/, '/'), [
       ...mounts.map((one) => resolved(one.containerPath)),
@@ -104,9 +92,6 @@ function placeOf(state: ContainerdState, container: Container, path: string): Pl
   };
   return { ...place, given };
 }
-
-const namesBelow = (prefix: string, paths: readonly string[]): string[] =>
-  paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
 
 function placeInImage(state: ContainerdState, container: Container, path: string): Place {
   const { security, terminationMessagePath } = container.config;
@@ -126,39 +111,6 @@ function placeInImage(state: ContainerdState, container: Container, path: string
     isReadOnly: !isDevice && security?.isReadOnly === true,
     isTop: path === '/',
     room: () => freeDiskBytes(state),
-  };
-}
-
-function placeInVolume(state: ContainerdState, { config, createdAt }: Container, mount: Mount, rest: string): Place {
-  const { hostPath, files, modes, memoryBytes, readonly } = mount;
-  const onNode = placeOnNode(state, resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath));
-  const common = {
-    ...onNode,
-    isTop: rest === '',
-    isReadOnly: readonly || files !== undefined,
-  };
-  if (!hostPath.startsWith(KUBELET) || !/^(pods|plugins)\/./.test(hostPath.slice(KUBELET.length))) return common;
-  const { fsGroup: gid } = config.security ?? {};
-  const used = (): number => bytesBelow(state.files, hostPath);
-  const limit = config.linux.memoryLimitBytes;
-  return {
-    ...common,
-    isExact: true,
-    given: () => {
-      const filled = state.volumes.get(hostPath) ?? {};
-      const names = namesBelow(rest && `${rest}/`, Object.keys(filled));
-      return Object.hasOwn(filled, rest) ? filled[rest] : names.length > 0 || rest === '' ? names : undefined;
-    },
-    usual: (isDirectory) => {
-      const mode = isDirectory ? 0o777 : (modes?.[rest] ?? 0o644);
-      return { at: createdAt, ...(gid ? { gid, mode: mode | (isDirectory ? 0o2000 : 0o440) } : { mode }) };
-    },
-    ...(memoryBytes && {
-      room: () => Math.max(0, memoryBytes - used()),
-      grows: (bytes) => {
-        if (limit > 0 && used() + bytes >= limit) throw new OutOfMemory();
-      },
-    }),
   };
 }
 

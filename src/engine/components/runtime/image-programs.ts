@@ -25,3 +25,6 @@ export interface ImageProgram {
 
 /** By the program's name. Parts of the engine fill it when they are loaded. */
 export const imagePrograms = new Map<string, ImageProgram>();
+
+/** The method of a gRPC health check. Its path is the service, and the answer's body is the status. */
+export const GRPC_CHECK = 'GRPC';

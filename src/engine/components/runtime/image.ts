@@ -48,6 +48,8 @@ export interface Image
   readonly user: string | undefined;
   /** Its users beside root, with their numbers. */
   readonly accounts: Readonly<Record<string, number>>;
+  /** The further groups that its /etc/group gives a user, by their numbers. */
+  readonly memberships?: Readonly<Record<number, readonly number[]>>;
   /** The release of its system, where the tag says it. */
   readonly release?: string;
   /** The component of the cluster that this image is. */

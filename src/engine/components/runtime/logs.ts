@@ -101,7 +101,8 @@ export function readLog(
   if (repeated) lines = [...lines, ...repeated.flatMap(expanded)].sort(([a], [b]) => a - b);
   if (since > 0) lines = lines.filter(([at]) => at >= since);
   const wanted = tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - tailLines));
-  return wanted.map((line) => textOf(line, timestamps)).join('');
+  const text = wanted.map((line) => textOf(line, timestamps)).join('');
+  return container.lacksLineEnd ? text.slice(0, -1) : text;
 }
 
 /** What a container has written after so many lines. */

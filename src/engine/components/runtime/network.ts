@@ -32,8 +32,8 @@ export function askNetwork(
   question: Question,
   asker: Asker,
   env: Env,
+  sandbox = state.sandboxes.get(container.podSandboxId),
 ): Effect[] {
-  const sandbox = state.sandboxes.get(container.podSandboxId);
   if (!sandbox) return [];
   const requestId = state.nextId++;
   const body = requestOf(state, sandbox, question, requestId);

@@ -1,9 +1,14 @@
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
+import { CONNECT_ONLY, type HttpRequest } from '../../programs/shell/network.ts';
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
+import { answerHttp } from './http-answers.ts';
+import { GRPC_CHECK } from './image-programs.ts';
 import { answerKubelet } from './kubelet-requests.ts';
+import { askNetwork } from './network.ts';
 import { listenerOf, serving } from './processes.ts';
 import { isLoopback } from './software/behaviour.ts';
 import type { Asked, Container, ContainerdState, Incoming } from './state.ts';
+import { addressOf, NODE_DNS } from './system-files.ts';
 
 /** A probe's or hook's connection from the node to the pod. */
 export function networkProbe(state: ContainerdState, request: NetworkProbe, message: Message, env: Env): Effect[] {
@@ -18,6 +23,8 @@ export function networkProbe(state: ContainerdState, request: NetworkProbe, mess
     const question = { method: 'GET', path: handler.path, user: '', agent: 'kube-probe' };
     return [send(peer, { type: 'apiRequest', requestId: id, ...question } as Body)];
   }
+  const remote = isFaulted ? undefined : askOtherHost(state, request, message.from, env);
+  if (remote) return remote;
   const result = probeResult(state, request, env.now);
   if ('row' in result) {
     const asker = { for: 'probe', key: result.row.id, request: result.request, from: message.from, requestId } as const;
@@ -87,12 +94,40 @@ function probeResult(
     if (handler.kind === 'http' && handler.scheme === 'HTTP' && isTls)
       return { outcome: 'connected', statusCode: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' };
   }
-  if (handler.kind === 'grpc') return { outcome: 'connected', grpcStatus: 'SERVING' };
+  if (handler.kind === 'grpc') {
+    const check = { method: GRPC_CHECK, path: handler.service, host, port };
+    const status = program?.answeredBy ? answerHttp(state, row, check, now).body : 'SERVING';
+    return { outcome: 'connected', grpcStatus: status as 'SERVING' };
+  }
+  return { row, request: requestOf(state, request) };
+}
+
+/** What the kubelet sends. */
+function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming & HttpRequest {
+  if (handler.kind !== 'http') return { method: CONNECT_ONLY, host, port, path: '/', headers: {} };
   const given = Object.entries(handler.headers).map(([name, value]) => [name.toLowerCase(), value]);
   const agent = `kube-${probe ? 'probe' : 'lifecycle'}/${state.config.kubeletVersion.replace(/^v|\.\d+$/g, '')}`;
   const headers = { 'user-agent': agent, ...Object.fromEntries(given) };
   const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
-  return { row, request: { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client } };
+  return { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client };
+}
+
+/** A probe or hook with a `host` of its own goes over the network, from the node. */
+function askOtherHost(state: ContainerdState, probe: NetworkProbe, from: Address, env: Env): Effect[] | undefined {
+  const { containerId: key, host, port, handler, requestId, timeoutSeconds } = probe;
+  const row = state.containers.get(key);
+  const sandbox = row && state.sandboxes.get(row.podSandboxId);
+  if (!sandbox || host === '' || host === addressOf(state, sandbox) || isLoopback(host)) return undefined;
+  const request = requestOf(state, probe);
+  const url = {
+    scheme: handler.kind === 'http' ? handler.scheme.toLowerCase() : 'tcp',
+    host,
+    port,
+    path: request.path,
+  };
+  const question = { for: 'http', url, request, isTrusting: true, timeoutMs: timeoutSeconds * 1000 } as const;
+  const node = { ...sandbox, config: { ...sandbox.config, hostNetwork: true, dns: NODE_DNS } };
+  return askNetwork(state, row, question, { for: 'probe', key, request, from, requestId, isRemote: true }, env, node);
 }
 
 /** Whether a fault makes this probe of the container fail. */

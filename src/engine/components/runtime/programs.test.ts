@@ -75,7 +75,7 @@ const CASES: Record<string, readonly [container: string, state: string, says?: s
     "can't open file '/missing.py'",
   ],
   'ruby-exits': [`image: ruby, command: [ruby, -e, 'puts "no"; exit 3']`, 'Error 3', 'no'],
-  'link-is-a-copy': [sh('ln -s /etc/hosts /h'), 'Completed 0', 'orrery: a link is not modelled; a copy is made'],
+  'hard-link-is-a-copy': [sh('ln /etc/hosts /h'), 'Completed 0', 'orrery: a hard link is not modelled; a copy is made'],
   'python-from-a-pipe': [sh('echo "exit(5)" | python', 'python'), 'Error 5'],
   'node-misses-a-file': [
     `image: node, args: [node, -e, "require('fs').readFileSync('/no/such')"]`,
@@ -296,7 +296,7 @@ describe('in a container', () => {
 
   test('nginx chooses a location, and logs who has asked', () => {
     const script = 'for p in who a.php files/ none; do curl -so /dev/null -w "%{http_code} " web:8080/$p; done';
-    expect(exec('migrates', script)).toBe('200 403 200 404 \n');
+    expect(exec('migrates', script)).toBe('200 403 200 404 ');
     expect(look('web').said).toContain('"GET /files/ HTTP/1.1" 200 615');
   });
 

@@ -60,7 +60,7 @@ export function launchOf(state: ContainerdState, container: Container): Launch {
     chance: Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,
     env: (name) => envs.findLast(({ key }) => key === name)?.value,
     read,
-    list: (path) => list(path) ?? [],
+    list: (path) => (list(path) ?? []).filter((name) => !name.startsWith('..')),
     refusal,
     mayHave,
   };

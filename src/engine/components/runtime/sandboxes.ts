@@ -10,11 +10,11 @@ import type {
   RunPodSandbox,
   StopPodSandbox,
 } from '../cri/messages.ts';
-import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import { finish, forget } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
 import type { Asked, ContainerdState, Sandbox } from './state.ts';
+import { NODE_DNS } from './system-files.ts';
 
 /** Network namespace and pause container, in ms. */
 const PAUSE_MS = 80;
@@ -53,9 +53,6 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   };
   return [send(`cni@${env.host}`, body)];
 }
-
-/** What kind's nodes have in their own /etc/resolv.conf. */
-const NODE_DNS: DnsConfig = { servers: [NODE_NAME_SERVER], searches: [], options: ['ndots:0'] };
 
 /** Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig). */
 function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxConfig {

@@ -64,6 +64,8 @@ export interface Container {
   readonly requests?: number;
   /** What its servers remember between requests, by their command lines. */
   readonly remembered?: Readonly<Record<string, unknown>>;
+  /** It has ended in the middle of a line. */
+  readonly lacksLineEnd?: true;
   /** How often the script has waited. */
   readonly waits: number;
   /** What its own script and those of execs are running. */
@@ -231,6 +233,8 @@ export type Asker =
       readonly for: 'probe' | 'portForward';
       readonly key: string;
       readonly request: Incoming;
+      /** It has gone to another host, whose answer is the result. */
+      readonly isRemote?: true;
       readonly from: Address;
       readonly requestId: number;
     };

@@ -51,6 +51,7 @@ import { waitTimer } from './scripts.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
 import { type ContainerdBody, type ContainerdState, forgetProcesses } from './state.ts';
 import { listUsage } from './usage.ts';
+import { writeVolume } from './volumes.ts';
 
 /** containerd: answers the kubelet's CRI calls, and runs the containers' processes. */
 export const step: Step<ContainerdState, ContainerdBody> = (state, message, env) => {
@@ -113,7 +114,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'streamInput':
       return takeInput(state, body, env);
     case 'writeVolume':
-      state.volumes.set(body.hostPath, body.files);
+      writeVolume(state, body.hostPath, body.files, env.wallNow);
       return reloadLater(state, env);
     case 'configureProxy':
       configureProxy(state, body);

@@ -6,6 +6,7 @@ import { quoted } from '../../programs/shell/state.ts';
 import { baseName, linesOf, print } from '../../programs/shell/tools/io.ts';
 import { macOf } from '../../programs/shell/tools/ip.ts';
 import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../programs/shell/world.ts';
+import { hasCapability } from './capabilities.ts';
 import { throttled } from './cpu-limits.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake, isOwn } from './image-content.ts';
@@ -16,10 +17,9 @@ import { neighboursOf, programsOf } from './processes.ts';
 import { afterEntrypoint, hasProgram, INSTALLED_MARK, launchOf, softwareOf, TASK_MS } from './programs.ts';
 import { type Behaviour, type Launch, option } from './software/behaviour.ts';
 import { isClient, runClient } from './software/clients.ts';
-import { inspect } from './software/inspect.ts';
 import { smallServers } from './software/servers.ts';
 import type { Container, ContainerdState, Running, Sandbox } from './state.ts';
-import { addressOf } from './system-files.ts';
+import { addressOf, procfs } from './system-files.ts';
 
 /** A signal that a script has sent to a process. */
 export interface Signal {
@@ -84,6 +84,7 @@ export function worldOf(context: ScriptContext, env: Env, assumptions: Assumptio
       appendLog(state, container.id, env.wallNow, linesOf(text));
       return true;
     },
+    can: (capability) => userOf(container).uid === 0 && hasCapability(container.config.security, capability),
     has: (name) => hasProgram(files, launch, name),
     processes: () => processTable(state, container),
     signal: (target, signal) => {
@@ -105,7 +106,7 @@ export function worldOf(context: ScriptContext, env: Env, assumptions: Assumptio
       const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
       return isSoftware || afterEntrypoint({ ...launch, argv }).isPrepared
         ? runSoftware
-        : (words, io) => inspect(state, container, words, io);
+        : (words, io) => procfs.inspect?.(state, container, words, io) ?? notModelled(name);
     },
     launch: (argv, started) => launched(context, launch, argv, started),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
@@ -115,6 +116,10 @@ export function worldOf(context: ScriptContext, env: Env, assumptions: Assumptio
       signals.push({ containerId: container.id, pid: target, signal });
     },
   };
+}
+
+function notModelled(program: string): never {
+  throw new NotModelled(`the program ${program}`);
 }
 
 const PACKAGE_MANAGER = /^(\S*\/)?(apk|apt|apt-get|yum|dnf|pip3?|npm|go) (.* )?(add|install|update|upgrade|clean)\b/;

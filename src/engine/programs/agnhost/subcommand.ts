@@ -16,7 +16,7 @@ export interface Subcommand {
   /** How many arguments it takes beside its flags; none if absent. */
   readonly operands?: number;
   /** One that waits is a generator, and may use nothing but `call`, because it is replayed (shell/process.ts). */
-  run(call: Call): number | Run<number>;
+  run(call: Call): number | Run;
   /** Answers a request to one of the ports that `run` has passed to `serve`. */
   answer?(served: Served): HttpAnswer;
 }

@@ -47,6 +47,8 @@ function unreachable(host: string): FileSystem {
     isReadable: fail,
     mayHave: fail,
     isPlaceholder: fail,
+    readLink: fail,
+    realPath: fail,
   };
-  return { ...reads, writeFile: fail, remove: fail, makeDirectory: fail, change: fail };
+  return { ...reads, writeFile: fail, remove: fail, makeDirectory: fail, makeLink: fail, change: fail };
 }

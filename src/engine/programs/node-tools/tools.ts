@@ -3,7 +3,7 @@ import { versionIn } from '../../administration/files.ts';
 import { Host } from '../../administration/host.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { filesOf } from '../../components/runtime/files.ts';
-import { inspect } from '../../components/runtime/software/inspect.ts';
+import { inspect } from '../../components/runtime/procfs/inspect.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type BaseBody, hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../../traffic/packets/machine-network.ts';

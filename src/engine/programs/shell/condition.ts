@@ -83,7 +83,8 @@ function unary(operator: string, value: string, io: Io): boolean {
   const { world, path, get } = io;
   if (operator === '-v') return get(value) !== undefined;
   if (operator === '-n' || operator === '-z') return (value === '') === (operator === '-z');
-  if (value === '' || /[LhtpSbkgu]/.test(operator)) return false;
+  if (/[Lh]/.test(operator)) return world.readLink(path(value)) !== undefined;
+  if (value === '' || /[tpSbkgu]/.test(operator)) return false;
   if (isAssumed(io, value)) return true;
   const text = world.readFile(path(value));
   const isDirectory = world.list(path(value)) !== undefined;

@@ -9,6 +9,8 @@ export interface FileRow {
   readonly gid?: number;
   /** When it was written. */
   readonly at?: number;
+  /** It is a symbolic link to this path. */
+  readonly link?: string;
   /** It hides what the image or the operating system has there. */
   readonly isRemoved?: true;
 }
@@ -18,6 +20,9 @@ export type Disk = Table<FileRow>;
 
 /** The row that holds the sum of all sizes. */
 const USED = 'used';
+
+/** The row that says that a symbolic link was written. Without it no path has to be resolved. */
+export const HAS_LINKS = 'links';
 
 export const defineDisk = (name: string) =>
   defineTable<FileRow>(name, {
@@ -34,6 +39,7 @@ function count(disk: Disk, more: number): void {
 export function putFile(disk: Disk, path: string, row: FileRow): void {
   count(disk, (row.bytes ?? 0) - (disk.get(path)?.bytes ?? 0));
   disk.set(path, row);
+  if (row.link) disk.set(HAS_LINKS, {});
   const directory = path.slice(0, Math.max(0, path.lastIndexOf('/')));
   if (directory !== '' && !disk.has(directory)) putFile(disk, directory, {});
 }

@@ -1,7 +1,8 @@
 import { bulk, firstBytes, sizeOf } from './bulk.ts';
-import { type Content, type Disk, putFile, removeTree } from './disk.ts';
+import { type Content, type Disk, HAS_LINKS, putFile, removeTree } from './disk.ts';
+import { absolute } from './paths.ts';
 
-/** The files as a process sees them, on the laptop, on a node or in a container. Paths are absolute. */
+/** The files as a process sees them, on the laptop, on a node or in a container. Paths are absolute. Symbolic links are followed, except by `remove` and `readLink`. */
 export interface FileSystem {
   /** Undefined if there is no such file. */
   readFile(path: string): string | undefined;
@@ -13,6 +14,12 @@ export interface FileSystem {
   list(path: string): readonly string[] | undefined;
   /** With those above it. */
   makeDirectory(path: string): void;
+  /** Where a symbolic link points; undefined if it is none. */
+  readLink(path: string): string | undefined;
+  /** False if the path is taken, or cannot be written. */
+  makeLink(path: string, target: string): boolean;
+  /** The path without any symbolic link. */
+  realPath(path: string): string;
   stat(path: string): Stat;
   /** Changes the permissions or the owner, or says why not. */
   change(path: string, to: Partial<Stat>): string | undefined;
@@ -49,6 +56,8 @@ export interface Place {
   readonly key: string;
   /** What the image, the operating system or the kubelet has put there. */
   given(): Content | undefined;
+  /** It is a symbolic link of the kubelet. `given` and `usual` then describe its target. */
+  link?(): string | undefined;
   /** Where that differs from root's 0644 or 0755. */
   usual?(isDirectory: boolean): Partial<Stat> | undefined;
   readonly isReadOnly?: boolean;
@@ -83,10 +92,46 @@ const APPENDED_MAX = 262_144;
 const [READ, WRITE, SET_GROUP] = [4, 2, 0o2000];
 const TEMPORARY = /^(\/var)?\/tmp$|^\/dev\/shm$/;
 
+const LINKS_MAX = 40;
+/** Where a circle of links leads: nothing is there, and nothing can be made. */
+const NOWHERE = '/dev/null/loop';
+
 export const above = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 export function fileSystem(layout: Layout): FileSystem {
   const { disk, user, now, place } = layout;
+
+  function linkAt(path: string): string | undefined {
+    const here = place(path);
+    return disk.has(here.key) ? disk.get(here.key)?.link : here.link?.();
+  }
+
+  function realPath(path: string, links = 0): string {
+    let directory = '';
+    for (const name of path.split('/').filter(Boolean)) {
+      const next = `${directory}/${name}`;
+      const target = linkAt(next);
+      if (target === undefined) directory = next;
+      else
+        return links < LINKS_MAX ? realPath(absolute(directory, target + path.slice(next.length)), links + 1) : NOWHERE;
+    }
+    return directory || '/';
+  }
+
+  const followed = (path: string): string => (disk.has(HAS_LINKS) ? realPath(path) : path);
+  /** The directory is resolved, and the last name is not. */
+  const entryOf = (path: string): string =>
+    disk.has(HAS_LINKS) ? absolute(realPath(above(path)), path.slice(path.lastIndexOf('/') + 1)) : path;
+  const following =
+    <Rest extends unknown[], Result>(run: (path: string, ...rest: Rest) => Result) =>
+    (path: string, ...rest: Rest): Result =>
+      run(followed(path), ...rest);
+
+  function makeLink(path: string, link: string): boolean {
+    if (has(path) || !writeFile(path, '', false)) return false;
+    putFile(disk, place(path).key, { ...newIn(path, 0o777, false), link });
+    return true;
+  }
 
   function readFile(path: string): string | undefined {
     const here = place(path);
@@ -99,7 +144,7 @@ export function fileSystem(layout: Layout): FileSystem {
   function list(path: string): string[] | undefined {
     const here = place(path);
     const [row, given] = [disk.get(here.key), here.given()];
-    if (row ? row.isRemoved || row.text !== undefined : typeof given !== 'object') return undefined;
+    if (row ? row.isRemoved || row.link || row.text !== undefined : typeof given !== 'object') return undefined;
     const written = [...disk.keysBy('directory', here.key)].map((key) => key.slice(here.key.length + 1));
     const names = new Set([...(typeof given === 'object' ? given : []), ...written]);
     return [...names].filter((name) => !disk.get(`${here.key}/${name}`)?.isRemoved).sort();
@@ -205,10 +250,17 @@ export function fileSystem(layout: Layout): FileSystem {
   }
 
   return {
-    ...{ readFile, writeFile, remove, list, makeDirectory, stat, change, mayHave },
-    refusal: (path) => denial(path) ?? (place(path).room?.() === 0 ? 'No space left on device' : undefined),
-    isPlaceholder: (path) => !place(path).isExact && place(path).given() === '' && !disk.has(place(path).key),
-    isReadable: (path) => allows(path, READ),
+    ...{ readFile: following(readFile), writeFile: following(writeFile), list: following(list), stat: following(stat) },
+    ...{ makeDirectory: following(makeDirectory), change: following(change), mayHave: following(mayHave) },
+    remove: (path) => remove(entryOf(path)),
+    readLink: (path) => linkAt(entryOf(path)),
+    makeLink: (path, target) => makeLink(entryOf(path), target),
+    realPath: (path) => realPath(path),
+    refusal: following((path) => denial(path) ?? (place(path).room?.() === 0 ? 'No space left on device' : undefined)),
+    isPlaceholder: following(
+      (path) => !place(path).isExact && place(path).given() === '' && !disk.has(place(path).key),
+    ),
+    isReadable: following((path) => allows(path, READ)),
   };
 }
 

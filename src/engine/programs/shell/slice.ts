@@ -34,7 +34,10 @@ export function runSlice(state: ShellState, world: ShellWorld, answer?: Answer):
   for (; wait === undefined && m.steps < STEPS_PER_SLICE; m.steps++) wait = guarded(m, () => step(m));
   if (wait !== undefined) m.s.busy = 0;
   wait = guarded(m, () => passFinishedLines(m)) ?? wait ?? pause(m);
-  if (wait.for === 'exit') m.streams.close();
+  if (wait.for === 'exit' && m.s.partial !== '') {
+    wait = { ...wait, lacksLineEnd: true };
+    m.streams.close();
+  }
   return { state: m.s, wait: withinDeadline(m, wait), lines: m.streams.lines };
 }
 

@@ -16,7 +16,8 @@ export type ShellWait =
   | { readonly for: 'call'; readonly call: SystemCall }
   /** For the next command that somebody types. */
   | { readonly for: 'line'; readonly prompt?: string }
-  | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true };
+  /** `lacksLineEnd`: the last line of its output has none. */
+  | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true; readonly lacksLineEnd?: true };
 
 export interface Frame {
   readonly source: string;

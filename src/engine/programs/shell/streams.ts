@@ -1,6 +1,7 @@
 import { assume } from './assumptions.ts';
 import { withoutBulk } from './bulk.ts';
 import { Failure } from './failure.ts';
+import { absolute } from './paths.ts';
 import type { Captured, Mutable, Outs, ShellState, Target } from './state.ts';
 import { contentOf } from './tools/io.ts';
 import type { ShellWorld } from './world.ts';
@@ -141,12 +142,4 @@ export class Streams {
   }
 }
 
-/** A path from the root, without `.` and `..`. */
-export function absolute(cwd: string, path: string): `/${string}` {
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}
+export { absolute };

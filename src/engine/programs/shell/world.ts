@@ -35,6 +35,8 @@ export interface ShellWorld extends FileSystem {
   readonly pid?: number;
   readonly startedAt?: number;
   readonly user: User;
+  /** Whether its processes have a capability, such as `NET_ADMIN`; without it nothing is known of that. */
+  readonly can?: (capability: string) => boolean;
   readonly processes?: () => readonly Process[];
   readonly devices?: () => readonly Device[];
   /** As `ip route` prints them. */

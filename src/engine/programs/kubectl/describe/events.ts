@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { timeOf } from '../../../api/time.ts';
+import { NO_TIME, timeOf } from '../../../api/time.ts';
 import type { Run } from '../../laptop/program.ts';
 import { Failure } from '../failure.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -41,7 +41,8 @@ export function writeEvents(sheet: Sheet, events: readonly KubernetesObject[]): 
   sheet.line(0, 'Events:');
   sheet.line(1, 'Type\tReason\tAge\tFrom\tMessage');
   sheet.line(1, '----\t------\t----\t----\t-------');
-  for (const event of inOrder(events)) {
+  // Only `lastTimestamp` counts here, so the scheduler's events, which have none, come first.
+  for (const event of inOrder(events, ['lastTimestamp'])) {
     const age = howOften(event, (time) => sheet.age(time));
     const path = at(event, 'involvedObject.fieldPath');
     const message = `${path ? `${path}: ` : ''}${(at(event, 'message') ?? '').trim()}`;
@@ -50,10 +51,12 @@ export function writeEvents(sheet: Sheet, events: readonly KubernetesObject[]): 
   }
 }
 
-/** The last one last. */
-export function inOrder(events: readonly KubernetesObject[]): readonly KubernetesObject[] {
+const TIMES = ['series.lastObservedTime', 'lastTimestamp', 'eventTime'];
+
+/** The last one last, by the first of these fields that each has. */
+export function inOrder(events: readonly KubernetesObject[], fields = TIMES): readonly KubernetesObject[] {
   const lastAt = (event: KubernetesObject): number =>
-    timeOf(at(event, 'series.lastObservedTime') ?? at(event, 'lastTimestamp') ?? at(event, 'eventTime')) ?? 0;
+    timeOf(fields.map((field) => at(event, field)).find(Boolean)) ?? NO_TIME;
   return [...events].sort((a, b) => lastAt(a) - lastAt(b));
 }
 

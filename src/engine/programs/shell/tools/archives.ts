@@ -40,7 +40,7 @@ function tar([name = '', first = '', ...rest]: readonly string[], io: Io): numbe
   };
   if (!has('c', 'create', 'x', 'extract', 't', 'list')) throw new Failure('one of -c, -x and -t is needed');
   const entries = has('c', 'create')
-    ? operands.flatMap((path) => tree(inside, path)).map((path) => entryOf(inside, path))
+    ? operands.flatMap((path) => tree(inside, path, Infinity, true)).map((path) => entryOf(inside, path))
     : unpacked(read(io, file));
   if (has('c', 'create')) write(io, file === '-' ? '/dev/stdout' : file, packed(entries));
   else if (entries.length === 0)

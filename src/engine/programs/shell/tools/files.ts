@@ -3,12 +3,25 @@ import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
 import type { Io, Programs, Run } from '../world.ts';
 import { find } from './find.ts';
-import { baseName, cannot, each, exists, held, isDirectory, NO_SUCH_FILE, print, read, tree, write } from './io.ts';
+import {
+  baseName,
+  cannot,
+  each,
+  exists,
+  held,
+  isDirectory,
+  linkOf,
+  NO_SUCH_FILE,
+  print,
+  read,
+  tree,
+  write,
+} from './io.ts';
 import { du, ls, modeOf, stat } from './listing.ts';
 import { amountOf, readOptions } from './options.ts';
 import { changedMode } from './owners.ts';
 
-/** The tools for files and directories. A link is a copy. */
+/** The tools for files and directories. A hard link is a copy. */
 export const fileTools: Programs = {
   ...{ dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
   ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
@@ -28,7 +41,21 @@ const refused = (io: Io, verb: string, path: string, why = NO_SUCH_FILE): Failur
   new Failure(`${cannot(io, verb, path)}: ${io.world.refusal(io.path(path)) ?? why}`);
 
 function realpath(argv: readonly string[], io: Io): number {
-  return print(io, readOptions(argv).operands.map(io.path));
+  const { operands, has } = readOptions(argv);
+  const isWhole = argv[0] === 'realpath' || has('f', 'e', 'm');
+  const found = operands.flatMap((path) => (isWhole ? io.world.realPath(io.path(path)) : (linkOf(io, path) ?? [])));
+  return print(io, found) || Number(found.length < operands.length);
+}
+
+function makeLink(io: Io, path: string, target: string, replaces: boolean): void {
+  if (replaces && (linkOf(io, path) || !isDirectory(io, path))) io.world.remove(io.path(path));
+  if (!io.world.makeLink(io.path(path), target))
+    throw refused(
+      io,
+      'create symbolic link',
+      path,
+      exists(io, path) || linkOf(io, path) ? 'File exists' : NO_SUCH_FILE,
+    );
 }
 
 function remove(io: Io, path: string): void {
@@ -39,8 +66,9 @@ function remove(io: Io, path: string): void {
 function rm(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv);
   return each(io, 'rm', operands, (path) => {
-    if (isDirectory(io, path) && !has('r', 'R', 'recursive')) throw new Failure(`'${path}' is a directory`);
-    if (exists(io, path) || !(has('f', 'force') || isAssumed(io, path))) remove(io, path);
+    const isLink = linkOf(io, path) !== undefined;
+    if (!isLink && isDirectory(io, path) && !has('r', 'R', 'recursive')) throw new Failure(`'${path}' is a directory`);
+    if (isLink || exists(io, path) || !(has('f', 'force') || isAssumed(io, path))) remove(io, path);
   });
 }
 
@@ -73,11 +101,21 @@ function mktemp(argv: readonly string[], io: Io): number {
 function copy(argv: readonly string[], io: Io): number {
   const [name = ''] = argv;
   const { operands, has, value } = readOptions(argv, 'm o g');
-  const target = operands.pop();
+  const target = name === 'ln' && operands.length === 1 ? '.' : operands.pop();
   if (target === undefined || operands.length === 0) throw new Failure('missing file operand');
-  if (name === 'ln') warn(io, 'a link', 'a copy is made');
+  const isSymbolic = name === 'ln' && has('s');
+  if (name === 'ln' && !isSymbolic) warn(io, 'a hard link', 'a copy is made');
+  const keepsLinks =
+    name === 'mv' || (has('r', 'R', 'a', 'd', 'P', 'recursive', 'archive') && !has('L', 'dereference'));
+  const isInto = isDirectory(io, target) && !has('T') && !(name === 'ln' && has('n') && linkOf(io, target));
   return each(io, name, operands, (from) => {
-    const to = isDirectory(io, target) && !has('T') ? `${target}/${baseName(from.replace(/\/$/, ''))}` : target;
+    const to = isInto ? `${target}/${baseName(from.replace(/\/$/, ''))}` : target;
+    const link = isSymbolic ? from : keepsLinks && !has('H') && linkOf(io, from);
+    if (link) {
+      makeLink(io, to, link, !isSymbolic || has('f'));
+      if (name === 'mv') remove(io, from);
+      return;
+    }
     if (!exists(io, from)) {
       if (name !== 'ln' && !isAssumed(io, from)) throw new Failure(`${cannot(io, 'stat', from)}: ${NO_SUCH_FILE}`);
       // What nobody knows of an image is copied as an empty file, if it is one file.
@@ -89,16 +127,18 @@ function copy(argv: readonly string[], io: Io): number {
     if (`${io.path(to)}/`.startsWith(io.path(from).replace(/\/?$/, '/')))
       throw new Failure(`'${from}' cannot be put into itself`);
     if (has('n') && exists(io, to)) return;
-    copyTree(io, io.path(from), io.path(to));
+    copyTree(io, io.path(from), io.path(to), keepsLinks);
     if (name === 'install') io.world.change(io.path(to), { mode: changedMode(0, value('m') ?? '755') });
     if (name === 'mv') remove(io, from);
   });
 }
 
-function copyTree(io: Io, from: string, to: string): void {
-  for (const path of tree(io, from)) {
+function copyTree(io: Io, from: string, to: string, keepsLinks: boolean): void {
+  for (const path of tree(io, from, Infinity, !keepsLinks)) {
     const into = to + path.slice(from.length);
-    if (isDirectory(io, path)) makeDirectory(io, into);
+    const link = keepsLinks && path !== from && linkOf(io, path);
+    if (link) makeLink(io, into, link, true);
+    else if (isDirectory(io, path)) makeDirectory(io, into);
     else {
       write(io, into, read(io, path), false, cannot(io, 'create', into));
       io.world.change(into, { mode: modeOf(io, path) });

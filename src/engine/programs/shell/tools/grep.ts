@@ -2,7 +2,7 @@ import { Failure } from '../failure.ts';
 import { type Match, regex } from '../regex.ts';
 import { literal } from '../regex-syntax.ts';
 import type { Io } from '../world.ts';
-import { each, exists, isDirectory, NO_SUCH_FILE, orInput, print, readLines, tree } from './io.ts';
+import { each, exists, isDirectory, linkOf, NO_SUCH_FILE, orInput, print, readLines, tree } from './io.ts';
 import { amountOf, type Options, readOptions } from './options.ts';
 
 /** Prints the lines that match. */
@@ -16,7 +16,10 @@ export function grep(argv: readonly string[], io: Io): number {
   const patterns = has('e', 'regexp', 'f') ? given : operands.shift()?.split('\n');
   if (patterns === undefined) throw new Failure('a pattern is needed', 2);
   const matchesOf = matcher(patterns, options);
-  const below = (path: string): string[] => tree(io, path).filter((inner) => !isDirectory(io, inner));
+  const below = (path: string): string[] =>
+    tree(io, path, Infinity, has('R')).filter(
+      (inner) => !isDirectory(io, inner) && (has('R') || inner === path || !linkOf(io, inner)),
+    );
   const paths = has('r', 'R') ? (operands.length > 0 ? operands : ['.']).flatMap(below) : orInput(operands);
   const isNamed = !has('h') && (has('H', 'r', 'R') || paths.length > 1);
   let isFound = false;

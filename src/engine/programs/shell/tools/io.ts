@@ -94,11 +94,29 @@ export function each(io: Io, name: string, operands: readonly string[], run: (op
   return status;
 }
 
-/** A path, and all below it. */
-export function tree(io: Io, path: string, depth = Infinity): string[] {
+/** A path, and all below it. Links on the way down are listed, and followed only if `follows`. */
+export function tree(io: Io, path: string, depth = Infinity, follows = false): string[] {
   const names = depth > 0 ? (io.world.list(io.path(path)) ?? []) : [];
-  return [path, ...names.toSorted().flatMap((name) => tree(io, `${path.replace(/\/$/, '')}/${name}`, depth - 1))];
+  const isEntered = (inner: string): boolean =>
+    linkOf(io, inner) === undefined ||
+    // A link to a directory above it would never end.
+    (follows &&
+      !`${io.world.realPath(io.path(path))}/`.startsWith(io.world.realPath(io.path(inner)).replace(/\/?$/, '/')));
+  const below = names.toSorted().map((name) => `${path.replace(/\/$/, '')}/${name}`);
+  return [
+    path,
+    ...below.flatMap((inner) =>
+      isEntered(inner) ? tree(io, inner, Math.min(depth, follows ? DEPTH_MAX : Infinity) - 1, follows) : inner,
+    ),
+  ];
 }
+
+/** Links can also lead to each other's directories. */
+const DEPTH_MAX = 12;
+
+/** Where a symbolic link points. With a slash at its end a path means the link's target. */
+export const linkOf = (io: Io, path: string): string | undefined =>
+  /\/\.?$/.test(path) ? undefined : io.world.readLink(io.path(path));
 
 export const isDirectory = (io: Io, path: string): boolean => io.world.list(io.path(path)) !== undefined;
 export const exists = (io: Io, path: string): boolean =>

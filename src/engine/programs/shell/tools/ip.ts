@@ -1,4 +1,5 @@
 import { NotModelled } from '../assumptions.ts';
+import { Failure } from '../failure.ts';
 import type { Device, Io } from '../world.ts';
 import { print } from './io.ts';
 
@@ -31,6 +32,8 @@ export function ip([, ...args]: readonly string[], io: Io): number {
   const [wanted = '', ...more] = rest.filter((word) => !['show', 'list', 'ls', 's', 'dev', 'type'].includes(word));
   const object = ['route', 'address', 'link', 'netns'].find((name) => name.startsWith(what));
   const isOther = args.some((arg) => /^-(?!4$|br|c)/.test(arg));
+  if (/^(add|del|delete|set|change|replace|flush)$/.test(wanted) && io.world.can?.('NET_ADMIN') === false)
+    throw new Failure('RTNETLINK answers: Operation not permitted', 2);
   if (object === undefined || more.length > 0 || isOther) throw new NotModelled(`ip ${args.join(' ')}`);
   const devices = devicesOf(io);
   if (object === 'route')

@@ -16,6 +16,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   fold: 'b',
   grep: 'c h H i l L n o q r R s v w x a I E F G P color colour line-buffered count ignore-case invert-match only-matching quiet silent fixed-strings extended-regexp perl-regexp text',
   head: 'q',
+  hexdump: 'C v',
   hostname: 'i I f d s fqdn',
   id: 'u g G n',
   jq: 'c e j n r s R S M C a compact-output exit-status join-output null-input raw-output slurp raw-input sort-keys monochrome-output color-output',

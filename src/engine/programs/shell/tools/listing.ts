@@ -4,7 +4,7 @@ import { formatDate } from '../date.ts';
 import { Failure } from '../failure.ts';
 import type { Io } from '../world.ts';
 import { format } from './format.ts';
-import { cannot, each, exists, isDirectory, NO_SUCH_FILE, print, tree } from './io.ts';
+import { cannot, each, exists, isDirectory, linkOf, NO_SUCH_FILE, print, tree } from './io.ts';
 import { readOptions } from './options.ts';
 import { nameOf } from './owners.ts';
 
@@ -17,7 +17,9 @@ export const writtenAt = (io: Io, path: string): number => io.world.stat(io.path
 const bytesOf = (io: Io, path: string): number =>
   isDirectory(io, path) ? BLOCK : sizeOf(io.world.readFile(io.path(path)) ?? '');
 const spaceOf = (io: Io, paths: readonly string[]): number =>
-  paths.reduce((sum, path) => sum + Math.ceil(bytesOf(io, path) / BLOCK) * BLOCK, 0);
+  paths.reduce((sum, path) => sum + (linkOf(io, path) ? 0 : Math.ceil(bytesOf(io, path) / BLOCK) * BLOCK), 0);
+
+const LINK_PERMISSIONS = 'lrwxrwxrwx';
 
 function permissionsOf(io: Io, path: string): string {
   const mode = modeOf(io, path);
@@ -36,22 +38,36 @@ export function ls(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv);
   const given = operands.length > 0 ? operands : ['.'];
   const paths = has('R')
-    ? given.flatMap((top) => tree(io, top).filter((path) => path === top || isDirectory(io, path)))
+    ? given.flatMap((top) =>
+        tree(io, top).filter(
+          (path) =>
+            path === top ||
+            (isDirectory(io, path) && !linkOf(io, path) && (has('a', 'A') || !path.slice(top.length).includes('/.'))),
+        ),
+      )
     : given;
+  const shownLink = (path: string): string | undefined => (has('L') ? undefined : linkOf(io, path));
   const lineOf = (path: string, name: string): string => {
     if (!has('l', 'n')) return name;
-    const size = has('h') ? forHumans(bytesOf(io, path)) : bytesOf(io, path);
+    const link = shownLink(path);
+    const size = link?.length ?? (has('h') ? forHumans(bytesOf(io, path)) : bytesOf(io, path));
     const { uid, gid, at } = io.world.stat(io.path(path));
     const owners = has('n') ? [uid, gid] : [nameOf(io, 'passwd', uid) ?? uid, nameOf(io, 'group', gid) ?? gid];
     const columns = io.world.isBusybox ? '%s    1 %-8s %-8s %9s %s %s' : '%s 1 %s %s %5s %s %s';
-    return format(columns, [permissionsOf(io, path), ...owners, size, formatDate(at, '%b %e %R'), name]);
+    return format(columns, [
+      link ? LINK_PERMISSIONS : permissionsOf(io, path),
+      ...owners,
+      size,
+      formatDate(at, '%b %e %R'),
+      link ? `${name} -> ${link}` : name,
+    ]);
   };
   return each(io, 'ls', paths, (path) => {
-    if (!exists(io, path) && !isAssumed(io, path))
+    if (!exists(io, path) && !shownLink(path) && !isAssumed(io, path))
       throw io.world.isBusybox
         ? new Failure(`${path}: ${NO_SUCH_FILE}`)
         : new Failure(`cannot access '${path}': ${NO_SUCH_FILE}`, 2);
-    const all = has('d') ? undefined : io.world.list(io.path(path));
+    const all = has('d') || (has('l', 'n') && shownLink(path)) ? undefined : io.world.list(io.path(path));
     if (all === undefined) return print(io, [lineOf(path, path)]);
     if (io.world.mayHave(io.path(`${path}/?`)))
       warn(io, `all that is in ${io.path(path)}`, 'only the files that the model knows are listed');
@@ -102,15 +118,18 @@ function inColumns(names: readonly string[], width: number): readonly string[] {
 
 /** Prints what is known of files. */
 export function stat(argv: readonly string[], io: Io): number {
-  const { operands, value } = readOptions(argv, 'c format');
+  const { operands, value, has } = readOptions(argv, 'c format');
   return each(io, 'stat', operands, (path) => {
-    if (!exists(io, path) && !isAssumed(io, path)) throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
+    const link = !has('L') && linkOf(io, path);
+    if (!link && !exists(io, path) && !isAssumed(io, path))
+      throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
     const { uid, gid } = io.world.stat(io.path(path));
     const fields: Readonly<Record<string, string | number>> = {
       ...{ n: path, s: bytesOf(io, path), a: modeOf(io, path).toString(8), A: permissionsOf(io, path) },
       ...{ u: uid, g: gid, U: nameOf(io, 'passwd', uid) ?? 'UNKNOWN', G: nameOf(io, 'group', gid) ?? 'UNKNOWN' },
       ...{ F: isDirectory(io, path) ? 'directory' : 'regular file' },
       ...{ Y: formatDate(writtenAt(io, path), '%s'), y: formatDate(writtenAt(io, path), '%F %T.%N %z') },
+      ...(link && { s: link.length, a: 777, A: LINK_PERMISSIONS, F: 'symbolic link' }),
     };
     const template = value('c', 'format') ?? '  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)\nModify: %y';
     print(io, [template.replace(/%(\w)/g, (_all, letter: string) => String(fields[letter] ?? '?'))]);

@@ -2,7 +2,7 @@ import { isAssumed, NotModelled, warn } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Stat } from '../file-system.ts';
 import type { Io, Programs } from '../world.ts';
-import { each, exists, linesOf, NO_SUCH_FILE, print, tree } from './io.ts';
+import { each, exists, linesOf, linkOf, NO_SUCH_FILE, print, tree } from './io.ts';
 import { readOptions } from './options.ts';
 
 /** The tools for users, owners and permissions. */
@@ -47,7 +47,8 @@ function id(argv: readonly string[], io: Io): number {
     return name === undefined ? number : `${number}(${name})`;
   };
   const [user, group] = [shown('passwd'), shown('group')];
-  if (has('u', 'g', 'G')) return print(io, [has('u') ? user(uid) : has('g') ? group(gid) : all.map(group).join(' ')]);
+  if (has('u', 'g', 'G'))
+    return print(io, [has('u') ? user(uid) : has('g') ? group(gid) : [...new Set([gid, ...all])].map(group).join(' ')]);
   return print(io, [`uid=${user(uid)} gid=${group(gid)} groups=${all.map(group).join(',')}`]);
 }
 
@@ -59,7 +60,11 @@ function changeEach(
 ): number {
   const [setting, ...tops] = words.filter((word) => !/^-[Rvfh]+$|^--(recursive|verbose)$/.test(word));
   if (setting === undefined || tops.length === 0) throw new Failure('missing operand');
-  const paths = tops.flatMap((top) => (words.some((word) => /^-\w*R|^--recursive/.test(word)) ? tree(io, top) : top));
+  const paths = tops.flatMap((top) =>
+    words.some((word) => /^-\w*R|^--recursive/.test(word))
+      ? tree(io, top).filter((path) => path === top || !linkOf(io, path))
+      : top,
+  );
   return each(io, name, paths, (path) => {
     if (isAssumed(io, path)) return;
     const why = exists(io, path)

@@ -8,6 +8,8 @@ import { type Options, readOptions } from '../../../programs/shell/tools/options
 import type { Io } from '../../../programs/shell/world.ts';
 import { neighboursOf, programsOf } from '../processes.ts';
 import type { Container, ContainerdState } from '../state.ts';
+import { mountTable } from './mounts.ts';
+import { sysctl } from './sysctls.ts';
 
 type Report = (
   state: ContainerdState,
@@ -58,11 +60,10 @@ const REPORTS: Readonly<Record<string, Report>> = {
     ]);
     return [title, ...(wanted && mounts.length > 0 ? [] : [row('overlay', '/')]), ...mounts];
   },
-  mount: (_state, container, { operands }) =>
-    (operands.length > 0 ? undefined : container?.config.mounts)?.map(
-      ({ containerPath, memoryBytes, readonly, files }) =>
-        `${memoryBytes ? 'tmpfs' : '/dev/vda1'} on ${containerPath} type ${memoryBytes ? 'tmpfs' : 'ext4'} (${readonly || files ? 'ro' : 'rw'},relatime)`,
-    ),
+  mount: (_state, container, { operands, value }) =>
+    (container && operands.length === 0 ? mountTable(container) : undefined)
+      ?.filter(({ type }) => value('t')?.split(',').includes(type) ?? true)
+      .map(({ device, path, type, options }) => `${device} on ${path} type ${type} (${options})`),
   netstat: (state, container) => {
     const columns = '%-5s %6s %6s %-23s %-23s %s';
     const addresses = (container ? neighboursOf(state, container) : [])
@@ -83,7 +84,8 @@ export function inspect(
   io: Io,
 ): number {
   const name = baseName(argv[0] ?? '');
-  const lines = REPORTS[name]?.(state, container, readOptions(argv));
+  if (name === 'sysctl' && container) return sysctl(argv, io);
+  const lines = REPORTS[name]?.(state, container, readOptions(argv, name === 'mount' ? 't o' : ''));
   if (lines === undefined) throw new NotModelled(Object.hasOwn(REPORTS, name) ? argv.join(' ') : `the program ${name}`);
   return print(io, lines);
 }

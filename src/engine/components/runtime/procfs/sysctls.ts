@@ -1,0 +1,48 @@
+import { NotModelled } from '../../../programs/shell/assumptions.ts';
+import { Failure } from '../../../programs/shell/failure.ts';
+import { each, isDirectory, print, tree } from '../../../programs/shell/tools/io.ts';
+import { readOptions } from '../../../programs/shell/tools/options.ts';
+import type { Io } from '../../../programs/shell/world.ts';
+import type { Sandbox } from '../state.ts';
+
+/** The settings that a pod may change, as Linux has them at first. containerd sets the last two. */
+const USUAL: Readonly<Record<string, string>> = {
+  'kernel.shm_rmid_forced': '0',
+  'net.core.somaxconn': '4096',
+  'net.ipv4.ip_local_port_range': '32768 60999',
+  'net.ipv4.ip_local_reserved_ports': '',
+  'net.ipv4.tcp_fin_timeout': '60',
+  'net.ipv4.tcp_keepalive_intvl': '75',
+  'net.ipv4.tcp_keepalive_probes': '9',
+  'net.ipv4.tcp_keepalive_time': '7200',
+  'net.ipv4.tcp_rmem': '4096 131072 6291456',
+  'net.ipv4.tcp_syncookies': '1',
+  'net.ipv4.tcp_wmem': '4096 16384 4194304',
+  'net.ipv4.ip_unprivileged_port_start': '0',
+  'net.ipv4.ping_group_range': '0 2147483647',
+};
+
+const ROOT = '/proc/sys';
+const pathOf = (name: string): string => `${ROOT}/${name.replaceAll('.', '/')}`;
+
+/** The files below /proc/sys. */
+export function sysctlFiles({ config: { hostname, sysctls } }: Sandbox): Record<string, string> {
+  const all = Object.entries({ ...USUAL, 'kernel.hostname': hostname, ...sysctls });
+  return Object.fromEntries(all.map(([name, value]) => [pathOf(name), `${value.replaceAll(' ', '\t')}\n`]));
+}
+
+/** `sysctl` in a container, where /proc/sys is read-only unless it is privileged. */
+export function sysctl(argv: readonly string[], io: Io): number {
+  const { operands, has } = readOptions(argv);
+  if (has('p', 'system')) throw new NotModelled(argv.join(' '));
+  return each(io, 'sysctl', has('a', 'A') ? [''] : operands, (operand) => {
+    const [name = '', value] = operand.split('=');
+    if (value !== undefined && io.world.can?.('SYS_MODULE')) throw new NotModelled(`changing the setting ${name}`);
+    if (value !== undefined) throw new Failure(`error setting key '${name}': Read-only file system`);
+    for (const path of tree(io, io.path(pathOf(name))).filter((one) => !isDirectory(io, one))) {
+      const text = io.world.readFile(path)?.slice(0, -1);
+      if (text === undefined) throw new NotModelled(`the setting ${name}`);
+      print(io, [has('n') ? text : `${path.slice(ROOT.length + 1).replaceAll('/', '.')} = ${text}`]);
+    }
+  });
+}

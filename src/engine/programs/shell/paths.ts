@@ -1,0 +1,9 @@
+/** A path from the root, without `.` and `..`. */
+export function absolute(cwd: string, path: string): `/${string}` {
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
