@@ -2,7 +2,7 @@ import type { RuleFact } from '../words/facts.ts';
 
 /** What the filter of a machine can see of a packet, and change. */
 export interface Packet {
-  readonly protocol: 'tcp' | 'udp' | 'icmp';
+  readonly protocol: 'tcp' | 'udp' | 'sctp' | 'icmp';
   readonly source: string;
   readonly sourcePort: number;
   readonly destination: string;

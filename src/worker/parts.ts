@@ -43,6 +43,10 @@ export const PARTS: Readonly<Record<PartName | 'teaching', Part>> = {
     namedBy: /(\b|\\n)kind(\s|\\[nt]|;)|minikube/,
     script: () => import('../engine/parts/local-clusters.ts'),
   },
+  networkTools: {
+    namedBy: new RegExp(`${USES_LAPTOP.source}|(\\b|\\\\[nt])(dig|nc|ncat|netcat|telnet)\\b|/proxy\\b`),
+    script: () => import('../engine/parts/network-tools.ts'),
+  },
   procfs: {
     namedBy: new RegExp(
       `${USES_LAPTOP.source}|(\\b|\\\\[nt])(proc|sys|sysctl|mount|df|free|netstat|nproc|clear|hexdump)\\b`,

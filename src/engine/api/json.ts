@@ -182,3 +182,15 @@ function quoteCharacter(character: string): string {
   const shown = JSON.stringify(character).slice(1, -1);
   return `'${shown.replace(/[\x80-\xa0\xad]/, (byte) => `\\u00${byte.charCodeAt(0).toString(16)}`)}'`;
 }
+
+/** A copy whose objects have their keys in the order in which Go writes a map. */
+export function withSortedKeys<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withSortedKeys) as T;
+  if (value === null || typeof value !== 'object') return value;
+  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(entries.map(([key, one]) => [key, withSortedKeys(one)])) as T;
+}
+
+/** Go's encoder escapes the signs that HTML would read. */
+export const escapeHtmlInJson = (json: string): string =>
+  json.replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);

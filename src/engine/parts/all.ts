@@ -4,12 +4,24 @@ import * as descriptions from './descriptions.ts';
 import * as helm from './helm.ts';
 import * as installFiles from './install-files.ts';
 import * as localClusters from './local-clusters.ts';
+import * as networkTools from './network-tools.ts';
 import * as procfs from './procfs.ts';
 import * as routing from './routing.ts';
 import * as terminal from './terminal.ts';
 
 /** The parts of the engine that a page loads on first use (src/worker/parts.ts). Each has a file in this folder. */
-const PARTS = { terminal, administration, agnhost, descriptions, helm, installFiles, localClusters, procfs, routing };
+const PARTS = {
+  terminal,
+  administration,
+  agnhost,
+  descriptions,
+  helm,
+  installFiles,
+  localClusters,
+  networkTools,
+  procfs,
+  routing,
+};
 
 export type PartName = keyof typeof PARTS;
 

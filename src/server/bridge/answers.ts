@@ -1,9 +1,11 @@
 import type { ServerResponse } from 'node:http';
 import { dump } from 'js-yaml';
+import { escapeHtmlInJson } from '../../engine/api/json.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
 import { OPENAPI_V2, openApiV2 } from './protobuf.ts';
 import { messageOf } from './refusal.ts';
+import { isProxied } from './requests.ts';
 
 /** A client that leaves so much of a stream unread is hung up on, as upstream does with slow watchers. */
 const MOST_UNREAD_BYTES = 32 * 1024 * 1024;
@@ -12,7 +14,9 @@ const MOST_UNREAD_BYTES = 32 * 1024 * 1024;
 export function writePiece(out: ServerResponse, request: RestRequest, piece: Piece): void {
   if (out.writableEnded) return;
   if (piece.is === 'answer' && !out.headersSent) {
-    writeAnswer(out, piece.response, request);
+    const { status, headers, body } = piece.response;
+    if (isProxied(request.path) && typeof body === 'string') out.writeHead(status, headers).end(body);
+    else writeAnswer(out, piece.response, request);
     return;
   }
   const isLog = request.path.endsWith('/log');
@@ -61,5 +65,6 @@ function encode(body: unknown, request: RestRequest | undefined): [type: string,
   }
   // Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go (isPrettyPrint)
   const isPretty = request?.query?.pretty === 'true' || /^(curl|Wget)/.test(request?.headers?.['user-agent'] ?? '');
-  return ['application/json', `${JSON.stringify(body, null, isPretty ? 2 : undefined)}\n`];
+  // Clients compare the bytes of fields that they keep raw, such as a ControllerRevision's `data`.
+  return ['application/json', `${escapeHtmlInJson(JSON.stringify(body, null, isPretty ? 2 : undefined) ?? 'null')}\n`];
 }

@@ -29,13 +29,19 @@ export interface Api {
   close(): void;
 }
 
+/**
+ * How long a connection may stay silent, also one that was opened as a spare and has not been used yet. Go's clients
+ * close theirs after 90 seconds. If the server were first, a request could meet the closing and end with EOF.
+ */
+const IDLE_MS = 120_000;
+
 /** Serves the Kubernetes API over TLS on 127.0.0.1, for whatever cluster is plugged in. */
 export async function openApi({ port = 0, kubeconfig }: ApiOptions = {}): Promise<Api> {
   const credentials = await newCredentials();
   const { cert, key, token } = credentials;
   const board = new Switchboard();
   const server = createServer(
-    { cert, key, keepAliveTimeout: 120_000 },
+    { cert, key, keepAliveTimeout: IDLE_MS, headersTimeout: IDLE_MS },
     (incoming, out) => void answer(incoming, out, token, board),
   );
   server.on('upgrade', (incoming: IncomingMessage, wire: Duplex, unread: Buffer) => {

@@ -12,9 +12,13 @@ const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 /** Only these reach the cluster, and with a write its saved run: never the token. */
 const PASSED = ['accept', 'content-type', 'user-agent', 'impersonate-user', 'impersonate-group'];
 
+/** Whether the API server only passes the request on to a pod, and the answer back. */
+export const isProxied = (path: string): boolean =>
+  /^\/api\/v1\/namespaces\/[^/]+\/(pods|services)\/[^/]+\/proxy([/?]|$)/.test(path);
+
 /** An HTTP request without its body, as the engine takes it; throws a `Refusal`. */
 export function headOf({ method = '', url = '/', headers }: IncomingMessage): RestRequest {
-  if (!METHODS.includes(method))
+  if (!METHODS.includes(method) && !(isProxied(url) && ['HEAD', 'OPTIONS'].includes(method)))
     throw new Refusal(405, 'the server does not allow this method on the requested resource');
   const call = callOf({ method, path: url });
   if ('kind' in call) throw new Refusal(400, messageOf(call));
@@ -27,6 +31,7 @@ export async function requestOf(incoming: IncomingMessage): Promise<RestRequest>
   const head = headOf(incoming);
   const bytes = await bytesOf(incoming);
   if (bytes.length === 0) return head;
+  if (isProxied(head.path)) return { ...head, body: bytes.toString() };
   const type = head.headers?.['content-type']?.split(';')[0]?.trim() ?? 'application/json';
   if (type === PROTOBUF)
     return { ...head, headers: { ...head.headers, 'content-type': 'application/json' }, body: decodeProtobuf(bytes) };

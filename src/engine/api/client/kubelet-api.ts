@@ -34,6 +34,8 @@ export interface PortRequest {
   readonly method: string;
   readonly host: string;
   readonly path: string;
+  /** The API server's address, if that acts as a proxy. A forwarded port is asked from inside the pod. */
+  readonly client?: string;
 }
 
 /** A piece of an answer that comes while it is made: of a log that is followed, or of a session in a container. */

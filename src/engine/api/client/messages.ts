@@ -57,6 +57,8 @@ export interface ApiResponse extends BaseBody {
   /** The object, list, Table, `Status` or text. */
   readonly body: unknown;
   readonly warnings?: readonly string[];
+  /** Of an answer that the server has passed on as a proxy. Names are in lower case. */
+  readonly headers?: Readonly<Record<string, string>>;
   /** Those of a list's `dormant` collections that have objects. */
   readonly inUse?: readonly string[];
 }

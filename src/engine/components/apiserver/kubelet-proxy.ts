@@ -12,6 +12,7 @@ import { badRequest, invalidStatus, notFound, untypedError } from '../../api/sta
 import { integerProblem, isFlagSet } from '../../api/strconv.ts';
 import { type Errors, forbidden, invalid, NEGATIVE } from '../../api/validation/field.ts';
 import type { Address, Effect } from '../../kernel/types.ts';
+import type { HttpResult } from './respond.ts';
 import { current, type Handling, keyOfRequest, type Result, refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
@@ -113,8 +114,18 @@ export function passUp(state: ApiServerState, from: Address, input: StreamInput)
   return [];
 }
 
+/** `pods/proxy` and `services/proxy`. They are loaded on first use, from http-proxy.ts. */
+export const httpProxy: {
+  ask?(handling: Handling): Result;
+  /** Undefined for a request to another subresource. */
+  answer?(status: number, body: unknown, request: ApiRequest): HttpResult | undefined;
+} = {};
+
 /** The answer of a kubelet as the client gets it. */
-export function kubeletAnswer(status: number, body: unknown, { query }: ApiRequest): { code: number; body: unknown } {
+export function kubeletAnswer(status: number, body: unknown, request: ApiRequest): HttpResult {
+  const proxied = httpProxy.answer?.(status, body, request);
+  if (proxied) return proxied;
+  const { query } = request;
   // What a process in a pod has answered is passed on as it is.
   const { page } = (body ?? {}) as { page?: { status: number; body: string } };
   if (page !== undefined && query?.more === undefined) return { code: page.status, body: page.body };

@@ -49,7 +49,14 @@ export function requestInfo(state: ApiServerState, request: ApiRequest): Request
     if (!target.resource.custom) known.set(path, target);
   }
   const { resource, namespace, name, subresource } = target;
-  return { verb: verbOf(request, name), resource, namespace, name, subresource };
+  // A proxy also passes on HEAD and OPTIONS.
+  return {
+    verb: verbOf(request, name) || (subresource === 'proxy' ? 'get' : ''),
+    resource,
+    namespace,
+    name,
+    subresource,
+  };
 }
 
 type Target = Omit<RequestInfo, 'verb'>;

@@ -1,14 +1,20 @@
-import type { ApiRequest } from '../../api/client/messages.ts';
+import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
+
+export interface HttpResult extends Pick<ApiResponse, 'headers'> {
+  readonly code: number;
+  readonly body: unknown;
+}
 
 /** The answer to a request, on its way to whoever asked. */
 export function respond(
   from: Address,
   { requestId }: ApiRequest,
-  result: { readonly code: number; readonly body: unknown },
+  result: HttpResult,
   warnings: readonly string[],
 ): Effect {
-  const { code, body } = result;
+  const { code, body, headers } = result;
   const response = { type: 'apiResponse', reply: true, requestId, status: code, body } as const;
+  if (headers) return send(from, { ...response, headers });
   return send(from, warnings.length > 0 ? ({ ...response, warnings } as never) : (response as never));
 }

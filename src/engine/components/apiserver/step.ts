@@ -173,7 +173,7 @@ function serve(
     // Over all namespaces there are only lists, and no object has a path there.
     return [respond(from, request, refuse(info.name === '' ? methodNotAllowed() : unknownResource()), warnings)];
   }
-  if (BODY_VERBS.has(verb) && !isReadable(request)) {
+  if (BODY_VERBS.has(verb) && !isReadable(request) && info.subresource !== 'proxy') {
     return [respond(from, request, refuse(unsupportedMediaType(MEDIA_TYPES.slice(0, 2))), warnings)];
   }
   // Only a collection can be added to, and only one object changed.

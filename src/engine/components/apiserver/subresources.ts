@@ -2,9 +2,9 @@ import { methodNotAllowed, notFound, unknownResource } from '../../api/status.ts
 import { callAllWebhooks } from './admission/webhooks.ts';
 import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
-import { askKubelet } from './kubelet-proxy.ts';
+import { askKubelet, httpProxy } from './kubelet-proxy.ts';
 import { patch } from './patch-request.ts';
-import { forwardPort, proxy } from './pod-proxy.ts';
+import { forwardPort } from './port-forward.ts';
 import { get } from './read.ts';
 import type { RequestInfo } from './request-info.ts';
 import { scale } from './scale.ts';
@@ -46,8 +46,8 @@ export function handleSubresource(handling: Handling): Result {
     case 'portforward':
       return forwardPort(handling);
     case 'proxy':
-      if (info.resource.kind === 'Node') break;
-      return proxy(handling);
+      if (info.resource.kind === 'Node' || !httpProxy.ask) break;
+      return httpProxy.ask(handling);
     case 'token':
       return createToken(handling);
   }

@@ -5,6 +5,7 @@ import type {
   StatefulSet,
 } from '../../../model/api/generated/types.ts';
 import { controllerReference } from '../../../model/api/object.ts';
+import { withSortedKeys } from '../../api/json.ts';
 import { deepEqual } from '../../api/share.ts';
 
 type Versioned = DaemonSet | StatefulSet;
@@ -64,7 +65,8 @@ export function revisionOf(set: Versioned, revision: number, label: string, hash
       ...(set.metadata.annotations && { annotations: set.metadata.annotations }),
       ownerReferences: [controllerReference(set)],
     },
-    data: { spec: { template: { ...template, $patch: 'replace' } } } as never,
+    // Clients find the revision of a template by comparing bytes (daemon.Match), so the order of the keys matters.
+    data: { spec: { template: withSortedKeys({ ...template, $patch: 'replace' }) } } as never,
     revision,
   };
 }

@@ -1,4 +1,4 @@
-import { CONNECT_ONLY, type HttpQuestion, type HttpReply, STAND_IN, urlOf } from '../../programs/shell/network.ts';
+import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../programs/shell/network.ts';
 import type { Route } from '../cri/image-description.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
@@ -25,12 +25,13 @@ export function answerHttp(
   now: number,
   upstream?: HttpReply,
 ): HttpAnswer {
-  const found = serving(row, request.port, now, true);
+  const found = serving(row, request.port, now, true, request.transport);
   if (!found || !state.sandboxes.has(row.podSandboxId)) return { status: 503, body: '' };
   const { program, since } = found;
   const at = row.startedAt + now - row.upSince;
   if (request.method === CONNECT_ONLY) return { status: 200, body: '' };
   if (request.method === COMMAND) return answerCommand(state, row, program, request, at) ?? standIn('');
+  if (request.method === RAW && !program.answeredBy) return standIn('');
   const proxied = answerAsProxy(state, row, request, at, upstream);
   if (proxied) return proxied;
   const exchange = { state, row, program, request, upMs: now - since, at, upstream };

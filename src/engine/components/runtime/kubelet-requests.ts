@@ -1,4 +1,4 @@
-import { type Effect, type Env, send } from '../../kernel/types.ts';
+import { type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import { type HttpReply, urlOf } from '../../programs/shell/network.ts';
 import { answerHttp, type HttpAnswer } from './http-answers.ts';
 import { askNetwork } from './network.ts';
@@ -20,13 +20,14 @@ export function answerKubelet(
         : ({ outcome: 'connected', statusCode: upstream.status, body: upstream.text } as const);
     return [send(from, { type: 'networkProbeResponse', reply: true, requestId, ...result })];
   }
-  const { status, body, headers, forward }: HttpAnswer = row
+  const { status, body, headers, forward, resumesAfterMs }: HttpAnswer = row
     ? answerHttp(state, row, request, env.now, upstream)
     : { status: 502, body: '' };
   const redirected = asker.for === 'probe' && status >= 300 && status < 400 && localTarget(request, headers?.Location);
   if (redirected) return answerKubelet(state, row, { ...asker, request: redirected }, env);
   if (row && forward) return askNetwork(state, row, forward, asker, env);
   return [
+    ...(resumesAfterMs === undefined ? [] : [timer(`run/${asker.key}`, resumesAfterMs, { periodic: false })]),
     asker.for === 'probe'
       ? send(from, {
           type: 'networkProbeResponse',

@@ -3,6 +3,8 @@ import { cancel, type Effect, type Env, send, timer } from '../../kernel/types.t
 import { API_SERVER_AT } from '../../programs/shell/api-http.ts';
 import {
   CONNECT_ONLY,
+  type HttpReply,
+  inReplyTo,
   isAddress,
   type LookupQuestion,
   type Question,
@@ -53,7 +55,7 @@ export function askNetwork(
 
 /** What a server answers that listens on the pod's loopback alone: no packet from elsewhere gets there. */
 function askOwnPod(state: ContainerdState, container: Container, question: Question, { now }: Env): Ask['said'] {
-  if (question.for !== 'http' || !isLoopback(question.url.host)) return undefined;
+  if (question.for !== 'http' || question.request.transport || !isLoopback(question.url.host)) return undefined;
   const { host, port } = question.url;
   const row = listenerOf(neighboursOf(state, container), port, now, true);
   const request = { ...question.request, host, port, client: LOOPBACK };
@@ -128,7 +130,7 @@ function end(
   { asker, question }: Ask,
   given: ReplyTo<Question>,
 ): NetworkStep {
-  const reply = 'turn' in question ? { ...given, turn: question.turn } : given;
+  const reply = question.for === 'http' ? inReplyTo(question, given as HttpReply) : given;
   state.asks.delete(String(requestId));
   return { effects: [cancel(`net/${requestId}`)], answered: { asker, answer: { for: question.for, reply } } };
 }

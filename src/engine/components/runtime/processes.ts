@@ -1,4 +1,5 @@
 import { isRunning } from '../../programs/shell/jobs.ts';
+import type { Transport } from '../../programs/shell/network.ts';
 import { isLastCommand, type ShellState } from '../../programs/shell/state.ts';
 import type { Container, ContainerdState, Running, ScriptProcess } from './state.ts';
 
@@ -11,7 +12,13 @@ export function programsOf({ program, upSince, processes = [] }: Container): Run
 }
 
 /** The program of the container that listens on the port by now; from outside the pod, unless `isLoopback`. */
-export function serving(container: Container, port: number, now: number, isLoopback = false): Running | undefined {
+export function serving(
+  container: Container,
+  port: number,
+  now: number,
+  isLoopback = false,
+  transport?: Transport,
+): Running | undefined {
   if (container.state !== 'RUNNING') return undefined;
   return programsOf(container).find(({ program, since }) => {
     const isOver = program.kind !== 'serve' && (program.kind === 'shell' || program.ports.length === 0);
@@ -23,6 +30,9 @@ export function serving(container: Container, port: number, now: number, isLoopb
         declared.includes(port) ||
         envs.some(({ key, value }) => /^(HTTP_)?PORT$/.test(key) && value === String(port))
       );
+    // A name server has its port for UDP too.
+    if (transport && !(transport === 'udp' && port === 53 && !program.answeredBy))
+      return program[transport]?.includes(port);
     if (program.isProxy) return true;
     return program.ports.includes(port) && (isLoopback || !program.local?.includes(port));
   });
@@ -34,10 +44,11 @@ export function listenerOf(
   port: number,
   now: number,
   isLoopback = false,
+  transport?: Transport,
 ): Container | undefined {
-  const all = containers.filter((one) => serving(one, port, now, isLoopback));
+  const all = containers.filter((one) => serving(one, port, now, isLoopback, transport));
   return all.length > 1
-    ? (all.find((one) => !serving(one, port, now, isLoopback)?.program.isUnknown) ?? all[0])
+    ? (all.find((one) => !serving(one, port, now, isLoopback, transport)?.program.isUnknown) ?? all[0])
     : all[0];
 }
 

@@ -62,7 +62,11 @@ interface Started {
 }
 
 /** The container as a script sees it. `assumptions` is filled with what is taken for granted. */
-export function worldOf(context: ScriptContext, env: Env, assumptions: Assumption[]): ContainerWorld {
+export function worldOf(
+  context: ScriptContext,
+  env: Pick<Env, 'now' | 'wallNow' | 'random'>,
+  assumptions: Assumption[],
+): ContainerWorld {
   const { state, container, pid, hasOpenInput, signals } = context;
   const { linux, image } = container.config;
   const files = filesOf(state, container, env.wallNow);

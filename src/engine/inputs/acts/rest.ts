@@ -1,6 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { RestRequest, RestResponse } from '../../../model/api/rest.ts';
-import type { Call } from '../../api/client/messages.ts';
+import type { ApiResponse, Call } from '../../api/client/messages.ts';
 import { badRequest } from '../../api/status.ts';
 import type { RawOutcome } from '../../components/kubectl/state.ts';
 
@@ -46,10 +46,11 @@ function escapeProblem(text: string): string | undefined {
 }
 
 /** What came back, as a client reads it; status 0 when nothing did. */
-export function responseOf(answer: RawOutcome | undefined): RestResponse {
+export function responseOf(answer: (RawOutcome & Pick<ApiResponse, 'headers'>) | undefined): RestResponse {
   const warnings = answer?.warnings?.map((text) => `299 - ${JSON.stringify(text)}`).join(', ');
   const headers: Record<string, string> = {
     'content-type': typeof answer?.body === 'string' ? 'text/plain' : 'application/json',
+    ...answer?.headers,
   };
   if (warnings) headers.warning = warnings;
   return { status: answer?.status ?? 0, headers, body: answer?.body };

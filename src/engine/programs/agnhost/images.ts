@@ -4,24 +4,34 @@ import { accountFiles } from '../shell/operating-systems.ts';
 
 const AGNHOST_USERS = { 'user-defined-in-image': 1000 };
 
-const ROWS: Readonly<Record<string, Row>> = {
-  agnhost: {
-    ...GO,
-    sizeMB: 50,
-    versions: '2.59',
-    hasShell: true,
-    entrypoint: ['/agnhost'],
-    cmd: ['pause'],
-    programs: ['agnhost-2'],
-    accounts: AGNHOST_USERS,
-    memberships: { 1000: [50_000] },
-    files: {
-      '/etc/group': `${accountFiles(AGNHOST_USERS)['/etc/group']}group-defined-in-image:x:50000:user-defined-in-image\n`,
-      '/localhost.crt': '',
-      '/localhost.key': '',
-      '/uploads/': '',
-    },
+const AGNHOST: Row = {
+  ...GO,
+  sizeMB: 50,
+  versions: '2.59',
+  hasShell: true,
+  entrypoint: ['/agnhost'],
+  cmd: ['pause'],
+  programs: ['agnhost-2'],
+  accounts: AGNHOST_USERS,
+  memberships: { 1000: [50_000] },
+  files: {
+    '/etc/group': `${accountFiles(AGNHOST_USERS)['/etc/group']}group-defined-in-image:x:50000:user-defined-in-image\n`,
+    '/localhost.crt': '',
+    '/localhost.key': '',
+    '/uploads/': '',
   },
+};
+
+/** It serves the name of a picture. */
+const updateDemo = (name: string): Row => ({
+  ...AGNHOST,
+  versions: '1.7',
+  cmd: ['test-webserver'],
+  files: { ...AGNHOST.files, '/data.json': `{\n  "image": "${name}.jpg"\n}\n` },
+});
+
+const ROWS: Readonly<Record<string, Row>> = {
+  agnhost: AGNHOST,
   busybox: { ...SHELL_ONLY, system: 'busybox', sizeMB: 0.8, versions: '1.37' },
   httpd: {
     files: APACHE_FILES,
@@ -33,6 +43,8 @@ const ROWS: Readonly<Record<string, Row>> = {
     versions: '2.4',
   },
   'jessie-dnsutils': { ...SHELL_ONLY, sizeMB: 110, versions: '1.7' },
+  kitten: updateDemo('kitten'),
+  nautilus: updateDemo('nautilus'),
   nginx: { ...NGINX, system: 'alpine', sizeMB: 7, versions: '1.15' },
   nonewprivs: { sizeMB: 4, system: 'alpine', cmd: ['nnp'], versions: '1.3' },
   nonroot: { ...SHELL_ONLY, sizeMB: 20, system: 'debian', user: '1234', versions: '1.4' },

@@ -6,9 +6,11 @@ import type { HttpAnswer } from '../../components/runtime/software/web-servers.t
 import type { ContainerWorld } from '../../components/runtime/world.ts';
 import { type Flag, Flags, readFlag, readWords } from '../kubectl/flags.ts';
 import { NotModelled } from '../shell/assumptions.ts';
+import { RAW } from '../shell/network.ts';
 import { print } from '../shell/tools/io.ts';
 import type { Io, Run } from '../shell/world.ts';
-import { NOT_FOUND, printedLine, queryUnescape } from './go.ts';
+import { NOT_FOUND, ok, printedLine, queryUnescape } from './go.ts';
+import { NOT_HTTP } from './go-network.ts';
 import type { Subcommand } from './subcommand.ts';
 import { NOT_MODELLED, SUBCOMMANDS } from './table.ts';
 
@@ -81,7 +83,8 @@ function answer(exchange: Exchange): HttpAnswer {
   flagsOfServer.set(argv, flags);
   const [path = '', query = ''] = request.path.split(/\?(.*)/s);
   const key = argv.join(' ');
-  return subcommand.answer({
+  const respond = request.method === RAW ? (subcommand.answerText ?? (() => ok(NOT_HTTP))) : subcommand.answer;
+  return respond({
     ...{ request, path, flags, upMs, at, upstream, exchange },
     query: (name) => {
       const pairs = query.split('&').map((pair) => pair.split(/=(.*)/s).map(queryUnescape));

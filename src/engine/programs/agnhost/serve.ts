@@ -6,7 +6,9 @@ import { fatal } from './go.ts';
 import type { Call } from './subcommand.ts';
 
 /** Where a subcommand listens. */
-export type Listening = Partial<Pick<Behaviour, 'ports' | 'local' | 'tls' | 'grpc' | 'catchesSignals'>>;
+export type Listening = Partial<
+  Pick<Behaviour, 'ports' | 'udp' | 'sctp' | 'knows' | 'local' | 'tls' | 'grpc' | 'catchesSignals'>
+>;
 
 /** A Go program that has no handler for SIGTERM exits with it when it is the first process. */
 const UNHANDLED = 2;
@@ -18,10 +20,12 @@ export function running({ argv, io }: Call, listening: Listening = {}): Running 
 }
 
 /** Go's error if another program of the pod has one of these ports. */
-export function bindError({ io }: Call, { ports = [] }: Listening): string | undefined {
+export function bindError({ io }: Call, { ports = [], udp = [] }: Listening): string | undefined {
   const others = io.world.neighbours();
   const taken = ports.find((port) => others.some((other) => other.ports.includes(port)));
-  return taken === undefined ? undefined : `listen tcp :${taken}: bind: address already in use`;
+  const takenForUdp = udp.find((port) => others.some((other) => other.udp?.includes(port)));
+  const address = taken === undefined ? takenForUdp && `udp :${takenForUdp}` : `tcp :${taken}`;
+  return address ? `listen ${address}: bind: address already in use` : undefined;
 }
 
 /** Listens until the process is ended. Meanwhile the subcommand's `answer` gets the requests. */

@@ -19,6 +19,8 @@ export interface Subcommand {
   run(call: Call): number | Run;
   /** Answers a request to one of the ports that `run` has passed to `serve`. */
   answer?(served: Served): HttpAnswer;
+  /** Answers what is not HTTP: a datagram, or a text over a connection. It is the request's body. */
+  answerText?(served: Served): HttpAnswer;
 }
 
 export interface Call {

@@ -1,3 +1,5 @@
+import { connect } from './connect.ts';
+import { dnsServerList, dnsSuffix } from './dns.ts';
 import { entrypointTester } from './entrypoint-tester.ts';
 import { etcHosts } from './etc-hosts.ts';
 import { fakeGitServer } from './fake-gitserver.ts';
@@ -11,13 +13,18 @@ import { mounttest } from './mounttest.ts';
 import { netexec } from './netexec.ts';
 import { nettest } from './nettest.ts';
 import { pause } from './pause.ts';
+import { porter } from './porter.ts';
 import { serveHostname } from './serve-hostname.ts';
 import { stress } from './stress.ts';
 import type { Subcommand } from './subcommand.ts';
+import { tcpReset } from './tcp-reset.ts';
 import { webhook } from './webhook.ts';
 
 /** In alphabetical order, as `agnhost help` lists them. */
 export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+  connect,
+  'dns-server-list': dnsServerList,
+  'dns-suffix': dnsSuffix,
   'entrypoint-tester': entrypointTester,
   'etc-hosts': etcHosts,
   'fake-gitserver': fakeGitServer,
@@ -30,8 +37,10 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   netexec,
   nettest,
   pause,
+  porter,
   'serve-hostname': serveHostname,
   stress,
+  'tcp-reset': tcpReset,
   'test-webserver': testWebserver,
   webhook,
 };
@@ -39,10 +48,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 /** The real program has these too. */
 export const NOT_MODELLED: readonly string[] = [
   'audit-proxy',
-  'connect',
   'crd-conversion-webhook',
-  'dns-server-list',
-  'dns-suffix',
   'fake-registry-server',
   'mtlsclient',
   'mtlsserver',
@@ -51,8 +57,6 @@ export const NOT_MODELLED: readonly string[] = [
   'no-snat-test-proxy',
   'podcertificatesigner',
   'port-forward-tester',
-  'porter',
   'resource-consumer-controller',
   'test-service-account-issuer-discovery',
-  'tcp-reset',
 ].filter((name) => !Object.hasOwn(SUBCOMMANDS, name));

@@ -9,14 +9,15 @@ import { answerOf, connectFor, serverAt } from '../../traffic/packets/servers.ts
 import type { Site } from '../../traffic/packets/site.ts';
 import { machineOf, openWay } from '../../traffic/packets/way.ts';
 import { DNS_PORT, targetOf } from '../../traffic/users/target.ts';
-import type {
-  HttpQuestion,
-  HttpReply,
-  HttpRequest,
-  LookupQuestion,
-  LookupReply,
-  Question,
-  ReplyTo,
+import {
+  type HttpQuestion,
+  type HttpReply,
+  type HttpRequest,
+  inReplyTo,
+  type LookupQuestion,
+  type LookupReply,
+  type Question,
+  type ReplyTo,
 } from '../shell/network.ts';
 
 /** Each request comes from another port: a load balancer chooses its node by that. */
@@ -100,7 +101,7 @@ function requestFrom(
   )
     return { failure: 'silence' };
   const packet: Packet = {
-    protocol: 'tcp',
+    protocol: request.transport ?? 'tcp',
     source: target.source,
     sourcePort: FIRST_PORT + (site.kernel.delivered % PORTS),
     destination: target.destination,
@@ -120,13 +121,15 @@ function connect(
   if (way.obstacle !== undefined) return { failure: way.obstacle.because === 'rejected' ? 'refused' : 'silence' };
   const machine = machineOf(way);
   const { source, sourcePort, destination, port } = way.hops.at(-1)?.goes ?? packet;
-  const server = serverAt(kernel, machine, destination, port);
+  const server = serverAt(kernel, machine, destination, port, page.transport);
   if (server === undefined) return { failure: 'refused' };
   const asked = { ...page, port, client: `${source}:${sourcePort}` };
-  const first = answerOf(kernel, machine, server, asked);
-  const { forward } = first ?? {};
-  const upstream = forward && passOn(site, connectFor(kernel, machine, server, forward).pod, forward);
-  const answer = upstream ? answerOf(kernel, machine, server, asked, { ...upstream, turn: forward.turn }) : first;
+  let answer = answerOf(kernel, machine, server, asked);
+  while (answer?.forward) {
+    const { forward } = answer;
+    const upstream = passOn(site, connectFor(kernel, machine, server, forward).pod, forward);
+    answer = answerOf(kernel, machine, server, asked, inReplyTo(forward, upstream));
+  }
   return answer === undefined
     ? { failure: 'empty' }
     : { status: answer.status, text: answer.body, ...(answer.headers && { headers: answer.headers }) };
@@ -140,6 +143,6 @@ function passOn(site: Site, pod: string, { url: { host, port }, request }: HttpQ
   const [found] = question ? askAt(site, from, source, question).records : [target.destination];
   if (found === undefined) return { failure: 'no-name' };
   const destination = found.startsWith('127.') ? source : found;
-  const packet: Packet = { protocol: 'tcp', source, sourcePort: FIRST_PORT, destination, port };
+  const packet: Packet = { protocol: request.transport ?? 'tcp', source, sourcePort: FIRST_PORT, destination, port };
   return connect(site, packet, target, { ...request, host: request.headers.host?.split(':')[0] ?? host });
 }

@@ -21,8 +21,10 @@ export const isAddress = (word: string): boolean => /^\d+(\.\d+){3}$/.test(word)
 export type Headers = Readonly<Record<string, string>>;
 
 export interface HttpRequest {
-  /** `CONNECT_ONLY` opens the connection and sends nothing. */
+  /** `CONNECT_ONLY` opens the connection and sends nothing, and `RAW` sends only the body. */
   readonly method: string;
+  /** TCP if absent. */
+  readonly transport?: Transport;
   /** With its query. */
   readonly path: string;
   /** Names are in lower case. */
@@ -35,6 +37,10 @@ export interface HttpRequest {
 }
 
 export const CONNECT_ONLY = '';
+/** The answer's text is what the server sends back. With `STAND_IN`, the model does not know that. */
+export const RAW = 'RAW';
+
+export type Transport = 'udp' | 'sctp';
 
 /** Why there is no answer. */
 export type Trouble = 'no-name' | 'refused' | 'silence' | 'empty';
@@ -48,7 +54,7 @@ export interface Page {
 
 /** `why` is for what only this world can say; `address` is where the request went. */
 export type HttpReply = (Page | { readonly failure: Trouble; readonly address?: string; readonly why?: string }) &
-  Pick<HttpQuestion, 'turn'>;
+  Pick<HttpQuestion, 'turn' | 'carried'>;
 
 /** In place of a status, when the server closes the connection or the TLS handshake fails. The text then says why. */
 export const NO_ANSWER = 0;
@@ -93,7 +99,16 @@ export interface HttpQuestion {
   readonly isTrusting?: boolean;
   /** Of a request that a proxy passes on: the number by which it chose the backend. The reply brings it back. */
   readonly turn?: number;
+  /** Of a request that a server sends before it answers: how far it has come, as plain data. The reply brings it back. */
+  readonly carried?: unknown;
 }
+
+/** The reply with what its question wants back. */
+export const inReplyTo = ({ turn, carried }: Pick<HttpQuestion, 'turn' | 'carried'>, reply: HttpReply): HttpReply => ({
+  ...reply,
+  ...(turn !== undefined && { turn }),
+  ...(carried !== undefined && { carried }),
+});
 
 export interface PingQuestion {
   readonly for: 'ping';

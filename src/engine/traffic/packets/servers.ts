@@ -10,8 +10,10 @@ import { listenerOf } from '../../components/runtime/processes.ts';
 import type { Container, ContainerdState, Sandbox } from '../../components/runtime/state.ts';
 import { countAnswer } from '../../components/runtime/usage.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { nearestTick } from '../../kernel/time.ts';
+import type { MessageOf } from '../../kernel/types.ts';
 import { API_SERVER_AT } from '../../programs/shell/api-http.ts';
-import { type HttpQuestion, type HttpReply, STAND_IN } from '../../programs/shell/network.ts';
+import { type HttpQuestion, type HttpReply, RAW, STAND_IN, type Transport } from '../../programs/shell/network.ts';
 import { networkOf } from './machine-network.ts';
 
 /** An HTTP request as a process gets it. */
@@ -29,13 +31,21 @@ export interface Asked {
 }
 
 /** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
-export function serverAt(kernel: Kernel, machine: string, address: string, port: number): string | undefined {
-  if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) ? WORLD : undefined;
+export function serverAt(
+  kernel: Kernel,
+  machine: string,
+  address: string,
+  port: number,
+  transport?: Transport,
+): string | undefined {
+  if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) && !transport ? WORLD : undefined;
   const network = networkOf(kernel, machine);
   const { runtime } = network;
   const own = network.isLocal(address) ? network.address : address;
-  const container = runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1');
+  const container =
+    runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1', transport);
   if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
+  if (transport) return undefined;
   const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
   if (apiServer) return `${API_SERVER} ${apiServer.startedAt} ${port}`;
   const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
@@ -57,6 +67,8 @@ const OF_WORLD: HttpAnswer = {
   body: '# A stand-in: this simulated cluster does not reach the internet.\n',
   headers: STAND_IN,
 };
+
+const UNKNOWN_SPEECH: HttpAnswer = { ...OF_WORLD, body: '' };
 
 /** Whether that very process still runs. */
 export function isServing(kernel: Kernel, machine: string, server: string): boolean {
@@ -84,16 +96,28 @@ export function answerOf(
   request: Asked,
   upstream?: HttpReply,
 ): HttpAnswer | undefined {
-  if (server === WORLD) return OF_WORLD;
+  const isRaw = request.method === RAW;
+  if (server === WORLD) return isRaw ? UNKNOWN_SPEECH : OF_WORLD;
   if (!isServing(kernel, machine, server)) return undefined;
   const id = idOf(server);
   if (id === PROXY)
-    return healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
+    return isRaw
+      ? UNKNOWN_SPEECH
+      : healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
-    return { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
+    return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
   if (!upstream) countAnswer(runtime, id);
-  return answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now, upstream);
+  const answer = answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now, upstream);
+  if (answer.resumesAfterMs !== undefined) {
+    const [containerd, key] = [`containerd@${machine}`, `run/${id}`];
+    kernel.agenda.cancel(containerd, key);
+    const dueAt = nearestTick(kernel.now + answer.resumesAfterMs);
+    kernel.agenda.set(
+      kernel.post(containerd, containerd, { type: 'timer', key }, dueAt, 0, false) as MessageOf<'timer'>,
+    );
+  }
+  return answer;
 }
 
 /** How long that server's answer waits, because its container has used up its CPU limit. */

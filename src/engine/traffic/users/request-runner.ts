@@ -8,7 +8,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { nearestTick } from '../../kernel/time.ts';
 import type { Message } from '../../kernel/types.ts';
 import { hostOf } from '../../kernel/types.ts';
-import { type HttpQuestion, type HttpReply, NO_ANSWER } from '../../programs/shell/network.ts';
+import { type HttpQuestion, type HttpReply, inReplyTo, NO_ANSWER } from '../../programs/shell/network.ts';
 import { outageAt } from '../packets/cloud-network.ts';
 import { askNameServer, askOutside, type Question } from '../packets/name-server.ts';
 import { answerOf, connectFor, cpuWaitOf, isProxy, serverAt } from '../packets/servers.ts';
@@ -18,7 +18,7 @@ import { isOn } from '../packets/wires.ts';
 import { endCall, failedCallOf, startCalls } from './app-calls.ts';
 import { bootsOn, isTracked } from './connections.ts';
 import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
-import { answeredWith, arrivedAs, askedBy, newRequest, placesOf, TESTER } from './request.ts';
+import { answeredWith, arrivedAs, askedBy, isLookUp, newRequest, placesOf, TESTER } from './request.ts';
 import { answerPing, answerScript, replyTo, targetOfScript, usersOfScript } from './scripts.ts';
 import type { Due, Request, Users, UsersState } from './state.ts';
 import { NOWHERE, type Target, targetOf } from './target.ts';
@@ -162,7 +162,7 @@ export class RequestRunner {
       const outage = target.first === CLOUD_HOST ? outageAt(kernel, packet.destination) : undefined;
       const ms = outage ?? travel(kernel, placesOf(request));
       if (typeof ms !== 'number') this.lose(request, ms);
-      else if (packet.protocol === 'udp') this.connect(request, ms);
+      else if (isLookUp(request)) this.connect(request, ms);
       else this.later('serve', ms, request);
       return;
     }
@@ -173,9 +173,7 @@ export class RequestRunner {
         : openAgain(this.site, packet, target.from, target.first, request.way, sinceMs);
     const ms = (way.hops.at(-1)?.afterMs ?? sinceMs) - sinceMs;
     const went =
-      target.portThen !== undefined && packet.protocol === 'udp'
-        ? { ...request, way }
-        : this.named({ ...request, way });
+      target.portThen !== undefined && isLookUp(request) ? { ...request, way } : this.named({ ...request, way });
     if (way.obstacle === undefined) this.connect(went, ms);
     else if (way.obstacle.because === 'rejected' && !way.obstacle.isUntold) this.refuse(went, way.obstacle, ms);
     else this.lose(went, way.obstacle);
@@ -199,19 +197,20 @@ export class RequestRunner {
   private connect(request: Request, ms: number): void {
     const machine = machineOf(request.way);
     const { destination: address, port } = arrivedAs(request);
-    const server = serverAt(this.kernel, machine, address, port);
+    const isName = isLookUp(request);
+    const server = serverAt(this.kernel, machine, address, port, isName ? undefined : request.target.transport);
     if (server === undefined) {
       this.refuse(request, { because: 'nobody-listens', machine, address, port }, ms);
       return;
     }
     const { way, endpoint, packet, target } = request;
-    const isName = packet.protocol === 'udp';
     const users = this.usersOf(request);
     if (users?.spec.keepAlive && !(isName && target.portThen !== undefined))
       users.connection ??= { way, server, endpoint, packet, boots: bootsOn(this.kernel, way) };
     if (isName) this.lookUp(this.unlost(request), machine, ms);
-    // There, back, and there again with the request itself.
-    else this.later('serve', 3 * ms, this.unlost({ ...request, server, isOpen: true }));
+    // There, back, and there again with the request itself; a datagram needs no handshake.
+    else
+      this.later('serve', (packet.protocol === 'udp' ? 1 : 3) * ms, this.unlost({ ...request, server, isOpen: true }));
   }
 
   /** A name server has got the question. Each name of the search list is a question of its own. */
@@ -239,7 +238,7 @@ export class RequestRunner {
     else if (destination === undefined) {
       this.finish({ ...request, end: 'refused', failure: { because: 'no-name', name: target.host } });
     } else {
-      const http: Packet = { ...packet, protocol: 'tcp', destination, port: target.portThen };
+      const http: Packet = { ...packet, protocol: target.transport ?? 'tcp', destination, port: target.portThen };
       this.send({ ...request, packet: http, way: { hops: [] }, tries: 1, beganAt: this.kernel.now });
     }
   }
@@ -271,7 +270,9 @@ export class RequestRunner {
     } else if (answer?.forward?.turn !== undefined) this.relay(served, machine, answer.forward);
     else if (answer?.forward) {
       const connect = connectFor(kernel, machine, request.server, answer.forward);
-      this.sendFromPod(machine, connect, { requestId: 0, cause: 0, periodic: true, waiting: served });
+      const { carried } = answer.forward;
+      const script = { requestId: 0, cause: 0, periodic: true, waiting: served };
+      this.sendFromPod(machine, connect, carried === undefined ? script : { ...script, carried });
     } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
       const answered = answeredWith(this.unlost(served), answer.status, answer.body, answer.headers);
       const workMs = WORK_MS + cpuWaitOf(kernel, machine, request.server);
@@ -327,7 +328,8 @@ export class RequestRunner {
     const users = this.usersOf(request);
     if (users && !request.isLost) countEnd(users, request, 'lost');
     const lost: Request = { ...request, failure, isLost: true };
-    const wait = request.packet.protocol === 'udp' ? ASK_AGAIN_MS : AGAIN_MS * 2 ** (request.tries - 1);
+    const again = request.packet.protocol === 'udp' ? Number.POSITIVE_INFINITY : AGAIN_MS * 2 ** (request.tries - 1);
+    const wait = isLookUp(request) ? ASK_AGAIN_MS : again;
     const left = request.until - this.kernel.now;
     if (wait < left) this.later('try', wait, lost);
     else this.later('end', Math.max(0, left), { ...lost, end: 'lost', endsAt: request.until });
@@ -373,7 +375,7 @@ export class RequestRunner {
       else if (users.connection?.server === server && request.packet.protocol === 'tcp') users.connection = null;
     }
     answerScript(this.kernel, request, users);
-    if (request.script?.waiting) this.serve(request.script.waiting, replyTo(request));
+    if (request.script?.waiting) this.serve(request.script.waiting, inReplyTo(request.script, replyTo(request)));
     if (request.users === 0) return;
     const { over } = this.usersState;
     over.set(String(request.id), { ...request, endsAt: now });

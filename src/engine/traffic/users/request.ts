@@ -26,7 +26,7 @@ export function newRequest(
     sentAt: now,
     until: now + patienceMs,
     target,
-    packet: { protocol: question ? 'udp' : 'tcp', source, sourcePort, destination, port },
+    packet: { protocol: question ? 'udp' : (target.transport ?? 'tcp'), source, sourcePort, destination, port },
     way: { hops: [] },
     isOpen: false,
     isKept: false,
@@ -48,6 +48,10 @@ function nextPort(users: Users): number {
   users.nextPort = port === LAST_PORT ? FIRST_PORT : port + 1;
   return port;
 }
+
+/** Whether its packet is a question to a name server. */
+export const isLookUp = ({ target, lookUp }: Request): boolean =>
+  target.question !== undefined && (target.portThen === undefined || !lookUp?.records.length);
 
 /** The packet as the last place of its way has got it. */
 export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).goes;

@@ -6,6 +6,7 @@ import type { HttpReply } from '../../programs/shell/network.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import { ping } from '../packets/ping.ts';
 import type { Site } from '../packets/site.ts';
+import { isLookUp } from './request.ts';
 import { newUsers, type Request, type Users, type UsersState } from './state.ts';
 import { DNS_PORT, type Target } from './target.ts';
 
@@ -32,6 +33,7 @@ export function targetOfScript(machine: string, body: Connect): Target {
     source,
     host: hostIn(body),
     path: http?.request.path ?? '',
+    ...(http?.request.transport && { transport: http.request.transport }),
   };
   if (lookUp === undefined) return { ...common, destination: address, port: http?.port ?? 0 };
   const { server, name, searches, type } = lookUp;
@@ -66,7 +68,7 @@ function makeRoom({ users }: UsersState, now: number): boolean {
 export function answerScript(kernel: Kernel, request: Request, users: Users | undefined): void {
   const { script, target, packet, end, status, body, headers, lookUp } = request;
   if (script === undefined) return;
-  const hasAddress = packet.protocol === 'tcp';
+  const hasAddress = !isLookUp(request);
   if (users?.script !== undefined && hasAddress) {
     const services = networkOf(kernel, target.from).state?.packetFilter?.services;
     const [service] = services?.keysBy('address', packet.destination) ?? [];
@@ -87,9 +89,10 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
 }
 
 /** What came of a request that is over, for the server that has sent it. */
-export function replyTo({ status, body = '', headers, end }: Request): HttpReply {
+export function replyTo({ status, body = '', headers, end, failure, packet }: Request): HttpReply {
   if (status !== null) return { status, text: body, ...(headers && { headers }) };
-  return { failure: end === 'lost' ? 'silence' : 'refused' };
+  if (failure?.because === 'no-name') return { failure: 'no-name' };
+  return { failure: end === 'lost' ? 'silence' : 'refused', address: packet.destination };
 }
 
 /** A ping is answered, or lost, at once. */

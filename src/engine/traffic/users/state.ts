@@ -117,6 +117,7 @@ export interface Request {
     readonly sent?: HttpRequest;
     /** The request that a server answers once this one of its own is over. */
     readonly waiting?: Request;
+    readonly carried?: unknown;
   };
   readonly failure?: Failure;
 }

@@ -10,7 +10,7 @@ import type { RecordType } from '../../components/network/messages.ts';
 import { NODE_NAME_SERVER } from '../../components/network/outside-names.ts';
 import { routing } from '../../components/network/proxy-config.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { HttpRequest } from '../../programs/shell/network.ts';
+import type { HttpRequest, Transport } from '../../programs/shell/network.ts';
 import { isPublic } from '../packets/cloud-network.ts';
 import { machineWith, networkOf } from '../packets/machine-network.ts';
 import type { Question } from '../packets/name-server.ts';
@@ -56,6 +56,8 @@ export interface Target {
   readonly question?: Question;
   /** The port for when the name is known; absent: the name is all that is asked for. */
   readonly portThen?: number;
+  /** Of what is sent to the address; TCP if absent. */
+  readonly transport?: Transport;
   /** What users or a proxy send beside host and path, and the turn in which a proxy has chosen the pod. */
   readonly sent?: Partial<HttpRequest>;
   readonly turn?: number | undefined;

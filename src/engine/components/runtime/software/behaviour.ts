@@ -12,6 +12,9 @@ export interface Behaviour {
   /** Arguments with the image's defaults applied. */
   readonly argv: readonly string[];
   readonly ports: readonly number[];
+  /** Its ports of the protocols other than TCP. */
+  readonly udp?: readonly number[];
+  readonly sctp?: readonly number[];
   /** Nobody has described it: it listens on the ports that its container declares, or on all, and may have made any file. */
   readonly isUnknown: boolean;
   /** What the model takes for granted about it. */
@@ -25,6 +28,8 @@ export interface Behaviour {
   readonly routes?: readonly Route[] | undefined;
   /** The entry of `imagePrograms` that answers its requests. */
   readonly answeredBy?: string;
+  /** What its code has to know when it answers, as plain data. */
+  readonly knows?: unknown;
   /** Its code is told of a signal that would end it, and decides for itself. */
   readonly catchesSignals?: boolean;
   /** The servers of nginx's configuration. */

@@ -13,6 +13,8 @@ export interface HttpAnswer {
   readonly body: string;
   /** What the server has to ask another one before it can answer. */
   readonly forward?: HttpQuestion;
+  /** The request has ended the server, and its script goes on after so many milliseconds. */
+  readonly resumesAfterMs?: number;
   /** Why a proxy has nobody to pass it to. */
   readonly failure?: RequestFailure;
   /** The key of the Ingress or HTTPRoute that a proxy has followed; empty if none has matched. */

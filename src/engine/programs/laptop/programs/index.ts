@@ -1,5 +1,6 @@
 import { Failure } from '../../shell/failure.ts';
 import { quoted } from '../../shell/state.ts';
+import { diagnosticTools } from '../../shell/tools/netcat.ts';
 import { networkTools } from '../../shell/tools/network.ts';
 import { CLEAR } from '../../shell/tools/watch.ts';
 import type { Program, Programs } from '../../shell/world.ts';
@@ -47,6 +48,7 @@ export const LAPTOP_PROGRAMS: Programs = { dig: noNames, host: noNames, nslookup
 /** What is installed on the laptop and the nodes beside kubectl and what every shell has. */
 export const PROGRAMS: Programs = {
   ...networkTools(fromTerminal),
+  ...diagnosticTools(fromTerminal),
   clear: says(`${CLEAR}\x1b[3J`),
   // Tab works without it, also for aliases.
   complete: says(''),

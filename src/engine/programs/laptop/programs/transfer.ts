@@ -6,7 +6,9 @@ import {
   type HttpReply,
   type HttpRequest,
   type Question,
+  RAW,
   type ReplyTo,
+  STAND_IN,
   type Url,
 } from '../../shell/network.ts';
 import { pause } from '../../shell/tools/basics.ts';
@@ -54,8 +56,8 @@ export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question
 export function* transfer(invocation: Output, question: HttpQuestion, host?: string): Run<HttpReply> {
   const { url, request: asked, certificate } = question;
   const { host: address, port } = url;
-  if (asked.method === CONNECT_ONLY && isApiServer(originOf({ ...url, scheme: 'https' })))
-    return { status: 200, text: '' };
+  if ([CONNECT_ONLY, RAW].includes(asked.method) && isApiServer(originOf({ ...url, scheme: 'https' })))
+    return { status: 200, text: '', headers: STAND_IN };
   const identity = { user: userIn(asked.headers.authorization?.replace(/^Bearer\s*/, ''), certificate) };
   if (isApiServer(originOf(url))) return yield* askApi(invocation, asked, identity);
   if (isOutside(url)) {

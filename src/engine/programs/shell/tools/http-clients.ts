@@ -84,7 +84,7 @@ function* fetchPieces(io: Io, network: Network, first: HttpQuestion): Run<HttpRe
 
 const fileNameOf = ({ path }: Url): string => path.replace(/\?.*/, '').split('/').at(-1) || 'index.html';
 
-function headOf({ status, text, headers: { [CERTIFICATE_HEADER]: _, ...headers } = {} }: Page): string[] {
+export function headOf({ status, text, headers: { [CERTIFICATE_HEADER]: _, ...headers } = {} }: Page): string[] {
   const usual = { 'Content-Type': text.startsWith('<') ? 'text/html' : 'text/plain', 'Content-Length': sizeOf(text) };
   const all = 'Content-Length' in headers ? headers : { ...usual, ...headers };
   return [`HTTP/1.1 ${statusLine(status)}`, ...Object.entries(all).map(([name, value]) => `${name}: ${value}`)];
@@ -128,7 +128,7 @@ export function* wget(argv: readonly string[], io: Io, network: Network): Run {
 }
 
 const DATA = ['d', 'data', 'data-binary', 'data-raw', 'json'];
-const CURL_VALUES = `${DATA.join(' ')} H header X request o output w write-out m max-time connect-timeout cacert E cert key resolve u user A user-agent b cookie e retry retry-delay retry-max-time url noproxy`;
+const CURL_VALUES = `${DATA.join(' ')} H header X request o output w write-out m max-time connect-timeout cacert E cert key resolve u user A user-agent b cookie e retry retry-delay retry-max-time url noproxy interface`;
 
 /** curl's exit code, and its sentence. */
 type CurlError = readonly [code: number, why: string];

@@ -25,7 +25,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   mkdir: 'p v parents',
   mktemp: 'd t q',
   mv: 'f i n T v',
-  nc: 'z v n k l 4 N',
+  nc: 'z v n k l t u 4 C N',
   paste: 's',
   rev: '',
   rm: 'f r R v i force recursive',

@@ -5,9 +5,8 @@ import type { Io, Network, Run } from '../world.ts';
 import { linesOf, print, wordsOf } from './io.ts';
 import { readOptions } from './options.ts';
 
-const NO_SERVER = ';; connection timed out; no servers could be reached';
+export const NO_SERVER = ';; connection timed out; no servers could be reached';
 const TYPES = ['A', 'AAAA', 'SRV', 'PTR', 'CNAME'] as const;
-const IS_TYPE = /^(A|AAAA|SRV|PTR|CNAME|ANY|MX|NS|SOA|TXT)$/i;
 
 type Query = LookupQuestion & { readonly type: (typeof TYPES)[number] };
 
@@ -18,7 +17,7 @@ const resolver = (io: Io, name: string): string[] =>
   settingsOf(io, '/etc/resolv.conf')
     .find(([first]) => first === name)
     ?.slice(1) ?? [];
-const serverOf = (io: Io, { server }: Query): string => server ?? resolver(io, 'nameserver')[0] ?? '127.0.0.53';
+export const serverOf = (io: Io, { server }: Query): string => server ?? resolver(io, 'nameserver')[0] ?? '127.0.0.53';
 
 /** The address that /etc/hosts gives a name. */
 export const hostsEntry = (io: Io, name: string): string | undefined =>
@@ -52,7 +51,7 @@ export function* getent([, database = '', name = '']: readonly string[], io: Io,
   );
 }
 
-function queryOf(
+export function queryOf(
   given: string | undefined,
   typeName: string | undefined,
   server: string | undefined,
@@ -72,7 +71,7 @@ function queryOf(
 }
 
 /** Each record of an answer with its own name and type: first the aliases, then what the last of them has. */
-function recordsIn(
+export function recordsIn(
   { type }: Query,
   { name = '', aliases = [], records }: LookupReply,
 ): [name: string, type: Query['type'], data: string][] {
@@ -111,36 +110,6 @@ export function* nslookup([, ...words]: readonly string[], io: Io, network: Netw
   print(io, [`Server:\t\t${asked}`, `Address:\t${asked}${isBusybox ? ':' : '#'}53`, '', ...complaints]);
   print(io, isEmpty ? [`*** Can't find ${query.name}: No answer`, ''] : found.length > 0 ? [...found, ''] : []);
   return missing.length > 0 ? 1 : 0;
-}
-
-export function* dig([, ...words]: readonly string[], io: Io, network: Network): Run {
-  const server = words.find((word) => word.startsWith('@'))?.slice(1);
-  const given = words.find((word) => /^[^-+@]/.test(word) && !IS_TYPE.test(word));
-  const query = queryOf(
-    given,
-    words.find((word) => IS_TYPE.test(word)),
-    server,
-    !words.includes('+search'),
-  );
-  const reply = yield* network(io, query);
-  if (reply.isLost) return print(io, [NO_SERVER]) || 9;
-  const { name = query.name.replace(/\.$/, ''), ttl = 30 } = reply;
-  const found = recordsIn(query, reply).map(
-    ([owner, type, data]) => [owner, type, type.startsWith('A') ? data : `${data}.`] as const,
-  );
-  if (words.includes('+short'))
-    return print(
-      io,
-      found.map(([, , data]) => data),
-    );
-  const records = found.map(([owner, type, data]) => `${owner}. ${ttl}\tIN\t${type}\t${data}`);
-  if (words.includes('+noall')) return print(io, records);
-  return print(io, [
-    `;; ->>HEADER<<- opcode: QUERY, status: ${reply.name ? 'NOERROR' : (reply.rcode ?? 'NXDOMAIN')}\n`,
-    `;; QUESTION SECTION:\n;${name}.\tIN\t${query.type}\n`,
-    ...(records.length > 0 ? [';; ANSWER SECTION:', ...records, ''] : []),
-    `;; SERVER: ${serverOf(io, query)}#53`,
-  ]);
 }
 
 const HAS = {

@@ -1,4 +1,3 @@
-import { assumeOutput } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import { CONNECT_ONLY, type Trouble } from '../network.ts';
 import type { Io, Network, Programs, Run } from '../world.ts';
@@ -6,7 +5,7 @@ import { pause } from './basics.ts';
 import { curl, wget } from './http-clients.ts';
 import { print } from './io.ts';
 import { ifconfig, ip } from './ip.ts';
-import { addressOf, dig, getent, host, hostsEntry, nslookup } from './name-lookups.ts';
+import { addressOf, getent, host, hostsEntry, nslookup } from './name-lookups.ts';
 import { amountOf, millisecondsOf, readOptions, within } from './options.ts';
 
 /** The command that a redirection to bash's `/dev/tcp/HOST/PORT` stands for. */
@@ -22,24 +21,27 @@ type NetworkTool = (argv: readonly string[], io: Io, network: Network) => Run;
 /** The tools that ask for names and connect, over one world's way to the network. */
 export function networkTools(network: Network): Programs {
   const tools: Record<string, NetworkTool> = {
-    ...{ curl, dig, getent, host, nc, ncat: nc, netcat: nc, nslookup, ping, wget },
-    telnet: ([, ...words], io) => nc(['telnet', '-v', ...words], io, network),
+    ...{ curl, getent, host, nslookup, ping, wget },
     *[CONNECT]([, name = '', port = ''], io) {
       const trouble = yield* connect(io, network, name, Number(port));
       if (trouble) io.err(`${io.get('0')}: /dev/tcp/${name}/${port}: ${TROUBLES[trouble]}`);
       return trouble ? 1 : 0;
     },
   };
+  return { ...boundTo(network, tools), ip, ifconfig };
+}
+
+export function boundTo(network: Network, tools: Readonly<Record<string, NetworkTool>>): Programs {
   const bound = Object.entries(tools).map(([name, tool]) => [
     name,
     function* (argv: readonly string[], io: Io): Run {
       return yield* tool(argv, io, network);
     },
   ]);
-  return { ...Object.fromEntries(bound), ip, ifconfig };
+  return Object.fromEntries(bound);
 }
 
-const TROUBLES: Readonly<Record<Trouble, string>> = {
+export const TROUBLES: Readonly<Record<Trouble, string>> = {
   'no-name': 'Name or service not known',
   silence: 'Connection timed out',
   refused: 'Connection refused',
@@ -58,18 +60,6 @@ export function* connect(
   const request = { method: CONNECT_ONLY, path: '/', headers: {} };
   const reply = yield* network(io, { for: 'http', url, request, ...within(seconds) });
   return 'failure' in reply ? reply.failure : undefined;
-}
-
-function* nc(argv: readonly string[], io: Io, network: Network): Run {
-  const { operands, has, value } = readOptions(argv, 'w i p s q');
-  const [name, port] = operands.flatMap((word) => word.split(':'));
-  if (name === undefined || !/^\d+$/.test(port ?? '')) throw new Failure('a host and a port are needed');
-  const trouble = yield* connect(io, network, name, Number(port), value('w'));
-  if (trouble === 'no-name') throw new Failure(`bad address '${name}'`);
-  if (has('v')) io.err(trouble ? `${argv[0]}: ${name}:${port}: ${TROUBLES[trouble]}` : `${name}:${port} open`);
-  if (!trouble && io.isPiped && !has('z') && io.input().trim() !== '')
-    assumeOutput(io, 'a conversation over a plain TCP connection', 'the server is assumed to say nothing');
-  return trouble ? 1 : 0;
 }
 
 /** How far a `ping` has come. */

@@ -1,0 +1,12 @@
+import { answerAsProxy, askAsProxy } from '../components/apiserver/http-proxy.ts';
+import { httpProxy } from '../components/apiserver/kubelet-proxy.ts';
+import { addTools } from '../programs/shell/builtins.ts';
+import { diagnosticTools } from '../programs/shell/tools/netcat.ts';
+import { directly } from '../programs/shell/tools/network.ts';
+
+/** Puts into the engine what people examine a network with: dig, netcat, and the API server's proxy to pods. */
+export function load(): void {
+  addTools(diagnosticTools(directly));
+  httpProxy.ask = askAsProxy;
+  httpProxy.answer = answerAsProxy;
+}
