@@ -77,14 +77,14 @@ const SPECIAL = [
   ['127.0.0.0/8', '::1/128', 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
   ['169.254.0.0/16', 'fe80::/10', 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'],
   ['224.0.0.0/24', 'ff02::/16', 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)'],
-] as const;
+].map(([v4, v6, why]) => ({ v4: parseNetwork(v4 as string), v6: parseNetwork(v6 as string), why: why as string }));
 
 /** What keeps an address from being anybody's. Source: pkg/apis/core/validation/validation.go (ValidateEndpointIP) */
 export function specialUse(text: string): string[] {
   const address = parseAddress(text);
   if (address === undefined) return ['must be a valid IP address'];
   if (address.bits === 0n) return [`may not be unspecified (${text})`];
-  return SPECIAL.flatMap(([v4, v6, why]) => (isWithin(address, parseNetwork(address.isV6 ? v6 : v4)) ? [why] : []));
+  return SPECIAL.filter(({ v4, v6 }) => isWithin(address, address.isV6 ? v6 : v4)).map(({ why }) => why);
 }
 
 function isWithin({ isV6, bits }: Address, network: Network | undefined): boolean {

@@ -2,6 +2,11 @@
 export const MAX_HISTORY = 100_000;
 /** Messages of the past that `why` can follow, the older ones without most of their bodies: some 100 MB when it is full. */
 export const MAX_CAUSES = 400_000;
+/** A cluster with more processes than this (about 80 nodes) leaves floods out of its log, unless it is observed. */
+export const MANY_PROCESSES = 500;
+/** So many messages without an act or a pause between them are a flood. Heartbeats do not count. */
+export const FLOOD_MESSAGES = 20_000;
+export const FLOOD_ENDS_AFTER_MS = 2_000;
 /** Heartbeats of the past that can still be looked at. */
 export const MAX_HEARTBEATS = 16_384;
 /** Acts and faults that are kept. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
+import { FLOOD_ENDS_AFTER_MS, FLOOD_MESSAGES, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import type { Body, Message } from './types.ts';
 
@@ -19,6 +19,19 @@ const tick = (id: number, cause: number): Message => ({
 });
 
 describe('the log of messages', () => {
+  it.each([
+    ['a pause', FLOOD_ENDS_AFTER_MS, () => {}],
+    ['an act', 0, (log: MessageLog) => log.endFlood()],
+    ['an observer has come', 0, (log: MessageLog) => Object.assign(log, { keepsFloods: true })],
+  ])('skips all but the beginning of a flood, and goes on after %s', (_name, pauseMs, end) => {
+    const log = new MessageLog();
+    const skipped = Array.from({ length: FLOOD_MESSAGES + 10 }, (_, now) => log.skips(message(now, 0), now));
+    expect([skipped.indexOf(true), skipped.lastIndexOf(false)]).toEqual([FLOOD_MESSAGES, FLOOD_MESSAGES - 1]);
+    expect(log.skips(tick(0, 0), skipped.length)).toBe(true);
+    end(log);
+    expect(log.skips(message(0, 0), skipped.length + pauseMs)).toBe(false);
+  });
+
   it('keeps news whole while it is new, then small, then not at all', () => {
     const log = new MessageLog();
     log.lighten = () => ({ type: 'small' });

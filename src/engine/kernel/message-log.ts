@@ -1,4 +1,4 @@
-import { MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
+import { FLOOD_ENDS_AFTER_MS, FLOOD_MESSAGES, MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
 import type { Body, Message, MessageOf } from './types.ts';
 
 /**
@@ -25,7 +25,7 @@ export interface KeptLog {
 /**
  * Past messages by id. It keeps non-periodic messages, the newest with their whole bodies. Of periodic messages it
  * keeps the newest, and those that caused a non-periodic one. So a chain of causes has no gaps as far back as the log
- * reaches.
+ * reaches. The exception is a flood: see `skips`.
  */
 export class MessageLog {
   /** Makes a body small, keeping what labels and sentences need of it. */
@@ -36,6 +36,11 @@ export class MessageLog {
   readonly also = new Map<number, readonly number[]>();
   /** The message that is being delivered, which may be older than the periodic messages that are kept. */
   atHand: Message | undefined;
+  /** Somebody observes the cluster, and may ask about any message. */
+  keepsFloods = false;
+  /** Non-periodic messages since the last act or pause, and when the newest was sent. */
+  private inARow = 0;
+  private newestAt = 0;
   private chunks: Chunk[] = [];
   /** By id, in a ring. */
   private readonly heartbeats: (Message | undefined)[] = [];
@@ -69,6 +74,24 @@ export class MessageLog {
     }
   }
 
+  /** Whether what is sent now in a large cluster would not be kept. */
+  isFlooded(now: number): boolean {
+    return this.inARow > FLOOD_MESSAGES && !this.keepsFloods && now - this.newestAt < FLOOD_ENDS_AFTER_MS;
+  }
+
+  /**
+   * Counts a message of a large cluster, and tells whether to leave it out. Thousands of pods that start would only push
+   * the act that they follow from out of the log, and keeping their messages costs a fifth of their time. So the log
+   * keeps the beginning of such a flood, and goes on after a pause or an act.
+   */
+  skips({ periodic }: Message, now: number): boolean {
+    if (!periodic) {
+      this.inARow = now - this.newestAt < FLOOD_ENDS_AFTER_MS ? this.inARow + 1 : 1;
+      this.newestAt = now;
+    }
+    return this.isFlooded(now);
+  }
+
   /** Takes note of a message when it is sent. */
   remember(message: Message): void {
     const { cause } = message;
@@ -97,6 +120,11 @@ export class MessageLog {
     if (this.acts.length > MAX_ACTS) this.acts.shift();
   }
 
+  /** What follows from an act is kept, also in the middle of a flood. */
+  endFlood(): void {
+    this.inARow = 0;
+  }
+
   keep(newest: number): KeptLog {
     return { log: this, newest };
   }
@@ -106,6 +134,7 @@ export class MessageLog {
     const copy = new MessageLog();
     const isBefore = ({ id }: Message): boolean => id < newest;
     copy.lighten = log.lighten;
+    copy.keepsFloods = log.keepsFloods;
     copy.acts = log.acts.filter(isBefore);
     for (const chunk of log.chunks) {
       const { news, light } = chunk;

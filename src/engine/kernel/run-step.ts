@@ -65,7 +65,7 @@ function perform(kernel: Machines, effect: Effect, process: Process, message: Me
       const due = kernel.arrivalOn(link, address, leaves, isInLine, effect.body.type);
       const cause = effect.cause ?? message.id;
       const sent = kernel.post(address, link.to, effect.body, due, cause, periodic, leaves);
-      if (effect.also) kernel.log.also.set(sent.id, effect.also);
+      if (effect.also && !kernel.log.isFlooded(now)) kernel.log.also.set(sent.id, effect.also);
       return;
     }
     case 'timer': {
@@ -123,6 +123,10 @@ class StepEnv implements Env {
 
   get objectLimit(): number | undefined {
     return this.kernel.objectLimit;
+  }
+
+  get isForgotten(): boolean {
+    return this.kernel.log.isFlooded(this.now);
   }
 
   get choices(): Chooser {

@@ -2,6 +2,7 @@ import { type Draft, produce } from 'immer';
 import { Agenda } from './agenda.ts';
 import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
+import { MANY_PROCESSES } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import { draw, hash32, type Stream } from './random.ts';
 import {
@@ -65,12 +66,13 @@ export class Traffic {
   ): Message {
     const message: Message = { id: this.nextMessageId++, from, to, sentAt, dueAt, cause, periodic, body };
     this.agenda.push(message);
-    this.log.remember(message);
+    if (this.processes.size <= MANY_PROCESSES || !this.log.skips(message, this.now)) this.log.remember(message);
     return message;
   }
 
   /** Queues a message from the user, due now. */
   submit(to: Address, body: Body): Message {
+    if (this.current === 0) this.log.endFlood();
     const message = this.post(USER, to, body, this.now, this.current, false);
     if (this.current === 0) this.log.rememberAct(message);
     return message;
@@ -92,6 +94,7 @@ export class Traffic {
       periodic: false,
       body,
     };
+    this.log.endFlood();
     this.log.remember(act);
     this.current = act.id;
     try {

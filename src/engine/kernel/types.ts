@@ -152,6 +152,8 @@ export interface Env {
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
   /** For `choose` in choices.ts. A component that is tested by itself has none. */
   readonly choices?: Chooser;
+  /** The log does not keep this message, so nothing needs to be recorded for views of it. Never decide anything by it. */
+  readonly isForgotten?: boolean;
   /** How many objects the cluster may hold, if there is a limit. */
   readonly objectLimit?: number | undefined;
 }

@@ -66,6 +66,7 @@ export class FrameBuilder {
   constructor(kernel: Kernel, store: () => Store | undefined) {
     this.kernel = kernel;
     this.store = store;
+    kernel.log.keepsFloods = true;
   }
 
   /** Takes note of a delivered message. */

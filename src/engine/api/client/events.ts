@@ -17,16 +17,31 @@ export interface Involved {
   readonly fieldPath?: string;
 }
 
+/** An Event that was sent, and is counted up when it happens again. */
 interface Seen {
+  readonly reason: string;
+  readonly fieldPath: string;
+  /** Null for the one Event that stands for many messages. */
+  readonly text: string | null;
   readonly name: string;
   readonly count: number;
   readonly firstTimestamp: string;
+}
+
+/** The different messages of one reason, unless there was none for ten minutes. */
+interface Similar {
+  readonly reason: string;
+  readonly messages: readonly string[];
   readonly lastAt: number;
 }
 
-interface Similar {
-  readonly messages: readonly string[];
-  readonly lastAt: number;
+/** What is remembered of one object's events of one type. Upstream has a cache for each of the three parts. */
+interface History {
+  readonly seen: readonly Seen[];
+  readonly similar: readonly Similar[];
+  /** The spam filter's tokens, and when they were counted. */
+  readonly tokens: number;
+  readonly at: number;
 }
 
 /**
@@ -36,20 +51,16 @@ interface Similar {
 export interface Recorder {
   readonly component: string;
   readonly host?: string;
-  readonly seen: Table<Seen>;
-  /** Different messages of one object, type and reason within the last ten minutes. */
-  readonly similar: Table<Similar>;
-  /** Tokens of the spam filter per source, object and type: `tokens@at`. */
-  readonly spam: Table<{ readonly tokens: number; readonly at: number }>;
+  /** By the object's uid, for each type of event. */
+  readonly histories: { Normal?: Table<History>; Warning?: Table<History> };
   made: number;
 }
 
-const newSeenTable = defineTable<Seen>('events/seen');
-const newSimilarTable = defineTable<Similar>('events/similar');
-const newSpamTable = defineTable<{ readonly tokens: number; readonly at: number }>('events/spam');
+const newHistories = defineTable<History>('events/histories');
 
-/** Upstream's correlator caches; the oldest go first. */
-const MAX_SEEN = 4096;
+/** The size of upstream's caches; the objects that were told of longest ago go first. */
+const MAX_OBJECTS = 4096;
+const MAX_SEEN_OF_OBJECT = 100;
 /** So many different messages of one reason are told one by one; then they share one Event. */
 const MAX_SIMILAR = 10;
 const SIMILAR_MS = 600_000;
@@ -57,7 +68,7 @@ const SPAM_BURST = 25;
 const SPAM_REFILL_MS = 300_000;
 
 export function newRecorder(component: string, host?: string): Recorder {
-  return { component, host, seen: newSeenTable(), similar: newSimilarTable(), spam: newSpamTable(), made: 0 };
+  return { component, host, histories: {}, made: 0 };
 }
 
 export function involvedOf(object: KubernetesObject, fieldPath?: string): Involved {
@@ -79,14 +90,31 @@ export function recordEvent(
   text: string,
   options?: CallOptions,
 ): Effect[] {
-  const spamKey = `${about.namespace ?? ''}/${about.kind}/${about.uid ?? about.name}/${type}`;
-  const reasonKey = `${spamKey}/${reason}`;
-  const isFolded = isOneOfMany(recorder, reasonKey, text, env.now);
+  const { now } = env;
+  recorder.histories[type] ??= newHistories();
+  const histories = recorder.histories[type];
+  const key = about.uid ?? `${about.namespace ?? ''}/${about.kind}/${about.name}`;
+  const before = histories.delete(key) ?? { seen: [], similar: [], tokens: SPAM_BURST, at: now };
+  const { similar, isFolded } = withMessage(before.similar, reason, text, now);
   const message = isFolded ? `(combined from similar events): ${text}` : text;
-  const key = isFolded ? reasonKey : `${spamKey}/${about.fieldPath ?? ''}/${reason}/${text}`;
-  const isSpam = !takeSpamToken(recorder, spamKey, env.now);
-  const seen = recorder.seen.get(key);
-  if (isSpam && seen === undefined) return [];
+  const fieldPath = isFolded ? '' : (about.fieldPath ?? '');
+  const told = isFolded ? null : text;
+  const seen = before.seen.find((one) => one.reason === reason && one.text === told && one.fieldPath === fieldPath);
+  const tokens = Math.min(SPAM_BURST, before.tokens + (now - before.at) / SPAM_REFILL_MS);
+  const isSpam = tokens < 1;
+  const remember = (all: readonly Seen[]): void => {
+    histories.set(key, {
+      seen: all,
+      similar,
+      tokens: isSpam ? before.tokens : tokens - 1,
+      at: isSpam ? before.at : now,
+    });
+    if (histories.size > MAX_OBJECTS) histories.delete(histories.firstKey() as string);
+  };
+  if (isSpam && seen === undefined) {
+    remember(before.seen);
+    return [];
+  }
   // Events of cluster-scoped objects live in the default namespace.
   const namespace = about.namespace ?? 'default';
   const events = `/api/v1/namespaces/${namespace}/events`;
@@ -97,10 +125,9 @@ export function recordEvent(
     seen?.name ??
     `${about.name}.${(0x18000000000000 + Math.round(env.wallNow * 1000)).toString(16)}${(recorder.made++ & 0xfff).toString(16).padStart(3, '0')}`;
   const firstTimestamp = seen?.firstTimestamp ?? at;
-  recorder.seen.delete(key);
-  recorder.seen.set(key, { name, count, firstTimestamp, lastAt: env.now });
+  const newest = { reason, fieldPath, text: told, name, count, firstTimestamp };
+  remember(replaced(before.seen, seen, newest).slice(-MAX_SEEN_OF_OBJECT));
   if (isSpam) return [];
-  if (recorder.seen.size > MAX_SEEN) recorder.seen.delete(recorder.seen.firstKey() as string);
   const body = {
     apiVersion: 'v1',
     kind: 'Event',
@@ -129,25 +156,16 @@ export function recordEvent(
   return call(client, env, patch, EVENT_TAG, { ...options, ifMissing: create });
 }
 
-/** The tenth different message of a reason, and every one after it. */
-function isOneOfMany(recorder: Recorder, key: string, message: string, now: number): boolean {
-  const last = recorder.similar.get(key);
-  const isOld = last === undefined || now - last.lastAt > SIMILAR_MS;
-  const before = isOld ? [] : last.messages;
-  const messages = before.includes(message) ? before : [...before, message];
-  const isMany = messages.length >= MAX_SIMILAR;
-  recorder.similar.delete(key);
-  recorder.similar.set(key, { messages: isMany ? messages.slice(1) : messages, lastAt: now });
-  if (recorder.similar.size > MAX_SEEN) recorder.similar.delete(recorder.similar.firstKey() as string);
-  return isMany;
+/** The tenth different message of a reason is folded, and every one after it. */
+function withMessage(all: readonly Similar[], reason: string, message: string, now: number) {
+  const last = all.find((one) => one.reason === reason);
+  const before = last === undefined || now - last.lastAt > SIMILAR_MS ? [] : last.messages;
+  const messages = before.includes(message) ? before : before.concat(message);
+  const isFolded = messages.length >= MAX_SIMILAR;
+  const similar = replaced(all, last, { reason, messages: isFolded ? messages.slice(1) : messages, lastAt: now });
+  return { similar, isFolded };
 }
 
-function takeSpamToken(recorder: Recorder, key: string, now: number): boolean {
-  const last = recorder.spam.get(key);
-  const tokens = last ? Math.min(SPAM_BURST, last.tokens + (now - last.at) / SPAM_REFILL_MS) : SPAM_BURST;
-  if (tokens < 1) return false;
-  recorder.spam.delete(key);
-  recorder.spam.set(key, { tokens: tokens - 1, at: now });
-  if (recorder.spam.size > MAX_SEEN) recorder.spam.delete(recorder.spam.firstKey() as string);
-  return true;
-}
+/** The list with the new item last. `concat` makes an array of the exact size, where a spread reserves room for 16 more. */
+const replaced = <T>(list: readonly T[], old: T | undefined, item: T): T[] =>
+  (old === undefined ? list : list.filter((one) => one !== old)).concat([item]);

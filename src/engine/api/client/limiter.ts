@@ -17,3 +17,10 @@ export function reserve(limiter: Limiter, now: number): number {
   limiter.tokens -= 1;
   return limiter.tokens >= 0 ? 0 : Math.ceil((-limiter.tokens / limiter.qps) * 1000);
 }
+
+/** Takes a token if there is one now. */
+export function tryAccept(limiter: Limiter, now: number): boolean {
+  if (reserve(limiter, now) === 0) return true;
+  limiter.tokens += 1;
+  return false;
+}

@@ -24,7 +24,7 @@ const MAX_HINTS = 8;
 export function validateSlice(errors: Errors, slice: EndpointSlice, old?: EndpointSlice): void {
   oneOf(errors, 'addressType', slice.addressType, ADDRESS_TYPES);
   if (slice.ports !== old?.ports) validatePorts(errors, slice.ports ?? []);
-  if (slice.endpoints !== old?.endpoints) validateEndpoints(errors, slice);
+  if (slice.endpoints !== old?.endpoints) validateEndpoints(errors, slice, old);
   if (old !== undefined && old.addressType !== slice.addressType)
     invalid(errors, 'addressType', slice.addressType, IMMUTABLE);
 }
@@ -46,12 +46,16 @@ function validatePorts(errors: Errors, ports: readonly EndpointPort[]): void {
   }
 }
 
-function validateEndpoints(errors: Errors, slice: EndpointSlice): void {
+function validateEndpoints(errors: Errors, slice: EndpointSlice, old?: EndpointSlice): void {
   const endpoints = slice.endpoints ?? [];
+  // Of a hundred endpoints, an update changes few.
+  const checked = new Set(old?.addressType === slice.addressType ? old.endpoints : []);
   if (endpoints.length > MAX_ENDPOINTS) tooMany(errors, 'endpoints', endpoints.length, MAX_ENDPOINTS);
   else
-    for (let index = 0; index < endpoints.length; index++)
-      validateEndpoint(errors, `endpoints[${index}]`, endpoints[index] as Endpoint, slice.addressType);
+    for (let index = 0; index < endpoints.length; index++) {
+      const endpoint = endpoints[index] as Endpoint;
+      if (!checked.has(endpoint)) validateEndpoint(errors, `endpoints[${index}]`, endpoint, slice.addressType);
+    }
 }
 
 function validateEndpoint(errors: Errors, at: string, endpoint: Endpoint, type: string): void {

@@ -5,6 +5,7 @@ import { type Body, type Effect, type Env, type Message, type Step, send, timer 
 import { type ProxyNode, serviceFragments } from '../network/fragments.ts';
 import type { HealthCheck, HealthChecked } from '../network/messages.ts';
 import type { RuleChange, ServiceRules } from '../network/packet-filter.ts';
+import { endpointCount, servicePorts } from '../network/service-ports.ts';
 import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
 import { rulesFor } from './port-rules.ts';
@@ -127,11 +128,11 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
   const changes: SyncChange[] = [];
   for (const key of keys) {
     const before = state.written.get(key) ?? null;
-    const after = rulesOf(state, key, node);
+    const after = rulesOf(state, key);
     if (after) set.push([key, after]);
     else if (before) remove.push(key);
     if (!before && !after) continue;
-    state.endpoints += countEndpoints(after, node) - countEndpoints(before, node);
+    state.endpoints += countEndpoints(after) - countEndpoints(before);
     if (after) state.written.set(key, after);
     else state.written.delete(key);
     if (changes.length < CHANGES_SHOWN && !(full && before === after))
@@ -166,21 +167,17 @@ function allKeys(state: KubeProxyState): string[] {
 }
 
 // Undefined when the Service is gone or is one that gets no rules.
-function rulesOf(state: KubeProxyState, key: string, node: ProxyNode): ServiceRules | undefined {
+function rulesOf(state: KubeProxyState, key: string): ServiceRules | undefined {
   const { services, endpointslices } = state.client.informers;
   const service = services?.objects.get(key) as unknown as Service | undefined;
   if (!service) return undefined;
   const slices = (endpointslices?.objects.by('service', key) ?? []) as unknown as EndpointSlice[];
   if (slices.length > 1) slices.sort((a, b) => ((a.metadata?.name ?? '') < (b.metadata?.name ?? '') ? -1 : 1));
-  return serviceFragments(service, slices, node).length > 0 ? { service, slices } : undefined;
+  return servicePorts(service, []).length > 0 ? { service, slices } : undefined;
 }
 
-function countEndpoints(rules: ServiceRules | null | undefined, node: ProxyNode): number {
-  if (!rules) return 0;
-  let count = 0;
-  for (const { port } of serviceFragments(rules.service, rules.slices, node)) count += port.endpoints.length;
-  return count;
-}
+const countEndpoints = (rules: ServiceRules | null | undefined): number =>
+  rules ? endpointCount(rules.service, rules.slices) : 0;
 
 function restored(state: KubeProxyState, message: Message, env: Env): Effect[] {
   if (message.body.requestId !== state.restoring) return [];

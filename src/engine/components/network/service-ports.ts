@@ -83,6 +83,24 @@ export function servicePorts(service: Service, slices: readonly EndpointSlice[])
   );
 }
 
+/** A Service with more slices than this is counted without looking at its endpoints. */
+const FEW_SLICES = 2;
+
+/** The endpoints of all ports together. Of a large Service, an address that is in two slices counts twice. */
+export function endpointCount(service: Service, slices: readonly EndpointSlice[]): number {
+  if (slices.length <= FEW_SLICES)
+    return servicePorts(service, slices).reduce((sum, { endpoints }) => sum + endpoints.length, 0);
+  let count = 0;
+  for (const { name = '', protocol = 'TCP' } of service.spec.ports ?? [])
+    for (const slice of slices) count += portsIn(slice, name, protocol).length * (slice.endpoints?.length ?? 0);
+  return count;
+}
+
+const portsIn = ({ addressType, ports }: EndpointSlice, name: string, protocol: string) =>
+  (addressType === 'IPv4' ? (ports ?? []) : []).filter(
+    (port) => (port.name ?? '') === name && (port.protocol ?? 'TCP') === protocol && port.port,
+  );
+
 function protocolName(protocol: string | undefined): ServicePort['protocol'] {
   if (protocol === 'UDP') return 'udp';
   return protocol === 'SCTP' ? 'sctp' : 'tcp';
@@ -118,8 +136,7 @@ function endpointsIn(slice: EndpointSlice, portName: string, protocol: string): 
   const found = known.get(slice);
   if (found?.port === wanted) return found.endpoints;
   const endpoints: Endpoint[] = [];
-  for (const port of slice.addressType === 'IPv4' ? (slice.ports ?? []) : []) {
-    if ((port.name ?? '') !== portName || (port.protocol ?? 'TCP') !== protocol || !port.port) continue;
+  for (const port of portsIn(slice, portName, protocol)) {
     for (const entry of slice.endpoints ?? []) {
       const ip = entry.addresses[0];
       if (ip === undefined) continue;

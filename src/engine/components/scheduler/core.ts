@@ -50,6 +50,8 @@ export interface CoreHead {
   readonly limiter: Limiter;
   /** Events go over a client of their own. */
   readonly eventLimiter: Limiter;
+  /** How often a decision in a large cluster keeps all scores. */
+  readonly tableLimiter: Limiter;
   readonly recorder: EventRecorder;
   /** Timers under way. */
   readonly timers: { cycle: boolean; flush: boolean; leftover: boolean };
@@ -139,6 +141,7 @@ export function newCore(configuration: SchedulerConfiguration, host: string): Sc
     isSynced: false,
     limiter: newLimiter(QPS, BURST),
     eventLimiter: newLimiter(QPS, BURST),
+    tableLimiter: newLimiter(1, 16),
     recorder: newEventRecorder('default-scheduler', host),
     timers: { cycle: false, flush: false, leftover: false },
   });

@@ -10,6 +10,7 @@ import {
   releaseElection,
   startElection,
 } from '../../api/client/leader-election.ts';
+import { tryAccept } from '../../api/client/limiter.ts';
 import { klog } from '../../api/client/log-lines.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import { choose } from '../../kernel/choices.ts';
@@ -29,9 +30,8 @@ import type { Workload } from './workloads.ts';
 const CYCLE_MS = 1;
 const FLUSH_MS = 1000;
 const LEFTOVER_MS = 30_000;
-/** In a larger cluster, tables of all scores are kept only while so few pods wait that somebody may look at them. */
+/** In a larger cluster, tables of all scores are made only as fast as somebody could look at them. */
 const DETAILED_NODES_MAX = 200;
-const DETAILED_BACKLOG_MAX = 16;
 
 /**
  * kube-scheduler: takes one waiting pod at a time, looks for the best node, counts the pod there at once and tells the
@@ -123,7 +123,7 @@ function runCycle(turn: Turn): void {
     record(turn, failed(pod, `skip schedule deleting pod: ${key}`), item.cause);
     return;
   }
-  const isDetailed = cache.nodeCount <= DETAILED_NODES_MAX || queue.counts().active < DETAILED_BACKLOG_MAX;
+  const isDetailed = cache.nodeCount <= DETAILED_NODES_MAX || tryAccept(head.tableLimiter, env.now);
   const attempt = schedule(
     cache,
     profile,

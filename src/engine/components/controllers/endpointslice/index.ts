@@ -10,6 +10,7 @@ import { createState, type EndpointSliceState, forgetService } from './state.ts'
 
 /** Upstream's first back-off (defaultSyncBackOff). */
 const RETRY_MS = 1000;
+const FEW_SLICES = 3;
 
 /**
  * Lists the pods behind every Service in EndpointSlices. Changes of pods gather while a Service's writes are under way
@@ -58,11 +59,24 @@ export const endpointSliceController: Controller<EndpointSliceState> = {
       if (answer.status === 404 || isSuccess(answer)) takeWritten(state, key, answer);
       else failed = answer;
     }
+    if (isLarge(state, key) && hasStraySlice(state, key)) state.full.set(key, true);
     if (failed === undefined) return state.full.has(key) ? { retry: 'a slice changed meanwhile' } : DONE;
     return afterFailure(state, key, failed, context);
   },
   view: (state) => ({ services: state.services.size, slices: state.slices.size, endpoints: state.members.size }),
 };
+
+/** Comparing such a Service from the ground up for each new slice would take quadratic time. */
+const isLarge = (state: EndpointSliceState, service: string): boolean =>
+  state.slices.keysBy('service', service).size > FEW_SLICES;
+
+/** Whether a slice has appeared during its writes that none of their answers accounts for. */
+function hasStraySlice({ slices, members }: EndpointSliceState, service: string): boolean {
+  return slices.by('service', service).some(({ slice }) => {
+    const pod = slice.endpoints?.[0]?.targetRef;
+    return members.get(`${service} ${pod?.namespace}/${pod?.name} ${slice.addressType}`)?.slice !== objectKey(slice);
+  });
+}
 
 function afterFailure(state: EndpointSliceState, key: string, answer: Answer, context: ControllerContext): Outcome {
   const service = context.store<Service>('services').get(key);
@@ -92,7 +106,8 @@ function takeWritten(state: EndpointSliceState, key: string, answer: Answer): vo
     return;
   }
   remember(state, key, slice);
-  adoptEndpoints(state, key, id, slice.addressType, slice.endpoints);
+  // Those of an update were noted when it was sent.
+  if (answer.status === 201) adoptEndpoints(state, key, id, slice.addressType, slice.endpoints);
 }
 
 function remember(state: EndpointSliceState, service: string, slice: EndpointSlice): void {
@@ -206,7 +221,7 @@ function observeSlice(state: EndpointSliceState, delta: Delta, context: Controll
   }
   // While our own writes are under way this is one of them, or else their answer will show that it is not; but a new
   // one may come from an earlier write whose answer got lost.
-  if (state.writing.has(service) && known !== undefined) return;
+  if (state.writing.has(service) && (known !== undefined || isLarge(state, service))) return;
   state.full.set(service, true);
   context.enqueue(service);
 }

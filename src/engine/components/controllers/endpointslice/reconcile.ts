@@ -49,6 +49,8 @@ interface Round {
   readonly drafts: Map<string, Draft>;
   /** Endpoints without a slice, by group. */
   readonly homeless: Map<string, { family: AddressType; ports: readonly EndpointPort[]; endpoints: Endpoint[] }>;
+  /** The endpoints that it has made. All others stay where they were. */
+  readonly made: Set<Endpoint>;
   trigger: string;
   unplaced: boolean;
 }
@@ -59,7 +61,15 @@ interface Round {
  * looked at. Source: staging/src/k8s.io/endpointslice/reconciler.go
  */
 export function reconcile(state: EndpointSliceState, key: string, service: Service, stores: Stores): Reconciled {
-  const round: Round = { state, service: key, drafts: new Map(), homeless: new Map(), trigger: '', unplaced: false };
+  const round: Round = {
+    state,
+    service: key,
+    drafts: new Map(),
+    homeless: new Map(),
+    made: new Set(),
+    trigger: '',
+    unplaced: false,
+  };
   const isFull = state.full.delete(key) === true;
   if (!state.known.has(key)) round.trigger = service.metadata.creationTimestamp ?? '';
   const fresh = !state.known.has(key);
@@ -113,6 +123,7 @@ function lookAt(
   if (isSelected && isListed(pod)) {
     if (node === undefined) round.unplaced = true;
     else wanted = endpointOf(pod, service, node, family);
+    if (wanted !== undefined) round.made.add(wanted);
     // What was skipped has to be looked at again.
     if (node === undefined) state.dirty.set(`${round.service} ${podKey}`, { service: round.service, pod: podKey });
     ports = portsFor(pod);
@@ -313,7 +324,8 @@ function update(round: Round, draft: Draft, labels: Record<string, string>): Cal
     endpoints: draft.endpoints,
     ports: draft.ports,
   };
-  adoptEndpoints(round.state, round.service, key, draft.family, draft.endpoints);
+  const added = draft.endpoints.filter((endpoint) => round.made.has(endpoint));
+  adoptEndpoints(round.state, round.service, key, draft.family, added);
   return { method: 'PUT', path: pathOf(key), body };
 }
 
