@@ -23,6 +23,7 @@ import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
+import { takeShortcuts } from './components/kubeadm/bootstrap.ts';
 import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
 import { restartedParts } from './inputs/setup/restart.ts';
 import type { Moment } from './kernel/moment.ts';
@@ -175,8 +176,11 @@ export class SimulatedCluster extends Wordless implements Cluster {
 
 loadAllParts();
 
-export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
-  new SimulatedCluster(...newParts(options));
+export const createCluster = (options: ClusterOptions = {}): SimulatedCluster => {
+  const cluster = new SimulatedCluster(...newParts(options));
+  if (options.shortcuts !== false) takeShortcuts(cluster.kernel);
+  return cluster;
+};
 
 /**
  * Continues a snapshot of this engine exactly as the original would. One of another engine comes back with its objects and

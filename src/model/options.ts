@@ -43,6 +43,11 @@ export interface ClusterOptions {
   readonly proxyConfig?: object;
   /** The machines have containerd, kubeadm, the kubelet and kubectl, and no cluster until somebody runs `kubeadm init`. */
   readonly bare?: boolean;
+  /**
+   * False: every heartbeat, Event and pod status is sent as a message, also when the cluster is quiet or very busy.
+   * Default: true in a program, and in the page only above 64 machines.
+   */
+  readonly shortcuts?: boolean;
   /** True (default): already bootstrapped and settled at now = 0. */
   readonly ready?: boolean;
 }

@@ -48,6 +48,7 @@ it('only the components that docs/decisions/0003 names change their state in pla
     'etcd',
     'kube-proxy',
     'kubelet',
+    'load-balancer',
     'scheduler',
   ]);
 });

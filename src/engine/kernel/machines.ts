@@ -145,6 +145,7 @@ export class Machines extends Traffic {
     const definition = this.definition(component);
     if (definition.save) this.machine(host).disks[component] = definition.save(state);
     this.processes.delete(address);
+    this.heartbeats?.interrupt();
     // A client whose answer is still in flight has a connection too.
     const peers = [...new Set([...(definition.peers?.(state) ?? []), ...this.agenda.answeredBy(address)])];
     this.cutWires?.processEnded(address, peers);

@@ -8,6 +8,7 @@ import {
   type Chooser,
   type Effect,
   type Env,
+  type HeartbeatSkipping,
   type Message,
   type Process,
   type Step,
@@ -127,6 +128,10 @@ class StepEnv implements Env {
 
   get isForgotten(): boolean {
     return this.kernel.log.isFlooded(this.now);
+  }
+
+  get heartbeats(): HeartbeatSkipping | undefined {
+    return this.kernel.heartbeats;
   }
 
   get choices(): Chooser {

@@ -1,5 +1,6 @@
 import type { Broken } from './cut-wires.ts';
 import type { Disturbance } from './disturbances.ts';
+import { Heartbeats, type HeartbeatsDump } from './heartbeats.ts';
 import { Kernel } from './kernel.ts';
 import { classNamed, classOf } from './snapshot-class.ts';
 import { Table, tableOfKind } from './table.ts';
@@ -33,6 +34,8 @@ export interface Snapshot {
   readonly dialling: readonly (readonly [string, readonly string[]])[];
   /** Absent when nothing was ever disturbed. */
   readonly disturbances?: unknown;
+  /** Absent in a cluster that sends every heartbeat. */
+  readonly heartbeats?: HeartbeatsDump;
   /** What the layer above the kernel adds: inputs, faults. */
   readonly more: unknown;
   /** By address, what each running process would leave on its disk. Another engine cannot work that out. */
@@ -90,6 +93,7 @@ export function dumpOf(kernel: Kernel, more: unknown, write: Transfer): Omit<Sna
     hanging: [...connections.hanging].map(([address, peers]) => [address, [...peers]] as const),
     dialling: [...connections.dialling].map(([address, diallers]) => [address, [...diallers]] as const),
     ...disturbancesOf(kernel, write),
+    ...(kernel.heartbeats && { heartbeats: kernel.heartbeats.dump() }),
     more: write.value(more),
   };
 }
@@ -137,6 +141,7 @@ export function fill(kernel: Kernel, dump: Omit<Snapshot, 'shared'>, read: Trans
   for (const [address, peers] of dump.hanging) kernel.connections.hanging.set(address, new Map(peers));
   for (const [address, diallers] of dump.dialling) kernel.connections.dialling.set(address, new Set(diallers));
   if (dump.disturbances) disturb(kernel, read.value(dump.disturbances) as DisturbancesDump);
+  kernel.heartbeats = dump.heartbeats && new Heartbeats(kernel, dump.heartbeats);
   return read.value(dump.more);
 }
 
@@ -297,7 +302,8 @@ export class ForeignReader extends Reader {
  * memory.
  */
 export function digestOf(snapshot: Snapshot): string {
-  const { shared, ...dump } = snapshot;
+  // Until a cluster has skipped a heartbeat, it equals one that sends them all. After that, its processes differ.
+  const { shared, heartbeats: _heartbeats, ...dump } = snapshot;
   const [a, b] = new Digest(shared).of(dump);
   const hex = (n: number): string => (n >>> 0).toString(16).padStart(8, '0');
   return hex(a) + hex(b);

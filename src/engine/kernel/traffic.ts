@@ -2,6 +2,7 @@ import { type Draft, produce } from 'immer';
 import { Agenda } from './agenda.ts';
 import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
+import type { Heartbeats } from './heartbeats.ts';
 import { MANY_PROCESSES } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import { draw, hash32, type Stream } from './random.ts';
@@ -29,6 +30,8 @@ export class Traffic {
   wires: Wires;
   /** Cut or bad wires, wrong clocks, slow processes; null until there is the first. */
   disturbances: Disturbances | null = null;
+  /** Undefined in a cluster that sends every heartbeat. */
+  heartbeats: Heartbeats | undefined;
   nextMessageId = 1;
   /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();
@@ -75,6 +78,7 @@ export class Traffic {
     if (this.current === 0) this.log.endFlood();
     const message = this.post(USER, to, body, this.now, this.current, false);
     if (this.current === 0) this.log.rememberAct(message);
+    this.heartbeats?.interrupt();
     return message;
   }
 
@@ -108,6 +112,7 @@ export class Traffic {
       this.current = 0;
     }
     this.log.rememberAct(act);
+    this.heartbeats?.interrupt();
     return act;
   }
 

@@ -129,6 +129,16 @@ export interface Chooser {
   tentatively<T>(make: () => T, isKept: (result: T) => boolean): T;
 }
 
+/** The part of `Heartbeats` (heartbeats.ts) that components use. A heartbeat has one name at both of its ends. */
+export interface HeartbeatSkipping {
+  /** Asked when a heartbeat is due, with the outcome of the previous one. True: send nothing, and count it as a success. */
+  skip(name: string, hasSucceeded: boolean): boolean;
+  /** When the heartbeat was last skipped; minus infinity if never. */
+  skippedAt(name: string): number;
+  /** Somebody watches what heartbeats write, so none is skipped any more. */
+  watch(): void;
+}
+
 /** What a step knows besides its state and the message. */
 export interface Env {
   /**
@@ -154,6 +164,8 @@ export interface Env {
   readonly choices?: Chooser;
   /** The log does not keep this message, so nothing needs to be recorded for views of it. Never decide anything by it. */
   readonly isForgotten?: boolean;
+  /** Absent in a cluster that sends every heartbeat. */
+  readonly heartbeats?: HeartbeatSkipping | undefined;
   /** How many objects the cluster may hold, if there is a limit. */
   readonly objectLimit?: number | undefined;
 }
@@ -217,15 +229,29 @@ export interface Process {
   readonly startedAt: number;
 }
 
+/** All effects of a kind have the same fields, which lets the kernel read them several times faster. */
 export const send = (
   to: Address,
   body: Body,
   options?: { delayMs?: number; periodic?: boolean; cause?: number; also?: readonly number[] },
-): Effect => (options === undefined ? { effect: 'send', to, body } : { effect: 'send', to, body, ...options });
+): Effect => ({
+  effect: 'send',
+  to,
+  body,
+  delayMs: options?.delayMs,
+  periodic: options?.periodic,
+  cause: options?.cause,
+  also: options?.also,
+});
 
 /** The same key replaces: a component has at most one timer of a key. */
-export const timer = (key: string, afterMs: number, options?: { periodic?: boolean; cause?: number }): Effect =>
-  options === undefined ? { effect: 'timer', key, afterMs } : { effect: 'timer', key, afterMs, ...options };
+export const timer = (key: string, afterMs: number, options?: { periodic?: boolean; cause?: number }): Effect => ({
+  effect: 'timer',
+  key,
+  afterMs,
+  periodic: options?.periodic,
+  cause: options?.cause,
+});
 
 /** `{klog}`, `{klogWarning}`, `{klogError}` or `{iso}` in the line stands for the time, in that format. */
 export const log = (line: string): Effect => ({ effect: 'log', line });

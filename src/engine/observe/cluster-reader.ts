@@ -7,6 +7,7 @@ import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
 import { kindNamed } from '../api/kinds/index.ts';
 import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
+import { withSkippedRenewal } from '../api/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { timeOf } from '../api/time.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
@@ -45,7 +46,7 @@ export class ClusterReader {
       return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
     const resource = this.resourceNamed(kind);
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
-    return kv && objectOf(kv);
+    return kv && withSkippedRenewal(objectOf(kv), this.kernel.heartbeats);
   }
 
   list(kind: string, namespace?: string): KubernetesObject[] {
@@ -55,13 +56,18 @@ export class ClusterReader {
     if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
       return this.unwrittenEndpoints(namespace);
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
+    const objects = this.stored(store, prefix);
+    return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel.heartbeats)) : objects.slice();
+  }
+
+  private stored(store: Store, prefix: string): readonly KubernetesObject[] {
     const known = this.listed.get(prefix);
-    if (known?.store === store && known.revision === store.revision) return known.objects.slice();
+    if (known?.store === store && known.revision === store.revision) return known.objects;
     const objects = keysBelow(store.keys, prefix)
       .sort()
       .map((key) => objectOf(store.keys.get(key) as KeyValue));
     this.listed.set(prefix, { store, revision: store.revision, objects });
-    return objects.slice();
+    return objects;
   }
 
   /** What the API server would write if it were asked for Endpoints now. */

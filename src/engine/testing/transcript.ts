@@ -273,7 +273,9 @@ class Story {
     const { chances, check, zones, ...others } = words;
     const options = { ...valuesOf(others), ...(zones && { zones: zones.split(',') }) } as ClusterOptions;
     // chances=7: the cluster of the options, with other chances from 0 on; check=true: all that must hold is watched.
-    this.cluster = chances === undefined ? createCluster(options) : startCluster(options, Number(chances));
+    // A transcript shows the times that the page would show.
+    const all = { shortcuts: false, ...options };
+    this.cluster = chances === undefined ? createCluster(all) : startCluster(all, Number(chances));
     if (check) new Checker(this.cluster);
     const tap = this.cluster.kernel.tap;
     this.cluster.kernel.tap = (message) => {

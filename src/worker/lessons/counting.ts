@@ -65,7 +65,9 @@ export function endpointsOf(
 
 /** Addresses that a node's rules for a Service lead to. */
 export function rulesOf(cluster: SimulatedCluster, node: string, service: string, namespace = 'default'): string[] {
-  const rules = cluster.iptablesSave(node).matchAll(/--comment "?([\w/.-]+).*--to-destination ([\d.]+)/g);
+  const lines = cluster.iptablesSave(node).split('\n');
+  const translating = lines.filter((line) => line.includes('--to-destination ')).join('\n');
+  const rules = translating.matchAll(/--comment "?([\w/.-]+).*--to-destination ([\d.]+)/g);
   return [
     ...new Set([...rules].flatMap(([, name, address = '']) => (name === `${namespace}/${service}` ? address : []))),
   ];

@@ -78,7 +78,7 @@ function keepServiceKubernetes(state: ApiServerState, env: Env): Effect[] {
     state.isDoubtful = false;
     return [again, ...askEtcd(state, { wait: 'endpoints' }, { type: 'range', key: ENDPOINTS_KEY }, true)];
   }
-  if (state.config.isOneOfMany) return [again, ...renewMasterLease(state)];
+  if (state.config.isOneOfMany) return [again, ...renewMasterLease(state, env)];
   return [again, ...writeEndpoints(state, keepEndpoints(state, env))];
 }
 

@@ -12,9 +12,13 @@ const TTL_SECONDS = 15;
  * reads whose keys are there, and those are the endpoints of Service `kubernetes`.
  * Source: pkg/controlplane/reconcilers/lease.go
  */
-export function renewMasterLease(state: ApiServerState): Effect[] {
+export function renewMasterLease(state: ApiServerState, env: Env): Effect[] {
+  if (env.heartbeats?.skip(PREFIX + state.config.internalIP, state.healthy && !isRenewing(state))) return [];
   return askEtcd(state, { wait: 'masterLease' }, { type: 'leaseGrant', ttlSeconds: TTL_SECONDS }, true);
 }
+
+const isRenewing = ({ waiting }: ApiServerState): boolean =>
+  [...waiting.values()].some(({ wait }) => wait === 'masterLease' || wait === 'masterKey' || wait === 'masters');
 
 export function takeMasterReply(
   state: ApiServerState,

@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
+import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
 import { asServed } from './conversion.ts';
@@ -31,7 +32,7 @@ export function get(handling: Handling): Result {
   }
   const object = current(handling, key);
   if (object === undefined) return refuse(notFound(info.resource, info.name));
-  return answer(200, shown(handling, object));
+  return answer(200, shown(handling, withSkippedRenewal(object, handling.env.heartbeats)));
 }
 
 /** An object in the form that the client asked for. */
@@ -76,7 +77,7 @@ export function list(handling: Handling): Result {
       return refuse(tooLargeResourceVersion(Number(version), known));
     }
     revision = known;
-    found = existing(state, info.resource, filter);
+    found = existing(state, info.resource, filter).map((object) => withSkippedRenewal(object, env.heartbeats));
   }
   const { start } = moment;
   if (start !== '') found = found.filter((object) => nameInCollection(object, filter) >= start);

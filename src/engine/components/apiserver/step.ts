@@ -191,6 +191,7 @@ function serve(
   const first = resource.kind === 'Endpoints' ? firstEndpoints(state, user) : undefined;
   if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
   if (verb === 'watch') {
+    if (resource.kind === 'Lease' && !request.agent.startsWith('kube-controller-manager')) env.heartbeats?.watch();
     const opened = openWatch(state, env, from, request, info);
     return Array.isArray(opened)
       ? [...opened, ...noteDormant(state, from, request)]

@@ -5,7 +5,7 @@ import type { Answer, Call, Credentials } from '../../api/client/messages.ts';
 import type { Delta } from '../../api/client/state.ts';
 import type { Backoff } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
-import type { Address } from '../../kernel/types.ts';
+import type { Address, HeartbeatSkipping } from '../../kernel/types.ts';
 import type { InformerName } from './informers.ts';
 
 /** How the kubelet's static pod starts the process. */
@@ -53,6 +53,8 @@ export interface ControllerContext {
   readonly wallNow: number;
   /** How the process was started. */
   readonly config: ControllerManagerConfig;
+  /** Absent in a cluster that sends every heartbeat. */
+  readonly heartbeats?: HeartbeatSkipping | undefined;
   /** Controllers read only from the shared informers' stores. */
   store<T extends KubernetesObject = KubernetesObject>(informer: InformerName): Table<T>;
   random(): number;

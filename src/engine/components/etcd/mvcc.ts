@@ -1,5 +1,5 @@
 import { extended } from '../../api/share.ts';
-import type { Address, Effect } from '../../kernel/types.ts';
+import { type Address, type Effect, send } from '../../kernel/types.ts';
 import { filledOf, tellAwaiting, tellFilled } from './awaited.ts';
 import type {
   CompactRequest,
@@ -26,8 +26,7 @@ export const failed = (requestId: number, error: string): EtcdReply => {
   return { type: 'etcdError', reply: true, requestId, error };
 };
 
-export const reply = (to: Address, body: EtcdReply, origin?: Partial<Origin>): Effect =>
-  origin === undefined ? { effect: 'send', to, body } : { effect: 'send', to, body, ...origin };
+export const reply = (to: Address, body: EtcdReply, origin?: Partial<Origin>): Effect => send(to, body, origin);
 
 /** Carries out a transaction; what watchers have to hear goes into `effects`. Source: etcd-io/etcd server/etcdserver/txn */
 export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effects: Effect[]): EtcdReply {

@@ -1,4 +1,4 @@
-import { type Address, type Effect, type Env, timer } from '../../kernel/types.ts';
+import { type Address, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import type { Raft, RaftMessage, RaftOutput } from './raft/state.ts';
 import { copyStore, type EtcdState, FSYNC_MS } from './state.ts';
 
@@ -34,8 +34,8 @@ function sendPeer(state: EtcdState, to: Address, message: RaftMessage, env: Env)
     };
   }
   // News stay news, though a timer or another's message may have sent them off.
-  if (env.periodic && isNews(message)) return { effect: 'send', to, body: message, periodic: false };
-  return { effect: 'send', to, body: message };
+  if (env.periodic && isNews(message)) return send(to, message, { periodic: false });
+  return send(to, message);
 }
 
 /** What changes what a client sees, and what decides who leads; not the beat of a group at rest, nor its every try. */

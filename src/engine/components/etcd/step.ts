@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../../api/client/messages.ts';
-import type { Address, Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
+import { type Address, type Body, type Effect, type Env, type Message, type Step, timer } from '../../kernel/types.ts';
 import { STOP } from './apply.ts';
 import {
   askForGroup,
@@ -15,7 +15,7 @@ import {
 import type { EtcdRequest, LeaseRevoke, RaftMessage, Removed } from './messages.ts';
 import { cancelWatches, failed, reply, watch } from './mvcc.ts';
 import { WAL } from './peers.ts';
-import type { Raft } from './raft/state.ts';
+import { type Raft, TICK_MS } from './raft/state.ts';
 import {
   advance,
   NO_LEADER,
@@ -27,7 +27,8 @@ import {
   TICK,
   TRANSFER_TOO_LONG,
 } from './server.ts';
-import type { EtcdDisk, EtcdState, Reader } from './state.ts';
+import { extensionOf, hearSkippedHeartbeats, skipsHeartbeats } from './skipped-heartbeats.ts';
+import { type EtcdDisk, type EtcdState, QUIET, type Reader } from './state.ts';
 import { expireWaiting, TIMEOUT } from './timeouts.ts';
 
 /**
@@ -133,6 +134,12 @@ function refuseClient(state: EtcdState, env: Env, { from, body }: Message, isDat
 function takeTimer(state: EtcdState, env: Env, key: string): Effect[] {
   switch (key) {
     case TICK: {
+      const raft = state.raft as Raft;
+      if (state.handovers.length === 0 && skipsHeartbeats(raft, env)) {
+        state.tickAt = env.now + TICK_MS;
+        return [timer(TICK, TICK_MS, QUIET)];
+      }
+      hearSkippedHeartbeats(raft, env);
       state.tickAt = 0;
       const question = askIfMember(state, env);
       const effects = advance(state, env, { type: 'tick' });
@@ -162,6 +169,8 @@ function takeTimer(state: EtcdState, env: Env, key: string): Effect[] {
 function expireLease(state: EtcdState, env: Env, lease: string): Effect[] {
   const raft = state.raft as Raft;
   if (raft.role !== 'leader' || !state.store.leases.has(lease)) return [];
+  const extensionMs = extensionOf(state, lease, env);
+  if (extensionMs > 0) return [timer(`lease/${lease}`, extensionMs, QUIET)];
   const command: LeaseRevoke = { type: 'leaseRevoke', lease };
   return proposeFor(state, env, undefined, 0, command);
 }

@@ -2,9 +2,10 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { SavedChoices } from '../../../model/choices.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { localPathAddon } from '../../api/local-path-addon.ts';
-import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
+import { dnsAddress, isLarge, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
 import { Choices } from '../../kernel/choices.ts';
+import { Heartbeats } from '../../kernel/heartbeats.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import type { Definitions } from '../../kernel/types.ts';
 import { accounts, addons, cloudAccounts } from './addons.ts';
@@ -28,6 +29,8 @@ export function bootstrap(
   const start = ready ? -lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
+  if (isLarge(layout) && options.shortcuts !== false) kernel.heartbeats = new Heartbeats(kernel, {});
+  else if (options.shortcuts) takeShortcuts(kernel);
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
@@ -36,6 +39,11 @@ export function bootstrap(
   for (const machine of layout.machines) kernel.powerOn(machine.name);
   if (ready) kernel.advanceTo(0);
   return kernel;
+}
+
+/** A small cluster sends every heartbeat while it boots, so that it is the same at time 0 in a program and in the page. */
+export function takeShortcuts(kernel: Kernel): void {
+  kernel.heartbeats ??= new Heartbeats(kernel, { interruptedAt: Math.max(0, kernel.now) });
 }
 
 /** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */

@@ -1,6 +1,7 @@
 import type { Lease } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Call, call, dropConnection } from '../../api/client/index.ts';
+import { leaseHeartbeat } from '../../api/skipped-renewals.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { after, type Kubelet, type Tag } from './kubelet.ts';
 
@@ -18,9 +19,15 @@ export function startLease(k: Kubelet): void {
 
 /** Renews with the object of the last answer, so that one request is enough. Source: staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go */
 export function renewLease(k: Kubelet): void {
-  const { node } = k.state;
+  const { node, config } = k.state;
+  const { now, heartbeats } = k.env;
   after(k, 'lease', RENEW_MS, true);
   if (node.leaseUnderWay) return;
+  const hasSucceeded = node.renewedAt !== 0 && now - node.renewedAt <= RENEW_MS;
+  if (heartbeats?.skip(leaseHeartbeat('kube-node-lease', config.name), hasSucceeded)) {
+    node.renewedAt = now;
+    return;
+  }
   node.leaseFailures = 0;
   tryRenew(k);
 }

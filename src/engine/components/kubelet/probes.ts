@@ -111,9 +111,25 @@ export function probeDue(k: Kubelet, key: string): void {
   after(k, `probe/${key}`, (spec.periodSeconds ?? 10) * 1000, true);
   // One at a time: while an answer may still come, the next has to wait.
   if (probe.isOpen && env.now - probe.probedAt < (spec.timeoutSeconds ?? 1) * 1000) return;
+  if (skipsProbe(k, live)) {
+    const passed = { probedAt: env.now, run: probe.run + 1, forDisplay: withResult(probe.forDisplay, true) };
+    state.probes.set(key, changed(probe, passed));
+    return;
+  }
   const sent = changed(probe, { probedAt: env.now, isOpen: true });
   state.probes.set(key, sent);
   sendProbe(k, worker, container, spec, sent, key);
+}
+
+/** Programs whose probes fail only after a failure in the cluster, and leave no trace in a log. */
+const SYSTEM_IMAGE =
+  /^registry\.k8s\.io\/(kube-apiserver|kube-controller-manager|kube-scheduler|etcd|coredns\/coredns):/;
+
+function skipsProbe({ env }: Kubelet, { probe, worker, container, spec }: LiveProbe): boolean {
+  const { heartbeats } = env;
+  if (heartbeats === undefined || !spec.httpGet || !SYSTEM_IMAGE.test(container.image ?? '')) return false;
+  const hasSucceeded = probe.last === 'success' && probe.result === 'success' && !probe.isOpen;
+  return heartbeats.skip(`probe/${worker.key}/${probe.type}`, hasSucceeded);
 }
 
 interface LiveProbe {

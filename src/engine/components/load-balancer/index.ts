@@ -5,6 +5,7 @@ import { step } from './step.ts';
 
 export const definition: ComponentDefinition<LoadBalancerState, never, LoadBalancerConfig> = {
   component: 'load-balancer',
+  inPlace: true,
   create: createLoadBalancer,
   step,
   peers,

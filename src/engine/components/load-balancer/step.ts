@@ -60,6 +60,8 @@ const isBackend = ({ config }: LoadBalancerState, peer: Address): boolean => con
 
 function check(state: LoadBalancerState, env: Env): Effect[] {
   const effects: Effect[] = [timer('check', CHECK_MS, { periodic: true })];
+  const isWell = ({ up, contrary, checking }: Backend): boolean => up && contrary === 0 && checking === 0;
+  if (env.heartbeats?.skip(env.self, state.backends.every(isWell))) return effects;
   for (const backend of state.backends) {
     // No answer within the interval is a failure too.
     if (backend.checking !== 0) effects.push(...judge(state, backend, false, env));

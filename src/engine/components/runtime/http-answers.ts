@@ -66,6 +66,8 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
       (upstream ? calls !== undefined : !every || (isCounted && requests % every === 0)),
   );
   if (route === undefined) return { status: 404, body: '404 page not found\n' };
+  const { status = 200, calls, body = calls ? '{response}' : '', log } = route;
+  if (!calls && !log && !body.includes('{')) return { status, body };
   const response = upstream && 'text' in upstream ? upstream.text : '';
   const placeholders = {
     ...placeholdersOf(state, row, at),
@@ -74,7 +76,6 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
     response: () => response,
   };
   const fill = (text: string): string => filled(text, row, placeholders);
-  const { status = 200, calls, body = calls ? '{response}' : '', log } = route;
   if (calls && !upstream) return forwarded(fill(calls), { method: 'GET', hops: request.hops });
   // The requests of users are too many for a log.
   if (log && request.method) appendLog(state, row.id, at, [fill(log)]);

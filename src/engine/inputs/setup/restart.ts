@@ -4,7 +4,7 @@
  */
 import type { Fault } from '../../../model/cluster.ts';
 import { definitions } from '../../components/index.ts';
-import { startKubeadm } from '../../components/kubeadm/bootstrap.ts';
+import { startKubeadm, takeShortcuts } from '../../components/kubeadm/bootstrap.ts';
 import type { KubectlState } from '../../components/kubectl/state.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Disturbance } from '../../kernel/disturbances.ts';
@@ -25,6 +25,7 @@ export function restartedParts(snapshot: Snapshot): ClusterParts {
   const kernel = new Kernel(definitions, snapshot.seed, nearestTick(snapshot.now));
   kernel.nextMessageId = snapshot.nextMessageId;
   kernel.delivered = snapshot.delivered;
+  if (snapshot.heartbeats) takeShortcuts(kernel);
   // A stream that began anew would generate the same UIDs a second time.
   for (const [address, position] of snapshot.streams) kernel.streams.set(address, { position });
 

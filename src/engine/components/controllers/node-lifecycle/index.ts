@@ -3,6 +3,7 @@ import type { Involved } from '../../../api/client/events.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
+import { leaseHeartbeat } from '../../../api/skipped-renewals.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { markPodNotReady, markUnknown } from './conditions.ts';
@@ -156,7 +157,14 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   context.setTimer('monitor', monitorPeriodMs, { periodic: true });
   state.clock.set('nextPass', now + monitorPeriodMs);
   announce(state, context);
-  for (const name of overdue(state.heartbeats, now - graceMs, true)) fallSilent(state, name, context);
+  const { heartbeats } = context;
+  for (const name of overdue(state.heartbeats, now - graceMs, heartbeats === undefined)) {
+    // A renewal that was skipped counts from the first pass after it, like one that was seen. That upsets their order.
+    const skippedAt = heartbeats?.skippedAt(leaseHeartbeat(LEASES, name)) ?? Number.NEGATIVE_INFINITY;
+    const seenAt = now - Math.floor((now - skippedAt) / monitorPeriodMs) * monitorPeriodMs;
+    if (seenAt > now - graceMs) state.heartbeats.set(name, seenAt);
+    else fallSilent(state, name, context);
+  }
   for (const name of overdue(state.starting, context.wallNow - startupGraceMs, false)) fallSilent(state, name, context);
   for (const name of state.nodes.keysBy('unsettled', 'yes')) context.enqueue(`settle/${name}`);
   const before = new Map(state.zones.entries());

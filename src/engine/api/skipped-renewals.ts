@@ -1,0 +1,20 @@
+import type { Lease } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { HeartbeatSkipping } from '../kernel/types.ts';
+import { NO_TIME, timeOf, toRFC3339Micro } from './time.ts';
+
+/** The name of the heartbeat that renews a Lease. */
+export const leaseHeartbeat = (namespace: string | undefined, name: string): string => `lease/${namespace}/${name}`;
+
+/** A Lease as its readers see it: with the time of its last renewal, even if that was skipped and so never stored. */
+export function withSkippedRenewal(
+  object: KubernetesObject,
+  heartbeats: HeartbeatSkipping | undefined,
+): KubernetesObject {
+  if (heartbeats === undefined || object.kind !== 'Lease' || object.apiVersion !== 'coordination.k8s.io/v1')
+    return object;
+  const lease = object as Lease;
+  const skippedAt = heartbeats.skippedAt(leaseHeartbeat(lease.metadata.namespace, lease.metadata.name));
+  if (skippedAt <= (timeOf(lease.spec?.renewTime) ?? NO_TIME)) return object;
+  return { ...lease, spec: { ...lease.spec, renewTime: toRFC3339Micro(skippedAt) } } as Lease;
+}
