@@ -63,6 +63,23 @@ describe.each(Object.entries(CLUSTERS))('@kubernetes/client-node, with the clust
     expect(messages).toEqual(['\x01hi\n']);
   });
 
+  it('speaks base64, and sends only the streams that were asked for', async () => {
+    const path = '/api/v1/namespaces/default/pods/a/exec?container=ticker&stdout=1&command=sh&command=-c';
+    const script = encodeURIComponent('echo no >&2; echo hi');
+    const socket = new WebSocket(`${api.url}${path}&command=${script}`, 'base64.channel.k8s.io', accessTo(api));
+    const messages: string[] = [];
+    socket.on('message', (data) => messages.push(String(data)));
+    await once(socket, 'close');
+    expect(messages).toEqual([`1${btoa('hi\n')}`]);
+  });
+
+  it("passes a request on to a pod, with the answer's headers", async () => {
+    const proxy = '/api/v1/namespaces/default/pods/a:80/proxy';
+    expect((await ask(api, `${proxy}?a=b`)).resume().headers.location).toBe(`${proxy}/?a=b`);
+    const answer = await ask(api, `${proxy}/`, { method: 'HEAD' });
+    expect([answer.statusCode, answer.resume().headers.server]).toEqual([200, expect.stringMatching(/^nginx/)]);
+  });
+
   it('lists, page by page', async () => {
     const first = await core.listNode({ limit: 1 });
     const second = await core.listNode({ limit: 1, _continue: first.metadata?._continue });

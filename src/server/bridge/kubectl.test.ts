@@ -118,6 +118,16 @@ describe.skipIf(!hasKubectl)('a real kubectl, 1.31 or newer, where one is instal
     expect((await run('kubectl cp bytes shelf:/tmp/bytes')).text).toContain('only folders and text files');
   });
 
+  it.each(['true', 'false'])('executes a command, with WebSockets: %s', async (overWebSocket) => {
+    served.apply('{apiVersion: v1, kind: Pod, metadata: {name: box}, spec: {containers: [{name: c, image: nginx}]}}');
+    served.advance(15_000);
+    const exec = `KUBECTL_REMOTE_COMMAND_WEBSOCKETS=${overWebSocket} kubectl exec -i box`;
+    expect(await run(`echo in | ${exec} -- sh -c 'cat; echo no >&2; exit 3'`)).toEqual({
+      text: 'in\n\nno\ncommand terminated with exit code 3\n',
+      status: 3,
+    });
+  });
+
   it.each(['true', 'false'])('forwards a port, with WebSockets: %s', async (overWebSocket) => {
     served.apply('{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {containers: [{name: c, image: nginx}]}}');
     served.advance(15_000);

@@ -1,8 +1,10 @@
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
+import { NO_ANSWER } from '../../engine/programs/shell/network.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
 import { messageOf } from './refusal.ts';
+import { bytesOf } from './requests.ts';
 import { Spdy, streamTo } from './spdy.ts';
 import type { Switchboard } from './switchboard.ts';
 
@@ -47,19 +49,40 @@ export function forwardOverChannels(
   }
 }
 
-/** The model's pods speak HTTP and nothing else, so requests are read here and answered one by one. */
+/** Only HTTP is carried: requests are read here and answered one by one. */
 function serve({ port, data, errors }: Connection, head: RestRequest, board: Switchboard): void {
-  const server = createServer(({ url: path = '/', method = 'GET', headers: { host = '' } }, out) => {
-    board.open({ ...head, method: 'POST', query: { ports: String(port), path, method, host } }, (piece) => {
-      if (piece.is !== 'answer') return;
-      const { status, body } = piece.response;
-      if (typeof body === 'string') {
-        const type = body.startsWith('<') ? 'text/html' : 'text/plain';
-        out.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(body) }).end(body);
-      } else errors.write(messageOf(body), () => data.destroy());
-    });
+  const server = createServer((incoming, out) => {
+    const { url: path = '/', method = 'GET', headers } = incoming;
+    const fail = (why: string): unknown => errors.write(why, () => data.destroy());
+    const send = (body: Buffer): void => {
+      const more = JSON.stringify({ headers, ...(body.length > 0 && { body: body.toString() }) });
+      const query = { ports: String(port), path, method, host: headers.host ?? '', more };
+      board.open({ ...head, method: 'POST', query }, (piece) => {
+        if (piece.is !== 'answer') return;
+        const { page } = (piece.response.body ?? {}) as { page?: Page };
+        if (page === undefined) fail(messageOf(piece.response.body));
+        else if (page.status === NO_ANSWER) data.destroy();
+        else writePage(out, page);
+      });
+    };
+    bytesOf(incoming).then(send, (error) => fail(String(error)));
   });
   data.on('close', () => errors.end());
   // A client may have finished writing before its answer comes.
   Object.assign(server, { httpAllowHalfOpen: true }).emit('connection', data);
+}
+
+interface Page {
+  readonly status: number;
+  readonly body: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+function writePage(out: ServerResponse, { status, body, headers = {} }: Page): void {
+  out.setHeader('content-type', body.startsWith('<') ? 'text/html' : 'text/plain');
+  // A pod chooses these, so one that HTTP cannot carry is left out.
+  for (const [name, value] of Object.entries(headers))
+    if (/^[\w-]+$/.test(name) && /^[ -~]*$/.test(value) && name !== 'Connection') out.setHeader(name, value);
+  out.setHeader('content-length', Buffer.byteLength(body));
+  out.writeHead(status >= 200 && status <= 999 ? status : 502).end(body);
 }

@@ -43,7 +43,7 @@ export async function requestOf(incoming: IncomingMessage): Promise<RestRequest>
 }
 
 /** What is too much is read and thrown away: a client that is still writing would not see the refusal. */
-async function bytesOf(incoming: IncomingMessage): Promise<Buffer> {
+export async function bytesOf(incoming: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let length = 0;
   for await (const chunk of incoming as AsyncIterable<Buffer>) {

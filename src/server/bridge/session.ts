@@ -1,23 +1,23 @@
 import { StringDecoder } from 'node:string_decoder';
-import type { WebSocket } from 'ws';
 import { isFlagSet } from '../../engine/api/strconv.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
 import type { Status } from '../../model/api/generated/types.ts';
 import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
+import type { Channels, Stream } from './channels.ts';
 import { type Copying, copyingOf } from './copying.ts';
 import { lineDiscipline } from './line-discipline.ts';
 import { messageOf, Refusal, refusalOf } from './refusal.ts';
 import { MAX_BODY_BYTES } from './requests.ts';
 import type { Exchange, Switchboard } from './switchboard.ts';
 
-/** The first byte of a message. Source: staging/src/k8s.io/apimachinery/pkg/util/remotecommand/constants.go */
-const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as const;
 /** Input that ends without a pause of this length is a file or a pipe, which a command gets as a whole. */
 const PAUSE_MS = 500;
 
-/** `exec` or `attach` over a WebSocket, in the protocols channel.k8s.io, v4.channel.k8s.io and v5.channel.k8s.io. */
+/** One `exec` or `attach`. */
 export class Session {
-  private readonly socket: WebSocket;
+  private readonly channels: Channels;
+  /** The streams that the client has turned off. */
+  private readonly unwanted: readonly Stream[];
   private readonly open: (stdin?: string) => Exchange;
   private readonly decoder = new StringDecoder();
   private readonly press: ((keys: string) => void) | undefined;
@@ -31,11 +31,14 @@ export class Session {
   private inputBytes = 0;
   private pause: NodeJS.Timeout | undefined;
 
-  constructor(socket: WebSocket, head: RestRequest, command: readonly string[], board: Switchboard) {
+  constructor(channels: Channels, head: RestRequest, command: readonly string[], board: Switchboard) {
     const { command: _, ...asked } = head.query ?? {};
     const call = { ...head, method: 'POST', query: { ...asked, stdout: 'true' } };
     const isExec = head.path.endsWith('/exec');
-    this.socket = socket;
+    this.channels = channels;
+    const outputs = ['stdout', 'stderr'] as const;
+    const wanted = outputs.filter((name) => isFlagSet(asked[name]));
+    this.unwanted = wanted.length === 0 ? [] : outputs.filter((name) => !wanted.includes(name));
     this.copying = copyingOf(command);
     this.open = (stdin) =>
       board.open({ ...call, body: { command: this.copying?.command ?? command, stdin } }, (piece) => this.hear(piece));
@@ -44,10 +47,13 @@ export class Session {
     if (!isExec || !isFlagSet(asked.stdin) || this.press) this.begin();
     else if (!this.copying?.unpack) this.pause = setTimeout(() => this.begin(), PAUSE_MS);
     if (isExec && !isFlagSet(asked.stdin)) this.type();
-    socket.on('message', (data: Buffer) => this.receive(data));
-    socket.on('close', () => {
-      clearTimeout(this.pause);
-      this.exchange?.close();
+    channels.listen({
+      input: (data) => this.receive(data),
+      inputEnded: () => this.endInput(),
+      closed: () => {
+        clearTimeout(this.pause);
+        this.exchange?.close();
+      },
     });
   }
 
@@ -61,10 +67,9 @@ export class Session {
     this.inputBytes += data.length;
     if (this.inputBytes > MAX_BODY_BYTES)
       this.end(new Refusal(413, `a session takes at most ${MAX_BODY_BYTES} bytes of input`).status);
-    else if (data[0] === CHANNEL.close && data[1] === CHANNEL.stdin) this.endInput();
-    else if (data[0] === CHANNEL.stdin && this.copying?.unpack) this.copied.push(data.subarray(1));
-    else if (data[0] === CHANNEL.stdin) {
-      const text = this.decoder.write(data.subarray(1));
+    else if (this.copying?.unpack) this.copied.push(data);
+    else {
+      const text = this.decoder.write(data);
       if (this.press) this.press(text);
       else this.input += text;
       if (this.exchange === undefined) this.pause?.refresh();
@@ -98,9 +103,9 @@ export class Session {
 
   private hear(piece: Piece): void {
     const pack = this.copying?.pack;
-    if (piece.is === 'answer' && pack && this.copied.length > 0) this.send(CHANNEL.stdout, pack(this.copied.join('')));
+    if (piece.is === 'answer' && pack && this.copied.length > 0) this.send('stdout', pack(this.copied.join('')));
     if (piece.is === 'answer') this.end(outcomeOf(piece.response));
-    if (piece.is === 'data' && piece.isError) this.send(CHANNEL.stderr, piece.text);
+    if (piece.is === 'data' && piece.isError) this.send('stderr', piece.text);
     else if (piece.is === 'data' && pack) this.copied.push(Buffer.from(piece.text));
     else if (piece.is === 'data') this.show(piece.text);
     for (const line of this.early ?? []) this.exchange?.type(line);
@@ -108,19 +113,18 @@ export class Session {
   }
 
   private show(text: string): void {
-    this.send(CHANNEL.stdout, this.press ? text.replaceAll('\n', '\r\n') : text);
+    this.send('stdout', this.press ? text.replaceAll('\n', '\r\n') : text);
   }
 
-  private send(channel: number, text: string | Buffer): void {
-    this.socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)]));
+  private send(stream: Stream, text: string | Buffer): void {
+    if (!this.unwanted.includes(stream)) this.channels.send(stream, Buffer.from(text));
   }
 
   private end(status: Partial<Status>): void {
     clearTimeout(this.pause);
-    // The oldest protocol, which also holds when none was named, reports only failures, and as plain text.
-    if (/^v[45]\./.test(this.socket.protocol)) this.send(CHANNEL.status, JSON.stringify(status));
-    else if (status.status !== 'Success') this.send(CHANNEL.status, status.message ?? '');
-    this.socket.close(1000);
+    if (this.channels.hasStatus) this.send('error', JSON.stringify(status));
+    else if (status.status !== 'Success') this.send('error', status.message ?? '');
+    this.channels.close();
   }
 }
 

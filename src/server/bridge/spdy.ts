@@ -13,8 +13,8 @@ const NO_HEADERS = deflateRawSync(Buffer.alloc(4), { finishFlush: constants.Z_SY
 type OnStream = (stream: Duplex, headers: ReadonlyMap<string, string>) => void;
 
 /**
- * As much of a SPDY/3.1 server as `kubectl port-forward` needs, which speaks it also inside a WebSocket: streams that
- * the client opens, without flow control, as in moby/spdystream.
+ * As much of a SPDY/3.1 server as `exec`, `attach` and `port-forward` need, the last also inside a WebSocket: streams
+ * that the client opens, without flow control, as in moby/spdystream.
  */
 export class Spdy {
   private readonly wire: Duplex;

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { isLastPiece } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
+import { type Channels, overSpdy, overWebSocket } from './channels.ts';
 import { forwardOverChannels, forwardOverSpdy } from './port-forward.ts';
 import { Refusal } from './refusal.ts';
 import { headOf, MAX_BODY_BYTES, valuesOf } from './requests.ts';
@@ -11,9 +12,9 @@ import type { Switchboard } from './switchboard.ts';
 
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
 const BASE64 = 'base64.binary.k8s.io';
-const PROTOCOLS = [TUNNEL, 'v5.channel.k8s.io', 'v4.channel.k8s.io', 'channel.k8s.io', 'binary.k8s.io', BASE64];
-const TO_SPDY =
-  'HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: portforward.k8s.io\r\n\r\n';
+const SESSIONS = ['v5.', 'v4.', 'v4.base64.', '', 'base64.'].map((version) => `${version}channel.k8s.io`);
+const PROTOCOLS = [TUNNEL, ...SESSIONS, 'binary.k8s.io', BASE64];
+const SPDY_SESSIONS = ['v4.', 'v3.', 'v2.'].map((version) => `${version}channel.k8s.io`);
 
 const sockets = new WebSocketServer({
   noServer: true,
@@ -26,18 +27,24 @@ const sockets = new WebSocketServer({
 export function upgrade(incoming: IncomingMessage, wire: Duplex, unread: Buffer, board: Switchboard): void {
   const head = headOf(incoming);
   const way = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)$/.exec(head.path)?.[1];
+  const startSession = (channels: Channels): unknown => new Session(channels, head, valuesOf(incoming, 'command'), board);
   if (incoming.headers.upgrade?.toLowerCase() !== 'websocket') {
-    if (way !== 'portforward')
-      throw new Refusal(400, 'this needs a WebSocket, which kubectl uses from version 1.30 on');
-    wire.write(TO_SPDY);
-    forwardOverSpdy(wire, head, board);
+    const offered = String(incoming.headers['x-stream-protocol-version']).split(/, */);
+    const protocol = way === 'portforward' ? 'portforward.k8s.io' : SPDY_SESSIONS.find((one) => offered.includes(one));
+    if (way === undefined || protocol === undefined)
+      throw new Refusal(400, `this needs a WebSocket, or SPDY with one of ${SPDY_SESSIONS.join(', ')}`);
+    wire.write(
+      `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
+    );
+    if (way === 'portforward') forwardOverSpdy(wire, head, board);
+    else overSpdy(wire, protocol, head, startSession);
     return;
   }
   sockets.handleUpgrade(incoming, wire, unread, (socket) => {
     // ws has already closed it, with the code that says what was wrong with the frame.
     socket.on('error', () => {});
     if (way === undefined) stream(socket, head, board);
-    else if (way !== 'portforward') new Session(socket, head, valuesOf(incoming, 'command'), board);
+    else if (way !== 'portforward') startSession(overWebSocket(socket));
     else if (socket.protocol === TUNNEL) forwardOverSpdy(createWebSocketStream(socket), head, board);
     else forwardOverChannels(socket, valuesOf(incoming, 'ports').join().split(',').map(Number), head, board);
   });
