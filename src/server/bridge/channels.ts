@@ -43,7 +43,12 @@ export function overWebSocket(socket: WebSocket): Channels {
 }
 
 /** The client opens a stream for each thing that it has asked for. When all are there, `begin` is called. */
-export function overSpdy(wire: Duplex, protocol: string, { query = {} }: RestRequest, begin: (channels: Channels) => void): void {
+export function overSpdy(
+  wire: Duplex,
+  protocol: string,
+  { query = {} }: RestRequest,
+  begin: (channels: Channels) => void,
+): void {
   const isTerminal = isFlagSet(query.tty);
   const wanted = STREAMS.filter((name) => {
     if (name === 'resize') return isTerminal && protocol !== 'v2.channel.k8s.io';

@@ -27,7 +27,8 @@ const sockets = new WebSocketServer({
 export function upgrade(incoming: IncomingMessage, wire: Duplex, unread: Buffer, board: Switchboard): void {
   const head = headOf(incoming);
   const way = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)$/.exec(head.path)?.[1];
-  const startSession = (channels: Channels): unknown => new Session(channels, head, valuesOf(incoming, 'command'), board);
+  const startSession = (channels: Channels): unknown =>
+    new Session(channels, head, valuesOf(incoming, 'command'), board);
   if (incoming.headers.upgrade?.toLowerCase() !== 'websocket') {
     const offered = String(incoming.headers['x-stream-protocol-version']).split(/, */);
     const protocol = way === 'portforward' ? 'portforward.k8s.io' : SPDY_SESSIONS.find((one) => offered.includes(one));
