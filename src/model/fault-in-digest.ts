@@ -10,6 +10,7 @@ export const faultInDigest = (fault: FaultValues): string =>
 const FORMS: Readonly<Record<FaultName, (fault: FaultValues, target: string) => string>> = {
   'node-power-off': (_, target) => `${target} has no power.`,
   'node-reboot': (_, target) => `${target} reboots.`,
+  'zone-outage': ({ percent }, target) => `${percent} % of ${target} has no power.`,
   'kubelet-stop': (_, target) => `kubelet on ${target} is stopped.`,
   'runtime-stop': (_, target) => `containerd on ${target} is stopped.`,
   'kube-proxy-stop': (_, target) => `kube-proxy on ${target} ${IS_DOWN}`,

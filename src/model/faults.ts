@@ -19,7 +19,7 @@ export interface FaultOption {
 /** What can be said of all faults of one kind; every kind also takes `inMs`, and `forMs` when it lasts. */
 export interface FaultKind {
   /** What its target is; `sides`: machines or components, `to` the same. */
-  readonly on: 'machine' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'balancer' | 'cluster';
+  readonly on: 'machine' | 'zone' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'balancer' | 'cluster';
   readonly options?: Readonly<Record<string, FaultOption>>;
   /** False: over as soon as it has happened. */
   readonly lasts: boolean;

@@ -173,6 +173,7 @@ export interface ClusterFacts {
 
   /** `pods`: how many that people have asked for are on that machine. */
   broken: { fault: FaultValues; pods: number; etcd?: Quorum };
+  'zone-lost': { zone: string; nodes: number; pods: number };
   /** What is planned, or healed. */
   'outside-told': { fact: Fact };
 

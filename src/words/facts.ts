@@ -481,6 +481,7 @@ export type ComesBack = 'now' | 'by-machine' | 'by-kubelet' | 'after-kubelet' | 
 export type FaultName =
   | 'node-power-off'
   | 'node-reboot'
+  | 'zone-outage'
   | 'kubelet-stop'
   | 'runtime-stop'
   | 'kube-proxy-stop'

@@ -31,8 +31,8 @@ export const speakersIn = (side: FaultValues['target'] = []): string[] =>
   [side].flat().map((address) => (address.includes('@') ? address : `machine@${address}`));
 
 function valuesOf(fault: FaultValues, names: Names, comesBack?: ComesBack) {
-  const options = fault as FaultValues & Partial<Record<'ms' | 'fsyncMs' | 'jitterMs' | 'rate', number>>;
-  const { ms = options.fsyncMs ?? 0, jitterMs = 0, rate = 0 } = options;
+  const options = fault as FaultValues & Partial<Record<'ms' | 'fsyncMs' | 'jitterMs' | 'rate' | 'percent', number>>;
+  const { ms = options.fsyncMs ?? 0, jitterMs = 0, rate = 0, percent = Math.round(rate * 100) } = options;
   const targets = speakersIn(fault.target);
   return {
     ...names.forms('who', targets),
@@ -42,8 +42,8 @@ function valuesOf(fault: FaultValues, names: Names, comesBack?: ComesBack) {
     count: targets.length,
     time: names.duration(Math.abs(ms)),
     longest: jitterMs > 0 ? names.duration(ms + jitterMs) : undefined,
-    percent: Math.round(rate * 100),
-    isAll: rate === 1,
+    percent,
+    isAll: rate === 1 || options.percent === 100,
     isSlow: ms < 0,
     isOneWay: fault.oneWay === true,
     stays: fault.stay === true || fault.forMs !== undefined,

@@ -26,6 +26,7 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
   'kubelet-stop': { on: 'machine', lasts: true },
   'runtime-stop': { on: 'machine', lasts: true },
   'kube-proxy-stop': { on: 'machine', lasts: true },
+  'zone-outage': { on: 'zone', options: { percent: number(100, 1, 100) }, lasts: true },
   'component-crash': { on: 'component', options: { stay: flag }, lasts: true },
   'component-slow': { on: 'component', options: { ms: number(1_000, 1, 120_000) }, lasts: true },
   partition: { on: 'sides', options: { oneWay: flag }, lasts: true },

@@ -5,7 +5,8 @@ import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { draw, hash32, type Stream } from '../../kernel/random.ts';
 import { FAULT_KINDS, INJECTABLE } from './catalogue.ts';
-import { COMPONENTS as CRASHABLE } from './targets.ts';
+import { zonesOf } from '../../../model/zones.ts';
+import { COMPONENTS as CRASHABLE, configsOf } from './targets.ts';
 
 /** A chaos under way: which fault it is, when it strikes next, and where its dice are. */
 export interface Chaos {
@@ -16,9 +17,9 @@ export interface Chaos {
   readonly position: number;
 }
 
-/** What the cluster cannot come back from by healing is not left to chance. */
+/** What the cluster cannot come back from by healing is not left to chance. A zone fails only on request. */
 const KINDS = INJECTABLE.filter(
-  (kind) => kind !== 'chaos' && kind !== 'etcd-disk-loss' && !FAULT_KINDS[kind]?.needsCloud,
+  (kind) => !['chaos', 'etcd-disk-loss', 'zone-outage'].includes(kind) && !FAULT_KINDS[kind]?.needsCloud,
 );
 /** What chance breaks where there is a cloud. */
 const KINDS_IN_CLOUD = [...KINDS, ...INJECTABLE.filter((kind) => FAULT_KINDS[kind]?.needsCloud)];
@@ -108,6 +109,10 @@ export function randomFault(
       // A control plane would take its etcd member's data with it.
       const worker = pick(machines.filter(({ config }) => (config as MachineConfig).role === 'worker'));
       return worker && { ...fault, target: worker.name };
+    }
+    case 'zone-outage': {
+      const zone = pick(zonesOf(configsOf(kernel)));
+      return zone === undefined ? undefined : { ...fault, target: zone };
     }
     case 'cloud-route-gone':
       return { kind, target };

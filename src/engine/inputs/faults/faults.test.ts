@@ -420,7 +420,9 @@ describe('every kind of fault', () => {
     'probe-fail': { target: 'default/p' },
     chaos: { everyMs: 5_000 },
   };
-  const kinds = Object.keys(FAULT_KINDS).filter((kind) => !FAULT_KINDS[kind]?.needsCloud);
+  const kinds = Object.keys(FAULT_KINDS).filter(
+    (kind) => !FAULT_KINDS[kind]?.needsCloud && FAULT_KINDS[kind]?.on !== 'zone',
+  );
 
   it.each(kinds)('%s: a snapshot in the middle of it continues exactly, also through its end', (kind) => {
     const cluster = withPod();

@@ -8,7 +8,7 @@ import type { Healing } from './acts.ts';
 import { completed, FAULT_KINDS } from './catalogue.ts';
 import { checkCloudFault } from './cloud.ts';
 import { kindOf, staysDown } from './kinds.ts';
-import { anyProcess, COMPONENTS, checkPod, memberOf, nodeOf, processOf, sidesOf, targetOf } from './targets.ts';
+import { anyProcess, COMPONENTS, checkPod, machinesOfOutage, memberOf, nodeOf, processOf, sidesOf, targetOf, zoneOf } from './targets.ts';
 
 /** How long a rebooting machine is without power before it boots. */
 const REBOOT_OFF_MS = 3_000;
@@ -34,12 +34,12 @@ export function startFault(kernel: Kernel, id: string, asked: Fault, by?: string
 export function healFault(kernel: Kernel, active: ActiveFault, others: readonly ActiveFault[]): Healing {
   const { id, fault } = active;
   const kind = kindOf(fault);
-  const hold = kind.hold?.(fault, kernel);
-  const same = others
-    .map((other) => other.fault)
-    .filter((other) => hold !== undefined && kindOf(other).hold?.(other, kernel) === hold);
+  const holdsOf = (one: Fault): readonly string[] => kindOf(one).holds?.(one, kernel) ?? [];
+  const holds = new Set(holdsOf(fault));
+  const same = others.map((other) => other.fault).filter((other) => holdsOf(other).some((one) => holds.has(one)));
+  const stays = new Set(same.flatMap(holdsOf));
   kind.heal?.(fault, kernel, id, same);
-  if (same.length > 0) return { but: 'same' };
+  if (same.length > 0 && [...holds].every((one) => stays.has(one))) return { but: 'same' };
   const comesBack = kind.comesBack?.(fault, kernel);
   const isAlike = others.some(
     (other) => other.fault.kind === fault.kind && (Array.isArray(fault.target) || other.fault.target === fault.target),
@@ -48,7 +48,9 @@ export function healFault(kernel: Kernel, active: ActiveFault, others: readonly 
 }
 
 /** The process or machine that a fault is done to, as an address; the user's own for one that is about no single place. */
-export function placeOf(kernel: Kernel, { kind, target }: Fault): Address {
+export function placeOf(kernel: Kernel, fault: Fault): Address {
+  const { kind } = fault;
+  const target = kind === 'zone-outage' ? machinesOfOutage(fault, kernel) : fault.target;
   const name = typeof target === 'string' ? target : (target?.[0] ?? '');
   if (kernel.machines.has(name)) return `machine@${name}`;
   if (FAULT_KINDS[kind]?.needsCloud) return CLOUD;
@@ -70,6 +72,8 @@ function settled(fault: Fault, kernel: Kernel): Fault {
     case 'machine':
       nodeOf(fault, kernel);
       return fault;
+    case 'zone':
+      return { ...fault, target: zoneOf(fault, kernel) };
     case 'pod':
       checkPod(fault, kernel);
       return fault;

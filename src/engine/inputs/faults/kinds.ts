@@ -7,7 +7,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { assert, type Body, hostOf } from '../../kernel/types.ts';
 import { FaultError } from './catalogue.ts';
 import { beginTrouble, deleteRoute, destroyMachine, endTrouble } from './cloud.ts';
-import { anyProcess, memberOf, nodeOf, podNamed, processOf, sides, targetOf } from './targets.ts';
+import { anyProcess, machinesOfOutage, memberOf, nodeOf, podNamed, processOf, sides, targetOf } from './targets.ts';
 
 /** What a fault does; which options it has stands in catalogue.ts. */
 export interface Kind {
@@ -16,8 +16,8 @@ export interface Kind {
   heal?(fault: Fault, kernel: Kernel, id: string, others: readonly Fault[]): void;
   /** When the process that it has kept down runs again; asked once it is healed. */
   comesBack?(fault: Fault, kernel: Kernel): ComesBack | undefined;
-  /** What it keeps broken: whole again when the last fault that keeps it broken has healed. */
-  hold?(fault: Fault, kernel: Kernel): string;
+  /** What it keeps broken. Each is whole again when the last fault that keeps it broken has healed. */
+  holds?(fault: Fault, kernel: Kernel): readonly string[];
 }
 
 const FAULTS: Readonly<Record<string, Kind>> = {
@@ -36,6 +36,22 @@ const FAULTS: Readonly<Record<string, Kind>> = {
       kernel.powerOff(name);
     },
     ...power(),
+  },
+  'zone-outage': {
+    holds: (fault, kernel) => machinesOfOutage(fault, kernel).map(powerOf),
+    start: (fault, kernel, id) => {
+      for (const machine of machinesOfOutage(fault, kernel)) {
+        kernel.powerOff(machine);
+        beginTrouble(kernel, `${id}/${machine}`, { is: 'stopped', machine });
+      }
+    },
+    heal: (fault, kernel, id, others) => {
+      const held = new Set(others.flatMap((other) => kindOf(other).holds?.(other, kernel)));
+      for (const machine of machinesOfOutage(fault, kernel)) {
+        endTrouble(kernel, `${id}/${machine}`);
+        if (!held.has(powerOf(machine))) kernel.powerOn(machine);
+      }
+    },
   },
   'kubelet-stop': service('kubelet'),
   'runtime-stop': service('containerd'),
@@ -115,9 +131,13 @@ function inCloud(troubleOf: (fault: Fault) => Trouble): Kind {
   };
 }
 
-function power(): Pick<Kind, 'heal' | 'hold'> {
+function powerOf(machine: string): string {
+  return `power ${machine}`;
+}
+
+function power(): Pick<Kind, 'heal' | 'holds'> {
   return {
-    hold: (fault) => `power ${targetOf(fault)}`,
+    holds: (fault) => [powerOf(targetOf(fault))],
     heal: (fault, kernel, id, others) => {
       endTrouble(kernel, id);
       if (others.length === 0) kernel.powerOn(targetOf(fault));
@@ -135,7 +155,7 @@ function crashing(addressOf: (fault: Fault, kernel: Kernel) => string): Kind {
       if (!kernel.machine(host).ran.has('kubelet')) return 'by-machine';
       return kernel.processes.has(`kubelet@${host}`) ? 'by-kubelet' : 'after-kubelet';
     },
-    hold: (fault, kernel) => `failing ${addressOf(fault, kernel)}`,
+    holds: (fault, kernel) => [`failing ${addressOf(fault, kernel)}`],
     start: (fault, kernel) => {
       const address = addressOf(fault, kernel);
       const stays = staysDown(fault);
@@ -174,7 +194,7 @@ function standing(
   end: (fault: Fault) => object,
 ): Kind {
   return {
-    hold: (fault, kernel) => `${to(fault, kernel)} ${JSON.stringify(end(fault))}`,
+    holds: (fault, kernel) => [`${to(fault, kernel)} ${JSON.stringify(end(fault))}`],
     start: (fault, kernel, id) =>
       kernel.disturb(id, { kind: 'order', to: to(fault, kernel), body: start(fault) as Body }),
     heal: (fault, kernel, id, others) => {

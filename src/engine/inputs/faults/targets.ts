@@ -1,4 +1,6 @@
 import type { Fault } from '../../../model/cluster.ts';
+import { hitByOutage, zonesOf } from '../../../model/zones.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Side } from '../../kernel/disturbances.ts';
@@ -37,6 +39,25 @@ export function nodeOf(fault: Fault, kernel: Kernel): string {
   if (name === LAPTOP) throw new FaultError(`${LAPTOP} is the user's own computer, which is no part of the cluster`);
   if (name === CLOUD_HOST) throw new FaultError('the cloud is no machine: the faults named cloud-… break its parts');
   return machineNamed(name, kernel);
+}
+
+/** The machines of the cluster that have not been removed. */
+export const configsOf = ({ machines }: Kernel): MachineConfig[] =>
+  [...machines.values()].map(({ config }) => config as MachineConfig).filter(({ isRemoved }) => !isRemoved);
+
+/** A zone that has a machine. */
+export function zoneOf(fault: Fault, kernel: Kernel): string {
+  const zones = zonesOf(configsOf(kernel));
+  if (zones.length === 0) throw new FaultError('this cluster has no zones: create a new cluster with zones first');
+  const zone = targetOf(fault);
+  if (!zones.includes(zone)) throw new FaultError(`there is no zone named ${zone}; known are ${zones.join(', ')}`);
+  return zone;
+}
+
+/** The machines of a `zone-outage`. Removed ones keep their places in the count, so it is the same when it heals. */
+export function machinesOfOutage(fault: Fault, { machines }: Kernel): string[] {
+  const configs = [...machines.values()].map(({ config }) => config as MachineConfig);
+  return hitByOutage(fault, configs).flatMap(({ name, isRemoved }) => (isRemoved ? [] : name));
 }
 
 function machineNamed(name: string, kernel: Kernel): string {

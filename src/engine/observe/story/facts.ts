@@ -212,8 +212,10 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     if (act.type !== 'fault') return undefined;
     const etcd = scene.quorum();
     const isOfEtcd = etcd !== undefined && etcd.left < etcd.members;
-    const pods = scene.podsOn(hostOf(by)).length;
-    return { say: 'broken', fault: act.fault, pods, ...(isOfEtcd && { etcd }) };
+    const { nodes, pods } = scene.hitBy(act.fault, by);
+    if (act.fault.kind === 'zone-outage' && !isOfEtcd)
+      return { say: 'zone-lost', zone: String(act.fault.target), nodes, pods: pods.length };
+    return { say: 'broken', fault: act.fault, pods: pods.length, ...(isOfEtcd && { etcd }) };
   },
 
   // --- every part ---

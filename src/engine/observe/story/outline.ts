@@ -37,7 +37,7 @@ const TROUBLES: ReadonlySet<Say> = new Set([
 ]);
 /** The last step gives the reason if it lasts, and otherwise it was no trouble. */
 const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
-const OUTAGES: ReadonlySet<string> = new Set(['node-power-off', 'node-reboot', 'kubelet-stop', 'cloud-vm-gone']);
+const OUTAGES: ReadonlySet<string> = new Set(['node-power-off', 'node-reboot', 'kubelet-stop', 'cloud-vm-gone', 'zone-outage']);
 
 interface Plan {
   readonly limit: number;
@@ -116,7 +116,7 @@ export class Outline {
 
   /** What is said of a group after so many steps; undefined when the outline leaves it out. */
   edit(fact: BeatFact, group: Group<Topic>, steps: number): BeatFact | undefined {
-    if (fact.say === 'broken') this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
+    if (fact.say === 'broken' || fact.say === 'zone-lost') this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
     const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;
     if (isOver && !this.plan?.isOutage) this.plan = undefined;
     const { plan } = this;
@@ -191,11 +191,12 @@ export class Outline {
     const node = hostOf(by);
     const labels = scene.find(`Node//${node}`)?.metadata.labels ?? {};
     if (!OUTAGES.has(fault.kind) || 'node-role.kubernetes.io/control-plane' in labels) return undefined;
-    const keys = distinct(scene.podsOn(node), (pod) => scene.appOf(keyOf(pod), pod).key);
+    const keys = distinct(scene.hitBy(fault, by).pods, (pod) => scene.appOf(keyOf(pod), pod).key);
     const apps = keys.map((key) => scene.appOf(key)).filter(({ wanted }) => wanted !== undefined);
     if (apps.length === 0) return undefined;
     const isGone = fault.kind === 'cloud-vm-gone';
-    const reserved: Say[] = ['broken', 'nodes-silent'];
+    const reserved: Say[] = [fault.kind === 'zone-outage' ? 'zone-lost' : 'broken', 'nodes-silent'];
+    if (fault.kind === 'zone-outage') reserved.push('pods-unready');
     reserved.push(...(isGone ? (['machines-gone', 'pods-collected'] as const) : (['pods-given-up'] as const)));
     if (fault.forMs !== undefined) reserved.push('outside-told', isGone ? 'nodes-initialized' : 'nodes-back');
     if (fault.forMs !== undefined && isGone) reserved.push('routes-made');

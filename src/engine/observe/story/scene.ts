@@ -7,8 +7,10 @@ import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
 import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
+import type { Fault } from '../../../model/faults.ts';
+import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import { type Address, componentOf, type Message } from '../../kernel/types.ts';
+import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
 import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
 import { condition, readyIn } from './written.ts';
@@ -141,6 +143,13 @@ export class Scene {
   /** Pods that people have asked for, on a node. */
   podsOn(node: string): readonly Pod[] {
     return this.pods.filter((pod) => pod.spec?.nodeName === node && !this.isClustersOwn(keyOf(pod), pod));
+  }
+
+  /** The nodes that a fault hits, and the pods that people have asked for on them. `by` is where the log has it. */
+  hitBy(fault: Fault, by: Address): { readonly nodes: number; readonly pods: readonly Pod[] } {
+    const nodes = new Set(fault.kind === 'zone-outage' ? machinesOfOutage(fault, this.kernel) : [hostOf(by)]);
+    const pods = this.pods.filter((pod) => nodes.has(pod.spec?.nodeName ?? '') && !this.isClustersOwn(keyOf(pod), pod));
+    return { nodes: nodes.size, pods };
   }
 
   /** Whether it belongs to the cluster itself. People put add-ons into kube-system too. */

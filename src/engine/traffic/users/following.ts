@@ -1,6 +1,7 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import type { About, Failure, FollowedRequest, RequestLike, Stop } from '../../../model/views/users.ts';
 import { LAPTOP } from '../../inputs/setup/machines.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import type { Site } from '../packets/site.ts';
@@ -103,7 +104,10 @@ function aboutOf(site: Site, failure: Failure, request: Request): About | undefi
     newestFault(kernel, request, kinds, targets);
   switch (failure.because) {
     case 'no-power':
-      return fault(['node-power-off', 'node-reboot', 'cloud-vm-gone'], [failure.machine]);
+      return (
+        fault(['node-power-off', 'node-reboot', 'cloud-vm-gone'], [failure.machine]) ??
+        fault(['zone-outage'], [(kernel.machine(failure.machine).config as MachineConfig).zone ?? ''])
+      );
     case 'wire-cut':
       return fault(['partition'], [failure.from, failure.to]);
     case 'too-late':

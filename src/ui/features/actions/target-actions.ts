@@ -5,6 +5,7 @@ import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { wiresOf } from '../../../model/links.ts';
 import type { Selection } from '../../../model/selection.ts';
+import { hitByOutage } from '../../../model/zones.ts';
 import { attempt } from '../../session/cluster.ts';
 import { canCrash } from '../../session/crashable.ts';
 import type { Mirror } from '../../session/mirror.ts';
@@ -239,8 +240,13 @@ function inject(session: Session, fault: Fault): void {
 const POWER_FAULTS = new Set(['node-power-off', 'node-reboot', 'cloud-vm-gone']);
 
 function healNode(session: Session, name: string | undefined): void {
-  const off = session.mirror.faults.filter(
-    ({ fault }) => POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name),
+  const { mirror } = session;
+  const machines = mirror.machineNames().flatMap((one) => mirror.machine(one) ?? []);
+  // A machine whose zone has no power comes back only with its zone.
+  const off = mirror.faults.filter(({ fault }) =>
+    fault.kind === 'zone-outage'
+      ? hitByOutage(fault, machines).some((machine) => machine.name === name)
+      : POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name),
   );
   for (const { id } of off) void attempt(session, { act: 'heal', id });
 }

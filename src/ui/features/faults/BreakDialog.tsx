@@ -139,7 +139,7 @@ function freshTarget(
   return toBreak === null && kind?.on !== 'sides' ? { target: '' } : { target: form.target };
 }
 
-const GROUPS = ['machine', 'component', 'sides', 'etcd', 'pod', 'image', 'balancer', 'cluster'] as const;
+const GROUPS = ['machine', 'zone', 'component', 'sides', 'etcd', 'pod', 'image', 'balancer', 'cluster'] as const;
 
 interface KindSelectProps {
   readonly id: string;

@@ -2,6 +2,9 @@ import { useState } from 'react';
 import { componentOf } from '../../../model/address.ts';
 import type { FaultKind } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { zonesOf } from '../../../model/zones.ts';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
 import { CLOUD_HOST, useCloud } from '../../session/cloud.ts';
@@ -20,7 +23,10 @@ interface TargetProps {
 
 /** Which thing a fault is done to. */
 export function Target({ on, choices, target, onTarget }: TargetProps) {
+  const { view } = useSession();
   if (on === 'cluster' || on === 'sides') return null;
+  if (on === 'zone' && choices.length === 0)
+    return <Button onClick={() => view.setState({ dialog: 'large-cluster' })}>{TEXT.noZones}</Button>;
   return (
     <Field label={TEXT.targets[on]}>
       {(id) =>
@@ -69,13 +75,16 @@ function OneOf({ id, choices, target, onTarget }: Omit<TargetProps, 'on'> & { re
 /** What a fault of this kind can be done to. */
 export function useChoices(on: FaultKind['on']): readonly string[] {
   const machines = useMachineNames().filter((name) => name !== CLOUD_HOST);
+  const { mirror } = useSession();
   const cloud = useCloud();
   const addresses = useAddresses();
-  const pods = useKeysOfKind('Pod');
+  const pods = useKeysOfKind(on === 'pod' ? 'Pod' : '');
   switch (on) {
     case 'machine':
       // Workers first: that is what mostly breaks.
       return machines.toSorted((a, b) => Number(a.includes('control-plane')) - Number(b.includes('control-plane')));
+    case 'zone':
+      return zonesOf(machines.flatMap((name) => mirror.machine(name) ?? []));
     case 'component':
       return addresses.filter(canCrash);
     case 'balancer':

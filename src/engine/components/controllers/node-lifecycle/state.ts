@@ -71,15 +71,15 @@ export function createState(): NodeLifecycleState {
   };
 }
 
-const REGION = 'topology.kubernetes.io/region';
-const ZONE = 'topology.kubernetes.io/zone';
+/** The deprecated label counts first. Source: staging/src/k8s.io/component-helpers/node/topology/helpers.go (GetZoneKey) */
+const topology = ({ metadata: { labels = {} } }: Node, name: 'region' | 'zone'): string =>
+  labels[`failure-domain.beta.kubernetes.io/${name}`] ?? labels[`topology.kubernetes.io/${name}`] ?? '';
 
 export function healthOf(node: Node): NodeHealth {
-  const labels = node.metadata.labels ?? {};
   const ready = readyStatus(node);
   const isTainted = hasTaint(node, NOT_READY, 'NoExecute') || hasTaint(node, UNREACHABLE, 'NoExecute');
   return {
-    zone: `${labels[REGION] ?? ''}:${labels[ZONE] ?? ''}`,
+    zone: `${topology(node, 'region')}:${topology(node, 'zone')}`,
     ready,
     isLeftOut: isLeftOut(node),
     isUnsettled: ready === '' ? false : ready !== 'True' || isTainted,

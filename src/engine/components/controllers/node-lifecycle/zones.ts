@@ -75,8 +75,12 @@ function refill(zone: Zone, now: number): number {
   return Math.min(BURST, zone.tokens + ((now - zone.at) / 1000) * zone.qps);
 }
 
-/** A new limiter starts full, unless the old one was used up. */
+/**
+ * A new limiter starts full, unless the old one was used up. With the same rate the old one stays.
+ * Source: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go (SwapLimiter)
+ */
 function withRate(zone: Zone, qps: number, now: number): Zone {
+  if (qps === zone.qps) return { ...zone, tokens: refill(zone, now), at: now };
   return { ...zone, qps, tokens: zone.qps > 0 && refill(zone, now) >= 1 ? BURST : 0, at: now };
 }
 
