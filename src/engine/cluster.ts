@@ -29,6 +29,7 @@ import type {
   UsersView,
 } from '../model/cluster.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../model/node-details.ts';
+import { isLarge } from '../model/sizes.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { Fact } from '../words/facts.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
@@ -39,6 +40,7 @@ import type { YamlDocument } from './api/yaml.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
 import type { ApiServerProcess } from './components/apiserver/state.ts';
 import type { Store } from './components/etcd/state.ts';
+import { switchOn } from './components/kubeadm/bootstrap.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
@@ -49,7 +51,7 @@ import { type Crash, CrashRecovery } from './inputs/crash-recovery.ts';
 import { EventLoop, type Position } from './inputs/event-loop.ts';
 import { FaultScheduler } from './inputs/faults/fault-scheduler.ts';
 import { LAPTOP, type MachineLayout } from './inputs/setup/machines.ts';
-import { type InputState, momentParts, newParts } from './inputs/setup/parts.ts';
+import { type ClusterParts, type InputState, momentParts, newParts } from './inputs/setup/parts.ts';
 import { SharedWatches } from './inputs/shared-watches/groups.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
@@ -57,7 +59,7 @@ import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { type BaseBody, hasType, type Message as KernelMessage } from './kernel/types.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
-import { FrameBuilder } from './observe/frames.ts';
+import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { nodeDetails, serviceRules } from './observe/inside/node.ts';
 import { podDetails } from './observe/inside/pod.ts';
 import { lightBody } from './observe/light-body.ts';
@@ -133,10 +135,30 @@ const MAX_WAIT_MS = 120_000;
 /** At about 20 kB for each pod, this leaves a tab enough memory for the run's past. */
 const PAGE_OBJECT_LIMIT = 10_000;
 
+/** A large cluster has room for its 20,000 pods, their replacements and the objects of its nodes. */
+const LARGE_OBJECT_LIMIT = 40_000;
+
 /** A cluster for a page. With `choices` it generates the names and addresses that a saved run had. */
-export function createCluster(options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster {
-  const cluster = new SimulatedCluster(...newParts(options, choices));
-  cluster.kernel.objectLimit = PAGE_OBJECT_LIMIT;
+export const createCluster = (options: ClusterOptions = {}, choices?: SavedChoices): SimulatedCluster =>
+  forPage(newParts(options, choices));
+
+/**
+ * The same, a little at a time. Each call of the result boots on until `stop` says true, and returns how far that has
+ * come, from 0 to 1, or the cluster.
+ */
+export function bootCluster(
+  options: ClusterOptions,
+  choices?: SavedChoices,
+): (stop: () => boolean) => number | SimulatedCluster {
+  const parts = newParts(options, choices, switchOn);
+  const [kernel] = parts;
+  const start = kernel.now;
+  return (stop) => (start === 0 || kernel.advanceTo(0, stop) ? forPage(parts) : 1 - kernel.now / start);
+}
+
+function forPage(parts: ClusterParts): SimulatedCluster {
+  const cluster = new SimulatedCluster(...parts);
+  cluster.kernel.objectLimit = isLarge(cluster.options) ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
   return cluster;
 }
 
@@ -662,8 +684,8 @@ export class SimulatedCluster implements ActTarget {
 
   // --- observing -------------------------------------------------------------------------------------------------
 
-  observe(listener: (frame: Frame) => void): () => void {
-    const observer = { builder: new FrameBuilder(this.kernel, () => this.store()), listener, marks: [] };
+  observe(listener: (frame: Frame) => void, inspected?: Inspected): () => void {
+    const observer = { builder: new FrameBuilder(this.kernel, () => this.store(), inspected), listener, marks: [] };
     this.observers.add(observer);
     return () => this.observers.delete(observer);
   }

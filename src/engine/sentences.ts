@@ -45,7 +45,7 @@ export interface FaultKind extends Omit<model.FaultKind, 'on'> {
   /** What its target is. Programs switch over this, so the list never grows: see `narrowedTo`. */
   readonly on: 'machine' | 'component' | 'etcd' | 'sides' | 'pod' | 'image' | 'cluster';
   /** A fault on the `cluster` that also takes a target of this kind. */
-  readonly narrowedTo?: 'balancer';
+  readonly narrowedTo?: 'balancer' | 'zone';
   /** What it does, as on a button. */
   readonly title: string;
   /** What it is expected to show, in one or two plain sentences. */
@@ -135,5 +135,5 @@ export const frame = ({ health, ...of }: model.Frame): Frame => ({
 export function faultKind(name: string, kind: model.FaultKind): FaultKind {
   const { title = '', expect = '' } = ENGLISH.faults[name as FaultName] ?? {};
   const { on } = kind;
-  return { ...kind, ...(on === 'balancer' ? { on: 'cluster', narrowedTo: on } : { on }), title, expect };
+  return { ...kind, ...(on === 'balancer' || on === 'zone' ? { on: 'cluster', narrowedTo: on } : { on }), title, expect };
 }

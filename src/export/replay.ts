@@ -4,6 +4,7 @@ import { type LessonCall, type LessonCalls, LessonError } from '../model/lessons
 import type { ClusterOptions } from '../model/options.ts';
 import type { Query, QueryAnswers } from '../model/query.ts';
 import type { LoadReport, Run } from '../model/run.ts';
+import { isFleet, nodeOfView, viewFor } from '../model/view-addresses.ts';
 import { askedScene } from '../scene/answered.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Size } from '../scene/geometry.ts';
@@ -93,7 +94,12 @@ export class Replay {
   }
 
   async scene(view: string, focus: Focus, size: Size): Promise<Scene> {
-    return askedScene((query) => this.query(query), await loadView(view), this.state, focus, size);
+    const node = nodeOfView(view, this.state);
+    if (node !== undefined && isFleet(this.state)) {
+      this.#engine.post({ type: 'inspect', nodes: [node] });
+      await this.pass(this.state.now);
+    }
+    return askedScene((query) => this.query(query), await loadView(viewFor(view, this.state)), this.state, focus, size);
   }
 
   #request<Answer>(message: ToWorker, id: number): Promise<Answer> {

@@ -39,6 +39,8 @@ export const COURSE = {
     'odd-numbers',
     'request',
     'rollout',
+    'large-rollout',
+    'zone-outage',
     'control-plane-down',
     'kubeadm',
     'backup',

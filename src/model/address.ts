@@ -8,3 +8,8 @@ export function componentOf(address: Address): string {
   const at = address.indexOf('@');
   return at < 0 ? address : address.slice(0, at);
 }
+
+/** What runs on every node. */
+export const NODE_AGENTS: readonly string[] = ['machine', 'kubelet', 'containerd', 'cni', 'kindnet', 'kube-proxy'];
+
+export const isNodeAgent = (address: Address): boolean => NODE_AGENTS.includes(componentOf(address));

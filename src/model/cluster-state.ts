@@ -1,3 +1,4 @@
+import type { Pod } from './api/generated/types.ts';
 import type { KubernetesObject } from './api/object.ts';
 import type { ActiveFault, Caption, ComponentView, MachineView, Mark, UsersView } from './cluster.ts';
 
@@ -11,11 +12,15 @@ export interface ClusterState {
   readonly marks: readonly Mark[];
   /** What has just happened, oldest first. */
   readonly captions: readonly Caption[];
+  /** How many of the user's pods there were, oldest first; the last one is of now. */
+  readonly podCounts?: readonly PodCount[];
   object<T extends KubernetesObject = KubernetesObject>(key: string): T | undefined;
   kinds(): readonly string[];
   /** Sorted. */
   keysOfKind(kind: string): readonly string[];
   podsOnNode(node: string): readonly string[];
+  /** Use `podsBy` of pod-groups.ts, which works without it too. */
+  podsBy?(by: 'node' | 'owner'): ReadonlyMap<string, readonly Pod[]>;
   unboundPods(): readonly string[];
   slicesOfService(namespace: string, service: string): readonly string[];
   /** The keys of the objects whose controller has this uid. */
@@ -25,6 +30,15 @@ export interface ClusterState {
   component(address: string): ComponentView | undefined;
   /** The addresses of all components that have ever run. */
   addresses(): readonly string[];
+}
+
+/** A pending pod has no node, and a starting one has a node and has not begun to run. */
+export interface PodCount {
+  readonly at: number;
+  readonly ready: number;
+  readonly unready: number;
+  readonly starting: number;
+  readonly pending: number;
 }
 
 /** The objects that exist among these keys. */

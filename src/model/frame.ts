@@ -13,8 +13,13 @@ export interface Frame {
   readonly full: boolean;
   /** Objects as the API server's store has them, by `Kind/namespace/name`; null: deleted. Each key once. */
   readonly objects: readonly (readonly [key: string, object: KubernetesObject | null])[];
+  /** In a full frame: `objects` has only what differs from the frames before it. */
+  readonly keepsObjects?: boolean;
+  /** All machines; only those that changed if the frame has `gone`. */
   readonly machines: readonly MachineView[];
   readonly components: readonly ComponentView[];
+  /** Names of machines that were removed, and of those whose components are not reported any more. */
+  readonly gone?: { readonly machines: readonly string[]; readonly componentsOn: readonly string[] };
   /** Messages on their way now, periodic ones included (flagged); at most 600, non-periodic first. */
   readonly inFlight: readonly MessageView[];
   /** Non-periodic messages delivered since the last frame, oldest first; at most 400, then the newest. */

@@ -3,6 +3,21 @@ import type { Told } from './story.ts';
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
 export type Speed = number | 'story';
 
+/** How a new cluster begins. */
+export interface Start {
+  readonly playing: boolean;
+  readonly speed: Speed;
+  /** It is shown once so many pods of some example apps are ready. */
+  readonly pods?: number | undefined;
+}
+
+/** How far a large cluster has been made: `done` goes from 0 to 1 for its nodes, and then again for its pods. */
+export interface Progress {
+  readonly of: 'nodes' | 'pods';
+  readonly all: number;
+  readonly done: number;
+}
+
 export interface Playback {
   /** The cluster has as many objects as the page can hold. */
   readonly isFull?: boolean;

@@ -22,9 +22,15 @@ export interface Endpoint {
 }
 
 /** What the EndpointSlices of the Service with this key list. */
-export function endpointsOf(state: ClusterState, service: string): Endpoint[] {
+export function endpointsOf(state: ClusterState, service: string): readonly Endpoint[] {
   const { namespace, name } = splitKey(service);
-  const all = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
+  const slices = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name));
+  const [first] = slices;
+  if (first === undefined) return [];
+  const known = listed.get(first);
+  if (known?.slices.length === slices.length && known.slices.every((one, i) => one === slices[i]))
+    return known.endpoints;
+  const all = slices
     .flatMap((slice) => slice.endpoints ?? [])
     .map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
       ip,
@@ -32,8 +38,13 @@ export function endpointsOf(state: ClusterState, service: string): Endpoint[] {
       pod: targetRef?.kind === 'Pod' ? keyOf('Pod', namespace, targetRef.name ?? '') : undefined,
       isReady: conditions?.ready !== false,
     }));
-  return [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
+  const endpoints = [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
+  listed.set(first, { slices, endpoints });
+  return endpoints;
 }
+
+/** By a Service's first slice. A large Service has thousands of endpoints, and most scenes find them unchanged. */
+const listed = new WeakMap<EndpointSlice, { slices: readonly EndpointSlice[]; endpoints: readonly Endpoint[] }>();
 
 /** Where requests end just now. */
 export interface Destination {

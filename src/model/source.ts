@@ -5,7 +5,7 @@ import type { CompareWith, Difference } from './comparison.ts';
 import type { Frame } from './frame.ts';
 import type { LeaderPosition } from './lead.ts';
 import type { ClusterOptions } from './options.ts';
-import type { HistoryView, Place, Playback, Speed } from './playback.ts';
+import type { HistoryView, Place, Playback, Progress, Speed, Start } from './playback.ts';
 import type { Query, QueryAnswers } from './query.ts';
 import type { LedRun, LoadReport, Run, RunRecord } from './run.ts';
 import type { Beat, Telling } from './story.ts';
@@ -20,7 +20,11 @@ export interface ClusterSource {
   /** Whether there is an engine that takes acts and answers queries. */
   isConnected(): boolean;
   /** Replaces the cluster with a new one. */
-  create(options: ClusterOptions, start: { readonly playing: boolean; readonly speed: Speed }): void;
+  create(options: ClusterOptions, start: Start): void;
+  /** Gives up the cluster that is being made, or the run that is being loaded. */
+  cancel?(): void;
+  /** Names the nodes of a large cluster whose agents are reported in frames. */
+  inspect?(nodes: readonly string[]): void;
   /** Replaces the cluster with the replay of a run. */
   load(run: Run): void;
   /** Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. */
@@ -98,6 +102,8 @@ export type EngineEvent =
   | { readonly type: 'scriptMissing' }
   | ({ readonly type: 'visited' } & BridgeResponse)
   | { readonly type: 'history'; readonly history: HistoryView }
+  /** Without `progress`, the cluster or the run has been cancelled. */
+  | { readonly type: 'making'; readonly progress?: Progress }
   /** How far a run is loaded (0 to 1), or what came of it. */
   | { readonly type: 'loading'; readonly done: number }
   | ({ readonly type: 'loaded'; readonly name: string; readonly error?: string } & LoadReport)

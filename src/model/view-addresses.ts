@@ -1,6 +1,11 @@
+import type { Pod } from './api/generated/types.ts';
+import type { ClusterState } from './cluster-state.ts';
+import { MOST_CARDS } from './sizes.ts';
+
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
 export const VIEW_NAMES = [
   'machines',
+  'fleet',
   'apps',
   'labels',
   'control-plane',
@@ -30,3 +35,18 @@ export const isViewAddress = (address: string): boolean => parseViewAddress(addr
 
 /** Whether a view shows the inside of something, and so has a way out. */
 export const isInside = (address: string): boolean => /^(node\/|pod\/|control-plane)/.test(address);
+
+/** The node that a view shows the inside of, or that its pod is on. */
+export function nodeOfView(address: string, state: ClusterState): string | undefined {
+  if (address.startsWith('node/')) return address.slice('node/'.length);
+  return address.startsWith('pod/') ? state.object<Pod>(`P${address.slice(1)}`)?.spec.nodeName : undefined;
+}
+
+/** Whether the cluster has too many workers to give each a card. */
+export const isFleet = (state: ClusterState): boolean =>
+  state.machineNames().length > MOST_CARDS &&
+  state.machineNames().filter((name) => state.machine(name)?.role === 'worker').length > MOST_CARDS;
+
+/** The view that draws an address: Machines shows a large cluster as a fleet. */
+export const viewFor = (address: string, state: ClusterState): string =>
+  address === 'machines' && isFleet(state) ? 'fleet' : address;

@@ -6,6 +6,7 @@ import { type Template, templateOf } from '../model/api/pod-template.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
 import { WORKLOAD_KINDS } from '../model/kinds.ts';
+import { podsBy } from '../model/pod-groups.ts';
 import { podState } from '../model/pod-status.ts';
 import { viewOf } from '../model/views/components.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
@@ -18,7 +19,7 @@ export interface App {
   readonly object: KubernetesObject;
   readonly isSystem: boolean;
   readonly colour: Colour;
-  /** Oldest first. */
+  /** Oldest first, unless there are hundreds. */
   readonly pods: readonly Pod[];
   /** The newest first; empty unless a pod of an older revision still exists. */
   readonly revisions: readonly Revision[];
@@ -29,6 +30,7 @@ export interface Revision {
   readonly tag: string;
   readonly isOld: boolean;
   readonly pods: readonly Pod[];
+  has(pod: Pod): boolean;
 }
 
 export const keyOfObject = ({ kind, metadata }: KubernetesObject): string =>
@@ -41,33 +43,43 @@ export const byAge = (one: KubernetesObject, other: KubernetesObject): number =>
 
 const compare = (one = '', other = ''): number => (one < other ? -1 : one > other ? 1 : 0);
 
+/** More pods than this are only counted, so sorting them would be wasted. */
+const MOST_SORTED = 300;
+
+export const oldestFirst = (pods: readonly Pod[]): readonly Pod[] =>
+  pods.length > MOST_SORTED ? pods : pods.toSorted(byAge);
+
+/** The pods of each of a workload's controllers: itself, or its ReplicaSets or Jobs. */
+type Groups = readonly (readonly Pod[])[];
+
+const joined = (groups: Groups): readonly Pod[] => oldestFirst(([] as Pod[]).concat(...groups));
+
 /** An index of a cluster's workloads, made once for a scene. */
 export class Apps {
   /** In the order of their creation. */
   readonly all: readonly App[];
   readonly #state: ClusterState;
   readonly #byKey = new Map<string, App>();
-  readonly #revisions = new Map<Pod, Revision>();
 
   constructor(state: ClusterState) {
     this.#state = state;
-    const pods = new Map<KubernetesObject, Pod[]>();
+    const groups = new Map<KubernetesObject, (readonly Pod[])[]>();
     for (const kind of WORKLOAD_KINDS)
       for (const object of objectsOf(state, state.keysOfKind(kind)))
-        if (this.#ownerOf(object) === undefined) pods.set(object, []);
-    for (const pod of objectsOf<Pod>(state, state.keysOfKind('Pod'))) {
-      const root = this.#rootOf(pod);
-      if (pods.get(root)?.push(pod) === undefined) pods.set(root, [pod]);
+        if (this.#ownerOf(object) === undefined) groups.set(object, []);
+    for (const pods of podsBy(state, 'owner').values()) {
+      const root = this.#rootOf(pods[0] as Pod);
+      if (root === pods[0]) for (const pod of pods) groups.set(pod, [[pod]]);
+      else if (groups.get(root)?.push(pods) === undefined) groups.set(root, [pods]);
     }
     const taken = new Set<Colour>();
-    this.all = [...pods.keys()].sort(byAge).map((object) => {
+    this.all = [...groups.keys()].sort(byAge).map((object) => {
       const key = keyOfObject(object);
-      const own = pods.get(object)?.sort(byAge) ?? [];
+      const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
       const colour = isSystem ? SYSTEM_COLOUR : colourFor(object.metadata.name, taken);
-      const app = { key, object, isSystem, colour, pods: own, revisions: revisionsOf(state, object, own) };
+      const app = { key, object, isSystem, colour, pods: joined(own), revisions: revisionsOf(state, object, own) };
       this.#byKey.set(key, app);
-      for (const revision of app.revisions) for (const pod of revision.pods) this.#revisions.set(pod, revision);
       return app;
     });
   }
@@ -80,16 +92,20 @@ export class Apps {
     return this.#byKey.get(keyOfObject(this.#rootOf(object)));
   }
 
+  ofPod(pod: Pod): App | undefined {
+    return this.#byKey.get(keyOfObject(this.#rootOf(pod)));
+  }
+
   /** Undefined unless the pod's workload is in the middle of a rollout. */
   revisionOf(pod: Pod): Revision | undefined {
-    return this.#revisions.get(pod);
+    return this.ofPod(pod)?.revisions.find(({ has }) => has(pod));
   }
 
   /** How a pod is drawn. Nobody knows how it is while its node is off or silent. */
   styleOf(pod: Pod): PodStyle {
     const node = pod.spec.nodeName;
-    const colour = this.#byKey.get(keyOfObject(this.#rootOf(pod)))?.colour ?? SYSTEM_COLOUR;
-    const isOld = this.#revisions.get(pod)?.isOld;
+    const { colour = SYSTEM_COLOUR, revisions } = this.ofPod(pod) ?? {};
+    const isOld = revisions?.find(({ has }) => has(pod))?.isOld;
     const { look } = podState(pod);
     const isOver = look === 'terminating' || look === 'succeeded' || look === 'failed';
     if (node === undefined || isOver) return { colour, isOld, look };
@@ -146,7 +162,7 @@ export function selects({ metadata, spec }: Service, { object, pods }: App): boo
 
 const REVISION = 'deployment.kubernetes.io/revision';
 
-function revisionsOf(state: ClusterState, workload: KubernetesObject, pods: readonly Pod[]): Revision[] {
+function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: Groups): Revision[] {
   const { kind, metadata } = workload;
   const owned = objectsOf<ReplicaSet | ControllerRevision>(state, state.ownedBy(metadata.uid ?? '').filter(isRevision));
   const numberOf = (one: ReplicaSet | ControllerRevision): number =>
@@ -162,7 +178,12 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, pods: read
     .sort(
       (a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a),
     )
-    .map((one, i) => ({ number: numberOf(one), isOld: i > 0, pods: pods.filter((pod) => isOf(one, pod)) }))
+    .map((one, i) => {
+      const has = (pod: Pod): boolean => isOf(one, pod);
+      const own =
+        kind === 'Deployment' ? byOwner.filter(([pod]) => has(pod as Pod)) : byOwner.map((all) => all.filter(has));
+      return { number: numberOf(one), isOld: i > 0, pods: joined(own), has };
+    })
     .filter((one) => !one.isOld || one.pods.length > 0);
   if (groups.length < 2) return [];
   const images = groups.map((one) => (one.pods[0] ?? templateOf(workload))?.spec.containers.map(({ image }) => image));

@@ -25,6 +25,8 @@ export interface Focus {
   readonly isNarrowed?: boolean;
   /** The labels that the editor points at, as `app=web`. */
   readonly labels?: readonly string[];
+  /** The node whose tile is under the pointer or the arrow keys. */
+  readonly lens?: string;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
@@ -54,41 +56,61 @@ export function boxesFor(address: string): readonly string[] {
 /** Who does what in the current step, by the ids of boxes. */
 export class Roles {
   readonly #acting = new Set<string>();
-  readonly #concerned = new Set<string>();
+  readonly #ofStep: StepRoles | undefined;
   readonly #numbered: readonly string[];
 
   constructor({ step, points = [], numbered = [] }: Focus) {
     this.#numbered = numbered;
     for (const name of points) this.#acting.add(name === 'cloud' ? 'cloud-controller-manager' : name);
     if (step === undefined) return;
-    if (step.isOfRequests) this.#acting.add('users');
-    for (const address of step.actors) {
-      const isOfNode = componentOf(address) === 'machine';
-      for (const id of boxesFor(address)) if (isOfNode || !id.startsWith('node/')) this.#acting.add(id);
-    }
+    this.#ofStep = rolesIn(step);
     for (const address of step.parts) if (numbered.includes(componentOf(address))) this.#acting.add(address);
-    // The lanes already show which nodes and pods the requests reach.
-    const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
-    for (const key of objects) this.#concerned.add(key.replace(/^Node\/\//, 'node/'));
+  }
+
+  #isActing(id: string): boolean {
+    return this.#acting.has(id) || this.#ofStep?.acting.has(id) === true;
   }
 
   /** An agent of one node is asked for by its address, and a part of the control plane by its name. */
   acts(id: string): boolean {
-    return this.#acting.has(id) || this.#numbered.includes(id);
+    return this.#isActing(id) || this.#numbered.includes(id);
   }
 
   /** A lesson may point at all the kubelets at once. */
   agentActs(address: string, focus: Focus): boolean {
-    return this.#acting.has(address) || focus.points?.includes(componentOf(address)) === true;
+    return this.#isActing(address) || focus.points?.includes(componentOf(address)) === true;
   }
 
   /** Whether the step is about this object or machine. */
   concerns(id: string): boolean {
-    return this.#concerned.has(id) || this.#acting.has(id);
+    return this.#ofStep?.concerned.has(id) === true || this.#isActing(id);
   }
 
   /** The number of the sentence's line that is about a component. */
   numberOf(component: string): number | undefined {
     return this.#numbered.indexOf(component) + 1 || undefined;
   }
+}
+
+interface StepRoles {
+  readonly acting: ReadonlySet<string>;
+  readonly concerned: ReadonlySet<string>;
+}
+
+/** A step in a large cluster is about thousands of objects, and is drawn many times. */
+const stepRoles = new WeakMap<Step, StepRoles>();
+
+function rolesIn(step: Step): StepRoles {
+  const known = stepRoles.get(step);
+  if (known !== undefined) return known;
+  const acting = new Set(step.isOfRequests ? ['users'] : []);
+  for (const address of step.actors) {
+    const isOfNode = componentOf(address) === 'machine';
+    for (const id of boxesFor(address)) if (isOfNode || !id.startsWith('node/')) acting.add(id);
+  }
+  // The lanes already show which nodes and pods the requests reach.
+  const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
+  const roles = { acting, concerned: new Set(objects.map((key) => key.replace(/^Node\/\//, 'node/'))) };
+  stepRoles.set(step, roles);
+  return roles;
 }

@@ -51,13 +51,32 @@ export interface Box extends Rect {
   readonly isActive?: boolean;
   /** A pod that is being started: when it appears or its `place` changes, it travels there along these points. */
   readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
+  /** Nodes that are too many to be boxes. They lie on its marks, and the stage paints them on a canvas. */
+  readonly tiles?: Tiles;
 }
+
+/** Square cells in rows, from a point in their box. Each stands for a node, and behaves as its box would. */
+export interface Tiles extends Point {
+  readonly label: string;
+  readonly pitch: number;
+  readonly columns: number;
+  readonly nodes: readonly string[];
+  /** For each node, in its cell's coordinates. Cells that look the same share one array, also between scenes. */
+  readonly looks: readonly (readonly Mark[])[];
+}
+
+/** The corner of a cell, in the coordinates of its box. */
+export const cellAt = ({ x, y, pitch, columns }: Omit<Tiles, 'label' | 'nodes' | 'looks'>, index: number): Point => ({
+  x: x + (index % columns) * pitch,
+  y: y + Math.floor(index / columns) * pitch,
+});
 
 /** What a control in the picture does. The page carries it out. */
 export type Action =
   | { readonly do: 'create' }
   | { readonly do: 'terminal' }
   | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
+  | { readonly do: 'cut-zone'; readonly zone: string }
   /** Dragged by `step` pixels for each replica. */
   | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly step: number }
   | { readonly do: 'send-requests'; readonly service: string }
@@ -132,6 +151,8 @@ export interface Wire {
   readonly points: readonly Point[];
   /** Components' messages travel on `control` wires, and users' requests on `requests` wires. */
   readonly carries?: 'control' | 'requests';
+  /** It carries the messages of all these machines, which have no boxes of their own. */
+  readonly machines?: readonly string[];
   /** Where requests are split among Services: the keys of the pods that this wire's requests go on to. */
   readonly pods?: readonly string[];
   readonly colour: Colour;

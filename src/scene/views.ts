@@ -21,6 +21,10 @@ async function apps(): Promise<ViewMaker> {
 /** A view that is not on the first screen is loaded on first use. */
 const VIEWS: Readonly<Record<ViewName, () => ViewMaker | Promise<ViewMaker>>> = {
   machines: () => () => machinesView,
+  fleet: async () => {
+    const { fleetView } = await import('./fleet/index.ts');
+    return () => fleetView;
+  },
   apps,
   labels: () =>
     import('./labels/index.ts').then(

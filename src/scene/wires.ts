@@ -1,5 +1,5 @@
 /** Wires between components: which of them a step travels, and which of them a fault has broken. */
-import { componentOf } from '../model/address.ts';
+import { componentOf, hostOf, isNodeAgent } from '../model/address.ts';
 import type { ActiveFault, MessageView } from '../model/cluster.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
 import { isBetween, LINK_FAULTS } from '../model/links.ts';
@@ -27,9 +27,14 @@ export function router(wires: readonly Wire[]): (from: string, to: string) => Ro
     routes.set(`${wire.from} ${wire.to}`, { wire, isBack: false });
     routes.set(`${wire.to} ${wire.from}`, { wire, isBack: true });
   }
+  const shared = wires.filter(({ machines }) => machines !== undefined);
+  const idsOf = (address: string): readonly string[] => {
+    const wire = isNodeAgent(address) && shared.find(({ machines }) => machines?.includes(hostOf(address)));
+    return wire ? [wire.from] : boxesFor(address);
+  };
   return (from, to) => {
-    for (const start of boxesFor(from)) {
-      for (const end of boxesFor(to)) {
+    for (const start of idsOf(from)) {
+      for (const end of idsOf(to)) {
         const route = routes.get(`${start} ${end}`);
         if (route !== undefined) return route;
       }

@@ -36,9 +36,9 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
   };
 
   /** Shows the default cluster as the build recorded it, until the engine reports the same. */
-  const showRecorded = async ({ options, playing, speed }: Create): Promise<void> => {
+  const showRecorded = async ({ options, playing, speed, pods }: Create): Promise<void> => {
     const turn = ++clustersRequested;
-    if (hasAnswered || !isRecorded(options)) return;
+    if (hasAnswered || pods || !isRecorded(options)) return;
     const recorded = await recordedFrame();
     if (recorded === undefined || hasAnswered || clustersRequested !== turn) return;
     const playback = { playing, speed, rate: 0 };
@@ -79,6 +79,8 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
     },
     isConnected: () => line !== undefined,
     create: (options, start) => send({ type: 'create', options, ...start }),
+    cancel: () => send({ type: 'cancel' }),
+    inspect: (nodes) => configure({ type: 'inspect', nodes }),
     load: (run) => send({ type: 'load', run }),
     input: (input) => request((id) => ({ type: 'input', id, input, still: prefersReducedMotion() })),
     query: (query) => request((id) => ({ type: 'query', id, query })),

@@ -1,4 +1,5 @@
 import engineUrl from './engine.worker.ts?worker&url';
+import { joinPieces, type Piece } from './frame-pieces.ts';
 import type { EngineScope } from './open.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 
@@ -79,7 +80,8 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
 function inWorker(addressOf: () => string): Way {
   return (hear, fail) => {
     const worker = new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
-    worker.onmessage = (event: MessageEvent<FromWorker>) => hear(event.data);
+    const join = joinPieces(hear);
+    worker.onmessage = (event: MessageEvent<Piece>) => join(event.data);
     // What goes wrong once it speaks, it says itself.
     worker.onerror = (event) => fail(event.message || 'the worker could not be started');
     return { post: (message) => worker.postMessage(message), close: () => worker.terminate() };

@@ -1,3 +1,4 @@
+import { piecesOf } from './frame-pieces.ts';
 import { type EngineScope, openEngine } from './open.ts';
 import { allowParts } from './part-scripts.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
@@ -9,7 +10,9 @@ if ('document' in self) {
   (self as EngineScope).openEngine = openEngine;
 } else {
   const scope = self as unknown as DedicatedWorkerGlobalScope;
-  const tell = openEngine((message) => scope.postMessage(message));
+  const tell = openEngine((message) => {
+    for (const piece of piecesOf(message)) scope.postMessage(piece);
+  });
   scope.onmessage = (event: MessageEvent<ToWorker>) => tell(event.data);
   scope.postMessage({ type: 'alive' } satisfies FromWorker);
 }

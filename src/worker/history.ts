@@ -22,6 +22,8 @@ const KEPT_EVERY_MS = 30;
 const KEPT_EVERY_MESSAGES = 3_000;
 /** A moment of a large cluster costs more: keeping it must stay a small part of the work. */
 const WORK_PER_COST = 6;
+/** A cluster with more machines than this keeps its moments less often, because each is larger. */
+const MACHINES_PER_SHARE = 70;
 /** Up to so much work, going to a moment counts as quick. */
 const QUICK_MS = 4 * KEPT_EVERY_MS;
 /** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
@@ -326,7 +328,11 @@ export class History {
 
   private isKeepingDue(): boolean {
     const messages = this.current.end.after - this.last(this.current).after;
-    return this.work >= Math.max(KEPT_EVERY_MS, this.cost * WORK_PER_COST) || messages >= KEPT_EVERY_MESSAGES;
+    const factor = Math.ceil(this.cluster.kernel.machines.size / MACHINES_PER_SHARE);
+    return (
+      this.work >= Math.max(KEPT_EVERY_MS * factor, this.cost * WORK_PER_COST) ||
+      messages >= KEPT_EVERY_MESSAGES * factor ** 2
+    );
   }
 
   /** Keeps the newest moment. */

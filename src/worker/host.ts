@@ -1,11 +1,13 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
-import type { SavedChoices } from '../model/choices.ts';
+import { isLarge, MOST_WORKERS, workersOf } from '../model/sizes.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
+import { type ClusterOrder, Making } from './making.ts';
+import { PageObjects } from './page-objects.ts';
 import { Player, TICK_MS } from './player.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, Run, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
@@ -22,7 +24,11 @@ const BUDGET_MS = 24;
 const CHECK_EVERY = 64;
 
 /** Any other message comes from the user, and ends the following of another page. */
-const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible']);
+const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible', 'inspect']);
+/** While a cluster is made, any other message waits for it. */
+const WHILE_MAKING: ReadonlySet<ToWorker['type']> = new Set(['create', 'load', 'cancel', 'visible']);
+/** Real time between two reports of progress. */
+const PROGRESS_MS = 200;
 
 type Post = (message: FromWorker) => void;
 
@@ -39,6 +45,12 @@ export class Host {
   private history: History | undefined;
   private comparison: SideBySide | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
+  private making: { readonly job: Making; done(history: History): void } | undefined;
+  private readonly waiting: ToWorker[] = [];
+  private progressAt = Number.NEGATIVE_INFINITY;
+  private inspected: readonly string[] = [];
+  /** Only for a large cluster. */
+  private pageObjects: PageObjects | undefined;
   /** How often a cluster was made or loaded. */
   private run = 0;
   /** What of the history's changes the page knows. */
@@ -78,12 +90,22 @@ export class Host {
   }
 
   private handle(message: ToWorker): void {
+    if (this.making !== undefined && !WHILE_MAKING.has(message.type)) return void this.waiting.push(message);
     if (!WHILE_LED.has(message.type)) this.follower = undefined;
     switch (message.type) {
       case 'create':
-        this.player.playing = message.playing;
-        this.player.setSpeed(message.speed, undefined);
-        this.create(message.options);
+        this.make(message, (history) => {
+          this.player.playing = message.playing;
+          this.player.setSpeed(message.speed, undefined);
+          this.begin(history);
+        });
+        break;
+      case 'cancel':
+        this.cancel();
+        break;
+      case 'inspect':
+        this.inspected = message.nodes;
+        if (this.pageObjects !== undefined) this.cluster?.publish();
         break;
       case 'input':
         this.input(message);
@@ -135,7 +157,7 @@ export class Host {
         this.player.pause();
         this.follower ??= new Follower({
           story: this.player.story,
-          create: (options, choices) => this.create(options, choices),
+          create: (options, choices) => this.begin(this.historyOf(createCluster(options, choices))),
           show: () => this.show(),
         });
         this.follower.hear(message.lead, message.run);
@@ -169,18 +191,52 @@ export class Host {
     return reply;
   }
 
-  private create(options: ClusterOptions, choices?: SavedChoices): History {
+  /** A small cluster is made at once, and a large one between ticks. */
+  private make(order: ClusterOrder, done: (history: History) => void): void {
+    const { options, choices, pods } = order;
+    this.loading = undefined;
+    if (workersOf(options) > MOST_WORKERS) throw new RangeError(`the page holds at most ${MOST_WORKERS} workers`);
+    if (isLarge(options) || pods) this.making = { job: new Making(order, (cluster) => this.historyOf(cluster)), done };
+    else this.endMaking(() => done(this.historyOf(createCluster(options, choices))));
+  }
+
+  private makeOn(making: NonNullable<Host['making']>): void {
+    const made = making.job.goOn(this.budget());
+    if (made instanceof History) this.endMaking(() => making.done(made));
+    else if (this.clock.now() - this.progressAt >= PROGRESS_MS) {
+      this.progressAt = this.clock.now();
+      this.post({ type: 'making', progress: made });
+    }
+  }
+
+  private endMaking(last: () => void): void {
+    this.making = undefined;
+    last();
+    for (const message of this.waiting.splice(0)) this.receive(message);
+  }
+
+  /** The cluster from before goes on. If there was none, the default one takes the place. */
+  private cancel(): void {
+    if (this.making === undefined && this.loading === undefined) return;
+    this.loading = undefined;
+    this.post({ type: 'making' });
+    this.endMaking(() => this.history ?? this.begin(this.historyOf(createCluster({ seed: 1 }))));
+  }
+
+  /** Shows another run in the place of this one. */
+  private begin(history: History, record?: RunRecord): History {
     const before = this.history;
-    this.history = this.historyOf(createCluster(options, choices));
-    this.options = options;
+    this.history = history;
+    this.options = history.cluster.options;
+    this.pageObjects = isLarge(this.options) ? new PageObjects() : undefined;
     this.loading = undefined;
     this.player.story.forget();
     this.stopComparing();
     this.run++;
     this.told = -1;
-    this.show();
+    this.show(record);
     before?.close();
-    return this.history;
+    return history;
   }
 
   private historyOf(cluster: SimulatedCluster): History {
@@ -202,7 +258,7 @@ export class Host {
   // --- time ------------------------------------------------------------------------------------------------------
 
   private get moving(): boolean {
-    if (this.loading !== undefined || this.comparison?.isBehind) return true;
+    if (this.making !== undefined || this.loading !== undefined || this.comparison?.isBehind) return true;
     return this.history !== undefined && this.visible && (this.follower?.isBusy || this.player.isGoing(this.history));
   }
 
@@ -211,9 +267,8 @@ export class Host {
     this.ticking = true;
     this.lastTick = this.clock.now();
     const isAlone = this.loading === undefined && this.comparison === undefined && this.follower === undefined;
-    this.clock.after(isAlone && this.history !== undefined ? this.player.tickMs(this.history) : TICK_MS, () =>
-      this.tick(),
-    );
+    const restMs = isAlone && this.history !== undefined ? this.player.tickMs(this.history) : TICK_MS;
+    this.clock.after(this.making !== undefined || this.loading !== undefined ? 0 : restMs, () => this.tick());
   }
 
   private tick(): void {
@@ -221,7 +276,8 @@ export class Host {
     if (!this.moving) return;
     const real = Math.min(this.clock.now() - this.lastTick, MAX_TICK_MS);
     this.work((stop) => {
-      if (this.loading !== undefined) this.loadOn();
+      if (this.making !== undefined) this.makeOn(this.making);
+      else if (this.loading !== undefined) this.loadOn();
       else if (this.comparison?.isBehind) this.comparison.follow(stop, this.player.playing);
       else (this.follower?.isBusy ? this.follower : this.player).advance(this.history as History, real, stop);
     });
@@ -309,24 +365,27 @@ export class Host {
     this.unobserve?.();
     const epoch = ++this.epoch;
     const { cluster } = history;
-    this.player.story.find(history);
+    this.player.findStory(history);
     let first = record;
-    this.unobserve = cluster.observe((frame) => {
-      const newest = Math.max(history.newest, frame.now);
-      const place = { run: this.run, branch: history.branch, newest, fresh: !history.isReplaying };
-      const message = {
-        type: 'frame',
-        epoch,
-        frame: this.bridgeClients.slowReplay.over(frame),
-        playback: {
-          ...(this.follower ?? this.player).playback(this.history as History),
-          ...(cluster.isFull && { isFull: true }),
-        },
-        place,
-      } as const;
-      this.post(first === undefined ? message : { ...message, record: first });
-      first = undefined;
-    });
+    this.unobserve = cluster.observe(
+      (frame) => {
+        const newest = Math.max(history.newest, frame.now);
+        const place = { run: this.run, branch: history.branch, newest, fresh: !history.isReplaying };
+        const message = {
+          type: 'frame',
+          epoch,
+          frame: this.bridgeClients.slowReplay.over(this.pageObjects?.reduce(frame) ?? frame),
+          playback: {
+            ...(this.follower ?? this.player).playback(this.history as History),
+            ...(cluster.isFull && { isFull: true }),
+          },
+          place,
+        } as const;
+        this.post(first === undefined ? message : { ...message, record: first });
+        first = undefined;
+      },
+      () => this.inspected,
+    );
     cluster.publish();
     this.tellHistory();
   }
@@ -351,10 +410,10 @@ export class Host {
   }
 
   private load(run: Run): void {
-    this.loading = undefined;
     try {
-      const history = this.historyOf(createCluster(run.options, run.choices));
-      this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
+      this.make({ options: run.options, choices: run.choices }, (history) => {
+        this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
+      });
     } catch (error) {
       const message = `the cluster of this run cannot be made: ${sentenceOf(error)}`;
       this.post({ type: 'loaded', name: run.name, error: message });
@@ -382,15 +441,8 @@ export class Host {
     const report = replay.report();
     history.rename(history.branch, run.name);
     if (run.shown !== undefined) history.seek(run.shown);
-    this.stopComparing();
-    const before = this.history;
-    this.history = history;
-    this.options = run.options;
-    this.run++;
     this.player.playing = false;
-    this.player.story.forget();
-    this.show(record.take());
-    before?.close();
+    this.begin(history, record.take());
     this.post({ type: 'loaded', name: run.name, ...report });
   }
 
@@ -400,6 +452,7 @@ export class Host {
     this.post({ type: 'stopped', message: sentenceOf(error), run: runOf(this.history, this.options) });
     this.history?.close();
     this.history = undefined;
+    this.endMaking(() => {});
   }
 }
 

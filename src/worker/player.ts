@@ -1,4 +1,5 @@
 import type { Message } from '../engine/cluster.ts';
+import { isLarge } from '../model/sizes.ts';
 import type { History } from './history.ts';
 import { type Skip, skipOf } from './pace.ts';
 import type { Playback, Speed } from './protocol.ts';
@@ -59,6 +60,12 @@ export class Player {
     if (isTold && history !== undefined) this.story.find(history);
   }
 
+  /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
+  findStory(history: History): void {
+    if (this.speed === 'story' || !isLarge(history.cluster.options)) this.story.find(history);
+    else this.story.leave(undefined);
+  }
+
   play(): void {
     this.playing = true;
     this.story.release();
@@ -116,7 +123,7 @@ export class Player {
     this.steppedFrom = now;
     history.advanceTo(now + STEP_LIMIT_MS, shows);
     this.steppedFrom = undefined;
-    this.story.find(history);
+    this.findStory(history);
   }
 
   /** What the page is told with a frame of that time. */

@@ -7,7 +7,7 @@ import type { BridgeRequest } from '../model/bridge.ts';
 import type { ClusterOptions } from '../model/cluster.ts';
 import type { CompareWith } from '../model/comparison.ts';
 import type { LeaderPosition } from '../model/lead.ts';
-import type { Speed } from '../model/playback.ts';
+import type { Speed, Start } from '../model/playback.ts';
 import type { Query, QueryAnswers } from '../model/query.ts';
 import type { LedRun, Run } from '../model/run.ts';
 import type { EngineEvent } from '../model/source.ts';
@@ -22,7 +22,11 @@ export type * from '../model/run.ts';
 export type { Input };
 
 export type ToWorker =
-  | { readonly type: 'create'; readonly options: ClusterOptions; readonly playing: boolean; readonly speed: Speed }
+  | ({ readonly type: 'create'; readonly options: ClusterOptions } & Start)
+  /** Give up the cluster that is being made, or the run that is being loaded. */
+  | { readonly type: 'cancel' }
+  /** The nodes of a large cluster whose agents are reported in frames. */
+  | { readonly type: 'inspect'; readonly nodes: readonly string[] }
   /** With `still` the first beat of what follows is told at once: without its motion, or with it. */
   | { readonly type: 'input'; readonly id: number; readonly input: Input; readonly still?: boolean }
   | { readonly type: 'play' }

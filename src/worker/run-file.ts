@@ -1,4 +1,5 @@
 import type { SavedChoices } from '../model/choices.ts';
+import { MOST_WORKERS } from '../model/sizes.ts';
 import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 
@@ -10,7 +11,7 @@ const MIB = 1024 * 1024;
 /** Beyond this the ticks of virtual time are no longer exact. At the highest speed the page gets there in 100 days. */
 const MAX_UNTIL_MS = 2 ** 43;
 /** What a run from a stranger may ask of this machine. */
-const MAX_MACHINES = 200;
+const MAX_MACHINES = MOST_WORKERS + 14;
 
 /** What is wrong with a run that somebody gave us, as a sentence. */
 class RunError extends Error {

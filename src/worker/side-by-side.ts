@@ -62,7 +62,10 @@ export class SideBySide {
     this.unobserve();
     this.shown = cluster;
     const epoch = this.stage.nextEpoch();
-    this.unobserve = cluster.observe((frame: Frame) => this.stage.post({ type: 'otherFrame', epoch, frame }));
+    this.unobserve = cluster.observe(
+      (frame: Frame) => this.stage.post({ type: 'otherFrame', epoch, frame }),
+      () => [],
+    );
     cluster.publish();
   }
 

@@ -1,4 +1,5 @@
 import { Lookahead } from '../engine/cluster.ts';
+import { isLarge } from '../model/sizes.ts';
 import type { Beat, Telling, Told } from '../model/story.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
@@ -90,7 +91,8 @@ export class Storyteller {
     this.branch = branch;
     if (line === undefined) {
       // Nobody has told of it yet, as in a run that was opened: it began with what was done last.
-      const since = history.lastActAt;
+      // In a large cluster, going through that again would take as long as it did the first time.
+      const since = isLarge(cluster.options) ? undefined : history.lastActAt;
       this.leave(undefined);
       if (since !== undefined) this.tellFrom(history, since);
       else if (history.isPast || !cluster.settled) this.tellFrom(history, now);
@@ -111,7 +113,8 @@ export class Storyteller {
     this.isFinding = true;
   }
 
-  private leave(line: Line | undefined): void {
+  /** Goes on with another story, or with none. */
+  leave(line: Line | undefined): void {
     this.line = line;
     this.place = -1;
     this.isFinding = false;

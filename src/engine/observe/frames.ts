@@ -1,18 +1,18 @@
+import { isNodeAgent, NODE_AGENTS } from '../../model/address.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { bytes, cpuMillis } from '../../model/api/quantity.ts';
-import type { Caption, ComponentView, Frame, MachineView, Mark, MessageView } from '../../model/cluster.ts';
+import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
+import { MOST_CARDS } from '../../model/sizes.ts';
 import { distinctKindOf } from '../api/kinds/index.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
-import { LAPTOP } from '../inputs/setup/machines.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MAX_FRAME_HAPPENED, MAX_FRAME_IN_FLIGHT } from '../kernel/limits.ts';
-import type { Machine, Message } from '../kernel/types.ts';
+import { hostOf, type Message } from '../kernel/types.ts';
 import { sharersOf } from '../traffic/packets/shared-rules.ts';
 import { componentView } from './component-view.ts';
 import { health } from './health.ts';
 import { viewMessage } from './labels.ts';
+import { MachineViews } from './machine-views.ts';
 import { narrate } from './narrate/index.ts';
 
 /** Virtual time between two health checks; ten times as much in large clusters. */
@@ -41,6 +41,15 @@ const SAME_OUTAGE_MS = 60_000;
 const OUTAGES: ReadonlySet<string> = new Set(['connectionRefused', 'connectionLost', 'etcdError']);
 const MAX_SAID = 500;
 
+const MOST_DETAILED = 6;
+/** A brief frame has a sample of its messages and captions: nobody can follow more. */
+const BRIEF_MESSAGES = 24;
+const BRIEF_CAPTIONS = 4;
+const NONE: ReadonlySet<string> = new Set();
+
+/** The names of the nodes that a page's reader is looking at. An observer that has this gets only machines that changed. */
+export type Inspected = () => readonly string[];
+
 interface MayLead {
   readonly election?: { readonly leading: boolean };
 }
@@ -63,7 +72,12 @@ export class FrameBuilder {
   private readonly kernel: Kernel;
   private readonly store: () => Store | undefined;
 
-  constructor(kernel: Kernel, store: () => Store | undefined) {
+  private readonly inspected: Inspected | undefined;
+  private readonly machines = new MachineViews();
+  private wereDetailed = NONE;
+
+  constructor(kernel: Kernel, store: () => Store | undefined, inspected?: Inspected) {
+    this.inspected = inspected;
     this.kernel = kernel;
     this.store = store;
     kernel.log.keepsFloods = true;
@@ -74,11 +88,12 @@ export class FrameBuilder {
     this.touched.add(message.to);
     if (message.body.type === 'machineNews' && message.body.isNewData) this.revision = -1;
     if (message.periodic) return;
-    if (!this.isTold(message) && !this.isForStandby(message))
+    const { isBrief } = this;
+    if (!this.isTold(message) && !(isBrief && this.captions.length >= BRIEF_CAPTIONS) && !this.isForStandby(message))
       for (const caption of narrate(message, this.kernel))
         this.tell(caption, OUTAGES.has(message.body.type) ? SAME_OUTAGE_MS : SAME_MS);
     if (message.from === message.to) return;
-    if (this.happened.length < MAX_FRAME_HAPPENED) this.happened.push(this.view(message));
+    if (this.happened.length < (isBrief ? BRIEF_MESSAGES : MAX_FRAME_HAPPENED)) this.happened.push(this.view(message));
   }
 
   /** Each of several API servers hears of every write; the first to hear is told. */
@@ -133,7 +148,12 @@ export class FrameBuilder {
     usersSince: (since: number) => Frame['users'],
   ): Frame {
     const store = this.store();
-    const full = this.revision < 0 || this.isBehind(this.revision);
+    const wasBrief = this.isBrief;
+    const { changed, removed } = this.machines.update(this.kernel);
+    const full = this.revision < 0 || this.isBehind(this.revision) || this.isBrief !== wasBrief;
+    const hasChangesOnly = !full && this.inspected !== undefined;
+    const detailed = this.detailed(faults);
+    const componentsOn = [...this.wereDetailed].filter((name) => !detailed.has(name));
     const objects = full ? this.allObjects() : this.changedObjects();
     const { kernel } = this;
     const users = usersSince(full ? kernel.now : this.takenAt);
@@ -141,8 +161,9 @@ export class FrameBuilder {
       now: kernel.now,
       full,
       objects,
-      machines: this.machines(),
-      components: this.components(full),
+      machines: hasChangesOnly ? changed : this.machines.all,
+      components: this.components(full, detailed),
+      ...(hasChangesOnly && { gone: { machines: removed, componentsOn } }),
       inFlight: this.inFlight(),
       happened: this.happened.splice(0),
       captions: this.captions.splice(0),
@@ -158,6 +179,7 @@ export class FrameBuilder {
     this.takenAt = kernel.now;
     this.revision = store?.revision ?? this.revision;
     this.touched.clear();
+    this.wereDetailed = detailed;
     return frame;
   }
 
@@ -203,30 +225,32 @@ export class FrameBuilder {
     return { health: lines };
   }
 
-  private machines(): MachineView[] {
-    const running = new Map<string, string[]>();
-    for (const { host, component } of this.kernel.processes.values()) {
-      const there = running.get(host);
-      if (there) there.push(component);
-      else running.set(host, [component]);
-    }
-    const inCluster = [...this.kernel.machines.values()].filter(
-      ({ name, config }) => name !== LAPTOP && !(config as MachineConfig).isRemoved,
-    );
-    return inCluster.map((machine) => this.machine(machine, running.get(machine.name) ?? []));
+  /** Whether a page watches a cluster that is too large for it to know all about every node. */
+  private get isBrief(): boolean {
+    return this.inspected !== undefined && this.machines.workers > MOST_CARDS;
   }
 
-  private machine({ config, powered, boots }: Machine, running: readonly string[]): MachineView {
-    const { name, role, internalIP, zone, cpu, memory } = config as MachineConfig;
-    const size = { cpuMillis: cpuMillis(cpu), memoryBytes: bytes(memory) };
-    return { name, role, powered, boots, internalIP, ...(zone && { zone }), running, ...size };
+  /** The workers whose agents a brief frame reports: those that the reader looks at, and some that a fault names. */
+  private detailed(faults: Frame['faults']): ReadonlySet<string> {
+    if (!this.isBrief) return NONE;
+    const broken = faults.flatMap(({ fault }) => fault.target ?? []).map(hostOf);
+    const names = [...(this.inspected?.() ?? []), ...broken].filter((name) => this.machines.isWorker(name));
+    return new Set(names.slice(0, MOST_DETAILED));
   }
 
-  private components(full: boolean): ComponentView[] {
+  private components(full: boolean, detailed: ReadonlySet<string>): ComponentView[] {
     for (const address of [...this.touched])
       for (const sharer of sharersOf(this.kernel, address)) this.touched.add(sharer);
-    const addresses = full ? this.everRun() : this.touched;
-    return [...addresses].flatMap((address) => componentView(this.kernel, address) ?? []);
+    const addresses = new Set(full ? this.everRun() : this.touched);
+    for (const host of detailed) {
+      if (this.wereDetailed.has(host)) continue;
+      const { ran } = this.kernel.machine(host);
+      for (const agent of NODE_AGENTS) if (ran.has(agent)) addresses.add(`${agent}@${host}`);
+    }
+    const isLeftOut = (address: string): boolean =>
+      isNodeAgent(address) && this.machines.isWorker(hostOf(address)) && !detailed.has(hostOf(address));
+    const reported = this.isBrief ? [...addresses].filter((address) => !isLeftOut(address)) : [...addresses];
+    return reported.flatMap((address) => componentView(this.kernel, address) ?? []);
   }
 
   /** Every process that shows something of itself, and where one has run and is down: that is a part of the cluster too. */
@@ -244,7 +268,7 @@ export class FrameBuilder {
   private inFlight(): MessageView[] {
     const flying = this.kernel.agenda.inFlight(this.kernel.now);
     flying.sort((a, b) => Number(a.periodic) - Number(b.periodic) || a.id - b.id);
-    return flying.slice(0, MAX_FRAME_IN_FLIGHT).map((message) => this.view(message));
+    return flying.slice(0, this.isBrief ? BRIEF_MESSAGES : MAX_FRAME_IN_FLIGHT).map((message) => this.view(message));
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Point } from '../geometry.ts';
-import type { Layer, Scene } from '../scene.ts';
+import { type Box, cellAt, type Layer, type Scene } from '../scene.ts';
 import { markShapes, type Shape, wireShapes } from './shapes.ts';
 
 /** Shapes whose coordinates begin at a point of the scene. */
@@ -9,8 +9,7 @@ export interface PlacedShapes extends Point {
 
 /** All that a scene shows, from the back to the front. */
 export function sceneShapes({ boxes, wires }: Scene): PlacedShapes[] {
-  const layer = (name: Layer): PlacedShapes[] =>
-    boxes.filter((box) => box.layer === name).map(({ x, y, marks }) => ({ x, y, shapes: marks.flatMap(markShapes) }));
+  const layer = (name: Layer): PlacedShapes[] => boxes.filter((box) => box.layer === name).flatMap(boxShapes);
   return [
     ...layer('frame'),
     ...layer('card'),
@@ -18,4 +17,12 @@ export function sceneShapes({ boxes, wires }: Scene): PlacedShapes[] {
     ...layer('item'),
     ...layer('control'),
   ].filter(({ shapes }) => shapes.length > 0);
+}
+
+function boxShapes({ x, y, marks, tiles }: Box): PlacedShapes[] {
+  const cells = tiles?.looks.map((look, i) => {
+    const cell = cellAt(tiles, i);
+    return { x: x + cell.x, y: y + cell.y, shapes: look.flatMap(markShapes) };
+  });
+  return [{ x, y, shapes: marks.flatMap(markShapes) }, ...(cells ?? [])];
 }

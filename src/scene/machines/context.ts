@@ -52,6 +52,9 @@ const AROUND_HUB = [
   'control-planes',
 ];
 
+/** The first objects of a step say which app and which Service it is about. */
+const MOST_ASKED = 200;
+
 /** These are drawn only when a lesson names them. */
 const ON_REQUEST = ['cni', 'control-planes'];
 
@@ -60,7 +63,11 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   const apps = new Apps(state);
   const users = mainUsers(state.users);
   const selected = selection?.type === 'object' ? [selection.key] : [];
-  const about = [...selected, ...points.filter((name) => name.includes('/')), ...(step?.objects ?? [])];
+  const about = [
+    ...selected,
+    ...points.filter((name) => name.includes('/')),
+    ...(step?.objects.slice(0, MOST_ASKED) ?? []),
+  ];
   const named = only && new Set(only.map((name) => name.split(/[@/]/)[0]));
   const showsSystem =
     choices?.system === 'shown' ||

@@ -4,8 +4,9 @@ import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { keyOf, splitKey } from '../../model/keys.ts';
+import { podsOwnedBy } from '../../model/pod-groups.ts';
 import { endpointsOf } from '../../model/requests.ts';
-import { byAge, keyOfObject, readyOf } from '../apps.ts';
+import { keyOfObject, oldestFirst, readyOf } from '../apps.ts';
 import { FAINT, hueOf, INK, SOFT } from '../colours.ts';
 import { controllerOfKind, controllerTitle, kindOfController } from '../controllers.ts';
 import { ABSENT, ground } from '../drawing/boxes.ts';
@@ -29,6 +30,9 @@ import { summaryOf } from '../summaries.ts';
 import { TEXT } from '../text.ts';
 import { addressOf, type Context } from './context.ts';
 import { paragraph, partBoxes } from './part.ts';
+
+/** More pods than this are not drawn on the card. */
+const MOST_GLYPHS = 12;
 
 /** What a controller is working on. */
 interface Work {
@@ -132,7 +136,7 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
     const endpoints = endpointsOf(state, key);
     const pods = objectsOf<Pod>(
       state,
-      endpoints.flatMap((endpoint) => endpoint.pod ?? []),
+      endpoints.length > MOST_GLYPHS ? [] : endpoints.flatMap((endpoint) => endpoint.pod ?? []),
     );
     const ready = endpoints.filter(({ isReady }) => isReady).length;
     return {
@@ -149,12 +153,8 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
     return { pods: [], figures: [[unready, TEXT.controllers.unready(unready)]] };
   }
   const counts = summaryOf(state, object)?.counts;
-  const owned = objectsOf<Pod>(
-    state,
-    state.ownedBy(object.metadata.uid ?? '').filter((one) => one.startsWith('Pod/')),
-  );
   const app = apps.of(key);
-  const pods = app?.key === key ? app.pods : owned.sort(byAge);
+  const pods = app?.key === key ? app.pods : oldestFirst(podsOwnedBy(state, object));
   if (counts === undefined) return { figures: [], pods };
   return {
     pods,
@@ -179,9 +179,9 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
   const isLarge = room.height >= 66;
   const counts = figures.map(([count, word]) => figure(count, word, isLarge && room.width >= 200));
   const glyph = isLarge ? 26 : 16;
-  const glyphs = pods.slice(0, 12).map((one) => pod(apps.styleOf(one), glyph));
-  const small = pods.slice(0, 12).map((one) => pod(apps.styleOf(one), 12));
-  const all = pods.length > 0 && pods.length <= 12 && optional(3, group(glyphs), group(small, 2));
+  const glyphs = pods.slice(0, MOST_GLYPHS).map((one) => pod(apps.styleOf(one), glyph));
+  const small = pods.slice(0, MOST_GLYPHS).map((one) => pod(apps.styleOf(one), 12));
+  const all = pods.length > 0 && pods.length <= MOST_GLYPHS && optional(3, group(glyphs), group(small, 2));
   const short = title(controllerTitle(controller).replace(/ controller$/, ''), size, hueOf(component));
   // The sentence names the controller that acts, so in a single line its name comes before the figures.
   if (room.height < 38) {

@@ -2,14 +2,15 @@
  * The Machines view: who does what, and where. Two frames, one hub, one trunk. Control comes from above and requests
  * come from below, and the two never meet.
  */
-import type { View } from '../scene.ts';
+import type { Rect } from '../geometry.ts';
+import type { Scene, View } from '../scene.ts';
 import { withFaults, withStep } from '../wires.ts';
 import { withArrivals } from './arrivals.ts';
 import { cloud } from './cloud.ts';
-import { contextOf } from './context.ts';
+import { type Context, contextOf } from './context.ts';
 import { controlPlane, placesIn } from './control-plane.ts';
 import { lanes } from './lanes.ts';
-import { layoutOf } from './layout.ts';
+import { type Layout, layoutOf } from './layout.ts';
 import { listColumn, listStrip } from './lists.ts';
 import { entryNote, usersBoxes } from './users.ts';
 import { workers } from './workers.ts';
@@ -18,8 +19,18 @@ import { you } from './you.ts';
 export const machinesView: View = (state, focus, size) => {
   const context = contextOf(state, focus);
   const layout = layoutOf(context, size);
+  return aroundNodes(context, layout, (hub) => workers(context, layout, hub));
+};
+
+/** The whole scene, with the nodes as `drawNodes` draws them below the API server's box. */
+export function aroundNodes(
+  context: Context,
+  layout: Layout,
+  drawNodes: (hub: Rect) => ReturnType<typeof workers>,
+): Scene {
+  const { state, focus } = context;
   const places = placesIn(context, layout);
-  const nodes = workers(context, layout, places.hub);
+  const nodes = drawNodes(places.hub);
   const outside = cloud(context, layout, places);
   const requests = lanes(context, layout, nodes.nodes, outside.balancer);
   const hasHub = context.has('apiserver');
@@ -51,4 +62,4 @@ export const machinesView: View = (state, focus, size) => {
     state,
     context.hasControls,
   );
-};
+}

@@ -1,4 +1,5 @@
 /** Where the large parts of the Machines view stand. It follows from the cluster's structure, never from its status. */
+import { MOST_CARDS } from '../../model/sizes.ts';
 import { bottom, clamp, type Rect, rect, right, type Size } from '../geometry.ts';
 import { replicasOf } from '../status.ts';
 import { addressOf, type Context, machinesOf } from './context.ts';
@@ -38,7 +39,8 @@ export function nodesOf({ state, has, focus }: Context): string[] {
   return [...planes, ...workers];
 }
 
-export function layoutOf(context: Context, room: Size): Layout {
+/** With `tilesHeight` the nodes get no cards. It gives the least height of their frame at a width. */
+export function layoutOf(context: Context, room: Size, tilesHeight?: (width: number) => number): Layout {
   const { state, has, hasControls } = context;
   const width = Math.max(LEAST_WIDTH, room.width);
   const hasLeft = ['kubectl', 'workloads', 'services', 'users'].some(has);
@@ -58,21 +60,27 @@ export function layoutOf(context: Context, room: Size): Layout {
   const balancerGap = addressOf(state, 'load-balancer') === undefined ? gap : 44;
   const hasCloud = addressOf(state, 'cloud') !== undefined && (has('cloud') || has('users'));
   const hasUsers = has('users');
-  const laneHeight = hasCloud ? 22 : !hasUsers ? 0 : hasSidebar ? (isLow ? 30 : 38) : 16;
+  const laneHeight = hasCloud ? 22 : !hasUsers ? 0 : tilesHeight ? 8 : hasSidebar ? (isLow ? 30 : 38) : 16;
   const cloudHeight = hasCloud ? 58 : 0;
   const usersHeight = hasUsers && !hasSidebar ? 44 + (hasCloud ? 14 : 0) : 0;
-  const below = laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud ? 6 : FOOT);
+  const below =
+    laneHeight + cloudHeight + usersHeight + (hasSidebar && hasUsers && !hasCloud && !tilesHeight ? 6 : FOOT);
   const controlTop = top + youHeight + listsHeight;
   // The sidebar needs room for a few lines between its buttons and the users.
   const given = Math.max(room.height, hasSidebar && hasUsers ? 372 : 0);
   const free = given - controlTop - balancerGap - below;
 
-  const controlHeight = controlHeightOf(context, band(0, free), nodes.length);
-  const leastWorkers = nodes.length === 0 ? 0 : leastHeightOf(nodes.length, band(0, 0).width);
+  const controlHeight = controlHeightOf(
+    context,
+    band(0, free),
+    tilesHeight && nodes.length > 0 ? Infinity : nodes.length,
+  );
+  const leastWorkers =
+    nodes.length === 0 ? 0 : (tilesHeight?.(band(0, 0).width) ?? leastHeightOf(nodes.length, band(0, 0).width));
   const workersHeight =
     nodes.length === 0
       ? 0
-      : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, nodes.length > 5 ? 900 : 460));
+      : clamp(free - controlHeight, leastWorkers, Math.max(leastWorkers, nodes.length > 5 || tilesHeight ? 900 : 460));
   // What is left over stands above and below, so that a picture of few parts is in the middle.
   const spare = nodes.length === 0 ? Math.max(0, Math.floor((free - controlHeight) / 2.5)) : 0;
   const control = band(controlTop + (hasSidebar ? spare : 0), controlHeight);
@@ -94,7 +102,7 @@ export function layoutOf(context: Context, room: Size): Layout {
     you: has('kubectl') ? (hasSidebar || isOneStrip ? you : { ...you, y: top + listsHeight }) : undefined,
     lists: !hasLists ? undefined : hasSidebar ? rect(margin, listsTop, sidebar, listsEnd - listsTop) : strip,
     balancer: balancerGap === gap ? undefined : rect(middle - 118, bottom(control) + 8, 236, 28),
-    grid: workers && gridOf(nodes, workers),
+    grid: workers && !tilesHeight ? gridOf(nodes, workers) : undefined,
     laneY: end + Math.round(laneHeight / 2) - (hasSidebar && !hasCloud ? 1 : 0),
     users: hasUsers ? usersBox : undefined,
     gutterX: hasSidebar ? Math.round((margin + sidebar + left) / 2) : Math.round(margin / 2),
@@ -108,6 +116,7 @@ function controlHeightOf({ state, has }: Context, { width, height }: Rect, nodes
   if (width < NARROW) return replicas > 1 ? 208 : hasParts ? 158 : 116;
   const least = replicas > 1 ? 214 : hasParts ? 150 : 124;
   const most = replicas > 1 ? 320 : hasParts || nodes === 0 ? 276 : 220;
-  const share = nodes === 0 ? 1 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;
+  const share =
+    nodes === 0 ? 1 : nodes > MOST_CARDS ? 0.22 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;
   return Math.round(clamp(height * share + (replicas > 1 ? 20 : 0), least, most));
 }

@@ -1,5 +1,4 @@
 /** Objects are not machines, so they stand in lists outside both frames. What does not fit is on further pages. */
-import { isSystemKey } from '../../model/keys.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT, hueOf, INK, LINE, SOFT, SURFACE } from '../colours.ts';
 import { ground, rule } from '../drawing/boxes.ts';
@@ -147,7 +146,7 @@ function pager(area: Rect, page: number, count: number, words: string): Box {
 }
 
 function linesOf(context: Context, entries: readonly Entry[], pitch: number, isMerged: boolean): Line[] {
-  const { shows, focus, showsSystem, state } = context;
+  const { shows, focus, showsSystem, apps } = context;
   const merged = new Map<App | undefined, Entry>();
   for (const entry of entries)
     if (isMerged && shows('workloads') && entry.list === 'services' && entry.app && !merged.has(entry.app))
@@ -168,7 +167,7 @@ function linesOf(context: Context, entries: readonly Entry[], pitch: number, isM
   });
   if (focus.only !== undefined || !shows('services') || (showsSystem && focus.choices?.system !== 'shown'))
     return lines;
-  const count = state.keysOfKind('Pod').filter(isSystemKey).length;
+  const count = apps.all.reduce((sum, { isSystem, pods }) => sum + (isSystem ? pods.length : 0), 0);
   const label = showsSystem ? TEXT.lists.hideSystem : TEXT.lists.system(count);
   const action = { do: 'choose', name: 'system', value: showsSystem ? 'hidden' : 'shown' } as const;
   const draw = (area: Rect): Box[] => {

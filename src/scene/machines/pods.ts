@@ -171,11 +171,16 @@ export function statusOf({ state, apps }: Context, pod: Pod): { said: string; co
   return { said: look === 'running' ? TEXT.pod.ready + count : status, colour: FAINT };
 }
 
+const MOST_SAMPLED = 300;
+
 /** Too many to draw: a bar in the colours of their apps, and their number. It opens what holds them. */
 function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect, owner: string): Box {
   const area = { ...room, height: Math.min(room.height, 30) };
   const shares = new Map<Colour, number>();
-  for (const pod of pods) {
+  // An even sample gives the same bar.
+  const every = Math.ceil(pods.length / MOST_SAMPLED);
+  const sample = pods.filter((_, i) => i % every === 0);
+  for (const pod of sample) {
     const { colour, look } = apps.styleOf(pod);
     const fill = look === 'crash-loop' || look === 'failed' ? BAD : look === 'running' ? colour : LINE;
     shares.set(fill, (shares.get(fill) ?? 0) + 1);
@@ -190,12 +195,12 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
   const height = Math.min(12, area.height);
   let x = 0;
   const bar = [...shares].map(([fill, share]): Mark => {
-    x += (barWidth * share) / pods.length;
+    x += (barWidth * share) / sample.length;
     return {
       type: 'rect',
-      x: x - (barWidth * share) / pods.length,
+      x: x - (barWidth * share) / sample.length,
       y: (area.height - height) / 2,
-      width: (barWidth * share) / pods.length,
+      width: (barWidth * share) / sample.length,
       height,
       fill,
     };

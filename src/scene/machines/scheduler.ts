@@ -1,9 +1,9 @@
 /** The scheduler shows the pods that have no node yet, or else its last decision. */
-import type { Pod } from '../../model/api/generated/types.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
+
 import { isSystemKey } from '../../model/keys.ts';
+import { podsBy } from '../../model/pod-groups.ts';
 import { viewOf } from '../../model/views/components.ts';
-import { byAge } from '../apps.ts';
+import { oldestFirst } from '../apps.ts';
 import { FAINT, INK } from '../colours.ts';
 import { code, icon, optional, row, SMALL, text } from '../drawing/row.ts';
 import { inset, type Rect, right } from '../geometry.ts';
@@ -16,7 +16,7 @@ import { podCells } from './pods.ts';
 
 export function schedulerBoxes(context: Context, area: Rect): Box[] {
   const { state } = context;
-  const waiting = objectsOf<Pod>(state, state.unboundPods()).sort(byAge);
+  const waiting = oldestFirst(podsBy(state, 'node').get('') ?? []);
   const says = waiting.length === 0 ? TEXT.scheduler.empty : TEXT.scheduler.queue(waiting.length);
   return partBoxes(context, area, {
     ...{ component: 'scheduler', name: TEXT.scheduler.title, icon: 'scheduler', term: 'scheduler', says },

@@ -34,13 +34,24 @@ export function workers(
   };
 }
 
-/** The nodes are a group and not a machine, so their frame has a ground but no outline. */
 function frame({ state }: Context, area: Rect, { cards, headingY }: Grid, trunkX: number): Box {
   const ready = cards.filter(({ name }) => nodeStatus(state, name).isReady).length;
   const areWorkers = cards.every(({ name }) => state.machine(name)?.role === 'worker');
-  const y = headingY - area.y;
-  const count = text(TEXT.workers.ready(ready, cards.length), {
-    colour: ready < cards.length ? BAD : undefined,
+  return workersFrame(area, { ready, all: cards.length, y: headingY - area.y, trunkX, areWorkers });
+}
+
+interface Heading {
+  readonly ready: number;
+  readonly all: number;
+  readonly y: number;
+  readonly trunkX: number;
+  readonly areWorkers: boolean;
+}
+
+/** The nodes are a group and not a machine, so their frame has a ground but no outline. */
+export function workersFrame(area: Rect, { ready, all, y, trunkX, areWorkers }: Heading): Box {
+  const count = text(TEXT.workers.ready(ready, all), {
+    colour: ready < all ? BAD : undefined,
     size: y > 16 ? 13 : 12,
   });
   const marks = [

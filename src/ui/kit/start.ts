@@ -1,4 +1,13 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
+import {
+  isLarge,
+  LARGE_SPEED,
+  MOST_PODS,
+  MOST_PODS_PER_NODE,
+  MOST_WORKERS,
+  MOST_ZONES,
+  zoneNames,
+} from '../../model/sizes.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
@@ -8,6 +17,7 @@ import { TEXT } from './address-text.ts';
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
 export interface StartOptions {
   readonly options: ClusterOptions;
+  readonly pods?: number;
   readonly playing: boolean;
   readonly speed: Speed;
   readonly inPage: boolean;
@@ -20,6 +30,8 @@ interface Asked {
   readonly lang?: LanguageCode;
   readonly seed: number;
   readonly workers: number | undefined;
+  readonly zones?: number;
+  readonly pods?: number;
   readonly profile: 'kind' | 'ha' | 'cloud';
   readonly proxy: 'iptables' | 'nftables';
   readonly etcd: number | undefined;
@@ -41,7 +53,6 @@ const DEFAULTS: Asked = {
   view: FIRST_VIEW,
 };
 
-const MOST_WORKERS = 50;
 const MOST_ETCD_MEMBERS = 7;
 /** As the engine makes them when nobody says otherwise. */
 const STANDARD_WORKERS = 3;
@@ -54,6 +65,12 @@ const GRAMMAR: Grammar<Asked> = {
     read: (text) => given('workers', wholeNumber(text, 0, MOST_WORKERS)),
     inForce: ({ workers }) => `${workers ?? STANDARD_WORKERS}`,
   },
+  zones: {
+    allowed: TEXT.whole(0, MOST_ZONES),
+    read: (text) => given('zones', wholeNumber(text, 0, MOST_ZONES)),
+    inForce: ({ zones = 0 }) => `${zones}`,
+  },
+  pods: podsOption(MOST_PODS),
   profile: {
     allowed: TEXT.or('kind, ha', 'cloud'),
     read: (text) => (text === 'kind' || text === 'ha' || text === 'cloud' ? { profile: text } : undefined),
@@ -86,6 +103,14 @@ const GRAMMAR: Grammar<Asked> = {
   },
 };
 
+function podsOption(most: number): Grammar<Asked>[string] {
+  return {
+    allowed: TEXT.whole(0, most),
+    read: (text) => given('pods', wholeNumber(text, 0, most)),
+    inForce: ({ pods = 0 }) => `${pods}`,
+  };
+}
+
 function given<K extends keyof Asked>(name: K, value: Asked[K] | undefined): Partial<Asked> | undefined {
   return value === undefined ? undefined : ({ [name]: value } as Partial<Asked>);
 }
@@ -95,16 +120,21 @@ export function startOptions(search: string): StartOptions {
   // The lesson is read by whoever plays it.
   const own = new URLSearchParams(search);
   own.delete('lesson');
-  const { options: asked, problems } = readAddress(own.toString(), GRAMMAR, DEFAULTS);
-  const { seed, workers, profile, proxy, etcd, playing, speed, inPage, view } = asked;
+  const nodes = wholeNumber(own.get('workers') ?? '', 0, MOST_WORKERS) ?? STANDARD_WORKERS;
+  const grammar = { ...GRAMMAR, pods: podsOption(Math.min(MOST_PODS, nodes * MOST_PODS_PER_NODE)) };
+  const defaults = isLarge({ workers: nodes }) ? { ...DEFAULTS, speed: LARGE_SPEED } : DEFAULTS;
+  const { options: asked, problems } = readAddress(own.toString(), grammar, defaults);
+  const { seed, workers, zones, pods, profile, proxy, etcd, playing, speed, inPage, view } = asked;
   return {
     options: {
       seed,
       workers,
+      ...(zones ? { zones: zoneNames(zones) } : {}),
       ...(profile !== 'kind' && { profile }),
       ...(proxy === 'nftables' && { proxyConfig: { mode: proxy } }),
       ...(etcd !== undefined && { etcdMembers: etcd }),
     },
+    ...(pods ? { pods } : {}),
     playing,
     speed,
     inPage,

@@ -9,6 +9,8 @@ export interface NewClusterForm {
   readonly cpu: string;
   readonly memory: string;
   readonly zones: string;
+  /** Pods of the example apps; empty for none. */
+  readonly pods: string;
   readonly seed: string;
   readonly addons: boolean;
   readonly bare: boolean;
@@ -25,6 +27,7 @@ export const DEFAULT_FORM: NewClusterForm = {
   cpu: '8',
   memory: '16Gi',
   zones: '',
+  pods: '',
   seed: '1',
   addons: true,
   bare: false,

@@ -1,6 +1,6 @@
 import type { Outcome as InputResult } from '../../model/act.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
-import type { Input, Run, Speed } from '../../worker/protocol.ts';
+import type { Input, Run, Start } from '../../worker/protocol.ts';
 import { markOwnFrom } from './authorship.ts';
 import type { Session } from './session.ts';
 
@@ -8,14 +8,10 @@ import type { Session } from './session.ts';
 export type { InputResult };
 
 /** Asks for a new cluster. If it replaces another one, a notice says so until it is there. */
-export function createCluster(
-  session: Session,
-  options: ClusterOptions,
-  start: { readonly playing: boolean; readonly speed: Speed },
-): void {
+export function createCluster(session: Session, options: ClusterOptions, start: Start): void {
   const { source, playback, mirror } = session;
   markOwnFrom(session, mirror.run + 1);
-  playback.setState({ making: source.isConnected() });
+  playback.setState({ making: source.isConnected(), progress: undefined });
   source.create(options, start);
 }
 

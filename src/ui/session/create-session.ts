@@ -1,6 +1,7 @@
 import type { ClusterSource } from '../../model/source.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
+import { reportInspected } from './inside.ts';
 import { Mirror } from './mirror.ts';
 import { NO_PAST } from './past.ts';
 import { INITIAL_PLAYBACK } from './playback.ts';
@@ -35,6 +36,7 @@ export function createSession(source: ClusterSource): Session {
   source.subscribe((event) => receive(session, event));
   source.tell(preferences.getState().telling);
   followStories(session);
+  reportInspected(session);
   const reportVisibility = (): void => source.visible(document.visibilityState === 'visible');
   globalThis.document?.addEventListener('visibilitychange', reportVisibility, { signal: closing.signal });
   return session;

@@ -1,13 +1,12 @@
 /** The way into a node, a pod or the control plane, and out again. */
-import { componentOf, hostOf } from '../../model/address.ts';
-import type { Pod } from '../../model/api/generated/types.ts';
+import { componentOf, hostOf, isNodeAgent } from '../../model/address.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { Selection } from '../../model/selection.ts';
-import { isInside, isViewAddress } from '../../model/view-addresses.ts';
+import { MOST_CARDS } from '../../model/sizes.ts';
+import { isInside, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
 import { openView } from './view.ts';
 
-const NODE_AGENTS = ['kubelet', 'containerd', 'cni', 'kindnet', 'kube-proxy'];
 const CONTROL_PLANE = ['apiserver', 'etcd', 'scheduler', 'controller-manager', 'cloud-controller-manager'];
 
 /** The address of the view that shows the inside of what is selected, if there is one. */
@@ -24,7 +23,7 @@ function candidateFor(selection: Selection | null): string | undefined {
   }
   if (selection?.type !== 'component') return undefined;
   const component = componentOf(selection.address);
-  if (NODE_AGENTS.includes(component)) return `node/${hostOf(selection.address)}`;
+  if (isNodeAgent(selection.address)) return `node/${hostOf(selection.address)}`;
   return CONTROL_PLANE.includes(component) ? 'control-plane' : undefined;
 }
 
@@ -33,7 +32,7 @@ export function pathToView({ view, mirror }: Session): string[] {
   const { address, outer } = view.getState();
   if (!isInside(address)) return [address];
   if (address.startsWith('control-plane/')) return [outer, 'control-plane', address];
-  const node = address.startsWith('pod/') ? mirror.object<Pod>(`P${address.slice(1)}`)?.spec.nodeName : undefined;
+  const node = address.startsWith('pod/') ? nodeOfView(address, mirror) : undefined;
   return node === undefined ? [outer, address] : [outer, `node/${node}`, address];
 }
 
@@ -42,4 +41,19 @@ export function leaveView(session: Session): boolean {
   const outside = pathToView(session).at(-2);
   if (outside !== undefined) openView(session, outside);
   return outside !== undefined;
+}
+
+/** Tells the source which nodes the reader looks at, because frames of a large cluster have the details of only those. */
+export function reportInspected({ view, mirror, source }: Session): void {
+  let told = '';
+  const report = (): void => {
+    if (mirror.machineNames().length <= MOST_CARDS) return;
+    const { address, selection, contextMenu } = view.getState();
+    const addresses = [address, insideOf(selection), insideOf(contextMenu?.target ?? null)];
+    const nodes = addresses.flatMap((one) => nodeOfView(one ?? '', mirror) ?? []);
+    if (nodes.join() !== told) source.inspect?.(nodes);
+    told = nodes.join();
+  };
+  view.subscribe(report);
+  mirror.subscribe('frame', report);
 }

@@ -1,3 +1,4 @@
+import { isNodeAgent } from '../../model/address.ts';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type {
@@ -11,10 +12,12 @@ import type {
   MessageView,
   UsersView,
 } from '../../model/cluster.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
+import type { ClusterState, PodCount } from '../../model/cluster-state.ts';
+import { type PodGrouping, PodGroups } from '../../model/pod-groups.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { KeyIndex } from './key-index.ts';
+import { PodCounter } from './pod-counter.ts';
 import { type BranchRecord, NO_RECORD, Records, upTo } from './records.ts';
 import { Topics } from './topics.ts';
 
@@ -32,6 +35,11 @@ export interface Position {
 }
 
 const NO_POSITION: Position = { now: 0, epoch: 0, run: -1, branch: 1, settled: true, etcdRevision: 0, ready: false };
+
+const newPodGroups = (): Record<PodGrouping, PodGroups> => ({
+  node: new PodGroups('node'),
+  owner: new PodGroups('owner'),
+});
 
 /** The place of a frame that belongs to no run. */
 const placeOf = ({ now }: Frame): Place => ({ run: 0, branch: 1, newest: now, fresh: true });
@@ -54,6 +62,8 @@ export class Mirror implements ClusterState {
   readonly #byController = new KeyIndex();
   readonly #machines = new Map<string, MachineView>();
   readonly #components = new Map<string, ComponentView>();
+  #podGroups = newPodGroups();
+  readonly #podCounter = new PodCounter();
   #machineNames: readonly string[] = [];
   #addresses: readonly string[] = [];
 
@@ -133,6 +143,14 @@ export class Mirror implements ClusterState {
     return this.#podsByNode.get(node);
   }
 
+  podsBy(by: PodGrouping): ReadonlyMap<string, readonly Pod[]> {
+    return this.#podGroups[by].lists;
+  }
+
+  get podCounts(): readonly PodCount[] {
+    return this.#podCounter.upTo(this.now);
+  }
+
   unboundPods(): readonly string[] {
     return this.#podsByNode.get('');
   }
@@ -171,7 +189,8 @@ export class Mirror implements ClusterState {
   /** A frame of an older epoch came from before a seek: dropped. */
   apply(frame: Frame, epoch = this.epoch, place = placeOf(frame), record?: RunRecord): void {
     if (epoch < this.epoch) return;
-    if (frame.full) this.#forget();
+    if (frame.full) this.#forgetMachines();
+    if (frame.full && !frame.keepsObjects) this.#forgetObjects();
     this.#bound = [];
     for (const [key, object] of frame.objects) this.#put(key, object);
     // After a full frame every topic is told: of pods that flew then nothing may be left.
@@ -181,7 +200,10 @@ export class Mirror implements ClusterState {
       this.#topics.changed('bound');
     }
     this.#putComponents(frame.components);
-    this.#putMachines(frame.machines);
+    this.#putMachines(frame);
+    if (place.run !== this.run) this.#podCounter.cut(-Infinity);
+    else if (place.branch !== this.branch) this.#podCounter.cut(frame.full ? -Infinity : this.now);
+    this.#podCounter.sample(frame.now);
     this.#putHistory(frame, place, record);
     this.#set('in-flight', this.inFlight.length > 0 || frame.inFlight.length > 0);
     this.inFlight = frame.inFlight;
@@ -217,12 +239,17 @@ export class Mirror implements ClusterState {
     if (changed) this.#topics.changed(topic);
   }
 
-  #forget(): void {
+  #forgetObjects(): void {
+    this.#podGroups = newPodGroups();
+    this.#podCounter.forgetPods();
     this.#objects.clear();
     this.#byKind.clear();
     this.#podsByNode.clear();
     this.#slicesByService.clear();
     this.#byController.clear();
+  }
+
+  #forgetMachines(): void {
     this.#machines.clear();
     this.#components.clear();
     this.#machineNames = [];
@@ -261,6 +288,9 @@ export class Mirror implements ClusterState {
   }
 
   #putPod(key: string, old: Pod | undefined, pod: Pod | null): void {
+    for (const groups of Object.values(this.#podGroups)) groups.put(key, old, pod);
+    this.#podCounter.add(old, -1);
+    this.#podCounter.add(pod, 1);
     const before = old === undefined ? undefined : (old.spec?.nodeName ?? '');
     const after = pod === null ? undefined : (pod.spec?.nodeName ?? '');
     this.#move(this.#podsByNode, 'node-pods:', key, before, after);
@@ -282,37 +312,41 @@ export class Mirror implements ClusterState {
     }
   }
 
-  /** Frames repeat all machines: only those that differ are taken. */
-  #putMachines(machines: readonly MachineView[]): void {
+  /** A frame without `gone` repeats all machines: only those that differ are taken. */
+  #putMachines({ machines, gone }: Frame): void {
     let isNew = false;
+    const changed = new Set<string>();
     for (const machine of machines) {
       const old = this.#machines.get(machine.name);
       if (old !== undefined && sameMachine(old, machine)) continue;
       isNew ||= old === undefined;
       this.#machines.set(machine.name, machine);
-      this.#topics.changed(`machine:${machine.name}`);
-      this.#topics.changed('any-machine');
-      this.#correctRunning(machine);
+      changed.add(machine.name);
     }
-    const gone = this.#machines.size > machines.length ? this.#machineNames : [];
-    for (const name of gone) {
-      if (machines.some((machine) => machine.name === name)) continue;
-      this.#correctRunning({ name, running: [] });
-      this.#machines.delete(name);
-      this.#topics.changed('any-machine');
-    }
-    if (!isNew && gone.length === 0) return;
+    const listed = gone === undefined ? new Set(machines.map(({ name }) => name)) : undefined;
+    const removed = gone?.machines ?? this.#machineNames.filter((name) => !listed?.has(name));
+    for (const name of removed) if (this.#machines.delete(name)) changed.add(name);
+    for (const name of changed) this.#topics.changed(`machine:${name}`);
+    this.#set('any-machine', changed.size > 0);
+    if (changed.size > 0 || gone?.componentsOn.length) this.#correctComponents(changed, gone?.componentsOn ?? []);
+    if (!isNew && removed.length === 0) return;
     this.#machineNames = [...this.#machines.keys()];
     this.#topics.changed('machines');
   }
 
   /** A process that died with its machine's power had no last word: the machine knows what runs on it. */
-  #correctRunning({ name, running }: Pick<MachineView, 'name' | 'running'>): void {
+  #correctComponents(changed: ReadonlySet<string>, unreported: readonly string[]): void {
     for (const component of this.#components.values()) {
-      if (component.host !== name || !component.running || running.includes(component.component)) continue;
-      this.#components.set(component.address, { ...component, running: false });
-      this.#topics.changed(`component:${component.address}`);
+      const { address, host, running } = component;
+      if (unreported.includes(host) && isNodeAgent(address)) this.#components.delete(address);
+      else if (running && changed.has(host) && !this.#machines.get(host)?.running.includes(component.component))
+        this.#components.set(address, { ...component, running: false });
+      else continue;
+      this.#topics.changed(`component:${address}`);
     }
+    if (unreported.length === 0) return;
+    this.#addresses = [...this.#components.keys()];
+    this.#topics.changed('components');
   }
 
   #putComponents(components: readonly ComponentView[]): void {

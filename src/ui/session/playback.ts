@@ -1,5 +1,5 @@
 import type { Fact } from '../../words/facts.ts';
-import type { Playback, Run } from '../../worker/protocol.ts';
+import type { Playback, Progress, Run } from '../../worker/protocol.ts';
 
 export interface PlaybackState extends Playback {
   /** Wall time at which the newest frame arrived, and its virtual time: what `virtualNow` extrapolates from. */
@@ -15,6 +15,8 @@ export interface PlaybackState extends Playback {
   readonly missing: string | undefined;
   /** Another cluster was asked for, and is not there yet. */
   readonly making: boolean;
+  /** How far it has come, if it is a large one. */
+  readonly progress?: Progress;
   /** A component has failed, which was the model's fault. */
   readonly crashed: Fact | undefined;
   /** The engine failed an assertion and stopped. */

@@ -9,6 +9,8 @@ interface Pointing {
   readonly labels?: readonly string[];
   /** The key of the object that has the pointer or the keyboard's focus in the picture. */
   readonly fromPicture?: string;
+  /** The node whose tile has the pointer or the keyboard's focus. */
+  readonly lens?: string;
 }
 
 export const pointingStore = perSession(() => createImmerStore<Pointing>({ fromEditor: new Set() }));

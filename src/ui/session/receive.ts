@@ -21,7 +21,12 @@ export function receive(session: Session, event: SourceEvent): void {
       past.setState({ view, ...(view.begun !== undefined && { begun: view.begun }) });
       break;
     }
+    case 'making':
+      playback.setState({ making: event.progress !== undefined, progress: event.progress });
+      past.setState({ loading: undefined });
+      break;
     case 'loading':
+      playback.setState({ making: false });
       past.setState({ loading: event.done });
       break;
     case 'loaded':

@@ -16,6 +16,7 @@ export type Dialog =
   | 'bridge'
   | 'break'
   | 'new-cluster'
+  | 'large-cluster'
   | 'keys'
   | 'search'
   | 'history'

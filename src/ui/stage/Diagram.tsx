@@ -37,6 +37,8 @@ export { Band, Breadcrumb, useFocus, useRoom };
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
+const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
+
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { wire: WireEdge };
 
@@ -177,6 +179,9 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
         attributionPosition="bottom-right"
       >
         <ViewportPortal>
+          <Boundary isFloating>
+            {scene.boxes.some(({ tiles }) => tiles) && <TileLayer scene={scene} camera={camera} />}
+          </Boundary>
           <TrailLayer scene={scene} />
           {!isDrawing && <LookInside scene={scene} />}
           {hasControls && !isDrawing && <Scissors scene={scene} />}

@@ -35,7 +35,7 @@ export function toFlow({ boxes, wires }: Scene, before: FlowGraph | undefined, i
   };
   const wired = new Set(wires.flatMap(({ from, to }) => [from, to]));
   let travellers = 0;
-  const nodes = boxes.map((box) =>
+  const nodes = boxes.map(({ tiles: _paintedElsewhere, ...box }) =>
     keep<FlowNode>(`box ${box.id}`, `${wired.has(box.id)}${JSON.stringify(box)}`, (old) => {
       const { id, x, y, width, height, layer } = box;
       const way = isContinuous ? wayOf(old?.data.box, box) : undefined;

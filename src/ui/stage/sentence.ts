@@ -53,7 +53,7 @@ export function sentenceOf(beat: Beat): Sentence {
  */
 export function whileMoving(sentence: Sentence): Sentence {
   const [{ text = '', component } = {}] = sentence.lines;
-  if (component === 'kubectl' || sentence.beat?.fact.say === 'broken')
+  if (component === 'kubectl' || /^(broken|zone-lost)$/.test(sentence.beat?.fact.say ?? ''))
     return { ...sentence, lines: [{ text, component }] };
   const subject = sentence.beat?.isOfRequests ? 'requests' : (component?.replaceAll('-', '_') ?? 'other');
   return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };

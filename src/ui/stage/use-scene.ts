@@ -2,6 +2,7 @@
 import { use, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { componentOf } from '../../model/address.ts';
+import { viewFor } from '../../model/view-addresses.ts';
 import type { Focus } from '../../scene/focus.ts';
 import type { Size } from '../../scene/geometry.ts';
 import type { Answers } from '../../scene/questions.ts';
@@ -9,7 +10,7 @@ import type { Scene, View } from '../../scene/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
-import { useView } from '../session/selectors.ts';
+import { useMirror, useView } from '../session/selectors.ts';
 import type { StoryState } from '../session/story.ts';
 import { sentenceOf } from './sentence.ts';
 import { useAnswers } from './use-answers.ts';
@@ -35,7 +36,9 @@ const loading = new Map<string, View | Promise<View>>();
 
 /** Suspends while the view's code is on its way.  */
 function useCurrentView(): View {
-  const address = useView((state) => state.address);
+  const { mirror } = useSession();
+  const asked = useView((state) => state.address);
+  const address = useMirror('machines', () => viewFor(asked, mirror));
   const view = loading.get(address) ?? loadView(address);
   loading.set(address, view);
   return view instanceof Promise ? use(view) : view;
@@ -50,15 +53,16 @@ export function useFocus(hasControls: boolean): Focus {
   const isIntroducing = useView((state) => state.isIntroducing);
   const { only, points, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
+  const lens = useStore(pointingStore(session), (state) => state.lens);
   const reached = useStore(session.story, (story) => (isIntroducing ? reachedIn(story) : undefined));
   return useMemo(
     () => ({
-      ...{ selection, choices, preview, only, points, commandsFrom, labels, hasControls },
+      ...{ selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls },
       step: sentence?.beat,
       numbered: sentence?.numbered,
       reached: reached?.split(' ').filter(Boolean),
     }),
-    [sentence, selection, choices, preview, only, points, commandsFrom, labels, hasControls, reached],
+    [sentence, selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls, reached],
   );
 }
 

@@ -18,7 +18,14 @@ const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (
  * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
  * lives through this before now = 0. With `ready: false` the power comes on at 0.
  */
-export function bootstrap(
+export function bootstrap(...given: Parameters<typeof switchOn>): Kernel {
+  const kernel = switchOn(...given);
+  if (kernel.now < 0) kernel.advanceTo(0);
+  return kernel;
+}
+
+/** The cluster at the moment at which its power comes on. */
+export function switchOn(
   definitions: Definitions,
   layout: MachineLayout,
   options: ClusterOptions,
@@ -37,7 +44,6 @@ export function bootstrap(
   if (!options.bare) startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
   for (const machine of layout.machines) kernel.powerOn(machine.name);
-  if (ready) kernel.advanceTo(0);
   return kernel;
 }
 

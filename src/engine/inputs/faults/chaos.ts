@@ -1,11 +1,11 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
+import { zonesOf } from '../../../model/zones.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { draw, hash32, type Stream } from '../../kernel/random.ts';
 import { FAULT_KINDS, INJECTABLE } from './catalogue.ts';
-import { zonesOf } from '../../../model/zones.ts';
 import { COMPONENTS as CRASHABLE, configsOf } from './targets.ts';
 
 /** A chaos under way: which fault it is, when it strikes next, and where its dice are. */

@@ -8,7 +8,18 @@ import type { Healing } from './acts.ts';
 import { completed, FAULT_KINDS } from './catalogue.ts';
 import { checkCloudFault } from './cloud.ts';
 import { kindOf, staysDown } from './kinds.ts';
-import { anyProcess, COMPONENTS, checkPod, machinesOfOutage, memberOf, nodeOf, processOf, sidesOf, targetOf, zoneOf } from './targets.ts';
+import {
+  anyProcess,
+  COMPONENTS,
+  checkPod,
+  machinesOfOutage,
+  memberOf,
+  nodeOf,
+  processOf,
+  sidesOf,
+  targetOf,
+  zoneOf,
+} from './targets.ts';
 
 /** How long a rebooting machine is without power before it boots. */
 const REBOOT_OFF_MS = 3_000;

@@ -1,7 +1,7 @@
 import type { Fault } from '../../../model/cluster.ts';
 import { hitByOutage, zonesOf } from '../../../model/zones.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Side } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

@@ -24,9 +24,9 @@ export interface InputState extends FaultState {
 export type ClusterParts = [kernel: Kernel, layout: MachineLayout, inputs: InputState];
 
 /** The parts of a new cluster. */
-export function newParts(options: ClusterOptions, choices?: SavedChoices): ClusterParts {
+export function newParts(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): ClusterParts {
   const layout = planMachines(options);
-  const kernel = bootstrap(definitions, layout, options, choices);
+  const kernel = begin(definitions, layout, options, choices);
   return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
 }
 

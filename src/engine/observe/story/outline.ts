@@ -37,7 +37,13 @@ const TROUBLES: ReadonlySet<Say> = new Set([
 ]);
 /** The last step gives the reason if it lasts, and otherwise it was no trouble. */
 const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
-const OUTAGES: ReadonlySet<string> = new Set(['node-power-off', 'node-reboot', 'kubelet-stop', 'cloud-vm-gone', 'zone-outage']);
+const OUTAGES: ReadonlySet<string> = new Set([
+  'node-power-off',
+  'node-reboot',
+  'kubelet-stop',
+  'cloud-vm-gone',
+  'zone-outage',
+]);
 
 interface Plan {
   readonly limit: number;
@@ -116,7 +122,8 @@ export class Outline {
 
   /** What is said of a group after so many steps; undefined when the outline leaves it out. */
   edit(fact: BeatFact, group: Group<Topic>, steps: number): BeatFact | undefined {
-    if (fact.say === 'broken' || fact.say === 'zone-lost') this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
+    if (fact.say === 'broken' || fact.say === 'zone-lost')
+      this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
     const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;
     if (isOver && !this.plan?.isOutage) this.plan = undefined;
     const { plan } = this;

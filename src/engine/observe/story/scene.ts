@@ -1,5 +1,6 @@
 import type { Deployment, Event, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { Fault } from '../../../model/faults.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
@@ -7,7 +8,6 @@ import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
 import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
-import type { Fault } from '../../../model/faults.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';

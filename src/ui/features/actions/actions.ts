@@ -257,6 +257,13 @@ const VIEW: readonly Action[] = [
     run: (session) => session.view.setState({ dialog: 'new-cluster' }),
   },
   {
+    id: 'large-cluster',
+    label: LABELS['large-cluster'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => session.view.setState({ dialog: 'large-cluster' }),
+  },
+  {
     id: 'save-run',
     label: LABELS['save-run'],
     group: 'cluster',

@@ -19,6 +19,9 @@ export function perform(session: Session, action: Action): void {
     case 'power':
       runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });
       break;
+    case 'cut-zone':
+      void attempt(session, { act: 'inject', fault: { kind: 'zone-outage', target: action.zone } });
+      break;
     case 'send-requests':
       if (!action.service.startsWith('Service/')) void sendThrough(session, action.service);
       else letUsersIn(session, action.service);

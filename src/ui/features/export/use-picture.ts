@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { viewFor } from '../../../model/view-addresses.ts';
 import { askedScene } from '../../../scene/answered.ts';
 import type { Caption } from '../../../scene/caption.ts';
 import type { Size } from '../../../scene/geometry.ts';
@@ -26,7 +27,13 @@ export function usePicture(alone: Size, withCaption: Size): Picture | undefined 
     const caption = sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
     const size = caption ? withCaption : alone;
     const take = async (): Promise<void> => {
-      const scene = await askedScene((query) => source.query(query), await loadView(view), mirror, focus, size);
+      const scene = await askedScene(
+        (query) => source.query(query),
+        await loadView(viewFor(view, mirror)),
+        mirror,
+        focus,
+        size,
+      );
       if (isWanted) setPicture({ view, scene, caption });
     };
     void take();

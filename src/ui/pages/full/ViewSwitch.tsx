@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
+import { isFleet, isInside } from '../../../model/view-addresses.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { useView } from '../../session/selectors.ts';
+import { useMachineNames, useView } from '../../session/selectors.ts';
 import { openView } from '../../session/view.ts';
 import { TEXT } from './parts/text.ts';
 import styles from './TopBar.module.css';
@@ -11,24 +12,42 @@ import styles from './TopBar.module.css';
 const useShown = (): 'apps' | 'machines' =>
   useView(({ address }) => (address === 'apps' || address === 'labels' ? 'apps' : 'machines'));
 
+/** From so many machines on, tiles are worth offering. */
+const MANY_MACHINES = 8;
+
+/** Fleet is a choice where there are zones or many nodes, unless they are so many that Machines shows it anyway. */
+function useHasFleet(): boolean {
+  const { mirror } = useSession();
+  const names = useMachineNames();
+  const isOpen = useView(({ address }) => address === 'fleet');
+  return (
+    !isFleet(mirror) && (isOpen || names.length >= MANY_MACHINES || names.some((name) => mirror.machine(name)?.zone))
+  );
+}
+
 /** "Machines | Apps". A narrow bar has room only for the way to the other view. */
 export function ViewSwitch(): ReactNode {
   const session = useSession();
-  const shown = useShown();
+  const hasFleet = useHasFleet();
+  const isOpen = useView(({ address, outer }) => (isInside(address) ? outer : address) === 'fleet');
+  const kind = useShown();
+  const shown = hasFleet && isOpen ? 'fleet' : kind;
   if (useMedia('(max-width: 1099px)')) return <OtherView />;
   return (
     <fieldset className={styles.views} aria-label={TEXT.views.title}>
-      {(['machines', 'apps'] as const).map((view) => (
-        <button
-          key={view}
-          type="button"
-          aria-pressed={view === shown}
-          title={`${TEXT.views[view]} (V)`}
-          onClick={() => openView(session, view)}
-        >
-          {TEXT.views[view]}
-        </button>
-      ))}
+      {(['machines', 'fleet', 'apps'] as const)
+        .filter((view) => hasFleet || view !== 'fleet')
+        .map((view) => (
+          <button
+            key={view}
+            type="button"
+            aria-pressed={view === shown}
+            title={view === 'fleet' ? undefined : `${TEXT.views[view]} (V)`}
+            onClick={() => openView(session, view)}
+          >
+            {TEXT.views[view]}
+          </button>
+        ))}
     </fieldset>
   );
 }

@@ -81,7 +81,11 @@ function Prompt({ command, onRun }: { readonly command: string; onRun(): void })
 
 function iconOf({ do: [step] = [] }: Stop): IconName {
   if (typeof step !== 'object' || !('break' in step)) return 'power';
-  return step.break.kind === 'partition' ? 'scissors' : step.break.kind === 'node-power-off' ? 'power' : 'bolt';
+  return step.break.kind === 'partition'
+    ? 'scissors'
+    : /^(node-power-off|zone-outage)$/.test(step.break.kind)
+      ? 'power'
+      : 'bolt';
 }
 
 /** Scissors lie on a machine's cable. Any other button hangs on the lower edge of its part. */

@@ -1,7 +1,10 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { isSystemKey, splitKey } from '../../../../model/keys.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
+import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
+import { podsOwnedBy } from '../../../../model/pod-groups.ts';
+import { podState } from '../../../../model/pod-status.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -64,9 +67,8 @@ export function appsOf(mirror: Mirror): Apps {
   count += jobs.length;
   lines.push(...jobs.flatMap((key) => jobLine(key, nameOf(key), mirror, around) ?? []));
   lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));
-  for (const key of mirror.keysOfKind('Pod')) {
-    const pod = mirror.object<Pod>(key) as Pod;
-    if (isSystemKey(key) || isMade(pod)) continue;
+  for (const [key, pod] of keyed(mirror.podsBy('owner').get('') ?? [])) {
+    if (isSystemKey(key)) continue;
     count += 1;
     const isOver = pod.status?.phase === 'Succeeded' || pod.metadata.deletionTimestamp !== undefined;
     if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
@@ -96,13 +98,30 @@ function nameOf(key: string): string {
 
 type Pods = readonly (readonly [key: string, pod: Pod])[];
 
-/** Those that a workload has made, or its ReplicaSets. */
-function podsOf({ metadata }: KubernetesObject, mirror: Mirror): Pods {
-  return mirror.ownedBy(metadata.uid ?? '').flatMap((key): Pods => {
-    const object = mirror.object(key);
-    if (object === undefined) return [];
-    return object.kind === 'Pod' ? [[key, object as Pod]] : podsOf(object, mirror);
-  });
+const keyed = (pods: readonly Pod[]): Pods =>
+  pods
+    .map((pod) => [keyOf('Pod', pod.metadata.namespace, pod.metadata.name), pod] as const)
+    .sort(([one], [other]) => (one < other ? -1 : 1));
+
+/** Of those that a workload has made, or its ReplicaSets: all of a small one, and a sample of each state of a large one. */
+function podsOf(owner: KubernetesObject, mirror: Mirror): Pods {
+  if (owner.kind !== 'Deployment') return keyed(sampleOf(podsOwnedBy(mirror, owner)));
+  return objectsOf(mirror, mirror.ownedBy(owner.metadata.uid ?? '')).flatMap((set) => podsOf(set, mirror));
+}
+
+const samples = new WeakMap<readonly Pod[], readonly Pod[]>();
+
+function sampleOf(pods: readonly Pod[]): readonly Pod[] {
+  const seen = new Map<string, number>();
+  const isNeeded = (pod: Pod): boolean => {
+    const { look } = podState(pod);
+    const count = (seen.get(look) ?? 0) + 1;
+    seen.set(look, count);
+    return count <= MOST_ASKED;
+  };
+  const sample = samples.get(pods) ?? pods.filter(isNeeded);
+  samples.set(pods, sample);
+  return sample;
 }
 
 function lineOf(

@@ -49,6 +49,7 @@ export function Dialogs() {
       {dialog === 'create' && <CreateDialog />}
       {dialog === 'break' && <BreakDialog />}
       {dialog === 'new-cluster' && <NewClusterDialog />}
+      {dialog === 'large-cluster' && <NewClusterDialog isLarge />}
       {dialog === 'history' && <HistoryDialog />}
       {dialog === 'bridge' && <BridgeDialog />}
       {dialog === 'class' && <ClassDialog />}

@@ -1,4 +1,5 @@
 import { type FormEvent, useRef, useState } from 'react';
+import { isLarge as isLargeCluster, LARGE_SPEED, MOST_PODS, MOST_WORKERS } from '../../../../model/sizes.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { Choice, Field } from '../../../kit/Field.tsx';
@@ -7,7 +8,8 @@ import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
-import { type FormErrors, MOST_WORKERS, readForm } from './new-cluster-form.ts';
+import { openView } from '../../../session/view.ts';
+import { type FormErrors, readForm, SIZES } from './new-cluster-form.ts';
 import { TEXT } from './new-cluster-text.ts';
 
 const close = (session: Session): void => session.view.setState({ dialog: null });
@@ -17,13 +19,13 @@ const PROFILES = ['kind', 'ha'] as const;
 type Switch = 'addons' | 'bare' | 'cloud' | 'cloudController' | 'nftables';
 
 /** Options of another cluster; making it throws the current one away. */
-export function NewClusterDialog() {
+export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boolean }) {
   const session = useSession();
-  const [form, setForm] = useState({ ...lastForm });
+  const [form, setForm] = useState({ ...lastForm, ...(isLarge && SIZES[3]) });
   const [errors, setErrors] = useState<FormErrors>({});
   const element = useRef<HTMLFormElement>(null);
   const change = (changed: Partial<NewClusterForm>): void => {
-    const last = { ...Object.assign(lastForm, changed) };
+    const last = { ...Object.assign(lastForm, form, changed) };
     setForm(last);
     // While it is corrected a sentence may go, but none comes.
     const read = readForm(last);
@@ -39,7 +41,16 @@ export function NewClusterDialog() {
       element.current?.querySelector<HTMLInputElement>(`[name="${first}"]`)?.focus();
       return;
     }
-    createCluster(session, read.options, { playing: true, speed: session.playback.getState().speed });
+    const { options, pods } = read;
+    const { speed } = session.playback.getState();
+    // The next step of a story is known only when a copy of the cluster has got there, which takes long in a large one.
+    createCluster(session, options, {
+      playing: true,
+      speed: speed === 'story' && isLargeCluster(options) ? LARGE_SPEED : speed,
+      pods,
+    });
+    if (pods !== undefined && options.zones !== undefined)
+      openView(session, isLargeCluster(options) ? 'machines' : 'fleet');
     close(session);
   };
   const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile'>) => ({
@@ -59,9 +70,30 @@ export function NewClusterDialog() {
       {TEXT[name]}
     </label>
   );
+  const size = SIZES.findIndex(
+    ({ workers, zones, pods }) => form.workers === workers && form.zones === zones && form.pods === pods,
+  );
   return (
     <Dialog title={TEXT.newCluster} closeLabel={TEXT.close} onClose={() => close(session)}>
       <form ref={element} noValidate onSubmit={onSubmit} className={parts.form}>
+        <Choice
+          label={TEXT.size}
+          options={[
+            ...SIZES.map(({ workers, pods }) => TEXT.sizeOf(Number(workers), Number(pods))),
+            ...(size < 0 ? [TEXT.ownSize] : []),
+          ]}
+          chosen={size < 0 ? SIZES.length : size}
+          onChoose={(at) => change({ ...SIZES[at] })}
+        />
+        <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={TEXT.workersHint(MOST_WORKERS)} />
+        <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" />
+        <Field
+          {...field('pods')}
+          label={TEXT.pods}
+          inputMode="numeric"
+          placeholder="0"
+          hint={TEXT.podsHint(MOST_PODS)}
+        />
         <Choice
           name="profile"
           label={TEXT.profile}
@@ -79,7 +111,6 @@ export function NewClusterDialog() {
           placeholder={form.profile === 'ha' ? '3' : '1'}
           hint={form.cloud ? TEXT.managedHint : TEXT.controlPlanesHint}
         />
-        <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={TEXT.workersHint(MOST_WORKERS)} />
         <Field
           {...field('etcdMembers')}
           label={TEXT.etcdMembers}
@@ -89,7 +120,6 @@ export function NewClusterDialog() {
         />
         <Field {...field('cpu')} label={TEXT.cpuPerNode} />
         <Field {...field('memory')} label={TEXT.memoryPerNode} />
-        <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" />
         <Field {...field('seed')} label={TEXT.seed} inputMode="numeric" />
         {check('addons')}
         {check('nftables')}

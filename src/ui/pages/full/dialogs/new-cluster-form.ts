@@ -1,10 +1,21 @@
 import type { ClusterOptions } from '../../../../model/cluster.ts';
+import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, zoneNames } from '../../../../model/sizes.ts';
 import type { NewClusterForm } from '../../../session/cluster-form.ts';
 import { TEXT } from './new-cluster-text.ts';
 
 export type FormErrors = Partial<Record<keyof NewClusterForm, string>>;
 
-export const MOST_WORKERS = 50;
+/** Sizes to choose from, as the fields that they fill in. */
+export const SIZES = [
+  { workers: '3', zones: '', pods: '' },
+  ...[
+    [12, 60],
+    [60, 600],
+    [200, 4_000],
+    [MOST_WORKERS, MOST_PODS],
+  ].map(([workers, pods]) => ({ workers: `${workers}`, zones: zoneNames(3).join(', '), pods: `${pods}` })),
+] as const;
+
 const MOST_CONTROL_PLANES = 7;
 const MOST_ETCD_MEMBERS = 7;
 const MOST_SEED = 2 ** 32 - 1;
@@ -26,13 +37,16 @@ const MOST_MEMORY = 64 * 2 ** 40;
 const ZONE = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
 
 /** What the form asks for, or a sentence for each field that is wrong. */
-export function readForm(form: NewClusterForm): { readonly options: ClusterOptions } | { readonly errors: FormErrors } {
+export function readForm(
+  form: NewClusterForm,
+): { readonly options: ClusterOptions; readonly pods?: number } | { readonly errors: FormErrors } {
   const zones = form.zones
     .split(',')
     .map((zone) => zone.trim())
     .filter((zone) => zone !== '');
   const errors: FormErrors = withoutUndefined({
     workers: wrongWhole(form.workers, 1, MOST_WORKERS),
+    pods: wrongPods(form),
     controlPlanes: wrongIfAny(form.controlPlanes, form.cloud ? 0 : 1, MOST_CONTROL_PLANES),
     etcdMembers: wrongIfAny(
       form.etcdMembers,
@@ -46,6 +60,7 @@ export function readForm(form: NewClusterForm): { readonly options: ClusterOptio
   });
   if (Object.keys(errors).length > 0) return { errors };
   return {
+    ...(Number(form.pods) > 0 && { pods: Number(form.pods) }),
     options: {
       seed: Number(form.seed),
       workers: Number(form.workers),
@@ -75,6 +90,13 @@ function wrongWhole(text: string, least: number, most: number): string | undefin
   return value > most ? TEXT.wrong.atMost(most) : undefined;
 }
 
+function wrongPods({ pods, workers, bare, addons, cloud }: NewClusterForm): string | undefined {
+  const wrong = wrongIfAny(pods, 0, MOST_PODS);
+  if (wrong !== undefined || Number(pods) === 0) return wrong;
+  if (bare && addons && !cloud) return TEXT.wrong.bare;
+  return Number(pods) > Number(workers) * MOST_PODS_PER_NODE ? TEXT.wrong.perNode(MOST_PODS_PER_NODE) : undefined;
+}
+
 function wrongCpu(text: string): string | undefined {
   const match = /^(\d+(?:\.\d+)?)(m?)$/.exec(text);
   if (match === null) return TEXT.wrong.cpu;
@@ -94,6 +116,7 @@ function wrongMemory(text: string): string | undefined {
 function wrongZones(zones: readonly string[]): string | undefined {
   const bad = zones.find((zone) => !ZONE.test(zone) || zone.length > 63);
   if (bad !== undefined) return TEXT.wrong.label(bad);
+  if (zones.length > MOST_ZONES) return TEXT.wrong.atMost(MOST_ZONES);
   const twice = zones.find((zone, i) => zones.indexOf(zone) !== i);
   return twice === undefined ? undefined : TEXT.wrong.twice(twice);
 }

@@ -121,7 +121,12 @@ function Loading() {
   const session = useSession();
   const loading = usePast((state) => state.loading);
   const loaded = usePast((state) => state.loaded);
-  if (loading !== undefined) return <Notice icon="history">{TEXT.loadingRun(Math.floor(loading * 100))}</Notice>;
+  if (loading !== undefined)
+    return (
+      <Notice icon="history" acts={<Cancel />}>
+        {TEXT.loadingRun(Math.floor(loading * 100))}
+      </Notice>
+    );
   if (loaded === undefined) return null;
   const { name, error, missed, failing, differsAt } = loaded;
   const close = (): void => session.past.setState({ loaded: undefined });
@@ -144,7 +149,33 @@ function Loading() {
 /** Until then the old cluster is on the page. */
 function Making() {
   const isMaking = usePlayback((state) => state.making);
-  return isMaking && <Notice icon="info">{TEXT.making}</Notice>;
+  const progress = usePlayback((state) => state.progress);
+  if (!isMaking) return null;
+  if (progress === undefined) return <Notice icon="info">{TEXT.making}</Notice>;
+  const { of, all, done } = progress;
+  const words = TEXT.progress[of](all, Math.round(all * done));
+  const acts = (
+    <>
+      <progress value={done} aria-label={words} />
+      <Cancel />
+    </>
+  );
+  return (
+    <Notice icon="info" acts={acts}>
+      {/* A screen reader would read out every new count. */}
+      <span className="visually-hidden">{TEXT.making}</span>
+      <span aria-hidden="true">{words}</span>
+    </Notice>
+  );
+}
+
+function Cancel() {
+  const { source } = useSession();
+  return (
+    <Button small onClick={() => source.cancel?.()}>
+      {TEXT.cancel}
+    </Button>
+  );
 }
 
 /** Why the engine has no thread of its own: the page works, but may stutter. Or why there is none. */

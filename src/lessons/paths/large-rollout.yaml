@@ -1,0 +1,122 @@
+lesson: 1
+title: A rollout across 60 nodes
+description: In a large cluster a rolling update comes in waves. See how large they are, how far a bad version gets, and why a DaemonSet takes so much longer.
+minutes: 5
+parts: [controller-manager, scheduler, kubelet]
+cluster: { workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
+files:
+  web.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: web }
+    spec:
+      replicas: 120
+      minReadySeconds: 5
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec:
+          containers: [{ name: nginx, image: 'nginx:1.27' }]
+  agent.yaml: |
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: { name: agent }
+    spec:
+      minReadySeconds: 5
+      selector: { matchLabels: { app: agent } }
+      template:
+        metadata: { labels: { app: agent } }
+        spec:
+          containers: [{ name: nginx, image: 'nginx:1.27' }]
+stops:
+  - name: The first wave
+    view: fleet
+    prepare:
+      - apply: web.yaml
+      - wait: { objects: Deployment/web, where: { status.availableReplicas: 120 } }
+    show: [apiserver, controller-manager, scheduler, workers, kubelet]
+    intro: Each tile is a node, and `web` has 120 pods on them. Give it a new version, with the default strategy.
+    question:
+      ask: A Deployment with 120 replicas gets a new image. How many new pods are created before the first one is available?
+      answers:
+        - text: One
+          misconception: A rolling update replaces one pod at a time.
+          happens: { pods: app=web, are: new, count: 1 }
+        - text: '60'
+          right: true
+          happens: { pods: app=web, are: new, count: 60 }
+        - text: All 120
+          misconception: A rolling update starts the whole new version before it stops the old one.
+          happens: { pods: app=web, are: new, count: 120 }
+      evidence:
+        text: The outlined Deployment has 60 new pods and 90 old ones.
+        look: [Deployment/default/web]
+    typed: true
+    do:
+      - kubectl set image deployment/web nginx=nginx:1.28
+    until: [{ pods: app=web, are: new, count: 60 }, { pods: app=web, are: old, count: 90 }]
+    say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 30 old pods stop and 60 new ones start, in all zones at once. A Deployment does not go zone by zone.'
+
+  - name: The other waves
+    intro: A new pod counts as available once it has been ready for five seconds. Each one that does lets an old pod go.
+    button: Go on
+    until: [{ objects: ReplicaSet, where: { status.replicas: 0 } }, { objects: Deployment/web, where: { status.availableReplicas: 120 } }, { pods: app=web, are: leaving, count: 0 }]
+    say: The limits are shares of the replicas, so a large Deployment needs about as few waves as a small one.
+
+  - name: A bad version
+    intro: The next version names an image that does not exist.
+    question:
+      ask: A Deployment with 120 replicas is updated to an image that does not exist. How many pods keep serving?
+      answers:
+        - text: All 120
+          misconception: An old pod stops only when a new one is ready.
+          happens: { pods: app=web, are: ready, count: 120 }
+        - text: '90'
+          right: true
+          happens: { pods: app=web, are: ready, count: 90 }
+        - text: None
+          misconception: A rollout goes on whether or not the new pods work.
+          happens: { pods: app=web, are: ready, count: 0 }
+      evidence:
+        text: The outlined Deployment has lost a quarter of its pods.
+        look: [Deployment/default/web]
+    typed: true
+    do:
+      - kubectl set image deployment/web nginx=nginx:no-such-tag
+    until: [{ pods: app=web, are: new, count: 60, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }, { pods: app=web, are: leaving, count: 0 }]
+    say: 'The rollout stops after its first wave, but 30 good pods are gone by then. With `maxUnavailable: 0` all 120 would still serve.'
+
+  - name: One on every node
+    prepare:
+      - kubectl delete deployment web
+      - apply: agent.yaml
+      - wait: [{ objects: DaemonSet/agent, where: { status.numberAvailable: 60 } }, { pods: app=web, count: 0 }, { pods: app=web, are: leaving, count: 0 }]
+    intro: Now the cluster runs the DaemonSet `agent` instead, with one pod on each node. Give it a new version too.
+    question:
+      ask: A DaemonSet on 60 nodes gets a new image. How many of its pods are replaced at a time?
+      answers:
+        - text: One
+          right: true
+          happens: { pods: app=agent, are: old, count: 55..56 }
+        - text: A quarter of them
+          misconception: A DaemonSet has the same update strategy as a Deployment.
+          happens: { pods: app=agent, are: old, count: ..45 }
+        - text: All, because each node has only one
+          misconception: A DaemonSet updates all nodes at once.
+          happens: { pods: app=agent, are: old, count: 0 }
+      evidence:
+        text: Most pods of the outlined DaemonSet still have the old version.
+        look: [DaemonSet/default/agent]
+    typed: true
+    do:
+      - kubectl set image daemonset/agent nginx=nginx:1.28
+    until: { objects: DaemonSet/agent, where: { status.updatedNumberScheduled: 4 } }
+    say: For a DaemonSet `maxUnavailable` is 1 by default. At this pace, 1,000 nodes would take about two hours.
+
+  - name: A quarter at a time
+    intro: Let the DaemonSet update a quarter of the nodes at once.
+    button: Set maxUnavailable to 25 %
+    do:
+      - kubectl patch daemonset agent -p '{"spec":{"updateStrategy":{"rollingUpdate":{"maxUnavailable":"25%"}}}}'
+    until: { objects: DaemonSet/agent, where: { status.updatedNumberScheduled: 60, status.numberReady: 60 } }
+    say: The rest took four waves. The price is that 15 nodes at a time were without their agent.

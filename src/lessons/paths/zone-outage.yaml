@@ -1,0 +1,170 @@
+lesson: 1
+title: A zone fails
+description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
+minutes: 7
+parts: [scheduler, controller-manager, kubelet]
+cluster: { workers: 18, zones: [zone-a, zone-b, zone-c] }
+files:
+  apps.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: plain }
+    spec:
+      replicas: 18
+      selector: { matchLabels: { app: plain } }
+      template:
+        metadata: { labels: { app: plain } }
+        spec:
+          containers: [{ name: nginx, image: 'nginx:1.27' }]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: spread }
+    spec:
+      replicas: 18
+      selector: { matchLabels: { app: spread } }
+      template:
+        metadata: { labels: { app: spread } }
+        spec:
+          topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: topology.kubernetes.io/zone
+              whenUnsatisfiable: DoNotSchedule
+              labelSelector: { matchLabels: { app: spread } }
+          containers: [{ name: nginx, image: 'nginx:1.27' }]
+stops:
+  - name: Two apps, three zones
+    view: fleet
+    prepare:
+      - kubectl cordon -l 'topology.kubernetes.io/zone in (zone-a,zone-c)'
+      - apply: apps.yaml
+      - wait: [{ pods: app=plain, are: ready, count: 18 }, { pods: app=spread, are: ready, count: 1 }]
+    show: [apiserver, controller-manager, scheduler, workers, kubelet]
+    intro: Two apps were deployed while zone-a and zone-c were cordoned. All 18 pods of `plain` went to zone-b. `spread` has a topology spread constraint over the zones, so 17 of its pods wait.
+    question:
+      ask: An app’s pods all landed in one zone while the others were cordoned. What happens to them when the others open?
+      answers:
+        - text: They stay where they are
+          right: true
+          happens: { pods: app=plain, are: old, count: 18 }
+        - text: Two thirds are replaced in the other zones
+          misconception: rebalances
+          happens: { pods: app=plain, are: new, count: 12 }
+        - text: Some move to the empty nodes
+          misconception: pods-move
+          happens: { pods: app=plain, node: kind-worker }
+      evidence:
+        text: The outlined zone still has every pod of `plain`, and a third of those of `spread`.
+        look: [zone/zone-b]
+    button: Uncordon the zones
+    do:
+      - kubectl uncordon -l 'topology.kubernetes.io/zone in (zone-a,zone-c)'
+    until: { pods: app=spread, are: ready, count: 18 }
+    say: The scheduler prefers to spread pods, but it decides only once for each. The constraint made `spread` wait until every zone could take six.
+
+  - name: The power fails
+    intro: Zone-b has 18 pods of `plain` and 6 of `spread`. Cut its power.
+    question:
+      ask: A zone loses power. One app had all its 18 pods there, and another had 6 of 18. How many are ready a minute later?
+      answers:
+        - text: 18 and 18, because they are replaced at once
+          misconception: noticed-at-once
+          happens: { pods: app=plain, are: ready, count: 18 }
+        - text: 0 and 12
+          right: true
+          happens: [{ pods: app=plain, are: ready, count: 0 }, { pods: app=spread, are: ready, count: 12 }]
+        - text: 0 and 0, because the constraint is broken
+          misconception: A topology spread constraint also applies to pods that already run.
+          happens: { pods: app=spread, are: ready, count: 0 }
+      evidence:
+        text: The outlined Deployments show how many of their pods are ready.
+        look: [Deployment/default/plain, Deployment/default/spread]
+    button: Cut the power
+    buttonAt: zone/zone-b
+    do:
+      - break: { kind: zone-outage, target: zone-b }
+    until: [{ pods: app=plain, are: ready, count: 0 }, { pods: app=spread, are: ready, count: 12 }]
+    say: After about 50 seconds without heartbeats the nodes count as not ready. `plain` is down, and `spread` has lost a third. No pod has been replaced yet.
+
+  - name: One node at a time
+    intro: A pod is evicted five minutes after its node gets a NoExecute taint. A corner marks each tainted node.
+    question:
+      ask: All six nodes of a zone fail together. How are their pods evicted?
+      answers:
+        - text: All in the same second
+          misconception: Nodes that fail together are tainted together.
+          happens: { pods: app=plain, are: leaving, count: 18 }
+        - text: Node by node, ten seconds apart
+          right: true
+          happens: { pods: app=plain, are: leaving, count: 1..9 }
+        - text: Not at all, while a whole zone is down
+          misconception: The cluster waits for a zone to return, however long that takes.
+          happens: { pods: app=plain, are: leaving, count: 0 }
+      evidence:
+        text: In the outlined zone the first pods are terminating, and the others still wait for their turn.
+        look: [zone/zone-b]
+    until: { pods: app=plain, are: leaving, count: 4.. }
+    say: The node controller taints one node of a zone every ten seconds. That takes a minute for six nodes, and almost an hour for 333.
+
+  - name: The replacements
+    intro: The ReplicaSets create a new pod for each one that is evicted. Zone-a and zone-c have plenty of room.
+    question:
+      ask: An app must be spread evenly over three zones, and one of them is down. Where do its replacement pods go?
+      answers:
+        - text: To the two zones that are left
+          misconception: The scheduler ignores a zone whose nodes are not ready.
+          happens: { pods: app=spread, are: ready, count: 18 }
+        - text: 'Nowhere: they stay Pending'
+          right: true
+          happens: { pods: app=spread, are: unplaced, count: 6 }
+        - text: To the nodes without power
+          misconception: A spread constraint overrides the taints of a node.
+          happens: { pods: app=spread, are: placed, count: 18 }
+      evidence:
+        text: Six pods wait in the queue of the outlined scheduler.
+        look: [scheduler]
+    until: [{ pods: app=plain, are: ready, count: 18 }, { pods: app=spread, are: leaving, count: 6 }, { pods: app=spread, count: 18 }]
+    say: '`plain` is back after seven minutes. For `spread` the dead zone still counts, with no pods, so a seventh pod elsewhere would break `maxSkew`. With `nodeTaintsPolicy: Honor` it would not count.'
+
+  - name: The zone returns
+    intro: Restore the power of zone-b.
+    button: Restore the power
+    buttonAt: zone/zone-b
+    do:
+      - heal: all
+    until: [{ pods: app=spread, are: ready, count: 18 }, { pods: all, are: leaving, count: 0 }]
+    say: The six waiting pods of `spread` start in zone-b. `plain` stays in the other two zones, so the next outage may take half of it.
+
+  - name: Most of a zone
+    intro: When at least 55 % of a zone’s nodes fail, but not all, the node controller suspects the network and slows down. Compare three outages.
+    control:
+      label: Nodes that fail
+      choices:
+        - { label: 6 of 6, do: [{ break: { kind: zone-outage, target: zone-b } }] }
+        - { label: 4 of 6, do: [{ break: { kind: zone-outage, target: zone-b, percent: 60 } }] }
+        - label: 31 of 51
+          cluster: { workers: 51, zones: [zone-b], addons: false }
+          do: [{ break: { kind: zone-outage, target: zone-b, percent: 60 } }]
+      asked: 1
+      seconds: 270
+      figures: [timeline]
+      readings:
+        - { label: 4 or more are NotReady, objects: Node, where: { status.conditions.Ready.status: Unknown }, count: 4.. }
+        - { label: 2 or more are tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 2.. }
+        - { label: 3 or more are tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3.. }
+    question:
+      ask: Four of the six nodes in a zone fail. How many have a NoExecute taint four minutes later?
+      answers:
+        - text: All four
+          misconception: The pods of a failed node are always evicted after five minutes.
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4 }
+        - text: Two at most
+          right: true
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: ..2 }
+        - text: All six of the zone
+          misconception: A zone that is mostly down is given up as a whole.
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
+      evidence:
+        text: The outlined reading never holds. Only nodes that fell silent before the others got their taint.
+        look: [reading/3]
+    say: In a zone of up to 50 nodes tainting stops. In a larger one it slows to one node every 100 seconds. A zone that is down completely gets the normal rate.

@@ -1,0 +1,121 @@
+/** The Fleet view is Machines from afar: zones take the place of nodes, and each node is a tile. */
+import { BAD, BRAND, hueOf, INK } from '../colours.ts';
+import { bottom, centre, type Point, point, type Rect, right } from '../geometry.ts';
+import { addressOf, type Context, contextOf } from '../machines/context.ts';
+import type { Drawing } from '../machines/control-plane.ts';
+import { aroundNodes, machinesView } from '../machines/index.ts';
+import { layoutOf } from '../machines/layout.ts';
+import { workersFrame } from '../machines/workers.ts';
+import { cellAt, type View, type Wire } from '../scene.ts';
+import { type FleetNode, type Zone, zonesIn } from './census.ts';
+import { chartBox } from './chart.ts';
+import { type FleetLayout, fleetLayout, GAP, leastHeight, ZONE_HEADING } from './layout.ts';
+import { legendBox } from './legend.ts';
+import { lensBoxes, lensNode } from './lens.ts';
+import { podsAcross, scaleOf, tileMaker } from './tile.ts';
+import { zoneBoxes, zoneId } from './zone.ts';
+
+export const fleetView: View = (state, focus, size) => {
+  const context = contextOf(state, focus);
+  const zones = zonesIn(context);
+  // Without workers the control plane runs the pods, and there is nothing to see from afar.
+  if (zones.length === 0) return machinesView(state, focus, size);
+  const most = Math.max(...zones.map(({ nodes }) => nodes.length));
+  const layout = layoutOf(context, size, (width) => leastHeight(zones.length, most, width));
+  return aroundNodes(context, layout, (hub) => {
+    const { workers: area, balancer } = layout;
+    if (area === undefined) return { boxes: [], wires: [], nodes: [] };
+    const server = (balancer && addressOf(state, 'load-balancer')) ?? 'apiserver';
+    const root = point(centre(hub).x, bottom(balancer ?? hub));
+    return { ...fleet(context, zones, fleetLayout(zones.length, most, area), { area, server, root }), nodes: [] };
+  });
+};
+
+/** The frame of the worker nodes, and the box and the point at which their trunk ends. */
+interface Surroundings {
+  readonly area: Rect;
+  readonly server: string;
+  readonly root: Point;
+}
+
+function fleet(context: Context, zones: readonly Zone[], layout: FleetLayout, around: Surroundings): Drawing {
+  const { pitch, columns, tilesX, legend, chart } = layout;
+  const scale = scaleOf(zones);
+  const marksOf = tileMaker(context, pitch, scale);
+  const lens = lensNode(context, zones) as FleetNode;
+  const ringOf = ringMaker(context, zones, lens);
+  const grid = { x: tilesX, y: ZONE_HEADING, pitch, columns };
+  const frames = zones.flatMap((zone, i) => {
+    const nodes = zone.nodes.map(({ name }) => name);
+    const looks = zone.nodes.map((node) => marksOf(node, ringOf(node)));
+    return zoneBoxes(context, zone, layout.zones[i] as Rect, { ...grid, nodes, looks });
+  });
+  const all = zones.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const ready = zones.reduce((sum, { nodes }) => sum + nodes.filter(({ isReady }) => isReady).length, 0);
+  return {
+    boxes: [
+      workersFrame(around.area, { ready, all, y: 13, trunkX: around.root.x, areWorkers: true }),
+      ...frames,
+      ...lensBoxes(context, lens, layout.lens),
+      legendBox(context, zones, podsAcross(pitch, scale) === 0 ? scale : undefined, legend),
+      ...(chart === undefined ? [] : chartBox(context, chart)),
+    ],
+    wires: [...branches(zones, layout, around), ...(layout.isOneRow ? [lensWire(zones, layout, lens)] : [])],
+  };
+}
+
+/** A step that is about more nodes than this rings none: the picture would be all rings. */
+const MOST_RINGS = 12;
+
+function ringMaker(
+  { roles, focus }: Context,
+  zones: readonly Zone[],
+  lens: FleetNode,
+): (node: FleetNode) => string | undefined {
+  const isTold = focus.step !== undefined || focus.points !== undefined;
+  const concerned = isTold
+    ? zones.flatMap(({ nodes }) => nodes.filter(({ name }) => roles.concerns(`node/${name}`)))
+    : [];
+  const hue = hueOf(focus.numbered?.[0] ?? 'machine');
+  return (node) => (node === lens ? INK : concerned.length <= MOST_RINGS && concerned.includes(node) ? hue : undefined);
+}
+
+/** Each zone has a wire to the API server. Zones in several rows share one. */
+function branches(zones: readonly Zone[], layout: FleetLayout, { area, server, root }: Surroundings): Wire[] {
+  const wire = (from: string, own: readonly Zone[], points: readonly Point[]): Wire => {
+    const isCut = own.every(({ nodes }) => nodes.every(({ isOn }) => !isOn));
+    return {
+      ...{ id: `${from} ${server}`, from, to: server, points, carries: 'control', width: 2 },
+      ...(isCut ? { colour: BAD, isDashed: true } : { colour: BRAND, start: 'plug' }),
+      machines: own.flatMap(({ nodes }) => nodes.map(({ name }) => name)),
+    };
+  };
+  if (!layout.isOneRow) return [wire('workers', zones, [point(root.x, area.y), root])];
+  const wires = zones.map((zone, i) => {
+    const frame = layout.zones[i] as Rect;
+    const x = Math.abs(centre(frame).x - root.x) < 6 ? root.x : Math.round(centre(frame).x);
+    const bend = x === root.x ? [] : [point(x, frame.y - 9), point(root.x, frame.y - 9)];
+    return wire(zoneId(zone), [zone], [point(x, frame.y), ...bend, root]);
+  });
+  // Whole wires lie on top, so that the trunk that they share stays whole.
+  return wires.sort((one, other) => Number(other.colour === BAD) - Number(one.colour === BAD));
+}
+
+/** From the lens to its tile, through the gaps between the others. */
+function lensWire(zones: readonly Zone[], layout: FleetLayout, node: FleetNode): Wire {
+  const { pitch, columns, tilesX, lens } = layout;
+  const index = zones.findIndex(({ nodes }) => nodes.includes(node));
+  const [zone, frame] = [zones[index] as Zone, layout.zones[index] as Rect];
+  const cell = cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
+  const start = point(cell.x + pitch - 0.5, cell.y + pitch / 2);
+  const x = Math.max(lens.x + 16, Math.min(start.x, right(lens) - 16));
+  const bend = x === start.x ? [] : [point(start.x, lens.y - GAP / 2), point(x, lens.y - GAP / 2)];
+  return {
+    id: 'lens',
+    from: zoneId(zone),
+    to: `node/${node.name}`,
+    points: [start, ...bend, point(x, lens.y)],
+    colour: INK,
+    width: 1,
+  };
+}

@@ -1,0 +1,52 @@
+/** What the tiles mean. It lists what can be seen in them now. */
+import { APP_COLOURS, BAD, INK, SOFT, WARN } from '../colours.ts';
+import { CARD, ground } from '../drawing/boxes.ts';
+import { optional, row, SMALL, text, title } from '../drawing/row.ts';
+import type { Rect } from '../geometry.ts';
+import type { Context } from '../machines/context.ts';
+import type { Box, Mark } from '../scene.ts';
+import type { FleetNode, Zone } from './census.ts';
+import { WORDS } from './text.ts';
+import { type Look, OFF_PODS, oldColour, tileMarks, UNREADY_PODS } from './tile.ts';
+
+const SAMPLE = 18;
+
+/** `scale`: the number of pods that fills a tile; undefined where each pod is drawn. */
+export function legendBox({ app }: Context, zones: readonly Zone[], scale: number | undefined, area: Rect): Box {
+  const some = (is: (node: FleetNode) => boolean): boolean => zones.some(({ nodes }) => nodes.some(is));
+  const has = (what: 'starting' | 'unready' | 'failing'): boolean =>
+    scale !== undefined && some(({ isOn, shares }) => isOn && shares.some(({ counts }) => counts[what] > 0));
+  const colour = app?.colour ?? (APP_COLOURS[0] as string);
+  const { legend: words } = WORDS;
+  const all: readonly (readonly [isSeen: boolean, Look, words: string])[] = [
+    scale === undefined
+      ? [true, { pods: [{ colour }] }, words.pods]
+      : [true, { layers: [[colour, 0.7]] }, words.filled(scale)],
+    [some(({ isOn }) => !isOn), { isOff: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] }, words.off],
+    [some(({ isTainted }) => isTainted), { isOff: true, isTainted: true }, words.tainted],
+    [
+      scale !== undefined && some(({ shares }) => shares.some(({ isOld }) => isOld)),
+      { layers: [[oldColour(colour), 0.7]] },
+      words.old,
+    ],
+    [has('failing'), { layers: [[BAD, 0.4]] }, words.failing],
+    [some(({ isOn, isReady, isBroken }) => isOn && (!isReady || isBroken)), { outline: BAD }, words.notReady],
+    [has('starting'), { layers: [[colour, 0.7]], isStarting: true }, words.starting],
+    [has('unready'), { layers: [[UNREADY_PODS, 0.4]] }, words.unready],
+    [some(({ isCordoned }) => isCordoned), { outline: WARN }, words.cordoned],
+    [true, { ring: INK }, words.lens],
+  ];
+  const lines = all.filter(([isSeen]) => isSeen).slice(0, Math.floor((area.height - 32) / SAMPLE));
+  const pitch = Math.min(23, Math.floor((area.height - 34) / lines.length));
+  const marks = lines.flatMap(([, look, meaning], i): Mark[] => {
+    const y = 31 + i * pitch;
+    return [
+      ...tileMarks(look, SAMPLE, { x: 10, y }),
+      ...row(34, area.width - 6, y + SAMPLE / 2, [text(meaning, { size: SMALL, colour: SOFT })]),
+    ];
+  });
+  return {
+    ...{ id: 'fleet/legend', layer: 'card', ...area },
+    marks: [ground(area, 12, CARD), ...row(12, area.width - 10, 17, [optional(1, title(words.title, 13))]), ...marks],
+  };
+}

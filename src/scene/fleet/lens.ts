@@ -1,0 +1,94 @@
+/** One node of the fleet as a card, in a place of its own so that it covers no tile. */
+import type { Pod } from '../../model/api/generated/types.ts';
+import { splitKey } from '../../model/keys.ts';
+import { BAD, hueOf, INK, SOFT } from '../colours.ts';
+import { acting, button, CARD, DOWN, ground } from '../drawing/boxes.ts';
+import { centred, group, icon, optional, row, SMALL, text } from '../drawing/row.ts';
+import { bottom, type Rect, rect, right } from '../geometry.ts';
+import type { Context } from '../machines/context.ts';
+import { plugBox } from '../machines/node-card.ts';
+import { podCells } from '../machines/pods.ts';
+import type { Box } from '../scene.ts';
+import { nodeLabel, nodeStatus, statusItem } from '../status.ts';
+import { TEXT } from '../text.ts';
+import type { FleetNode, Zone } from './census.ts';
+import { WORDS } from './text.ts';
+import { shownPods } from './tile.ts';
+
+/** Of a step's objects, so many are asked for their node. */
+const MOST_ASKED = 20;
+
+/** The node under the pointer, or else the selected one, the one that the step is about, or the first. */
+export function lensNode({ state, focus }: Context, zones: readonly Zone[]): FleetNode | undefined {
+  const { lens, selection, step, points = [] } = focus;
+  const nodeOf = (key: string): string | undefined =>
+    key.startsWith('Node//') ? splitKey(key).name : state.object<Pod>(key)?.spec?.nodeName;
+  const names = [
+    lens,
+    selection?.type === 'object' ? nodeOf(selection.key) : undefined,
+    ...points.map((name) => name.replace(/^node\//, '')),
+    ...(step?.isOfRequests ? [] : (step?.objects.slice(0, MOST_ASKED).map(nodeOf) ?? [])),
+  ];
+  const name = names.find((one) => one !== undefined && state.machine(one)?.role === 'worker');
+  for (const { nodes } of zones) for (const node of nodes) if (node.name === name) return node;
+  return zones[0]?.nodes[0];
+}
+
+const AGENTS = ['kubelet', 'containerd'] as const;
+
+export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] {
+  const { state, hasControls } = context;
+  const { name, isOn } = node;
+  const id = `node/${name}`;
+  const pods = shownPods(context, node);
+  const running = state.machine(name)?.running ?? [];
+  const agents = AGENTS.map((agent) => {
+    const isUp = running.includes(agent);
+    const item = group([
+      icon(isUp ? agent : 'warning', isUp ? hueOf(agent) : BAD, 13),
+      text(agent, { size: SMALL, colour: isUp ? SOFT : BAD }),
+    ]);
+    return isOn && optional(isUp ? 3 : 1, item);
+  });
+  const inside = text(WORDS.lens.inside, { size: SMALL, isBold: true }).width + 18;
+  const way = rect(right(area) - inside - 8, area.y + 30, inside, 22);
+  const headEnd = area.width - (hasControls ? 34 : 10);
+  const room = rect(area.x + 10, area.y + 57, area.width - 20, bottom(area) - area.y - 62);
+  const marks = [
+    ground(area, 12, isOn ? acting(CARD, INK) : DOWN),
+    ...row(
+      12,
+      headEnd,
+      17,
+      [optional(5, icon('machine', SOFT, 16)), text(name, { size: 13, colour: INK, isBold: true, isName: true })],
+      [statusItem(nodeStatus(state, name), SMALL)],
+    ),
+    ...row(
+      12,
+      hasControls ? way.x - area.x - 6 : area.width - 10,
+      41,
+      [optional(2, text(TEXT.pods(pods.length), { size: SMALL })), ...agents],
+      [],
+      10,
+    ),
+    ...(pods.length === 0
+      ? centred(6, area.width - 6, 57 + room.height / 2, [optional(1, text(TEXT.node.noPods, { size: SMALL }))])
+      : []),
+  ];
+  const card: Box = {
+    ...{ id, layer: 'card', ...area, marks, opens: id, label: nodeLabel(state, name) },
+    handle: rect(0, 0, headEnd, 30),
+    selects: { type: 'object', key: `Node//${name}` },
+  };
+  const controls = [
+    plugBox(name, isOn, rect(right(area) - 32, area.y + 4, 24, 24)),
+    button(
+      'lens/inside',
+      way,
+      WORDS.lens.inside,
+      { do: 'open', view: id },
+      { size: SMALL, label: WORDS.lens.insideOf(name) },
+    ),
+  ];
+  return [card, ...(hasControls ? controls : []), ...podCells(context, pods, room, pods.length, name).boxes];
+}

@@ -1,0 +1,178 @@
+/** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
+import type { Pod } from '../../model/api/generated/types.ts';
+import { type App, byAge } from '../apps.ts';
+import {
+  BAD,
+  hueOf,
+  LINE,
+  mix,
+  ON_APP,
+  ON_BRAND,
+  OUTLINE,
+  SOFT,
+  SUNKEN,
+  SYSTEM_COLOUR,
+  TRACK,
+  WARN,
+  WIRE,
+} from '../colours.ts';
+import type { PodStyle } from '../drawing/row.ts';
+import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../geometry.ts';
+import type { Context } from '../machines/context.ts';
+import type { Colour, Mark, RectMark } from '../scene.ts';
+import { type FleetNode, totalOf, type Zone } from './census.ts';
+
+/** All that decides how a tile is drawn. */
+export interface Look {
+  /** From the bottom: a colour, and its share of the tile's height. */
+  readonly layers?: readonly (readonly [colour: Colour, share: number])[];
+  readonly pods?: readonly PodStyle[];
+  /** How many pods fit side by side. */
+  readonly across?: number;
+  readonly isOff?: boolean;
+  readonly isStarting?: boolean;
+  readonly isTainted?: boolean;
+  readonly outline?: Colour | undefined;
+  readonly ring?: Colour | undefined;
+}
+
+export const OFF_PODS = SOFT;
+export const UNREADY_PODS = WIRE;
+/** The light colours of apps would not show on a tile if they were paler still, so an old version is darker. */
+export const oldColour = (colour: Colour): Colour => mix(colour, 48, ON_APP);
+
+const SCALES = [4, 9, 16, 25, 32, 48, 64, 80, 110];
+const SMALLEST_POD = 11;
+
+/** The number of pods that fills a tile. All tiles have the same, so that they can be compared. */
+export function scaleOf(zones: readonly Zone[]): number {
+  let most = 0;
+  for (const { nodes } of zones)
+    for (const { shares } of nodes)
+      most = Math.max(
+        most,
+        shares.reduce((sum, { counts }) => sum + totalOf(counts), 0),
+      );
+  return SCALES.find((scale) => scale >= most) ?? most;
+}
+
+export const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
+
+/** How many pods stand side by side in a tile; 0 where they are too small to be drawn one by one. */
+export function podsAcross(pitch: number, scale: number): number {
+  const across = Math.ceil(Math.sqrt(scale));
+  return (pitch - gapOf(pitch) - 6) / across >= SMALLEST_POD + 2 ? across : 0;
+}
+
+/** The pods that the reader is shown of a node, oldest first. */
+export const shownPods = ({ apps, showsSystem }: Context, { pods }: FleetNode): Pod[] =>
+  pods.filter((pod) => showsSystem || apps.ofPod(pod)?.isSystem !== true).sort(byAge);
+
+/** Gives each node its marks. A selected workload is the only one in colour. */
+export function tileMaker(
+  context: Context,
+  pitch: number,
+  scale: number,
+): (node: FleetNode, ring?: Colour) => readonly Mark[] {
+  const { apps, focus } = context;
+  const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
+  const colourOf = (app: App): Colour => (selected === undefined || app === selected ? app.colour : SYSTEM_COLOUR);
+  const colours = [...new Set(apps.all.map(colourOf))];
+  const places = new Map(apps.all.map((app) => [app, 2 * colours.indexOf(colourOf(app))]));
+  const palette = [...colours.flatMap((colour) => [colour, oldColour(colour)]), UNREADY_PODS, BAD];
+  const across = podsAcross(pitch, scale);
+  const cache = cacheFor(`${pitch} ${scale} ${colours.join()}`);
+  const counts = new Uint16Array(palette.length);
+  const add = (place: number, count: number): void => {
+    counts[place] = (counts[place] ?? 0) + count;
+  };
+  return (node, ring) => {
+    const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
+    const outline = isOn && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
+    let isStarting = false;
+    counts.fill(0);
+    for (const { app, isOld, counts: own } of shares) {
+      add((places.get(app) ?? 0) + Number(isOld), own.ready + own.starting);
+      add(palette.length - 2, own.unready);
+      add(palette.length - 1, own.failing);
+      isStarting ||= isOn && own.starting > 0;
+    }
+    const pods =
+      across === 0
+        ? undefined
+        : shownPods(context, node)
+            .slice(0, across ** 2)
+            .map((pod) => apps.styleOf(pod));
+    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${outline}${ring}`;
+    let marks = cache.get(key);
+    if (marks === undefined) {
+      const all = counts.reduce((sum, count) => sum + count);
+      const layers = isOn
+        ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale] as const)
+        : [[OFF_PODS, all / scale] as const];
+      const content = pods ? { pods, across } : { layers, isStarting };
+      marks = tileMarks({ ...content, isOff: !isOn, isTainted, outline, ring }, pitch);
+      cache.set(key, marks);
+    }
+    return marks;
+  };
+}
+
+const MOST_LOOKS = 5_000;
+let looks = { style: '', marks: new Map<string, readonly Mark[]>() };
+
+/** The stage paints a tile again only when it gets another array of marks. */
+function cacheFor(style: string): Map<string, readonly Mark[]> {
+  if (looks.style !== style || looks.marks.size > MOST_LOOKS) looks = { style, marks: new Map() };
+  return looks.marks;
+}
+
+/** The node controller sets the taint, so it has that component's hue. */
+const TAINT = hueOf('controller-manager');
+
+/** The marks of a tile in a cell of this size. */
+export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 }): Mark[] {
+  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, outline, ring } = look;
+  const margin = gapOf(pitch) / 2;
+  const size = pitch - 2 * margin;
+  const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
+  const radius = Math.min(8, Math.round(size / 6));
+  const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
+  const marks: Mark[] = [
+    pods
+      ? { ...square(0.5), fill: isOff ? OUTLINE : SUNKEN, stroke: isOff ? WIRE : LINE }
+      : { ...square(0), fill: isOff ? OUTLINE : TRACK },
+    ...layerMarks(layers, tile, radius),
+  ];
+  const each = (size - 6) / across;
+  for (const [i, style] of (pods ?? []).entries()) {
+    const [x, y] = [tile.x + 4 + (i % across) * each, tile.y + 4 + Math.floor(i / across) * each];
+    marks.push({ type: 'pod', x, y, size: each - 2, ...style });
+  }
+  if (isStarting) {
+    const side = clamp(size * 0.42, 4, 12);
+    marks.push({ ...square((size - side) / 2), radius: side / 2, fill: ON_APP, stroke: ON_BRAND, strokeWidth: 1 });
+  }
+  if (isTainted) {
+    const side = Math.min(18, size * 0.62) - radius;
+    const d = `M${right(tile) - side - radius} ${tile.y}h${side}q${radius} 0 ${radius} ${radius}v${side}z`;
+    marks.push({ type: 'path', d, fill: TAINT });
+  }
+  if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
+  if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
+  return marks;
+}
+
+/** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
+function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {
+  let height = 0;
+  const marks = layers.flatMap(([fill, share]): Mark[] => {
+    if (share === 0) return [];
+    height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
+    const [low, high] = [Math.min(radius, height), Math.max(0, height + radius - tile.height)];
+    const base = `M${tile.x} ${bottom(tile) - low}q0 ${low} ${low} ${low}H${right(tile) - low}q${low} 0 ${low} ${-low}`;
+    const top = `V${bottom(tile) - height + high}q0 ${-high} ${-high} ${-high}H${tile.x + high}q${-high} 0 ${-high} ${high}z`;
+    return [{ type: 'path', d: base + top, fill }];
+  });
+  return marks.reverse();
+}

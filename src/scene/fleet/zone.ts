@@ -1,0 +1,127 @@
+/** A zone: its name and status, what the node controller does about it, and its tiles. */
+import type { Node } from '../../model/api/generated/types.ts';
+import { viewOf } from '../../model/views/components.ts';
+import type { App } from '../apps.ts';
+import { BAD, FAINT, hueOf, INK, SURFACE, WIRE } from '../colours.ts';
+import { acting, CARD, DOWN, ground } from '../drawing/boxes.ts';
+import { centred, either, group, type Item, icon, optional, pod, row, SMALL, text, title } from '../drawing/row.ts';
+import { type Rect, rect, right } from '../geometry.ts';
+import type { Context } from '../machines/context.ts';
+import type { Box, Tiles } from '../scene.ts';
+import { foremost, replicasOf, statusItem } from '../status.ts';
+import { TEXT } from '../text.ts';
+import { type FleetNode, totalOf, type Zone } from './census.ts';
+import { ZONE_HEADING } from './layout.ts';
+import { WORDS } from './text.ts';
+
+export const zoneId = ({ name }: Zone): string => `zone/${name}`;
+
+const countOf = ({ nodes }: Zone, is: (node: FleetNode) => boolean): number => nodes.filter(is).length;
+
+export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<Tiles, 'label'>): Box[] {
+  const id = zoneId(zone);
+  const name = zone.name || WORDS.zone.none;
+  const all = zone.nodes.length;
+  const [off, ready] = [countOf(zone, ({ isOn }) => !isOn), countOf(zone, ({ isReady }) => isReady)];
+  const status =
+    off > 0
+      ? ({
+          word: off === all ? TEXT.node.noPower : WORDS.zone.off(off),
+          belief: WORDS.zone.apiSays(ready),
+          colour: BAD,
+          icon: 'power',
+        } as const)
+      : ready < all
+        ? ({ word: WORDS.zone.notReady(all - ready), colour: BAD, icon: 'warning' } as const)
+        : ({ word: WORDS.zone.allReady, colour: FAINT, icon: 'check' } as const);
+  const plug = zone.name !== '' && context.hasControls ? plugOf(zone, area) : undefined;
+  const headEnd = (plug?.x ?? right(area) - 6) - area.x - 6;
+  const pods = podsOf(zone);
+  const eviction = evictionOf(context, zone, all - ready);
+  const isConcerned = context.roles.concerns(id);
+  const paint = zone.outages.length > 0 ? { ...DOWN, fill: SURFACE } : isConcerned ? acting(CARD, INK) : CARD;
+  const hue = { size: SMALL, colour: hueOf('controller-manager'), isBold: true };
+  const [longest, ...shorter] = eviction.map((words) => text(words, hue));
+  const marks = [
+    ground(area, 12, paint),
+    ...row(
+      12,
+      headEnd,
+      18,
+      [title(name, 14), optional(2, text(WORDS.zone.nodes(all), { size: SMALL }))],
+      [statusItem({ ...status, isReady: ready === all }, SMALL)],
+    ),
+    ...row(12, area.width - 12, 38, pods.items, [longest && either(2, longest, ...shorter)], 8),
+  ];
+  const label = [WORDS.zone.label(name, all), status.word, status.belief, pods.words, eviction[0]]
+    .filter(Boolean)
+    .join(', ');
+  const box: Box = {
+    ...{ id, layer: 'card', ...area, marks, label, tooltip: label, isActive: isConcerned },
+    handle: rect(0, 0, headEnd, ZONE_HEADING - 2),
+    tiles: { ...tiles, label: WORDS.zone.tiles(name) },
+  };
+  return plug ? [box, plug] : [box];
+}
+
+/** More apps than this are only added up. */
+const MOST_APPS = 4;
+
+function podsOf({ nodes }: Zone): { readonly words: string; readonly items: readonly Item[] } {
+  const byApp = new Map<App, number>();
+  let [ready, all] = [0, 0];
+  for (const { shares } of nodes) {
+    for (const { app, counts } of shares) {
+      byApp.set(app, (byApp.get(app) ?? 0) + counts.ready);
+      ready += counts.ready;
+      all += totalOf(counts);
+    }
+  }
+  const words = ready === all ? TEXT.pods(all) : WORDS.zone.podsReady(ready, all);
+  const apps = [...byApp].sort(([one], [other]) => (one.key < other.key ? -1 : 1));
+  const each = apps.map(([{ colour }, count]) =>
+    group([pod({ colour }, 10), text(WORDS.count(count), { size: SMALL })]),
+  );
+  const hasApps = each.length > 1 && each.length <= MOST_APPS && ready > 0;
+  return {
+    words,
+    items: [optional(1, text(words, { size: SMALL })), ...(hasApps ? [optional(4, group(each, 8))] : [])],
+  };
+}
+
+/** How fast the node controller taints the zone's nodes that are not ready, from the longest wording to the shortest. */
+function evictionOf({ state }: Context, zone: Zone, notReady: number): readonly string[] {
+  const manager = viewOf(foremost(replicasOf(state, 'controller-manager')), 'controller-manager');
+  const labels = state.object<Node>(`Node//${zone.nodes[0]?.name}`)?.metadata.labels ?? {};
+  const key = `${labels['topology.kubernetes.io/region'] ?? ''}:${labels['topology.kubernetes.io/zone'] ?? ''}`;
+  const known = manager?.controllers.find(({ zones }) => zones !== undefined)?.zones?.[key];
+  if (known === undefined || notReady === 0) return [];
+  const tainted = countOf(zone, ({ isTainted }) => isTainted);
+  const rate =
+    known.qps === 0
+      ? WORDS.eviction.stopped
+      : tainted === notReady
+        ? WORDS.eviction.done(tainted)
+        : WORDS.eviction.rate(tainted, Math.round(1 / known.qps));
+  return [...(known.state === 'Normal' ? [] : [`${known.state}: ${rate}`]), rate, WORDS.eviction.done(tainted)];
+}
+
+/** It cuts the zone's power, or gives it back. */
+function plugOf({ name, outages }: Zone, zone: Rect): Box {
+  const isOn = outages.length === 0;
+  const words = text(isOn ? WORDS.plug.cut : WORDS.plug.restore, { size: SMALL, colour: INK });
+  const hasWords = zone.width >= words.width + 230;
+  const width = hasWords ? words.width + 34 : 26;
+  const area = rect(right(zone) - width - 6, zone.y + 5, width, 24);
+  const label = isOn ? WORDS.plug.cutOf(name) : WORDS.plug.restoreOf(name);
+  return {
+    ...{ id: `plug/zone/${name}`, layer: 'control', ...area, label, tooltip: label },
+    marks: [
+      ground(area, 7, CARD),
+      ...centred(2, width - 2, 12, [icon('plug', isOn ? WIRE : BAD, 15), hasWords && words], 4),
+    ],
+    action: isOn
+      ? { do: 'cut-zone', zone: name }
+      : { do: 'heal', id: outages.length === 1 ? outages[0]?.id : undefined },
+  };
+}

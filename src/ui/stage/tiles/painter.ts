@@ -1,0 +1,45 @@
+import { markShapes } from '../../../scene/drawing/shapes.ts';
+import { cellAt, type Mark, type Tiles } from '../../../scene/scene.ts';
+import { colour } from '../../kit/colours.ts';
+import { paintShapes } from '../../kit/paint-shapes.ts';
+
+/** Tiles have no text. */
+const PALETTE = { colour, font: '', mono: '' };
+
+/** Keeps a canvas up to date with a grid of tiles. It paints only the cells that have changed. */
+export class TilePainter {
+  readonly #canvas: HTMLCanvasElement;
+  #painted: readonly (readonly Mark[])[] = [];
+  #geometry = '';
+
+  constructor(canvas: HTMLCanvasElement) {
+    this.#canvas = canvas;
+  }
+
+  /** Makes the next `paint` begin again, for example in the colours of another theme. */
+  forget(): void {
+    this.#geometry = '';
+  }
+
+  /** `density`: how many of the screen's pixels one pixel of the scene covers. */
+  paint({ pitch, columns, looks }: Tiles, density: number): void {
+    // A cell is a whole number of pixels, so that clearing it leaves its neighbours as they are.
+    const side = Math.ceil(pitch * density);
+    const geometry = `${pitch} ${side} ${columns} ${looks.length}`;
+    if (geometry !== this.#geometry) {
+      Object.assign(this.#canvas, { width: columns * side, height: Math.ceil(looks.length / columns) * side });
+      this.#geometry = geometry;
+      this.#painted = [];
+    }
+    const context = this.#canvas.getContext('2d');
+    if (context === null) return;
+    for (const [i, look] of looks.entries()) {
+      if (look === this.#painted[i]) continue;
+      const { x, y } = cellAt({ x: 0, y: 0, pitch: side, columns }, i);
+      context.setTransform(side / pitch, 0, 0, side / pitch, x, y);
+      context.clearRect(0, 0, pitch, pitch);
+      paintShapes(context, look.flatMap(markShapes), PALETTE);
+    }
+    this.#painted = looks;
+  }
+}

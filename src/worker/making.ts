@@ -1,0 +1,81 @@
+import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engine/cluster.ts';
+import type { Deployment } from '../model/api/generated/types.ts';
+import type { SavedChoices } from '../model/choices.ts';
+import { workersOf } from '../model/sizes.ts';
+import type { History } from './history.ts';
+import type { Progress } from './protocol.ts';
+
+/** The example apps, and the share of the pods that each has. */
+const APPS = { web: 0.4, api: 0.3, search: 0.2, cache: 0.1 };
+/** Pods that are not ready after so long without any news will not become so. */
+const PATIENCE_MS = 120_000;
+const LOOK_EVERY_MS = 1_000;
+
+export interface ClusterOrder {
+  readonly options: ClusterOptions;
+  readonly choices?: SavedChoices | undefined;
+  /** How many pods of the example apps are ready when the cluster is shown. */
+  readonly pods?: number | undefined;
+}
+
+/** Makes a cluster a little at a time, so that the worker can report progress and hear that it is cancelled. */
+export class Making {
+  private readonly order: ClusterOrder;
+  private readonly historyOf: (cluster: SimulatedCluster) => History;
+  private readonly boot: ReturnType<typeof bootCluster>;
+  private history: History | undefined;
+  private ready = { pods: 0, since: 0 };
+
+  /** Throws an `OptionsError` for options that make no sense. */
+  constructor(order: ClusterOrder, historyOf: (cluster: SimulatedCluster) => History) {
+    this.order = order;
+    this.historyOf = historyOf;
+    this.boot = bootCluster(order.options, order.choices);
+  }
+
+  /** Goes on until `stop` says true. Returns how far it has come, or the history of the finished cluster. */
+  goOn(stop: () => boolean): Progress | History {
+    const { options, pods = 0 } = this.order;
+    if (this.history === undefined) {
+      const booted = this.boot(stop);
+      if (typeof booted === 'number') return { of: 'nodes', all: workersOf(options), done: booted };
+      this.history = this.historyOf(booted);
+      if (pods > 0) this.history.input({ act: 'apply', text: exampleApps(pods), title: 'apps.yaml' }, () => {});
+    }
+    const { history } = this;
+    const { cluster } = history;
+    while (pods > 0 && !this.isDone(cluster, pods))
+      if (!history.advanceTo((Math.floor(cluster.now / LOOK_EVERY_MS) + 1) * LOOK_EVERY_MS, stop))
+        return { of: 'pods', all: pods, done: this.ready.pods / pods };
+    return history;
+  }
+
+  /** It is decided only at whole seconds, so that the same order always gives the same run. */
+  private isDone(cluster: SimulatedCluster, pods: number): boolean {
+    const { now } = cluster;
+    if (now % LOOK_EVERY_MS !== 0) return false;
+    const apps = cluster.list('Deployment', 'default') as Deployment[];
+    const ready = apps.reduce((sum, { status }) => sum + (status?.readyReplicas ?? 0), 0);
+    if (ready > this.ready.pods) this.ready = { pods: ready, since: now };
+    return (ready >= pods && cluster.settled) || now - this.ready.since >= PATIENCE_MS;
+  }
+}
+
+function exampleApps(pods: number): string {
+  const counts = Object.values(APPS).map((share) => Math.floor(pods * share));
+  const rest = pods - counts.reduce((sum, count) => sum + count);
+  const documents = Object.keys(APPS).map(
+    (name, i) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name}, labels: { app: ${name} } }
+spec:
+  replicas: ${(counts[i] ?? 0) + (i === 0 ? rest : 0)}
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      containers: [{ name: nginx, image: 'nginx:1.27' }]
+`,
+  );
+  return documents.join('---\n');
+}
