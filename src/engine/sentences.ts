@@ -135,5 +135,10 @@ export const frame = ({ health, ...of }: model.Frame): Frame => ({
 export function faultKind(name: string, kind: model.FaultKind): FaultKind {
   const { title = '', expect = '' } = ENGLISH.faults[name as FaultName] ?? {};
   const { on } = kind;
-  return { ...kind, ...(on === 'balancer' || on === 'zone' ? { on: 'cluster', narrowedTo: on } : { on }), title, expect };
+  return {
+    ...kind,
+    ...(on === 'balancer' || on === 'zone' ? { on: 'cluster', narrowedTo: on } : { on }),
+    title,
+    expect,
+  };
 }

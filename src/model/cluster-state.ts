@@ -12,6 +12,8 @@ export interface ClusterState {
   readonly marks: readonly Mark[];
   /** What has just happened, oldest first. */
   readonly captions: readonly Caption[];
+  /** The keys of some hundred objects that were written last, apart from Events and Leases. */
+  readonly lastWritten?: Iterable<string>;
   /** How many of the user's pods there were, oldest first; the last one is of now. */
   readonly podCounts?: readonly PodCount[];
   object<T extends KubernetesObject = KubernetesObject>(key: string): T | undefined;

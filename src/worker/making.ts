@@ -7,6 +7,11 @@ import type { Progress } from './protocol.ts';
 
 /** The example apps, and the share of the pods that each has. */
 const APPS = { web: 0.4, api: 0.3, search: 0.2, cache: 0.1 };
+const SERVICE = `apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
+`;
 /** Pods that are not ready after so long without any news will not become so. */
 const PATIENCE_MS = 120_000;
 const LOOK_EVERY_MS = 1_000;
@@ -77,5 +82,5 @@ spec:
       containers: [{ name: nginx, image: 'nginx:1.27' }]
 `,
   );
-  return documents.join('---\n');
+  return [...documents, SERVICE].join('---\n');
 }

@@ -54,7 +54,7 @@ stops:
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:1.28
-    until: [{ pods: app=web, are: new, count: 60 }, { pods: app=web, are: old, count: 90 }]
+    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 60 } }, { pods: app=web, are: old, count: 90 }]
     say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 30 old pods stop and 60 new ones start, in all zones at once. A Deployment does not go zone by zone.'
 
   - name: The other waves
@@ -83,7 +83,7 @@ stops:
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:no-such-tag
-    until: [{ pods: app=web, are: new, count: 60, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }, { pods: app=web, are: leaving, count: 0 }]
+    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 60 } }, { pods: app=web, are: new, count: 60, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }, { pods: app=web, are: leaving, count: 0 }]
     say: 'The rollout stops after its first wave, but 30 good pods are gone by then. With `maxUnavailable: 0` all 120 would still serve.'
 
   - name: One on every node
@@ -111,7 +111,7 @@ stops:
     do:
       - kubectl set image daemonset/agent nginx=nginx:1.28
     until: { objects: DaemonSet/agent, where: { status.updatedNumberScheduled: 4 } }
-    say: For a DaemonSet `maxUnavailable` is 1 by default. At this pace, 1,000 nodes would take about two hours.
+    say: For a DaemonSet `maxUnavailable` is 1 by default. At this pace, 1,000 nodes would take about an hour and a half.
 
   - name: A quarter at a time
     intro: Let the DaemonSet update a quarter of the nodes at once.

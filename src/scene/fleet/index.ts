@@ -47,7 +47,8 @@ function fleet(context: Context, zones: readonly Zone[], layout: FleetLayout, ar
   const grid = { x: tilesX, y: ZONE_HEADING, pitch, columns };
   const frames = zones.flatMap((zone, i) => {
     const nodes = zone.nodes.map(({ name }) => name);
-    const looks = zone.nodes.map((node) => marksOf(node, ringOf(node)));
+    const isDown = zone.nodes.every(({ isReady }) => !isReady);
+    const looks = zone.nodes.map((node) => marksOf(node, isDown, ringOf(node)));
     return zoneBoxes(context, zone, layout.zones[i] as Rect, { ...grid, nodes, looks });
   });
   const all = zones.reduce((sum, { nodes }) => sum + nodes.length, 0);

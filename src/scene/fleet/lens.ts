@@ -3,11 +3,11 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/keys.ts';
 import { BAD, hueOf, INK, SOFT } from '../colours.ts';
 import { acting, button, CARD, DOWN, ground } from '../drawing/boxes.ts';
-import { centred, group, icon, optional, row, SMALL, text } from '../drawing/row.ts';
+import { centred, code, group, icon, optional, pod, row, SMALL, text } from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import { plugBox } from '../machines/node-card.ts';
-import { podCells } from '../machines/pods.ts';
+import { podBox, podCells } from '../machines/pods.ts';
 import type { Box } from '../scene.ts';
 import { nodeLabel, nodeStatus, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
@@ -90,5 +90,28 @@ export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] 
       { size: SMALL, label: WORDS.lens.insideOf(name) },
     ),
   ];
-  return [card, ...(hasControls ? controls : []), ...podCells(context, pods, room, pods.length, name).boxes];
+  return [card, ...(hasControls ? controls : []), ...podBoxes(context, pods, room, name)];
+}
+
+const [NAMED_WIDTH, NAMED_HEIGHT] = [66, 19];
+const FEW = 4;
+
+/** A few pods have whole rows, and some more the ends of their names. Many are shapes or a bar, as on any card. */
+function podBoxes(context: Context, pods: readonly Pod[], room: Rect, node: string): readonly Box[] {
+  const across = Math.floor(room.width / NAMED_WIDTH);
+  const fits = pods.length <= across * Math.floor(room.height / NAMED_HEIGHT);
+  if (!fits || pods.length <= Math.min(FEW, room.height / 22))
+    return podCells(context, pods, room, pods.length, node).boxes;
+  const width = Math.floor(room.width / across);
+  return pods.map((one, i) => {
+    const area = rect(
+      room.x + (i % across) * width,
+      room.y + Math.floor(i / across) * NAMED_HEIGHT,
+      width - 2,
+      NAMED_HEIGHT - 1,
+    );
+    const { name } = one.metadata;
+    const short = code(name.length > 6 ? `…${name.slice(-5)}` : name, { size: SMALL, colour: SOFT });
+    return podBox(context, one, area, row(1, area.width, 9, [pod(context.apps.styleOf(one), 14), short], [], 3));
+  });
 }

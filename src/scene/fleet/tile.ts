@@ -1,21 +1,7 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
 import type { Pod } from '../../model/api/generated/types.ts';
 import { type App, byAge } from '../apps.ts';
-import {
-  BAD,
-  hueOf,
-  LINE,
-  mix,
-  ON_APP,
-  ON_BRAND,
-  OUTLINE,
-  SOFT,
-  SUNKEN,
-  SYSTEM_COLOUR,
-  TRACK,
-  WARN,
-  WIRE,
-} from '../colours.ts';
+import { BAD, hueOf, LINE, mix, ON_APP, ON_BRAND, SUNKEN, SYSTEM_COLOUR, TRACK, WARN, WIRE } from '../colours.ts';
 import type { PodStyle } from '../drawing/row.ts';
 import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
@@ -36,7 +22,8 @@ export interface Look {
   readonly ring?: Colour | undefined;
 }
 
-export const OFF_PODS = SOFT;
+export const OFF_PODS = 'var(--pod-off)';
+const OFF = 'var(--tile-off)';
 export const UNREADY_PODS = WIRE;
 /** The light colours of apps would not show on a tile if they were paler still, so an old version is darker. */
 export const oldColour = (colour: Colour): Colour => mix(colour, 48, ON_APP);
@@ -73,7 +60,7 @@ export function tileMaker(
   context: Context,
   pitch: number,
   scale: number,
-): (node: FleetNode, ring?: Colour) => readonly Mark[] {
+): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
   const { apps, focus } = context;
   const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
   const colourOf = (app: App): Colour => (selected === undefined || app === selected ? app.colour : SYSTEM_COLOUR);
@@ -86,9 +73,10 @@ export function tileMaker(
   const add = (place: number, count: number): void => {
     counts[place] = (counts[place] ?? 0) + count;
   };
-  return (node, ring) => {
+  return (node, isZoneDown, ring) => {
     const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
-    const outline = isOn && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
+    // That a whole zone is not ready is said once, on its frame.
+    const outline = isOn && !isZoneDown && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
     let isStarting = false;
     counts.fill(0);
     for (const { app, isOld, counts: own } of shares) {
@@ -140,8 +128,8 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
   const marks: Mark[] = [
     pods
-      ? { ...square(0.5), fill: isOff ? OUTLINE : SUNKEN, stroke: isOff ? WIRE : LINE }
-      : { ...square(0), fill: isOff ? OUTLINE : TRACK },
+      ? { ...square(0.5), fill: isOff ? OFF : SUNKEN, stroke: isOff ? WIRE : LINE }
+      : { ...square(0), fill: isOff ? OFF : TRACK },
     ...layerMarks(layers, tile, radius),
   ];
   const each = (size - 6) / across;

@@ -39,7 +39,14 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
   const pods = podsOf(zone);
   const eviction = evictionOf(context, zone, all - ready);
   const isConcerned = context.roles.concerns(id);
-  const paint = zone.outages.length > 0 ? { ...DOWN, fill: SURFACE } : isConcerned ? acting(CARD, INK) : CARD;
+  const paint =
+    zone.outages.length > 0
+      ? { ...DOWN, fill: SURFACE }
+      : ready === 0
+        ? acting(CARD, BAD)
+        : isConcerned
+          ? acting(CARD, INK)
+          : CARD;
   const hue = { size: SMALL, colour: hueOf('controller-manager'), isBold: true };
   const [longest, ...shorter] = eviction.map((words) => text(words, hue));
   const marks = [

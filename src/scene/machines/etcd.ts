@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ClusterState } from '../../model/cluster-state.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
+import { isFleet } from '../../model/view-addresses.ts';
 import { isLeader, viewOf } from '../../model/views/components.ts';
 import { BAD, FAINT, hueOf } from '../colours.ts';
 import { code, either, group, icon, optional, row, SMALL, text } from '../drawing/row.ts';
@@ -72,17 +73,18 @@ export function newestObjects(
   count: number,
 ): (readonly [string, KubernetesObject])[] {
   const newest: { key: string; object: KubernetesObject; rank: number }[] = [];
-  for (const kind of state.kinds()) {
-    if (NOISE.includes(kind)) continue;
-    for (const key of state.keysOfKind(kind)) {
-      const object = state.object(key) as KubernetesObject;
-      const isRoutine = !roles.concerns(key.replace('Node//', 'node/')) && (isSystemKey(key) || ROUTINE.test(key));
-      const rank = Number(object.metadata.resourceVersion) - (isRoutine ? 1e12 : 0);
-      if (newest.length === count && rank <= (newest[0]?.rank ?? 0)) continue;
-      newest.push({ key, object, rank });
-      newest.sort((one, other) => one.rank - other.rank);
-      if (newest.length > count) newest.shift();
-    }
+  const keys =
+    (isFleet(state) ? state.lastWritten : undefined) ??
+    state.kinds().flatMap((kind) => (NOISE.includes(kind) ? [] : state.keysOfKind(kind)));
+  for (const key of keys) {
+    const object = state.object(key);
+    if (object === undefined) continue;
+    const isRoutine = !roles.concerns(key.replace('Node//', 'node/')) && (isSystemKey(key) || ROUTINE.test(key));
+    const rank = Number(object.metadata.resourceVersion) - (isRoutine ? 1e12 : 0);
+    if (newest.length === count && rank <= (newest[0]?.rank ?? 0)) continue;
+    newest.push({ key, object, rank });
+    newest.sort((one, other) => one.rank - other.rank);
+    if (newest.length > count) newest.shift();
   }
   const revision = ({ object }: (typeof newest)[number]): number => Number(object.metadata.resourceVersion);
   return newest.sort((one, other) => revision(one) - revision(other)).map(({ key, object }) => [key, object]);

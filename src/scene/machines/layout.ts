@@ -114,7 +114,7 @@ function controlHeightOf({ state, has }: Context, { width, height }: Rect, nodes
   const replicas = Math.max(replicasOf(state, 'etcd').length, replicasOf(state, 'apiserver').length);
   const hasParts = PLANE_PARTS.some(has);
   if (width < NARROW) return replicas > 1 ? 208 : hasParts ? 158 : 116;
-  const least = replicas > 1 ? 214 : hasParts ? 150 : 124;
+  const least = replicas > 1 ? 214 : !hasParts ? 124 : nodes > MOST_CARDS ? 160 : 150;
   const most = replicas > 1 ? 320 : hasParts || nodes === 0 ? 276 : 220;
   const share =
     nodes === 0 ? 1 : nodes > MOST_CARDS ? 0.22 : !hasParts ? 0.34 : nodes > 24 ? 0.3 : nodes > 6 ? 0.36 : 0.425;

@@ -36,6 +36,8 @@ export interface Position {
 
 const NO_POSITION: Position = { now: 0, epoch: 0, run: -1, branch: 1, settled: true, etcdRevision: 0, ready: false };
 
+const KEPT_WRITTEN = 50;
+
 const newPodGroups = (): Record<PodGrouping, PodGroups> => ({
   node: new PodGroups('node'),
   owner: new PodGroups('owner'),
@@ -64,6 +66,7 @@ export class Mirror implements ClusterState {
   readonly #components = new Map<string, ComponentView>();
   #podGroups = newPodGroups();
   readonly #podCounter = new PodCounter();
+  #written = new Set<string>();
   #machineNames: readonly string[] = [];
   #addresses: readonly string[] = [];
 
@@ -145,6 +148,10 @@ export class Mirror implements ClusterState {
 
   podsBy(by: PodGrouping): ReadonlyMap<string, readonly Pod[]> {
     return this.#podGroups[by].lists;
+  }
+
+  get lastWritten(): Iterable<string> {
+    return this.#written;
   }
 
   get podCounts(): readonly PodCount[] {
@@ -272,6 +279,7 @@ export class Mirror implements ClusterState {
     }
     this.#topics.changed(`object:${key}`);
     const kind = key.slice(0, key.indexOf('/'));
+    if (kind !== 'Event' && kind !== 'Lease' && this.#written.add(key).size > 4 * KEPT_WRITTEN) this.#pruneWritten();
     if (object === null || old === undefined) {
       if (object === null) this.#byKind.delete(kind, key);
       else this.#byKind.add(kind, key);
@@ -285,6 +293,14 @@ export class Mirror implements ClusterState {
       this.#move(this.#slicesByService, 'service-slices:', key, before, after);
       if (after !== undefined) this.#topics.changed(`service-slices:${after}`);
     }
+  }
+
+  #pruneWritten(): void {
+    const revisions = [...this.#written].map(
+      (key) => [key, Number(this.object(key)?.metadata.resourceVersion ?? 0)] as const,
+    );
+    const newest = revisions.sort(([, one], [, other]) => other - one).slice(0, KEPT_WRITTEN);
+    this.#written = new Set(newest.map(([key]) => key));
   }
 
   #putPod(key: string, old: Pod | undefined, pod: Pod | null): void {

@@ -7,6 +7,7 @@ import parts from '../../../kit/Form.module.css';
 import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
 import { useSession } from '../../../session/context.ts';
+import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 import { type FormErrors, readForm, SIZES } from './new-cluster-form.ts';
@@ -49,6 +50,8 @@ export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boole
       speed: speed === 'story' && isLargeCluster(options) ? LARGE_SPEED : speed,
       pods,
     });
+    // The guide's first visit is about an empty cluster.
+    if (pods !== undefined) preferences.setState({ leftOpen: false });
     if (pods !== undefined && options.zones !== undefined)
       openView(session, isLargeCluster(options) ? 'machines' : 'fleet');
     close(session);
@@ -125,7 +128,7 @@ export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boole
         {check('nftables')}
         {!form.cloud && form.addons && check('bare')}
         <p className={parts.note}>{TEXT.newClusterNote}</p>
-        <div className={parts.buttons}>
+        <div className={`${parts.buttons} ${parts.stays}`}>
           <Button onClick={() => close(session)}>{TEXT.cancel}</Button>
           <Button type="submit" look="primary">
             {TEXT.create}

@@ -19,7 +19,7 @@ it('takes its own defaults', () => {
 });
 
 describe.each<[keyof NewClusterForm, readonly string[]]>([
-  ['workers', ['', '0', '51', '3.5', '-1', 'three', '1e1']],
+  ['workers', ['', '0', '1001', '3.5', '-1', 'three', '1e1']],
   ['cpu', ['', '0', '10m', 'x', '-1', '8 cores', '2000']],
   ['memory', ['', '0', '16gb', '1.5.0Gi', '-1Gi', '1Mi', '100Ti']],
   ['zones', ['a/b', '-a', 'a,a', 'x'.repeat(64)]],
