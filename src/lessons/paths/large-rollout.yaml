@@ -58,7 +58,7 @@ stops:
     say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 30 old pods stop and 60 new ones start, in all zones at once. A Deployment does not go zone by zone.'
 
   - name: The other waves
-    intro: A new pod counts as available once it has been ready for five seconds. Each one that does lets an old pod go.
+    intro: Here a new pod counts as available once it has been ready for five seconds. Each one that does lets an old pod go.
     button: Go on
     until: [{ objects: ReplicaSet, where: { status.replicas: 0 } }, { objects: Deployment/web, where: { status.availableReplicas: 120 } }, { pods: app=web, are: leaving, count: 0 }]
     say: The limits are shares of the replicas, so a large Deployment needs about as few waves as a small one.
@@ -119,4 +119,4 @@ stops:
     do:
       - kubectl patch daemonset agent -p '{"spec":{"updateStrategy":{"rollingUpdate":{"maxUnavailable":"25%"}}}}'
     until: { objects: DaemonSet/agent, where: { status.updatedNumberScheduled: 60, status.numberReady: 60 } }
-    say: The rest took four waves. The price is that 15 nodes at a time were without their agent.
+    say: The rest took four waves. The price is that up to 15 nodes at a time were without their agent.

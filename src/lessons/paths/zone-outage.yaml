@@ -63,7 +63,7 @@ stops:
     say: The scheduler prefers to spread pods, but it decides only once for each. The constraint made `spread` wait until every zone could take six.
 
   - name: The power fails
-    intro: Zone-b has 18 pods of `plain` and 6 of `spread`. Cut its power.
+    intro: There are 18 pods of `plain` and 6 of `spread` in zone-b. Cut its power.
     question:
       ask: A zone loses power. One app had all its 18 pods there, and another had 6 of 18. How many are ready a minute later?
       answers:
@@ -107,7 +107,7 @@ stops:
     say: The node controller taints one node of a zone every ten seconds. That takes a minute for six nodes, and almost an hour for 333.
 
   - name: The replacements
-    intro: The ReplicaSets create a new pod for each one that is evicted. Zone-a and zone-c have plenty of room.
+    intro: The ReplicaSets create a new pod for each one that is evicted. There is plenty of room in zone-a and zone-c.
     question:
       ask: An app must be spread evenly over three zones, and one of them is down. Where do its replacement pods go?
       answers:
@@ -165,6 +165,6 @@ stops:
           misconception: A zone that is mostly down is given up as a whole.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
       evidence:
-        text: The outlined reading never holds. Only nodes that fell silent before the others got their taint.
+        text: The outlined reading never holds. Only a node that fell silent before the others can have got a taint.
         look: [reading/3]
     say: In a zone of up to 50 nodes tainting stops. In a larger one it slows to one node every 100 seconds. A zone that is down completely gets the normal rate.

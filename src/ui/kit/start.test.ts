@@ -30,18 +30,18 @@ it('makes a control plane of several machines', () => {
 });
 
 it('says what of it is wrong, and what it does instead', () => {
-  const { problems, ...rest } = startOptions('?seed=x&workers=500&speed=-1&profile=mega&etcd=9&engine=gpu&colour=red');
+  const { problems, ...rest } = startOptions('?seed=x&workers=1001&speed=-1&profile=mega&etcd=9&engine=gpu&colour=red');
   const { problems: none, ...standard } = startOptions('');
   expect(rest).toEqual(standard);
   expect(none).toEqual([]);
   expect(problems).toEqual([
     '“seed=x” is not used: seed has to be a whole number from 0 to 4294967295. Instead it is 1.',
-    '“workers=500” is not used: workers has to be a whole number from 0 to 50. Instead it is 3.',
+    '“workers=1001” is not used: workers has to be a whole number from 0 to 1000. Instead it is 3.',
     '“speed=-1” is not used: speed has to be story, or a number from 0.001 to 1000. Instead it is story.',
     '“profile=mega” is not used: profile has to be kind, ha or cloud. Instead it is kind.',
     '“etcd=9” is not used: etcd has to be a whole number from 1 to 7. Instead it is 1.',
     '“engine=gpu” is not used: engine has to be worker or page. Instead it is worker.',
-    '“colour=red” is not a known option. The options are seed, workers, profile, etcd, proxy, paused, speed, lang, view, lesson, engine.',
+    '“colour=red” is not a known option. The options are seed, workers, zones, pods, profile, etcd, proxy, paused, speed, lang, view, lesson, engine.',
   ]);
   expect(startOptions('?workers=2.5&seed=').problems).toHaveLength(2);
   expect(startOptions('?engine=toString&paused=valueOf').problems).toHaveLength(2);
