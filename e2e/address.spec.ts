@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
 
 test('an address that asks for the impossible is answered in words, until they are closed', async ({ page }) => {
-  await page.goto('index.html?workers=500&seed=abc&paused');
+  await page.goto('index.html?workers=1001&seed=abc&paused');
   const notice = page.getByRole('status').filter({ hasText: 'is not used' });
-  await expect(notice).toContainText('“workers=500” is not used: workers has to be a whole number from 0 to 50.');
+  await expect(notice).toContainText('“workers=1001” is not used: workers has to be a whole number from 0 to 1000.');
   await expect(notice).toContainText('“seed=abc” is not used');
   await expect(page.getByRole('button', { name: /^Node kind-worker3, Ready/ })).toBeVisible();
   await notice.getByRole('button', { name: 'Close' }).click();

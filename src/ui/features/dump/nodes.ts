@@ -4,7 +4,7 @@ import { parseQuantity } from '../../../model/api/quantity.ts';
 import type { ClusterOptions, MachineSpec } from '../../../model/options.ts';
 import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
-/** A saved run may have 200 machines. */
+/** More nodes of a dump are not taken over. */
 export const MOST_NODES = 200;
 /** The model's own machines have these names. */
 const RESERVED_NAME = /^(cloud|laptop|outside|managed-control-plane|kind-external-load-balancer)$/;
