@@ -79,7 +79,7 @@ const ENDPOINT_WIDTH = 125;
 
 /** What the EndpointSlices say: an address stays there while it is not ready. */
 function endpointLine({ state }: NodeContext, sheet: Sheet, service: string): void {
-  const all = endpointsOf(state, service).sort((one, other) => (one.ip < other.ip ? -1 : 1));
+  const all = endpointsOf(state, service).toSorted((one, other) => (one.ip < other.ip ? -1 : 1));
   const ready = all.filter(({ isReady }) => isReady).length;
   const name = note('EndpointSlice');
   if (all.length === 0 || all.length * ENDPOINT_WIDTH > sheet.width) {

@@ -421,7 +421,7 @@ describe('every kind of fault', () => {
     chaos: { everyMs: 5_000 },
   };
   const kinds = Object.keys(FAULT_KINDS).filter(
-    (kind) => !FAULT_KINDS[kind]?.needsCloud && FAULT_KINDS[kind]?.on !== 'zone',
+    (kind) => !FAULT_KINDS[kind]?.needsCloud && FAULT_KINDS[kind]?.narrowedTo !== 'zone',
   );
 
   it.each(kinds)('%s: a snapshot in the middle of it continues exactly, also through its end', (kind) => {
