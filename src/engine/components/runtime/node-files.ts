@@ -15,9 +15,15 @@ export const freeDiskBytes = (state: ContainerdState): number =>
   Math.max(0, bytes(state.config.ephemeralStorage) - usedBytes(state.files));
 
 /** With its last sandbox go the files of a pod. */
-export function removePodFiles(state: ContainerdState, { config: { namespace, name, uid } }: Sandbox): void {
-  if (!state.sandboxes.by('pod', `${namespace}/${name}`).some(({ config }) => config.uid === uid))
-    removeTree(state.files, homeOf(uid));
+export function removePodFiles(
+  state: ContainerdState,
+  { config: { namespace, name, uid } }: Sandbox,
+  containers: readonly Container[],
+): void {
+  if (state.sandboxes.by('pod', `${namespace}/${name}`).some(({ config }) => config.uid === uid)) return;
+  removeTree(state.files, homeOf(uid));
+  for (const { config } of containers)
+    for (const { hostPath, files } of config.mounts) if (files) state.volumes.delete(hostPath);
 }
 
 /** A container's files have grown: if its pod has a limit for them, they will be measured. */

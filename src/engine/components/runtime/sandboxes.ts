@@ -148,9 +148,10 @@ function stopped(to: string, requestId: number): Effect {
 
 export function removePodSandbox(state: ContainerdState, request: RemovePodSandbox, message: Message): Effect[] {
   const { requestId, podSandboxId } = request;
-  for (const row of state.containers.by('sandbox', podSandboxId)) forget(state, row);
+  const rows = state.containers.by('sandbox', podSandboxId);
+  for (const row of rows) forget(state, row);
   const sandbox = state.sandboxes.delete(podSandboxId);
-  if (sandbox) removePodFiles(state, sandbox);
+  if (sandbox) removePodFiles(state, sandbox, rows);
   return [send(message.from, { type: 'removePodSandboxResponse', reply: true, requestId } as Body)];
 }
 
