@@ -1,10 +1,14 @@
 import { isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
+import { loadAllParts } from '../../engine/parts/all.ts';
 import type { BridgeRequest } from '../../model/bridge.ts';
 import { type Clock, Ticker } from '../../worker/real-time.ts';
 import type { Switchboard } from './switchboard.ts';
 
 export { createCluster } from '../../engine/cluster.ts';
 export { openApi } from './api.ts';
+
+// A client may name any image, tool or controller.
+loadAllParts();
 
 const BUSY_MS = 5;
 const REST_MS = 500;
