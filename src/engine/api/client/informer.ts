@@ -23,9 +23,19 @@ export function newInformer(spec: InformerSpec): InformerState {
   };
 }
 
+/** Only a cache, by name. Tables that get the very same string hash it once, and share its memory. */
+const recentKeys = new Map<string, { readonly namespace: string; readonly key: string }>();
+const MAX_RECENT_KEYS = 1024;
+
 export function objectKey(object: KubernetesObject): string {
   const { namespace, name } = object.metadata;
-  return namespace ? `${namespace}/${name}` : (name ?? '');
+  if (!namespace) return name ?? '';
+  const recent = recentKeys.get(name);
+  if (recent?.namespace === namespace) return recent.key;
+  if (recentKeys.size >= MAX_RECENT_KEYS) recentKeys.clear();
+  const key = `${namespace}/${name}`;
+  recentKeys.set(name, { namespace, key });
+  return key;
 }
 
 /** Lists (from the server's cache) and then watches every informer that is not running yet. */
@@ -171,6 +181,9 @@ export function loseWatches(client: ClientState): Effect[] {
 }
 
 function byRequest(client: ClientState, requestId: number): [string, InformerState] | undefined {
+  // Most events are about pods, and a controller manager has forty informers.
+  const { pods } = client.informers;
+  if (pods?.requestId === requestId) return ['pods', pods];
   for (const name in client.informers) {
     const informer = client.informers[name] as InformerState;
     if (informer.requestId === requestId) return [name, informer];

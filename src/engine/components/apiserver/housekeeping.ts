@@ -10,11 +10,12 @@ import { renewMasterLease, writeEndpoints } from './master-leases.ts';
 import { respond } from './respond.ts';
 import { refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
-import { BOOKMARKS, bookmark, FIRST_BOOKMARK, watchTimer } from './watch.ts';
+import { BOOKMARKS, bookmark, FIRST_BOOKMARK, hasManyWatches, watchTimer } from './watch.ts';
 import { loadCaches } from './watch-cache.ts';
 
 const COMPACT = 'compact';
 const COMPACT_MS = 300_000;
+const MANY_REVISIONS = 4_000;
 const ENDPOINTS = 'endpoints';
 const ENDPOINTS_MS = 10_000;
 
@@ -37,7 +38,7 @@ export function becomeReady(state: ApiServerState): Effect[] {
 export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[] {
   switch (key) {
     case BOOKMARKS:
-      return bookmark(state, env);
+      return [...bookmark(state, env), ...(isHistoryLong(state) ? compact(state) : NOTHING)];
     case RECONNECT:
       return reconnect(state);
     case REWATCH:
@@ -56,6 +57,10 @@ export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[
       return watchTimer(state, key);
   }
 }
+
+/** Old versions of pods would be a third of the memory of a large, busy cluster, so it compacts as often as each minute. */
+const isHistoryLong = (state: ApiServerState): boolean =>
+  hasManyWatches(state) && state.revision - state.compactAt > MANY_REVISIONS;
 
 /** Every five minutes, what was already old five minutes ago is forgotten. Source: storage/etcd3/compact.go */
 function compact(state: ApiServerState): Effect[] {

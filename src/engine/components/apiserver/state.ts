@@ -161,7 +161,7 @@ const newObjects = defineTable<KubernetesObject>('apiserver/objects', {
   /** `/registry/pods/default/`, `/registry/minions/`. */
   collection: (_object, key) => folderOf(key),
   /** `/registry/pods/`; what has no namespace is in its collection only. */
-  resource: (object, key) => (object.metadata.namespace === undefined ? undefined : folderAbove(folderOf(key))),
+  resource: (object, key) => (object.metadata.namespace === undefined ? undefined : folderAbove(key)),
   /** What Services have been given: addresses and ports. */
   allocated: (object) =>
     object.kind === 'Service' && object.apiVersion === 'v1' ? allocationsOf(object as Service) : undefined,

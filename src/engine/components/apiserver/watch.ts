@@ -237,12 +237,14 @@ function asTable(
   return { type: event.type, object: table as unknown as KubernetesObject };
 }
 
+export const hasManyWatches = ({ watchers }: ApiServerState): boolean => watchers.size > MANY_WATCHES;
+
 /** Once a minute: tells quiet watches how far they have seen, and ends those whose time is up. */
 export function bookmark(state: ApiServerState, env: Env): Effect[] {
   const effects: Effect[] = [timer(BOOKMARKS, BOOKMARK_MS, { periodic: true })];
   const ended: string[] = [];
   const marks = new Map<Kind, readonly WatchEvent[]>();
-  const isSparing = state.watchers.size > MANY_WATCHES;
+  const isSparing = hasManyWatches(state);
   for (const [key, watcher] of state.watchers.entries()) {
     const { peer, watchId, prefix, table, topic } = watcher;
     const kind = kindWatched(state, watcher);

@@ -74,7 +74,8 @@ export function observeOwner(claims: Claims, delta: Delta, pods: Table<Pod>): vo
 
 /** Takes a change of a pod; gives the owners who should look at it because they may adopt it or must release it. */
 export function observePod(claims: Claims, delta: Delta): readonly string[] {
-  const pod = delta.object;
+  const { object: pod, old } = delta;
+  if (claims.candidates.size === 0 && old && controllerOf(old) && hasSameClaim(old, pod)) return NOBODY;
   const key = objectKey(pod);
   const { labels, namespace } = pod.metadata;
   const controller = controllerOf(pod);
@@ -94,6 +95,10 @@ export function observePod(claims: Claims, delta: Delta): readonly string[] {
   for (const name of found) addCandidate(claims, name, key);
   return found;
 }
+
+/** Whether two versions of a pod share their labels and their owners. */
+export const hasSameClaim = ({ metadata: a }: KubernetesObject, { metadata: b }: KubernetesObject): boolean =>
+  a.labels === b.labels && a.ownerReferences === b.ownerReferences;
 
 const NOBODY: readonly string[] = [];
 

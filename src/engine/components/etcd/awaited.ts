@@ -1,3 +1,4 @@
+import { foldersOf } from '../../api/storage-keys.ts';
 import type { Effect } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse } from './messages.ts';
 import type { EtcdState, Store, Watcher } from './state.ts';
@@ -11,8 +12,7 @@ export function filledOf({ keys }: Store, prefixes: readonly string[]): string[]
 /** A new key ends the wait for its prefix. Who watches the prefix itself by now has heard of it already. */
 export function tellAwaiting(state: EtcdState, key: string, origin: object, effects: Effect[]): void {
   const { watchers } = state;
-  for (let end = key.indexOf('/', 1); end > 0; end = key.indexOf('/', end + 1)) {
-    const prefix = key.slice(0, end + 1);
+  for (const prefix of foldersOf(key)) {
     for (const watcher of watchers.by('awaits', prefix)) {
       const awaits = watcher.awaits?.filter((one) => one !== prefix);
       watchers.set(`${watcher.peer} ${watcher.requestId}`, { ...watcher, awaits });

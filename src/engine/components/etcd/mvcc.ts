@@ -1,4 +1,5 @@
 import { extended } from '../../api/share.ts';
+import { foldersOf } from '../../api/storage-keys.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
 import { filledOf, tellAwaiting, tellFilled } from './awaited.ts';
 import type {
@@ -56,7 +57,8 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
       events.push({ type: 'delete', kv, prev, cause, periodic });
     }
   }
-  if (events.length > 0) commit(state, revision, events, origin, effects);
+  // The history keeps this list, and an array that was pushed to has room for 16 more.
+  if (events.length > 0) commit(state, revision, events.slice(), origin, effects);
   return { type, reply: true, requestId, succeeded: true, revision: store.revision, current: [] };
 }
 
@@ -95,9 +97,8 @@ function commit(
 /** Watches whose prefix (which ends with a slash) covers the key, the widest first. */
 function watchersOf({ watchers }: EtcdState, key: string): Watcher[] {
   const found: Watcher[] = [];
-  for (let end = key.indexOf('/', 1); end > 0; end = key.indexOf('/', end + 1)) {
-    for (const name of watchers.keysBy('prefix', key.slice(0, end + 1))) found.push(watchers.get(name) as Watcher);
-  }
+  for (const prefix of foldersOf(key))
+    for (const name of watchers.keysBy('prefix', prefix)) found.push(watchers.get(name) as Watcher);
   return found;
 }
 

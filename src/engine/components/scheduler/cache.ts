@@ -1,9 +1,10 @@
 import type { ContainerImage, Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
+import { objectKey } from '../../api/client/informer.ts';
 import { PodCounter, TopologyIndex } from './counters.ts';
 import { type CountedPod, LabelGroups } from './label-groups.ts';
 import { sameImages, sameRecord, sameTaints } from './node-changes.ts';
 import { NodeOrder, type ZoneLists, zoneKeyOf } from './node-order.ts';
-import { normalizedImageName, type PodShape, PodShapes } from './pod-shape.ts';
+import { normalizedImageName, type PodShape, PodShapes, sharesShape } from './pod-shape.ts';
 import { nodeAllocatable } from './requests.ts';
 import { StorageCache } from './storage.ts';
 import { Workloads } from './workloads.ts';
@@ -274,9 +275,7 @@ export class SchedulerCache {
     const { metadata, spec } = pod;
     if (old.nodeName !== spec.nodeName || old.priority !== (spec.priority ?? 0)) return false;
     if (old.isTerminating !== (metadata.deletionTimestamp !== undefined)) return false;
-    const before = old.pod;
-    const isSame = before.spec === spec && before.metadata.labels === metadata.labels;
-    return isSame || this.shapes.of(pod) === old.shape;
+    return sharesShape(old.pod, pod) || this.shapes.of(pod) === old.shape;
   }
 
   private place(key: string, pod: Pod, nodeName: string, isAssumed: boolean): void {
@@ -375,5 +374,5 @@ export class SchedulerCache {
 
 /** The scheduler's name for a pod: `namespace/name`. */
 export function podKeyOf(pod: Pod): string {
-  return `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
+  return pod.metadata.namespace ? objectKey(pod) : `/${pod.metadata.name}`;
 }

@@ -71,8 +71,11 @@ const SHAPES_MAX = 8192;
 /** Shapes by signature, so that the work of reading a pod template is done once; a cache, never part of the state. */
 export class PodShapes {
   private readonly bySignature = new Map<string, PodShape>();
+  /** A cycle asks for the same pod several times. */
+  private last: { readonly pod: Pod; readonly shape: PodShape } | undefined;
 
   of(pod: Pod): PodShape {
+    if (this.last?.pod === pod) return this.last.shape;
     const labelsKey = keyOfLabels(pod.metadata.labels);
     const signature = signatureOf(pod, labelsKey);
     let shape = this.bySignature.get(signature);
@@ -81,8 +84,24 @@ export class PodShapes {
       shape = makeShape(pod, labelsKey);
       this.bySignature.set(signature, shape);
     }
+    this.last = { pod, shape };
     return shape;
   }
+}
+
+/** Whether two versions of a pod share all the parts that `signatureOf` reads, as they do after a binding. */
+export function sharesShape({ metadata, spec: a }: Pod, { metadata: other, spec: b }: Pod): boolean {
+  if (metadata.labels !== other.labels || metadata.ownerReferences !== other.ownerReferences) return false;
+  return (
+    a.containers === b.containers &&
+    a.initContainers === b.initContainers &&
+    a.tolerations === b.tolerations &&
+    a.nodeSelector === b.nodeSelector &&
+    a.affinity === b.affinity &&
+    a.topologySpreadConstraints === b.topologySpreadConstraints &&
+    a.overhead === b.overhead &&
+    a.resources === b.resources
+  );
 }
 
 /** Written by hand rather than with JSON.stringify: it is made for every pod event. */

@@ -5,7 +5,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
-import { type Claims, newClaims } from '../claims.ts';
+import { type Claims, hasSameClaim, newClaims } from '../claims.ts';
 import type { ControllerContext } from '../controller.ts';
 import { type Expectations, newExpectations } from '../expectations.ts';
 import { isActive, isFinished, isReady, readySince } from '../pod-control.ts';
@@ -73,9 +73,14 @@ export function observeSet(state: ReplicaSetState, delta: Delta, pods: Table<Pod
 export function countPod(state: ReplicaSetState, delta: Delta, sets: Table<ReplicaSet>): void {
   const before = delta.old as Pod | undefined;
   const after = delta.type === 'delete' ? undefined : (delta.object as Pod);
+  if (before && after && countsAlike(before, after)) return;
   if (before) addTo(state, sets, before, -1);
   if (after) addTo(state, sets, after, 1);
 }
+
+/** Most changes of a starting pod leave it in the same counts. */
+const countsAlike = (a: Pod, b: Pod): boolean =>
+  hasSameClaim(a, b) && isActive(a) && isActive(b) && !isReady(a) && !isReady(b);
 
 function addTo(state: ReplicaSetState, sets: Table<ReplicaSet>, pod: Pod, sign: 1 | -1): void {
   const key = ownerKeyOf(state, pod);
