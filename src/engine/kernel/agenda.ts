@@ -89,10 +89,12 @@ export class Agenda {
     return this.queue.all().filter((message) => message.from !== message.to && message.sentAt <= now);
   }
 
-  /** The receivers of this process's answers that are still in flight. */
-  answeredBy(address: Address): Address[] {
-    const answers = this.queue.all().filter(({ from, body }) => from === address && body.reply === true);
-    return answers.map(({ to }) => to);
+  /** The answers that are still in flight. */
+  answers(): Message[] {
+    const { news, beats } = this.queue;
+    return [news, beats].flatMap(({ items }) =>
+      items.filter(({ from, to, body }) => from !== to && body.reply === true),
+    );
   }
 
   /** Everything that will be delivered, in the order of it: without timers that were cancelled or replaced. */

@@ -71,8 +71,9 @@ export class Machines extends Traffic {
   powerOff(name: string): void {
     const machine = this.machine(name);
     if (!machine.powered) return;
+    const answers = this.agenda.answers();
     for (const process of [...this.processes.values()]) {
-      if (process.host === name) this.endProcess(process, true);
+      if (process.host === name) this.endProcess(process, true, answers);
     }
     machine.powered = false;
     machine.exits = [];
@@ -139,7 +140,7 @@ export class Machines extends Traffic {
   }
 
   /** A process that loses its power ends silently, and its peers notice later. */
-  endProcess(process: Process, isSilent = false): void {
+  endProcess(process: Process, isSilent = false, answers = this.agenda.answers()): void {
     this.listener?.ending(process);
     const { address, component, host, state } = process;
     const definition = this.definition(component);
@@ -147,7 +148,8 @@ export class Machines extends Traffic {
     this.processes.delete(address);
     this.heartbeats?.interrupt();
     // A client whose answer is still in flight has a connection too.
-    const peers = [...new Set([...(definition.peers?.(state) ?? []), ...this.agenda.answeredBy(address)])];
+    const answered = answers.filter(({ from }) => from === address).map(({ to }) => to);
+    const peers = [...new Set([...(definition.peers?.(state) ?? []), ...answered])];
     this.cutWires?.processEnded(address, peers);
     this.connections.forget(address);
     this.agenda.dismiss(address);

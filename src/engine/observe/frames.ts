@@ -150,7 +150,9 @@ export class FrameBuilder {
     const store = this.store();
     const wasBrief = this.isBrief;
     const { changed, removed } = this.machines.update(this.kernel);
-    const full = this.revision < 0 || this.isBehind(this.revision) || this.isBrief !== wasBrief;
+    // After a compaction, only a full frame can tell which objects are gone.
+    const full =
+      this.revision < (store?.compactRevision ?? 0) || this.isBehind(this.revision) || this.isBrief !== wasBrief;
     const hasChangesOnly = !full && this.inspected !== undefined;
     const detailed = this.detailed(faults);
     const componentsOn = [...this.wereDetailed].filter((name) => !detailed.has(name));
@@ -199,7 +201,6 @@ export class FrameBuilder {
   private changedObjects(): [string, KubernetesObject | null][] {
     const store = this.store();
     if (store === undefined) return [];
-    if (this.revision < store.compactRevision) return this.allObjects();
     const changed = new Map<string, KubernetesObject | null>();
     for (let r = this.revision + 1; r <= store.revision; r++) {
       for (const { type, kv } of store.log.get(String(r)) ?? []) {

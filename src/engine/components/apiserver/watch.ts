@@ -28,7 +28,7 @@ const MAX_WATCH_MS = 1e12;
  * With more watches than this, those of one object or of one node's pods get a bookmark only before they end. Each node
  * has several, and a client needs a bookmark only to continue after the end. The API promises no interval.
  */
-const MANY_WATCHES = 1_000;
+const MANY_WATCHES = 600;
 export const BOOKMARKS = 'bookmarks';
 const CLOSE = 'close/';
 const byPrefix = new Map(KINDS.map((resource) => [resource.storage, resource]));
