@@ -12,7 +12,7 @@ import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
 import { collectLicences, writeLicences } from './scripts/licences.mjs';
 import { patientImports } from './scripts/patient-imports.ts';
-import { recordedFrame } from './scripts/recorded-frame.ts';
+import { recordedStart } from './scripts/recorded-start.ts';
 import { writeSingleFile } from './scripts/single-file.ts';
 import { resultsOf, unitTests } from './scripts/suites.ts';
 
@@ -77,7 +77,7 @@ export default defineConfig(({ command }) => ({
     lessonFiles(),
     learnPages(),
     galleryPage(CONTENT_SECURITY_POLICY),
-    recordedFrame(),
+    recordedStart(),
     patientImports(),
     withoutCors(),
     offlineFiles(),
@@ -87,6 +87,8 @@ export default defineConfig(({ command }) => ({
   build: {
     // A font or a script inside a data: address is what the policy above refuses.
     assetsInlineLimit: 0,
+    // Browsers without `modulepreload` load the same modules a little later.
+    modulePreload: { polyfill: false },
     // scripts/sizes.mjs says what is too large.
     chunkSizeWarningLimit: 2_000,
     reportCompressedSize: false,

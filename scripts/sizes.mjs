@@ -12,7 +12,7 @@ const KB = 1000;
 const BUDGETS = { 'index.html': 300 * KB, 'embed.html': 60 * KB, 'kube-orrery.js': 4 * KB };
 
 /** Comes beside the page, or after it. */
-const IS_LATER = /worker-|recorded-frame-|fonts-|\.woff2$/;
+const IS_LATER = /worker-|recorded-start-|fonts-|\.woff2$/;
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 if (!existsSync(join(dist, 'index.html'))) {

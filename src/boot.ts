@@ -17,7 +17,7 @@ function onerror(): void {
   if (isFile)
     notice.append('This page needs a web server. Without one, open ', linkToSingleFile(), ', which has all of Orrery.');
   else notice.append('Orrery could not be loaded; check your connection. ', retry);
-  document.getElementById('not-started')?.remove();
+  for (const replaced of document.querySelectorAll('.welcome, #not-started')) replaced.remove();
   document.getElementById('root')?.prepend(notice);
 }
 

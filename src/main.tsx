@@ -1,3 +1,4 @@
+import { startTransition } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
 import { introduceParts } from './ui/features/guide/introduction.ts';
@@ -17,6 +18,7 @@ import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
 import './ui/kit/styles/base.css';
+import './ui/pages/full/welcome.css';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
@@ -46,10 +48,11 @@ if (!isFixture) {
   addEventListener('hashchange', () => void loadRunOfAddress(session));
 }
 
-createRoot(root).render(
+// In a transition React renders in slices, so that no single task is long.
+startTransition(() => createRoot(root).render(
   <Page>
     <SessionContext value={session}>
       <App addressProblems={start.problems} />
     </SessionContext>
   </Page>,
-);
+));

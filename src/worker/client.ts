@@ -1,12 +1,10 @@
 import type { ClusterSource, SourceEvent } from '../model/source.ts';
 import { type EngineConnection, openLine } from './engine-connection.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
-import { isRecorded, recordedFrame } from './recorded.ts';
+import { StandIn } from './recorded/stand-in.ts';
 
 /** For an export, which runs an engine of its own. */
 export { openLine };
-
-type Create = Extract<ToWorker, { type: 'create' }>;
 
 export interface WorkerSourceOptions {
   /** Run the engine in this thread, without a worker. */
@@ -28,37 +26,25 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
   const settings: ToWorker[] = [];
   let line: EngineConnection | undefined;
   let nextId = 1;
-  let hasAnswered = false;
-  let clustersRequested = 0;
 
   const emit = (event: SourceEvent): void => {
     for (const listener of listeners) listener(event);
   };
 
-  /** Shows the default cluster as the build recorded it, until the engine reports the same. */
-  const showRecorded = async ({ options, playing, speed, pods }: Create): Promise<void> => {
-    const turn = ++clustersRequested;
-    if (hasAnswered || pods || !isRecorded(options)) return;
-    const recorded = await recordedFrame();
-    if (recorded === undefined || hasAnswered || clustersRequested !== turn) return;
-    const playback = { playing, speed, rate: 0 };
-    emit({ ...recorded, type: 'frame', epoch: 0, playback, place: { ...recorded.place, run: 0 } });
-  };
-
   const hear = (message: FromWorker): void => {
-    hasAnswered = true;
     if (message.type === 'inputDone' || message.type === 'answer') {
       pending.get(message.id)?.((message.type === 'answer' ? message.answer : message) as never);
       pending.delete(message.id);
     } else if (message.type !== 'alive') emit(message);
   };
 
+  const standIn = new StandIn((message) => line?.post(message), hear);
+
   const send = (message: ToWorker): void => {
     const fallback = (reason: string): void => emit({ type: 'fallback', reason });
     const missing = (reason: string): void => emit({ type: 'missing', reason });
-    line ??= openLine({ hear, fallback, missing }, inPage);
-    if (message.type === 'create') void showRecorded(message);
-    for (const one of [message, ...settings.splice(0)]) line.post(one);
+    line ??= openLine({ hear: (said) => standIn.hear(said), fallback, missing }, inPage);
+    for (const one of [message, ...settings.splice(0)]) standIn.post(one);
   };
 
   const configure = (message: ToWorker): void => {

@@ -18,10 +18,10 @@ export function wantedLanguage(): LanguageCode {
 /** Brings a language's words from Orrery's folder; when they do not come, the page stays English. */
 export async function loadLanguage(code: LanguageCode, home: string): Promise<void> {
   if (code === 'en') return;
-  document.documentElement.lang = await loadFile(`${home}languages/${code}.js`).then(
-    () => code,
-    () => 'en',
-  );
+  document.documentElement.lang = code;
+  await loadFile(`${home}languages/${code}.js`).catch(() => {
+    document.documentElement.lang = 'en';
+  });
 }
 
 /** Loads the page again in another language. */

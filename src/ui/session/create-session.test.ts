@@ -14,7 +14,6 @@ import type { Session } from './session.ts';
 import { selectObject } from './view.ts';
 
 // Each source gets a real engine, in this thread.
-vi.mock('../../worker/recorded.ts', () => ({ isRecorded: () => false }));
 vi.mock('../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));

@@ -14,7 +14,6 @@ import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
-vi.mock('../../../worker/recorded.ts', () => ({ isRecorded: () => false }));
 vi.mock('../../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
