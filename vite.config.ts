@@ -6,7 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
 import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
-import { firstLoadChunks } from './scripts/first-load-chunks.ts';
+import { compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { galleryPage } from './scripts/gallery-page.ts';
 import { learnPages } from './scripts/learn-pages.ts';
 import { lessonFiles } from './scripts/lesson-files.ts';
@@ -79,6 +79,7 @@ export default defineConfig(({ command }) => ({
     galleryPage(CONTENT_SECURITY_POLICY),
     recordedStart(),
     patientImports(),
+    compileHints(),
     withoutCors(),
     offlineFiles(),
     collectLicences(),

@@ -66,7 +66,8 @@ export function withoutCors(): Plugin {
 /** A page's modules are fetched at once, and started by src/boot.ts. */
 function withBoot(html: string): string {
   const script = /<script type="module" src="([^"]+)"><\/script>/g;
-  const main = [...html.matchAll(script)].map(([, file]) => file).join(' ');
+  const imported = [...html.matchAll(/<link rel="modulepreload" href="([^"]+)">/g)];
+  const main = [...imported, ...html.matchAll(script)].map(([, file]) => file).join(' ');
   const boot = `<script defer src="${main.split('assets/')[0]}boot.js" data-main="${main}"></script>`;
   return html.replace('<script type="module"', `${boot}$&`).replace(script, '<link rel="modulepreload" href="$1">');
 }

@@ -3,10 +3,15 @@ import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 
-void loadLanguage(wantedLanguage(), new URL('.', src).href).then(() => {
-  for (const main of dataset.main?.split(' ') ?? [])
-    document.head.append(Object.assign(document.createElement('script'), { type: 'module', src: main, onerror }));
-});
+void loadLanguage(wantedLanguage(), new URL('.', src).href).then(() => start(dataset.main?.split(' ') ?? []));
+
+/** Runs the page's modules one after the other: each as soon as it has arrived, and in a task of its own. */
+function start([first, ...rest]: readonly string[]): void {
+  if (first === undefined) return;
+  const onload = (): void => start(rest);
+  const script = Object.assign(document.createElement('script'), { type: 'module', src: first, onload, onerror });
+  document.head.append(script);
+}
 
 /** In English: what translates the page is among the scripts that are missing. */
 function onerror(): void {

@@ -49,10 +49,12 @@ if (!isFixture) {
 }
 
 // In a transition React renders in slices, so that no single task is long.
-startTransition(() => createRoot(root).render(
-  <Page>
-    <SessionContext value={session}>
-      <App addressProblems={start.problems} />
-    </SessionContext>
-  </Page>,
-));
+startTransition(() =>
+  createRoot(root).render(
+    <Page>
+      <SessionContext value={session}>
+        <App addressProblems={start.problems} />
+      </SessionContext>
+    </Page>,
+  ),
+);

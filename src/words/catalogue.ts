@@ -55,15 +55,19 @@ export function catalogue<English extends Catalogue>(
   english: English,
   { code, catalogues }: Translation = PAGE_TRANSLATION,
 ): Messages<English> {
-  const group = (source: Catalogue, translated: Catalogue | undefined): object =>
-    Object.fromEntries(
-      Object.entries(source).map(([key, own]) => {
-        const other = translated?.[key];
-        if (isGroup(own)) return [key, group(own, other as Catalogue | undefined)];
-        // Translation tools write an empty string for what is not translated yet.
-        return other ? entry(key, other as string, code) : entry(key, own, 'en');
-      }),
-    );
+  const group = (source: Catalogue, translated: Catalogue | undefined): object => {
+    const messages: Record<string, unknown> = {};
+    for (const key in source) {
+      const [own, other] = [source[key] as string | Catalogue, translated?.[key]];
+      const end = key.indexOf('(');
+      // Translation tools write an empty string for what is not translated yet.
+      const message = (other || own) as string;
+      if (isGroup(own)) messages[key] = group(own, other as Catalogue | undefined);
+      else if (end < 0) messages[key] = compile(message);
+      else messages[key.slice(0, end)] = formatter(key, message, other ? code : 'en');
+    }
+    return messages;
+  };
   return group(english, catalogues[name]) as Messages<English>;
 }
 
@@ -77,18 +81,17 @@ export function signatureOf(key: string): { name: string; values?: string[]; isB
   return { name, values: list === undefined ? undefined : (list.match(/\w+/g) ?? []), isByName: list?.[0] === '{' };
 }
 
-function entry(key: string, message: string, code: string): [string, unknown] {
-  const { name, values, isByName } = signatureOf(key);
-  if (values === undefined) return [name, compile(message)];
-  let compiled: ReturnType<typeof compile> | undefined;
-  const say = (...given: Record<string, Value>[]): unknown => {
-    compiled ??= compile(message);
+/** A page has thousands of messages and uses few, so each is prepared on first use. */
+function formatter(key: string, message: string, code: string): (...given: Record<string, Value>[]) => unknown {
+  let prepared: (ReturnType<typeof signatureOf> & { readonly compiled: ReturnType<typeof compile> }) | undefined;
+  return (...given) => {
+    prepared ??= { ...signatureOf(key), compiled: compile(message) };
+    const { values = [], isByName, compiled } = prepared;
     const named = Object.fromEntries(
       values.map((value, index) => [value, (isByName ? given[0]?.[value] : given[index]) ?? undefined]),
     );
     return format(compiled, code, named as Record<string, Value>, { formatters: FORMATTERS });
   };
-  return [name, say];
 }
 
 /** Making one of Intl's objects takes far longer than using it. */
@@ -98,8 +101,25 @@ function cached<Options, Made>(Maker: new (code: string, options?: Options) => M
     (made[`${code}${JSON.stringify(options)}`] ??= new Maker(code as string, options));
 }
 
+const numberFormat = cached(Intl.NumberFormat);
+const pluralRules = cached(Intl.PluralRules);
+
+/** Small counts in English need no Intl, whose first use blocks a slow computer for a tenth of a second. */
+const isPlain = (code: unknown, value: number): boolean =>
+  code === 'en' && Number.isInteger(value) && value < 1000 && (value > 0 || Object.is(value, 0));
+
 const FORMATTERS = {
-  getNumberFormat: cached(Intl.NumberFormat),
-  getPluralRules: cached(Intl.PluralRules),
+  getNumberFormat: (code?: unknown, options?: Intl.NumberFormatOptions) =>
+    ({
+      format: (value: number) =>
+        options === undefined && isPlain(code, value) ? String(value) : numberFormat(code, options).format(value),
+    }) as Intl.NumberFormat,
+  getPluralRules: (code?: unknown, options?: Intl.PluralRulesOptions) =>
+    ({
+      select(value: number) {
+        if (options?.type === 'ordinal' || !isPlain(code, value)) return pluralRules(code, options).select(value);
+        return value === 1 ? 'one' : 'other';
+      },
+    }) as Intl.PluralRules,
   getDateTimeFormat: cached(Intl.DateTimeFormat),
 };

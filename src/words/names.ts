@@ -25,7 +25,7 @@ export function namesIn(translation: Translation): Names {
   const text = catalogue('cluster/names', english, translation);
   const components: Readonly<Record<string, string>> = text.components;
   const decimal = (value: number | string): string =>
-    `${value}`.replace('.', (1.5).toLocaleString(translation.code).charAt(1));
+    `${value}`.replace('.', () => (1.5).toLocaleString(translation.code).charAt(1));
 
   function list(names: readonly string[], most = 3): string {
     if (names.length > most)

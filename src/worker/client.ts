@@ -11,9 +11,13 @@ export interface WorkerSourceOptions {
   readonly inPage?: boolean;
 }
 
+let reducedMotion: MediaQueryList | undefined;
+
 /** Whether the reader's system asks to leave out motion. */
-export const prefersReducedMotion = (): boolean =>
-  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
+export function prefersReducedMotion(): boolean {
+  reducedMotion ??= globalThis.matchMedia?.('(prefers-reduced-motion: reduce)');
+  return reducedMotion?.matches ?? false;
+}
 
 /**
  * A source whose engine runs in a worker or, where none can start, in this thread. The engine is loaded when it is

@@ -126,8 +126,8 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
   const session = useSession();
   const { room, scale } = useRoom(size);
   const hasControls = !isEmbedded && session.source.isConnected();
-  const scene = useScene(room, hasControls);
-  const { nodes, edges } = useFlowGraph(scene);
+  const { scene, position } = useScene(room, hasControls);
+  const { nodes, edges } = useFlowGraph(scene, position.epoch);
   const camera = useCamera(scene, scale);
   const events = useBoxEvents(scene, camera, perform);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
@@ -196,8 +196,7 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
   );
 }
 
-function useFlowGraph(scene: Scene): FlowGraph {
-  const { epoch } = useSession().mirror;
+function useFlowGraph(scene: Scene, epoch: number): FlowGraph {
   const shown = useRef<{ graph: FlowGraph; epoch: number }>(undefined);
   const graph = useMemo(() => toFlow(scene, shown.current?.graph, shown.current?.epoch === epoch), [scene, epoch]);
   useEffect(() => {

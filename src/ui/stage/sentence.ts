@@ -25,8 +25,16 @@ export interface Line {
 const NUMBERED =
   'kubectl etcd scheduler controller-manager cloud-controller-manager kubelet containerd kube-proxy apiserver';
 
-/** A line is about the first of the step's components that it names. The first line is otherwise about whoever acts. */
+const sentences = new WeakMap<Beat, Sentence>();
+
 export function sentenceOf(beat: Beat): Sentence {
+  const sentence = sentences.get(beat) ?? newSentence(beat);
+  sentences.set(beat, sentence);
+  return sentence;
+}
+
+/** A line is about the first of the step's components that it names. The first line is otherwise about whoever acts. */
+function newSentence(beat: Beat): Sentence {
   const { lead, rest } = beatText(beat.fact);
   const drawn = (addresses: readonly string[]): string[] =>
     addresses.map(componentOf).filter((component) => NUMBERED.split(' ').includes(component));

@@ -5,7 +5,7 @@ import { type Answers, queryId } from '../../scene/questions.ts';
 import { useSession } from '../session/context.ts';
 
 /** Asks again when the queries or `version` change. One round is under way at a time, so a busy engine is asked less often. */
-export function useAnswers(queries: readonly Query[], version: number, receive: (answers: Answers) => void): void {
+export function useAnswers(queries: readonly Query[], version: unknown, receive: (answers: Answers) => void): void {
   const { source } = useSession();
   const round = useRef<{ isUnderWay: boolean; next?: readonly Query[]; last?: string }>({ isUnderWay: false });
   const ids = queries.map(queryId).join();

@@ -1,5 +1,6 @@
 /** Runs the current view on the session's cluster whenever either changes. */
-import { use, useEffect, useMemo, useState } from 'react';
+import { use, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { componentOf } from '../../model/address.ts';
 import { viewFor } from '../../model/view-addresses.ts';
@@ -9,27 +10,52 @@ import type { Answers } from '../../scene/questions.ts';
 import type { Scene, View } from '../../scene/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
+import type { Position } from '../session/mirror.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useMirror, useView } from '../session/selectors.ts';
 import type { StoryState } from '../session/story.ts';
 import { sentenceOf } from './sentence.ts';
 import { useAnswers } from './use-answers.ts';
+import { useRedraw } from './use-redraw.ts';
 import { useSentence } from './use-sentence.ts';
 
-export function useScene(size: Size, hasControls: boolean): Scene {
+/** A scene, and the moment of which it was made. */
+export interface Drawn {
+  readonly scene: Scene;
+  readonly position: Position;
+}
+
+/** What the reader does is drawn in the same render. What the cluster and its story do follows in later tasks. */
+export function useScene(size: Size, hasControls: boolean): Drawn {
   const { mirror } = useSession();
   const view = useCurrentView();
-  const focus = useFocus(hasControls);
+  const readerFocus = useReaderFocus(hasControls);
+  const storyFocus = useStoryFocus();
   const narrow = useView((state) => state.narrow);
-  const frames = useFrameCount();
   const [answers, setAnswers] = useState<Answers>();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the mirror changes in place, and the count stands for it.
-  const scene = useMemo(
-    () => view(narrow?.(mirror) ?? mirror, { ...focus, answers, isNarrowed: narrow !== undefined }, size),
-    [view, mirror, narrow, focus, answers, size, frames],
-  );
-  useAnswers(scene.queries ?? [], frames, setAnswers);
-  return scene;
+  const focus = useMemo(() => ({ ...storyFocus, answers }), [storyFocus, answers]);
+  const draw = (): Drawn => ({
+    scene: view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, isNarrowed: narrow !== undefined }, size),
+    position: mirror.store.getState(),
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the rest is drawn later.
+  const first = useMemo(draw, [view, mirror, narrow, readerFocus, size]);
+  const [later, setLater] = useState<{ readonly after: Drawn; readonly drawn: Drawn }>();
+  useRedraw(mirror, focus, () => {
+    try {
+      const drawn = draw();
+      // React would otherwise render it together with the next frame.
+      setTimeout(() => flushSync(() => setLater({ after: first, drawn })));
+    } catch (error) {
+      // So that it reaches the stage's boundary.
+      setLater(() => {
+        throw error;
+      });
+    }
+  });
+  const drawn = later?.after === first ? later.drawn : first;
+  useAnswers(drawn.scene.queries ?? [], drawn.position, setAnswers);
+  return drawn;
 }
 
 const loading = new Map<string, View | Promise<View>>();
@@ -45,24 +71,32 @@ function useCurrentView(): View {
 }
 
 export function useFocus(hasControls: boolean): Focus {
+  const readerFocus = useReaderFocus(hasControls);
+  const storyFocus = useStoryFocus();
+  return useMemo(() => ({ ...readerFocus, ...storyFocus }), [readerFocus, storyFocus]);
+}
+
+function useReaderFocus(hasControls: boolean): Focus {
   const session = useSession();
-  const sentence = useSentence();
   const selection = useView((state) => state.selection);
   const choices = useView((state) => state.choices);
   const preview = useView((state) => state.preview);
-  const isIntroducing = useView((state) => state.isIntroducing);
   const { only, points, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
   const lens = useStore(pointingStore(session), (state) => state.lens);
-  const reached = useStore(session.story, (story) => (isIntroducing ? reachedIn(story) : undefined));
   return useMemo(
-    () => ({
-      ...{ selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls },
-      step: sentence?.beat,
-      numbered: sentence?.numbered,
-      reached: reached?.split(' ').filter(Boolean),
-    }),
-    [sentence, selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls, reached],
+    () => ({ selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls }),
+    [selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls],
+  );
+}
+
+function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'reached'> {
+  const sentence = useSentence();
+  const isIntroducing = useView((state) => state.isIntroducing);
+  const reached = useStore(useSession().story, (story) => (isIntroducing ? reachedIn(story) : undefined));
+  return useMemo(
+    () => ({ step: sentence?.beat, numbered: sentence?.numbered, reached: reached?.split(' ').filter(Boolean) }),
+    [sentence, reached],
   );
 }
 
@@ -72,32 +106,4 @@ function reachedIn({ story, told }: StoryState): string {
   // Every write ends in etcd, whether the sentence says so or not.
   const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).named]);
   return [...new Set(reached)].join(' ');
-}
-
-/** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */
-const REDRAW_MS = 120;
-
-function useFrameCount(): number {
-  const { mirror } = useSession();
-  const [count, setCount] = useState(0);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isBehind = false;
-    const redraw = (): void => {
-      isBehind = timer !== undefined;
-      if (isBehind) return;
-      setCount((before) => before + 1);
-      timer = setTimeout(() => {
-        timer = undefined;
-        if (isBehind) redraw();
-      }, REDRAW_MS);
-    };
-    const stop = mirror.subscribe('frame', redraw);
-    redraw();
-    return () => {
-      stop();
-      clearTimeout(timer);
-    };
-  }, [mirror]);
-  return count;
 }

@@ -99,7 +99,8 @@ export class StandIn {
     const handover = this.#handover;
     const last = handover?.frames.at(-1);
     const told = last?.playback.told;
-    if (!handover?.isPlayed || !handover.isStoryWhole || last === undefined || told?.beat !== 0 || !told.isShown) return;
+    if (!handover?.isPlayed || !handover.isStoryWhole || last === undefined || told?.beat !== 0 || !told.isShown)
+      return;
     this.#toPage(wholeState(handover.frames, last));
     this.#endHandover();
   }

@@ -7,8 +7,6 @@ import { followMoment } from './moment.ts';
 import type { Moment } from './read.ts';
 import { TEXT } from './text.ts';
 
-export { keepViewInAddress } from './view-address.ts';
-
 /** Browsers give a tab room for about five million. */
 const MOST_CHARACTERS = 4_500_000;
 

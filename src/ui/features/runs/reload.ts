@@ -5,6 +5,7 @@ import { openView } from '../../session/view.ts';
 import { addressNow, type Kept } from './kept.ts';
 import { loadRunText } from './runs.ts';
 import { TEXT } from './text.ts';
+import { keepViewInAddress } from './view-address.ts';
 
 /** Shows the kept work again, if there is any; from then on what is shown is kept. */
 export async function keepForReload(session: Session, before: Kept | undefined): Promise<void> {
@@ -12,9 +13,23 @@ export async function keepForReload(session: Session, before: Kept | undefined):
   if (before !== undefined) await bringBack(session, before);
   // The view that an address names counts for more than the one that was kept.
   if (before !== undefined && /[?&]view=/.test(location.search)) openView(session, address);
-  const { keepWork, keepViewInAddress } = await import('./keep.ts');
   keepViewInAddress(session);
-  keepWork(session, addressNow);
+  // There is nothing to keep before that, and the engine needs the connection.
+  await untilRunning(session);
+  (await import('./keep.ts')).keepWork(session, addressNow);
+}
+
+function untilRunning({ mirror }: Session): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (mirror.run <= 0) return;
+      stop();
+      // Not in the task of the first frame, which is long enough.
+      setTimeout(resolve);
+    };
+    const stop = mirror.subscribe('place', check);
+    check();
+  });
 }
 
 async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {

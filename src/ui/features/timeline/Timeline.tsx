@@ -1,13 +1,14 @@
 import { lazy, type ReactNode, Suspense } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
 import { PastNotice } from './PastNotice.tsx';
-import { Scrubber } from './Scrubber.tsx';
 import styles from './Timeline.module.css';
 import { TEXT } from './text.ts';
 
+const Scrubber = lazy(() => import('./Scrubber.tsx').then(({ Scrubber }) => ({ default: Scrubber })));
 const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: Lanes })));
 
 /** The run on one line; once something has happened, more of it for those who ask. */
@@ -36,7 +37,9 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
         ) : (
           <span className={styles.more} />
         )}
-        <Scrubber />
+        <Boundary fallback={<span className={styles.late} />}>
+          <Scrubber />
+        </Boundary>
         {children !== undefined && <div className={styles.panels}>{children}</div>}
       </section>
     </>

@@ -45,7 +45,9 @@ export class ScrubberPainter extends Strip {
 
   /** It walks over the whole run, in which little moves unless the playhead is dragged. */
   protected override get everyMs(): number {
-    return this.#held ? super.everyMs : 100;
+    if (this.#held) return super.everyMs;
+    const { playing, newest } = this.session.playback.getState();
+    return playing && this.session.mirror.now >= newest ? 500 : 100;
   }
 
   protected override forgetColours(): void {

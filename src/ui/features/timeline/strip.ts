@@ -8,6 +8,7 @@ export abstract class Strip {
   /** In CSS pixels, as of the last drawing. */
   protected width = 0;
   #frame = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
   #drawnAt = 0;
 
   constructor(session: Session, canvas: HTMLCanvasElement) {
@@ -50,20 +51,22 @@ export abstract class Strip {
       sizes.disconnect();
       dark.removeEventListener('change', recolour);
       cancelAnimationFrame(this.#frame);
+      clearTimeout(this.#timer);
     };
   }
 
   protected ask(): void {
     if (this.#frame !== 0) return;
-    this.#frame = requestAnimationFrame((wallMs) => {
-      this.#frame = 0;
-      if (wallMs - this.#drawnAt < this.everyMs) {
-        this.ask();
-        return;
-      }
-      this.#drawnAt = wallMs;
-      this.paint();
-    });
+    clearTimeout(this.#timer);
+    // Waiting frame by frame would keep the whole browser awake.
+    const waitMs = this.#drawnAt + this.everyMs - performance.now();
+    if (waitMs >= 1) this.#timer = setTimeout(() => this.ask(), waitMs);
+    else
+      this.#frame = requestAnimationFrame((wallMs) => {
+        this.#frame = 0;
+        this.#drawnAt = wallMs;
+        this.paint();
+      });
   }
 
   /** Gives the canvas its size, sharp on every screen. Null when there is nothing to draw on. */

@@ -2,6 +2,8 @@ import { retryScripts, waitForRetry } from './missing-scripts.ts';
 
 /** By address; what has failed is taken out again. */
 const arrivals = new Map<string, Promise<void>>();
+/** What the page loads at its start. */
+let inHtml: ReadonlySet<string> | undefined;
 
 /**
  * The build wraps every `import()` of the page in this function (scripts/patient-imports.ts), and names the files that
@@ -30,7 +32,8 @@ export async function loadModule<Module>(
 function arrival(href: string): Promise<void> {
   const known = arrivals.get(href);
   if (known !== undefined) return known;
-  if ([...document.querySelectorAll('link')].some((link) => link.href === href)) return Promise.resolve();
+  inHtml ??= new Set([...document.querySelectorAll('link')].map((link) => link.href));
+  if (inHtml.has(href)) return Promise.resolve();
   // Not `modulepreload`: many browsers remember a module that has failed, and never ask for it again.
   const kind = href.endsWith('.css') ? { rel: 'stylesheet' } : { rel: 'preload', as: 'script', crossOrigin: '' };
   const link = Object.assign(document.createElement('link'), { ...kind, href });

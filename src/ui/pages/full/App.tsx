@@ -16,7 +16,6 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, usePreferences, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import styles from './App.module.css';
-import { ContextMenu } from './ContextMenu.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
 import { Notices } from './parts/Notices.tsx';
@@ -31,6 +30,7 @@ const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Present
 const DrawingBar = lazy(() =>
   import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
 );
+const ContextMenu = lazy(() => import('./ContextMenu.tsx').then(({ ContextMenu }) => ({ default: ContextMenu })));
 const Compare = lazy(() => import('../../features/compare/Compare.tsx').then(({ Compare }) => ({ default: Compare })));
 
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
@@ -57,9 +57,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
           <Presenter stage={stage} caption={<Below />} details={<Details isOver />} />
         </Late>
         <Dialogs />
-        <Boundary isFloating>
-          <ContextMenu />
-        </Boundary>
+        <LateContextMenu />
         <Boundary isFloating>
           <Explanation />
         </Boundary>
@@ -73,9 +71,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
       </Boundary>
       {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
       <Dialogs />
-      <Boundary isFloating>
-        <ContextMenu />
-      </Boundary>
+      <LateContextMenu />
       <Boundary isFloating>
         <DropZone />
       </Boundary>
@@ -266,6 +262,11 @@ const PHONE_TABS = [
   { sheet: 'dock', icon: 'panel', label: TEXT.panels },
   { sheet: 'inspector', icon: 'info', label: TEXT.inspector },
 ] as const;
+
+function LateContextMenu() {
+  const isOpen = useView((state) => state.contextMenu !== null);
+  return <Boundary isFloating>{isOpen && <ContextMenu />}</Boundary>;
+}
 
 function LateInspector() {
   const selection = useView((state) => state.selection);

@@ -3,7 +3,6 @@ import { brokenText } from '../../../words/index.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
 import { actionById, runAction } from '../../features/actions/actions.ts';
-import { AppsHealth } from '../../features/health/Apps.tsx';
 import { Health } from '../../features/health/Health.tsx';
 import { ClassButton } from '../../features/teach/ClassButton.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -19,7 +18,7 @@ import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
-import { useFaults, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
+import { useFaults, useMirror, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { openBreak } from '../../session/view.ts';
 import { Breadcrumb } from '../../stage/Diagram.tsx';
@@ -35,11 +34,17 @@ const Connected = lazy(() =>
   import('../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
 );
 
+const AppsHealth = lazy(() =>
+  import('../../features/health/Apps.tsx').then(({ AppsHealth }) => ({ default: AppsHealth })),
+);
+
 /** What one needs for the story; all else is in the menu behind the name. */
 export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
   const session = useSession();
   const isPhone = useMedia(PHONE);
   const hasBreadcrumb = useMedia(WITH_BREADCRUMB);
+  // The recorded first frame has no apps.
+  const isRunning = useMirror('place', () => session.mirror.run > 0);
   return (
     <header className={styles.bar}>
       <div className={styles.home}>
@@ -74,7 +79,7 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
       {hasBreadcrumb && <Breadcrumb isInBar />}
       <div className={styles.end}>
         <Health />
-        <AppsHealth />
+        <Boundary isFloating>{isRunning && <AppsHealth />}</Boundary>
         <Faults />
         {!isPhone && (
           <>

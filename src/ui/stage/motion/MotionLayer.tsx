@@ -23,7 +23,8 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
     const painter = new Painter(session, element);
     let frame = 0;
     const wake = (): void => {
-      frame ||= requestAnimationFrame((wallMs) => {
+      if (frame !== 0 || !painter.needsPainting(performance.now())) return;
+      frame = requestAnimationFrame((wallMs) => {
         frame = 0;
         if (painter.paint(flow.getState(), wallMs)) wake();
       });

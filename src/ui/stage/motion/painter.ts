@@ -1,6 +1,6 @@
 /** Paints the messages and requests that are on their way. It reads the session, and knows nothing of React. */
 import type { MessageView } from '../../../model/cluster.ts';
-import { Beads } from '../../../scene/beads.ts';
+import { type Bead, Beads } from '../../../scene/beads.ts';
 import { markShapes } from '../../../scene/drawing/shapes.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
 import { beadMarks, flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
@@ -87,15 +87,24 @@ export class Painter {
     )?.message.id;
   }
 
-  /** Paints one frame. True when the next one will look different. */
-  paint(screen: Screen, wallMs: number): boolean {
+  /** False while the canvas is empty and stays so: an idle cluster, or a step that waits for its reader. */
+  needsPainting(wallMs: number): boolean {
+    return !this.#isBlank || !this.#collect(wallMs).isBlank;
+  }
+
+  #collect(wallMs: number): { readonly beads: Bead[]; readonly labelled: Stroke[]; readonly isBlank: boolean } {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
     this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
     const beads = prefersReducedMotion() ? [] : this.#beads.at(now, playback.rate);
     const labelled = this.#labelled();
-    const isBlank = this.#strokes.length + beads.length + labelled.length === 0;
-    // An idle cluster, or a step that waits for its reader, costs no painting.
+    return { beads, labelled, isBlank: this.#strokes.length + beads.length + labelled.length === 0 };
+  }
+
+  /** Paints one frame. True when the next one will look different. */
+  paint(screen: Screen, wallMs: number): boolean {
+    const playback = this.#session.playback.getState();
+    const { beads, labelled, isBlank } = this.#collect(wallMs);
     if (isBlank && this.#isBlank) return false;
     this.#isBlank = isBlank;
     const context = this.#prepare(screen);

@@ -1,0 +1,68 @@
+import { expect, type Page, test } from '@playwright/test';
+
+/** Holds back what the page asks for until `release`; `asked` resolves when it does. */
+async function hold(page: Page, what: RegExp): Promise<{ asked: Promise<unknown>; release(): void }> {
+  let release = (): void => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(what, async (route) => {
+    await held;
+    await route.continue();
+  });
+  return { asked: page.waitForRequest(what), release };
+}
+
+/** The markup of the diagram's boxes, once it has stopped changing. */
+async function pictureOf(page: Page): Promise<string> {
+  const read = (): Promise<string> => page.locator('.react-flow__nodes').innerHTML();
+  for (let before = await read(); ; ) {
+    await page.waitForTimeout(600);
+    const now = await read();
+    if (now === before) return now;
+    before = now;
+  }
+}
+
+/** Resolves when the engine has answered: only it knows what a run consists of. */
+const engineHasTakenOver = (page: Page): Promise<unknown> =>
+  page.waitForFunction(() => Object.keys(sessionStorage).length > 0);
+
+test('the HTML says what Orrery is before any script has arrived', async ({ page }) => {
+  const { release } = await hold(page, /\.js$/);
+  await page.goto('index.html', { waitUntil: 'commit' });
+  const heading = page.getByRole('heading', { name: 'A working model of Kubernetes' });
+  await expect(heading).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Learn' })).toBeVisible();
+  release();
+  await expect(page.getByRole('button', { name: 'Deploy a web app' })).toBeEnabled();
+  await expect(heading).toHaveCount(0);
+});
+
+test('the first step is told before the engine is there, and later commands wait for it', async ({ page }) => {
+  const { asked, release } = await hold(page, /engine\.worker/);
+  await page.goto('index.html');
+  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+  await asked;
+  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  await expect(page.getByText('Step 1 of 9')).toBeVisible();
+  await page.getByRole('button', { name: 'Skip to the result' }).click();
+  release();
+  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3/ })).toBeVisible();
+});
+
+test('the picture does not change when the engine takes over from the recording', async ({ page }) => {
+  const { release } = await hold(page, /engine\.worker/);
+  await page.addInitScript(() => localStorage.setItem('orrery.preferences', '{"pace":"calm","version":2}'));
+  await page.goto('index.html');
+  await page.getByRole('button', { name: 'Show all parts' }).click();
+  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect(page.getByText(/validates this desired state/).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Deployment web/ }).first()).toBeVisible();
+  const recorded = await pictureOf(page);
+  release();
+  await engineHasTakenOver(page);
+  await expect(page.getByText('Step 1 of 9')).toBeVisible();
+  expect(await pictureOf(page)).toBe(recorded);
+});
