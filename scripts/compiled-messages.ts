@@ -1,7 +1,10 @@
+import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import type { Plugin } from 'vite';
+import { sentencesOf } from '../src/lessons/overlay.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { translationOf } from './catalogues.ts';
+import { lessonAt, lessonPaths } from './lesson-files.ts';
 
 /** The built page gets its messages parsed, and no parser. Everywhere else they are parsed when they are used. */
 export function compiledMessages(): Plugin {
@@ -18,20 +21,41 @@ export function compiledMessages(): Plugin {
   };
 }
 
-/** Makes one script of each language's folder, which src/boot.ts runs before the page's own. */
+/**
+ * Makes a script of each language's catalogues, which src/boot.ts runs before the page's own, and a script of each lesson's
+ * phrases, which is loaded with that lesson. They may run in any order.
+ */
 export function languageScripts(): Plugin {
   return {
     name: 'language-scripts',
     applyToEnvironment: ({ name }) => name === 'client',
     generateBundle() {
+      const groups = phraseGroups();
       for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
-        const translation = translationOf(code);
-        const catalogues = compiled(JSON.stringify(translation.catalogues), `src/languages/${code}`);
-        const source = `globalThis.translation=${JSON.stringify({ ...translation, catalogues })};`;
-        this.emitFile({ type: 'asset', fileName: `languages/${code}.js`, source });
+        const { catalogues, phrases } = translationOf(code);
+        const adding = (sentences: readonly string[]): string =>
+          `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
+        const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
+        const fields = `code:"${code}",script:document.currentScript.src,catalogues:${messages},phrases:${adding(groups['first-visit'] ?? [])}`;
+        this.emitFile({
+          type: 'asset',
+          fileName: `languages/${code}.js`,
+          source: `globalThis.translation={${fields}};`,
+        });
+        for (const [name, sentences] of Object.entries(groups))
+          this.emitFile({ type: 'asset', fileName: `languages/${code}/${name}.js`, source: `${adding(sentences)};` });
       }
     },
   };
+}
+
+/** The sentences of each lesson by its name, and as `index` those with which Learn lists the lessons. */
+function phraseGroups(): Record<string, readonly string[]> {
+  const lessons = lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)] as const);
+  const index = lessons.flatMap(([, { title, tagline, description }]) =>
+    [title, tagline ?? [], description ?? []].flat(),
+  );
+  return { ...Object.fromEntries(lessons.map(([name, lesson]) => [name, sentencesOf(lesson)])), index };
 }
 
 function compiled(json: string, where: string): unknown {

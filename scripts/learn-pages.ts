@@ -62,11 +62,12 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
   );
   const pageOf = (data: PageData): [string, string] => {
     const { head, body } = module.staticPage(data);
+    const phrases = data.id === undefined ? 'index' : `index ${data.id}`;
     const script = `<script type="application/json" id="page-data">${JSON.stringify(data).replaceAll('<', '\\u003c')}</script>`;
     return [
       data.id ?? 'index',
       template
-        .replace(/<title>.*<\/title>/, () => head)
+        .replace(/<title>.*<\/title>/, () => `${head}<meta name="orrery-lessons" content="${phrases}">`)
         .replace('<div id="root"></div>', () => `<div id="root">${body}</div>${script}`),
     ];
   };

@@ -3,7 +3,10 @@ import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 
-void loadLanguage(wantedLanguage(), new URL('.', src).href).then(() => start(dataset.main?.split(' ') ?? []));
+/** The lessons whose sentences are in the page itself. */
+const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ');
+
+void loadLanguage(wantedLanguage(), new URL('.', src).href, lessons).then(() => start(dataset.main?.split(' ') ?? []));
 
 /** Runs the page's modules one after the other: each as soon as it has arrived, and in a task of its own. */
 function start([first, ...rest]: readonly string[]): void {

@@ -17,8 +17,10 @@ export class FigureMistakes extends Error {
 /** Beside the script that this is a part of. */
 const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElement).src).href;
 
-/** A worker that has had nothing to do for so long gives its memory back. */
-const IDLE_MS = 10_000;
+/** The worker takes about 90 MB, and gives them back when it has had nothing to do for so long. */
+const IDLE_MS = 500;
+/** A reader who has used a figure's controls will probably do so again, and should not wait for a new worker. */
+const IDLE_IN_USE_MS = 10_000;
 
 /** A script of another origin, or one in a sandboxed frame, starts only through a Blob. */
 const ADDRESSES = [
@@ -71,7 +73,8 @@ export function ask<Want extends keyof Results>(
     if (!isWanted()) return undefined;
     clearTimeout(idle);
     const reply = await anywhere(job);
-    idle = setTimeout(endWorker, IDLE_MS);
+    const isInUse = job.value !== undefined || Boolean(job.moves?.length);
+    idle = setTimeout(endWorker, isInUse ? IDLE_IN_USE_MS : IDLE_MS);
     if ('failure' in reply) throw new Error(reply.failure);
     if ('mistakes' in reply) throw new FigureMistakes(reply.mistakes);
     return isWanted() ? (reply.result as Results[Want]) : undefined;

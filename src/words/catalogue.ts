@@ -12,8 +12,10 @@ export interface Translation {
   readonly code: string;
   /** By the path of their file in the folder, without `.json`. */
   readonly catalogues: Readonly<Record<string, Catalogue>>;
-  /** The sentences of lessons, by their English. */
+  /** The sentences of lessons, by their English. In a page these are the lessons that have been loaded. */
   readonly phrases: Readonly<Record<string, string>>;
+  /** In a page: the address from which it was loaded. */
+  readonly script?: string;
 }
 
 /** A translation's script has run before any other of the page, and has left it here. */

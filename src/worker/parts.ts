@@ -13,7 +13,19 @@ export interface Part {
 const USES_LAPTOP =
   /"act":"(type|copyFiles)"|"ask":"(terminal|completions)"|"call":"(enter|begin|attempt|draft|grade|cause)"|"succeeds":/;
 
-export const PARTS: Readonly<Record<PartName | 'teaching', Part>> = {
+/** What a command, a lesson or a real client goes on to do cannot be told from the message. */
+const HIDES_ITS_INPUT = `${USES_LAPTOP.source}|"type":"visit"|"act":"(request|stream)"|"call":"tryEnter"`;
+
+export const PARTS: Readonly<Record<PartName | 'shellTools' | 'customResources' | 'teaching', Part>> = {
+  shellTools: {
+    // A container's script, a described image's, or the one with which the provisioner makes a claim's folder.
+    namedBy: new RegExp(`${HIDES_ITS_INPUT}|\\b(command|args|entrypoint|cmd)\\b|[cC]laim`),
+    script: () => import('../engine/parts/deferred/shell-tools.ts'),
+  },
+  customResources: {
+    namedBy: new RegExp(`${HIDES_ITS_INPUT}|ustom[rR]esource[dD]efinition|xpression\\b|/kubectl\\b|alpine/k8s`),
+    script: () => import('../engine/parts/deferred/custom-resources.ts'),
+  },
   terminal: {
     // A lesson may type, and a container may use one of the tools that come with the terminal.
     namedBy:

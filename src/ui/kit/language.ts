@@ -15,14 +15,20 @@ export function wantedLanguage(): LanguageCode {
   return isLanguage(code) ? code : 'en';
 }
 
-/** Brings a language's words from Orrery's folder; when they do not come, the page stays English. */
-export async function loadLanguage(code: LanguageCode, home: string): Promise<void> {
+/** Brings a language's words from Orrery's folder, with those lessons' phrases; when they do not come, the page stays English. */
+export async function loadLanguage(code: LanguageCode, home: string, lessons: readonly string[] = []): Promise<void> {
   if (code === 'en') return;
   document.documentElement.lang = code;
-  await loadFile(`${home}languages/${code}.js`).catch(() => {
+  const script = `${home}languages/${code}.js`;
+  const words = loadFile(script).catch(() => {
     document.documentElement.lang = 'en';
   });
+  await Promise.all([words, ...lessons.map((lesson) => loadPhrases(script, lesson))]);
 }
+
+/** Adds a lesson's phrases to the language with that script. If they do not come, the lesson stays English. */
+export const loadPhrases = (script: string, lesson: string): Promise<void> =>
+  loadFile(script.replace(/\.js$/, `/${lesson}.js`)).catch(() => {});
 
 /** Loads the page again in another language. */
 export function chooseLanguage(code: string): void {

@@ -14,13 +14,10 @@ import type { Program, Programs, ShellWorld } from './world.ts';
 /** The commands that come with the shell. */
 export const builtins: Record<string, Program> = {
   ...basicTools,
-  ...textTools,
-  ...fileTools,
   ...ownerTools,
   ...archiveTools,
   ...networkTools(directly),
   ...runnerTools,
-  ...systemTools,
   which: ([, ...names], io) => {
     const found = names.filter((name) => findsProgram(io.world, name));
     print(
@@ -35,6 +32,11 @@ export const builtins: Record<string, Program> = {
 export function addTools(tools: Programs): void {
   Object.assign(builtins, tools);
 }
+
+/** In the built page these arrive later, and this is called again: see parts/deferred/shell-tools.ts. */
+export const addGeneralTools = (): void => addTools({ ...textTools, ...fileTools, ...systemTools });
+
+addGeneralTools();
 
 /** Whether the shell knows what a program of this name does. */
 export const isTool = (path: string): boolean => isShell(path) || Object.hasOwn(builtins, baseName(path));

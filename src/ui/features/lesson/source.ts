@@ -3,8 +3,10 @@
 import { translated } from '../../../lessons/overlay.ts';
 import { TEXT as MISTAKES } from '../../../lessons/text.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
+import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
 import { fromPayload } from '../../../worker/payload.ts';
 import { fetchFile } from '../../kit/hosts/fetch-file.ts';
+import { loadPhrases } from '../../kit/language.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { TEXT } from './text.ts';
 
@@ -12,8 +14,13 @@ const OWN = import.meta.glob<Lesson>('../../../lessons/**/*.yaml', { query: '?le
 const PATIENCE_MS = 10_000;
 
 /** A lesson that comes with Orrery, by the name of its file. */
-export const lessonNamed = async (id: string): Promise<Lesson | undefined> =>
-  translated(await Object.entries(OWN).find(([path]) => path.endsWith(`/${id}.yaml`))?.[1]());
+export async function lessonNamed(id: string): Promise<Lesson | undefined> {
+  const [path, load] = Object.entries(OWN).find(([one]) => one.endsWith(`/${id}.yaml`)) ?? [];
+  if (path === undefined || load === undefined) return undefined;
+  const { script } = PAGE_TRANSLATION;
+  const [lesson] = await Promise.all([load(), script && loadPhrases(script, path.replace(/.*\/|\.yaml$/g, ''))]);
+  return translated(lesson);
+}
 
 /** What `openLesson` takes, or why there is none. */
 export type Found = { readonly source: Lesson | string; readonly id?: string } | { readonly problem: string };

@@ -1,4 +1,7 @@
-/** Keeps an SVG element in step with a drawing. Only the groups that have changed are made anew. */
+/**
+ * Keeps an SVG element in step with a drawing. Only the shapes that have changed are touched, and they keep their
+ * elements: the browser frees old ones so late that a few films would leave 40 MB of them.
+ */
 import type { Drawing, DrawnShape } from '../../../scene/figure/drawing.ts';
 import { svg } from './dom.ts';
 
@@ -10,7 +13,7 @@ const ruler = document.createElement('canvas').getContext('2d');
 
 export class Picture {
   readonly element = svg('svg', { class: 'picture', role: 'img' });
-  #groups = new Map<string, { readonly element: SVGElement; shapes?: string }>();
+  #groups = new Map<string, { readonly element: SVGElement; place?: string; shapes?: readonly string[] }>();
   #fonts: readonly string[] = [];
 
   /** Call it when the site's fonts are known, and whenever they change. */
@@ -31,30 +34,39 @@ export class Picture {
     for (const [id, x, y, shapes, glides] of groups) {
       const group = this.#groups.get(id);
       if (group === undefined) continue;
-      const json = JSON.stringify(shapes);
-      if (json !== group.shapes)
-        group.element.replaceChildren(...shapes.filter(([tag]) => TAGS.test(tag)).map((shape) => this.#shape(shape)));
-      group.shapes = json;
+      const allowed = shapes.filter(([tag]) => TAGS.test(tag));
+      group.shapes = allowed.map((shape, i) => {
+        const json = JSON.stringify(shape);
+        if (json !== group.shapes?.[i]) this.#put(shape, group.element, i);
+        return json;
+      });
+      while (group.element.children.length > allowed.length) group.element.lastChild?.remove();
       group.element.classList.toggle('glides', glides === 1);
-      group.element.style.transform = `translate(${x}px,${y}px)`;
+      const place = `translate(${x}px,${y}px)`;
+      if (place !== group.place) group.element.style.transform = group.place = place;
       if (group.element === next) next = next.nextSibling;
       else element.insertBefore(group.element, next);
     }
   }
 
-  #shape([tag, attributes, text, room = 0]: DrawnShape): SVGElement {
+  #put([tag, attributes, text, room = 0]: DrawnShape, group: SVGElement, index: number): void {
     const named = Object.entries(attributes).map(
       ([name, value]) => [name.replace('Name', '').replace(/[A-Z]/g, '-$&').toLowerCase(), value] as const,
     );
-    const element = svg(tag, Object.fromEntries(named.filter(([name]) => ATTRIBUTES.test(name))));
-    if (text === undefined || ruler === null) return element;
-    element.textContent = text;
-    // The site's font may be wider than the one that the scene was measured in.
-    ruler.font = `${attributes.fontWeight ?? 400} ${attributes.fontSize}px ${this.#fonts[attributes.className ? 1 : 0]}`;
-    if (ruler.measureText(text).width + text.length * Number(attributes.letterSpacing ?? 0) > room + 2) {
-      element.setAttribute('textLength', `${room + 2}`);
-      element.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+    const wanted = new Map(named.filter(([name]) => ATTRIBUTES.test(name)));
+    if (text !== undefined && ruler !== null) {
+      // The site's font may be wider than the one that the scene was measured in.
+      ruler.font = `${attributes.fontWeight ?? 400} ${attributes.fontSize}px ${this.#fonts[attributes.className ? 1 : 0]}`;
+      if (ruler.measureText(text).width + text.length * Number(attributes.letterSpacing ?? 0) > room + 2)
+        wanted.set('textLength', room + 2).set('lengthAdjust', 'spacingAndGlyphs');
     }
-    return element;
+    const old = group.children[index];
+    const element = old?.localName === tag ? old : svg(tag);
+    for (const name of element.getAttributeNames()) if (!wanted.has(name)) element.removeAttribute(name);
+    for (const [name, value] of wanted)
+      if (element.getAttribute(name) !== `${value}`) element.setAttribute(name, `${value}`);
+    element.textContent = text ?? '';
+    if (old === undefined) group.append(element);
+    else if (old !== element) old.replaceWith(element);
   }
 }

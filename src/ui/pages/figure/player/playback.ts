@@ -29,6 +29,7 @@ export class Playback implements FigurePlayer {
   #film: Film | undefined;
   #ms = 0;
   #told: FilmFrame | undefined;
+  #scene: FilmFrame['scene'] | undefined;
   #tick = 0;
   #isOnScreen = true;
   #isClosed = false;
@@ -182,6 +183,8 @@ export class Playback implements FigurePlayer {
       if (other) other.#setPlaying(false);
       this.#view.tell('start');
     } else if (!isPlaying && playing === this) playing = undefined;
+    // Something else may have been shown since the last frame, such as a message.
+    this.#scene = undefined;
     let last = performance.now();
     const tick = (now: number): void => {
       const durationMs = this.#film?.durationMs;
@@ -199,7 +202,9 @@ export class Playback implements FigurePlayer {
     const [view, film, ms, before] = [this.#view, this.#film as Film, this.#ms, this.#told];
     const frame = frameAt(film, ms);
     const isOver = ms >= film.durationMs;
-    view.show(drawingOf(REDUCED_MOTION.matches ? frame.scene : sceneAt(film, ms)), frame.caption);
+    const scene = REDUCED_MOTION.matches ? frame.scene : sceneAt(film, ms);
+    if (scene !== this.#scene || frame !== before) view.show(drawingOf(scene), frame.caption);
+    this.#scene = scene;
     const state = playing === this ? 'pause' : isOver && ms > 0 ? 'replay' : 'play';
     view.controls?.show({ state, share: ms / (film.durationMs || 1), moves: this.#moves.length, isDone: frame.isDone });
     if (frame === before) return;

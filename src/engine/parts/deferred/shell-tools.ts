@@ -1,0 +1,9 @@
+import '../../programs/shell/tools/files.ts';
+import '../../programs/shell/tools/system.ts';
+import '../../programs/shell/tools/text.ts';
+import { addGeneralTools } from '../../programs/shell/builtins.ts';
+
+/** Gives the shell the tools that only a script or a typed command can name, such as awk, find and ps. */
+export function load(): void {
+  addGeneralTools();
+}
