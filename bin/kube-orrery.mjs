@@ -52,10 +52,10 @@ async function openPage(options) {
 }
 
 async function serveCluster({ seed = 1, profile, workers, speed = 1 }) {
-  const { createCluster, openApi, runHeadless } = await load('headless');
+  const { createClusterToday, openApi, runHeadless } = await load('headless');
   let cluster;
   try {
-    cluster = createCluster({ seed, profile, workers });
+    cluster = createClusterToday({ seed, profile, workers });
   } catch (error) {
     stop(error.message, 2);
   }

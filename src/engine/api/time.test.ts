@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { EPOCH_SECONDS, fromRFC3339, timeOf, toRFC3339, toRFC3339Micro } from './time.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { EPOCH_SECONDS, fromRFC3339, setEpoch, timeOf, toRFC3339, toRFC3339Micro } from './time.ts';
 
 test('time zero is the first second of 2026', () => {
   expect(toRFC3339(0)).toBe('2026-01-01T00:00:00Z');
@@ -33,4 +33,12 @@ test.each([
 test('reads a time of an object, or that there is none', () => {
   expect(timeOf('2026-01-01T00:00:01Z')).toBe(1000);
   for (const none of [undefined, null, '', 'yesterday']) expect(timeOf(none)).toBeUndefined();
+});
+
+test('a moved calendar begins at a whole minute', () => {
+  const usual = EPOCH_SECONDS;
+  onTestFinished(() => setEpoch(usual));
+  setEpoch(1_798_252_221);
+  expect(toRFC3339(0)).toBe('2026-12-26T02:30:00Z');
+  expect(fromRFC3339('2026-12-26T02:30:05Z')).toBe(5000);
 });

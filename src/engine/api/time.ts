@@ -1,7 +1,16 @@
 import { nearestTick } from '../kernel/time.ts';
 
-/** Virtual time 0 in seconds since 1970: 2026-01-01T00:00:00Z. */
-export const EPOCH_SECONDS = 1_767_225_600;
+/** Virtual time 0 in seconds since 1970: 2026-01-01T00:00:00Z, unless `setEpoch` has moved it. */
+export let EPOCH_SECONDS = 1_767_225_600;
+
+/**
+ * Moves the calendar of all clusters in this process to a whole minute. It is for a server of real clients, which compare
+ * its times with their own clocks, and is called before its cluster is made.
+ */
+export function setEpoch(seconds: number): void {
+  EPOCH_SECONDS = seconds - (seconds % 60);
+  lastSecond = Number.NaN;
+}
 
 const DAY_SECONDS = 86_400;
 let lastSecond = Number.NaN;

@@ -3,6 +3,7 @@ import { dump } from 'js-yaml';
 import { escapeHtmlInJson } from '../../engine/api/json.ts';
 import type { Piece } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest, RestResponse } from '../../model/api/rest.ts';
+import { withOrderedFields } from './field-order.ts';
 import { OPENAPI_V2, openApiV2 } from './protobuf.ts';
 import { messageOf } from './refusal.ts';
 import { isProxied } from './requests.ts';
@@ -20,7 +21,7 @@ export function writePiece(out: ServerResponse, request: RestRequest, piece: Pie
     return;
   }
   const isLog = request.path.endsWith('/log');
-  const writeEvent = (event: object): boolean => out.write(`${JSON.stringify(event)}\n`);
+  const writeEvent = (event: object): boolean => out.write(`${JSON.stringify(withOrderedFields(event))}\n`);
   if (!out.headersSent)
     out.writeHead(200, { 'content-type': isLog ? 'text/plain' : 'application/json' }).flushHeaders();
   if (out.writableLength > MOST_UNREAD_BYTES) out.destroy();
@@ -66,5 +67,8 @@ function encode(body: unknown, request: RestRequest | undefined): [type: string,
   // Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go (isPrettyPrint)
   const isPretty = request?.query?.pretty === 'true' || /^(curl|Wget)/.test(request?.headers?.['user-agent'] ?? '');
   // Clients compare the bytes of fields that they keep raw, such as a ControllerRevision's `data`.
-  return ['application/json', `${escapeHtmlInJson(JSON.stringify(body, null, isPretty ? 2 : undefined) ?? 'null')}\n`];
+  return [
+    'application/json',
+    `${escapeHtmlInJson(JSON.stringify(withOrderedFields(body), null, isPretty ? 2 : undefined) ?? 'null')}\n`,
+  ];
 }

@@ -1,11 +1,12 @@
-import { isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
+import { EPOCH_SECONDS, setEpoch } from '../../engine/api/time.ts';
+import { createCluster, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts/all.ts';
 import type { BridgeRequest } from '../../model/bridge.ts';
 import { type Clock, Ticker } from '../../worker/real-time.ts';
 import type { Switchboard } from './switchboard.ts';
 
-export { createCluster } from '../../engine/cluster.ts';
 export { openApi } from './api.ts';
+export { createCluster };
 
 // A client may name any image, tool or controller.
 loadAllParts();
@@ -14,6 +15,14 @@ const BUSY_MS = 5;
 const REST_MS = 500;
 /** Processor time after which clients are heard again, however far behind the cluster is. */
 const BUDGET_MS = 50;
+
+/** A cluster whose clock agrees with this computer's, so that clients compute the right ages. There can be only one. */
+export function createClusterToday(options: Parameters<typeof createCluster>[0]): SimulatedCluster {
+  setEpoch(Math.floor(Date.now() / 1000));
+  const cluster = createCluster(options);
+  cluster.advanceTo(Math.max(cluster.now, Date.now() - EPOCH_SECONDS * 1000));
+  return cluster;
+}
 
 /** Runs a cluster behind the API without a page, so many times as fast as real time; what comes back stops it. */
 export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed: number): () => void {

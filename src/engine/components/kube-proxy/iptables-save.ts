@@ -1,5 +1,5 @@
 import { cidrContains } from '../../api/cidr.ts';
-import { toRFC3339 } from '../../api/time.ts';
+import { formatDate } from '../../programs/shell/date.ts';
 import type { ProxyNode } from '../network/fragments.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
@@ -60,17 +60,8 @@ export function mangleSave(filter: PacketFilter | null, now: number): string {
   return saveText([{ name: 'mangle', builtin, chains }], dateText(now));
 }
 
-const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const DAY_MS = 86_400_000;
-
-// As C's asctime: virtual 0 was a Thursday.
-function dateText(now: number): string {
-  const text = toRFC3339(now);
-  const day = DAYS[((Math.floor(now / DAY_MS) % 7) + 7) % 7];
-  const month = MONTHS[Number(text.slice(5, 7)) - 1];
-  return `${day} ${month} ${text.slice(8, 10).replace(/^0/, ' ')} ${text.slice(11, 19)} ${text.slice(0, 4)}`;
-}
+/** As C's asctime. */
+const dateText = (now: number): string => formatDate(now, '%a %b %e %T %Y');
 
 /** Text of the tables as `iptables-save` prints it; `date` as in `Thu Jan  1 00:00:00 2026`. */
 export function saveText(tables: readonly Table<string>[], date: string): string {

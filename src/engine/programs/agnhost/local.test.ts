@@ -30,6 +30,7 @@ pod('counter', 'args: [nettest]');
 pod('near', redirected('/healthz'));
 pod('far', redirected('http://other/'));
 pod('unended', 'command: [sh, -c, "printf DONE; false"], terminationMessagePolicy: FallbackToLogsOnError');
+pod('fixed', 'command: [/bin/sh, -c, "echo > /f"], securityContext: {readOnlyRootFilesystem: true}');
 pod('barred', 'securityContext: {runAsUser: 5, allowPrivilegeEscalation: false}', '', 'nonewprivs:1.3');
 pod('raised', 'securityContext: {runAsUser: 5}', '', 'nonewprivs:1.3');
 cluster.advance(60_000);
@@ -37,6 +38,7 @@ cluster.advance(60_000);
 describe('agnhost', () => {
   it.each([
     ['words', '[/agnhost-2 entrypoint-tester a b]'],
+    ['fixed', "/bin/sh: can't create /f: Read-only file system"],
     ['barred', 'Effective uid: 5'],
     ['raised', 'Effective uid: 0'],
   ])('%s logs %s', (name, logged) => expect(run(`kubectl logs ${name}`)).toBe(logged));

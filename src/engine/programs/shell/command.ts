@@ -100,9 +100,11 @@ function programOf(world: ShellWorld, argv: readonly string[]): Program | undefi
   return isShell(path) ? shell : builtins[baseName(path)];
 }
 
-/** Tools tell by their name what is wanted of them, wherever they are installed. */
+/** Tools tell by their name what is wanted of them, wherever they are installed. A shell keeps its path as `$0`. */
 const withShortName = (argv: readonly string[]): readonly string[] =>
-  /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(argv[0] ?? '') ? argv.with(0, baseName(argv[0] ?? '')) : argv;
+  /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(argv[0] ?? '') && !isShell(argv[0] ?? '')
+    ? argv.with(0, baseName(argv[0] ?? ''))
+    : argv;
 
 /** Another process: in a subshell, or in this one's place if that has nothing more to do. */
 function startChild(m: Machine, { script, name, args = [], options = '', timeoutMs }: Child, cleanup: Cleanup): void {

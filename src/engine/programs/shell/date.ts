@@ -3,14 +3,14 @@ import { EPOCH_SECONDS, toRFC3339 } from '../../api/time.ts';
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const DAY_MS = 86_400_000;
-/** Virtual 0 was a Thursday. */
+/** 1 January 1970 was a Thursday. */
 const EPOCH_WEEKDAY = 4;
 
 /** The time as `date` prints it, or as its `+FORMAT` says. */
 export function formatDate(now: number, format = '%a %b %e %H:%M:%S %Z %Y'): string {
   const text = toRFC3339(now);
   const month = Number(text.slice(5, 7));
-  const weekday = (((EPOCH_WEEKDAY + Math.floor(now / DAY_MS)) % 7) + 7) % 7;
+  const weekday = (((EPOCH_WEEKDAY + Math.floor((now + EPOCH_SECONDS * 1000) / DAY_MS)) % 7) + 7) % 7;
   const fields: Readonly<Record<string, string>> = {
     Y: text.slice(0, 4),
     y: text.slice(2, 4),

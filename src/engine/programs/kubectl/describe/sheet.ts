@@ -1,6 +1,7 @@
 import type { KubernetesObject, ObjectMeta } from '../../../../model/api/object.ts';
 import { humanDuration } from '../../../api/kinds/age.ts';
-import { timeOf, toRFC3339 } from '../../../api/time.ts';
+import { timeOf } from '../../../api/time.ts';
+import { formatDate } from '../../shell/date.ts';
 import { align, DESCRIBE_TABS } from '../print/tab-writer.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -94,19 +95,11 @@ export class Sheet {
   }
 }
 
-const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-const DAY_MS = 86_400_000;
-
 /** `Sat, 19 Dec 2026 19:47:56 +0000`. */
 export function longTime(time: string | null | undefined): string {
   const at = timeOf(time);
   if (at === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
-  const [date = '', clock = ''] = toRFC3339(at).replace('Z', '').split('T');
-  const [year, month, day] = date.split('-');
-  // Virtual time begins with a Thursday.
-  const weekday = DAYS[((Math.floor(at / DAY_MS) % 7) + 7) % 7];
-  return `${weekday}, ${day} ${MONTHS[Number(month) - 1]} ${year} ${clock} +0000`;
+  return formatDate(at, '%a, %d %b %Y %T %z');
 }
 
 export const controllerOf = ({ metadata }: KubernetesObject): string | undefined => {
