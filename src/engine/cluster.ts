@@ -40,7 +40,7 @@ import type { YamlDocument } from './api/yaml.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
 import type { ApiServerProcess } from './components/apiserver/state.ts';
 import type { Store } from './components/etcd/state.ts';
-import { switchOn } from './components/kubeadm/bootstrap.ts';
+import { switchOn, takeShortcuts } from './components/kubeadm/bootstrap.ts';
 import type { Outcome as Applied, KubectlState, RawOutcome } from './components/kubectl/state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
@@ -158,6 +158,7 @@ export function bootCluster(
 
 function forPage(parts: ClusterParts): SimulatedCluster {
   const cluster = new SimulatedCluster(...parts);
+  if (cluster.options.shortcuts) takeShortcuts(cluster.kernel);
   cluster.kernel.objectLimit = isLarge(cluster.options) ? LARGE_OBJECT_LIMIT : PAGE_OBJECT_LIMIT;
   return cluster;
 }

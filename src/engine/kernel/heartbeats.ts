@@ -44,7 +44,7 @@ export class Heartbeats implements HeartbeatSkipping {
 
   /** Something has happened that may make a heartbeat fail, so all are sent again for a while. */
   interrupt(): void {
-    this.interruptedAt = Math.max(this.interruptedAt ?? Number.NEGATIVE_INFINITY, this.traffic.now);
+    this.interruptedAt = this.traffic.now;
   }
 
   watch(): void {

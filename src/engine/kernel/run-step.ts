@@ -6,6 +6,7 @@ import {
   type Address,
   assert,
   type Chooser,
+  type Deferring,
   type Effect,
   type Env,
   type HeartbeatSkipping,
@@ -132,6 +133,10 @@ class StepEnv implements Env {
 
   get heartbeats(): HeartbeatSkipping | undefined {
     return this.kernel.heartbeats;
+  }
+
+  get backlog(): Deferring | undefined {
+    return this.kernel.backlog;
   }
 
   get choices(): Chooser {

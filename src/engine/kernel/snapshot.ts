@@ -1,3 +1,4 @@
+import { Backlog, type BacklogDump } from './backlog.ts';
 import type { Broken } from './cut-wires.ts';
 import type { Disturbance } from './disturbances.ts';
 import { Heartbeats, type HeartbeatsDump } from './heartbeats.ts';
@@ -34,8 +35,9 @@ export interface Snapshot {
   readonly dialling: readonly (readonly [string, readonly string[]])[];
   /** Absent when nothing was ever disturbed. */
   readonly disturbances?: unknown;
-  /** Absent in a cluster that sends every heartbeat. */
+  /** Both are absent in a cluster that takes no shortcuts. */
   readonly heartbeats?: HeartbeatsDump;
+  readonly backlog?: unknown;
   /** What the layer above the kernel adds: inputs, faults. */
   readonly more: unknown;
   /** By address, what each running process would leave on its disk. Another engine cannot work that out. */
@@ -94,6 +96,7 @@ export function dumpOf(kernel: Kernel, more: unknown, write: Transfer): Omit<Sna
     dialling: [...connections.dialling].map(([address, diallers]) => [address, [...diallers]] as const),
     ...disturbancesOf(kernel, write),
     ...(kernel.heartbeats && { heartbeats: kernel.heartbeats.dump() }),
+    ...(kernel.backlog && { backlog: write.value(kernel.backlog.dump()) }),
     more: write.value(more),
   };
 }
@@ -142,6 +145,7 @@ export function fill(kernel: Kernel, dump: Omit<Snapshot, 'shared'>, read: Trans
   for (const [address, diallers] of dump.dialling) kernel.connections.dialling.set(address, new Set(diallers));
   if (dump.disturbances) disturb(kernel, read.value(dump.disturbances) as DisturbancesDump);
   kernel.heartbeats = dump.heartbeats && new Heartbeats(kernel, dump.heartbeats);
+  kernel.backlog = dump.backlog ? new Backlog(kernel, read.value(dump.backlog) as BacklogDump) : undefined;
   return read.value(dump.more);
 }
 
@@ -302,8 +306,8 @@ export class ForeignReader extends Reader {
  * memory.
  */
 export function digestOf(snapshot: Snapshot): string {
-  // Until a cluster has skipped a heartbeat, it equals one that sends them all. After that, its processes differ.
-  const { shared, heartbeats: _heartbeats, ...dump } = snapshot;
+  // Until a cluster has taken a shortcut, it equals one that may take none. After that, its processes differ.
+  const { shared, heartbeats: _heartbeats, backlog: _backlog, ...dump } = snapshot;
   const [a, b] = new Digest(shared).of(dump);
   const hex = (n: number): string => (n >>> 0).toString(16).padStart(8, '0');
   return hex(a) + hex(b);

@@ -1,5 +1,6 @@
 import { type Draft, produce } from 'immer';
 import { Agenda } from './agenda.ts';
+import type { Backlog } from './backlog.ts';
 import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
 import type { Heartbeats } from './heartbeats.ts';
@@ -30,8 +31,9 @@ export class Traffic {
   wires: Wires;
   /** Cut or bad wires, wrong clocks, slow processes; null until there is the first. */
   disturbances: Disturbances | null = null;
-  /** Undefined in a cluster that sends every heartbeat. */
+  /** Both are undefined in a cluster that takes no shortcuts. */
   heartbeats: Heartbeats | undefined;
+  backlog: Backlog | undefined;
   nextMessageId = 1;
   /** The messages that were sent, from which causes are traced. */
   log = new MessageLog();

@@ -139,6 +139,27 @@ export interface HeartbeatSkipping {
   watch(): void;
 }
 
+/** A write that waits in the backlog, with its time and the program that made it. */
+export interface Deferred {
+  readonly at: number;
+  readonly by: string;
+  readonly value: object;
+}
+
+/** The part of `Backlog` (backlog.ts) that components use. */
+export interface Deferring {
+  /** Hundreds of writes have come in a row, and nothing is disturbed. */
+  readonly isBusy: boolean;
+  /** Offers a write that nobody waits for. True: the backlog keeps it, and nothing has to be sent. */
+  defer(subject: string, by: string, value: object): boolean;
+  subjects(): string[];
+  /** The writes about one subject, oldest first. */
+  of(subject: string): Deferred[];
+  remove(subject: string): void;
+  /** Somebody watches these writes, so none is deferred any more. */
+  watch(): void;
+}
+
 /** What a step knows besides its state and the message. */
 export interface Env {
   /**
@@ -166,6 +187,8 @@ export interface Env {
   readonly isForgotten?: boolean;
   /** Absent in a cluster that sends every heartbeat. */
   readonly heartbeats?: HeartbeatSkipping | undefined;
+  /** Absent in a cluster that sends every write. */
+  readonly backlog?: Deferring | undefined;
   /** How many objects the cluster may hold, if there is a limit. */
   readonly objectLimit?: number | undefined;
 }

@@ -5,11 +5,12 @@ import type { SchedulingDecision } from '../../model/views/scheduler.ts';
 import type { Fact } from '../../words/facts.ts';
 import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
-import { kindNamed } from '../api/kinds/index.ts';
+import { kindNamed, kinds } from '../api/kinds/index.ts';
 import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
 import { withSkippedRenewal } from '../api/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { timeOf } from '../api/time.ts';
+import { objectOfEvent } from '../components/apiserver/deferred-events.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
 import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
@@ -22,6 +23,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
 import { cniChains } from '../traffic/packets/cni-rules.ts';
 import { networkOf } from '../traffic/packets/machine-network.ts';
+import { withDeferredEvents } from './deferred-events.ts';
 import { objectOf } from './frames.ts';
 import { viewMessage } from './labels.ts';
 import { pendingAddress } from './pending-address.ts';
@@ -46,6 +48,8 @@ export class ClusterReader {
       return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
     const resource = this.resourceNamed(kind);
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
+    if (kv === undefined && kind === 'Event')
+      return this.events(namespace ?? 'default', objectOfEvent(name)).find(({ metadata }) => metadata.name === name);
     return kv && withSkippedRenewal(objectOf(kv), this.kernel.heartbeats);
   }
 
@@ -55,9 +59,18 @@ export class ClusterReader {
     if (resource === undefined || store === undefined) return [];
     if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
       return this.unwrittenEndpoints(namespace);
+    if (kind === 'Event') return this.events(namespace ?? '');
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const objects = this.stored(store, prefix);
     return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel.heartbeats)) : objects.slice();
+  }
+
+  /** The Events of a namespace ('' for all). With `about`, it may leave out those about objects of other names. */
+  private events(namespace: string, about?: string): KubernetesObject[] {
+    const store = this.store();
+    if (store === undefined) return [];
+    const written = this.stored(store, kinds.events.storage + (namespace && `${namespace}/`));
+    return withDeferredEvents(written, this.kernel.backlog, { revision: store.revision, namespace, about });
   }
 
   private stored(store: Store, prefix: string): readonly KubernetesObject[] {
@@ -136,7 +149,7 @@ export class ClusterReader {
       const { involvedObject: involved } = event as unknown as { involvedObject: ObjectRef };
       return involved.kind === kind && involved.name === name && (involved.namespace ?? '') === (namespace ?? '');
     };
-    return this.list('Event', namespace || 'default')
+    return this.events(namespace || 'default', name)
       .filter(about)
       .sort((a, b) => lastSeen(a) - lastSeen(b) || revisionOf(a) - revisionOf(b));
   }

@@ -1,3 +1,4 @@
+import type { Event } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
@@ -145,7 +146,7 @@ export function recordEvent(
     reportingInstance: recorder.host ?? '',
   };
   const create: Call = { method: 'POST', path: events, body };
-  if (seen === undefined) return call(client, env, create, EVENT_TAG, options);
+  if (seen === undefined) return isDeferred(client, env, create) ? [] : call(client, env, create, EVENT_TAG, options);
   const patch: Call = {
     method: 'PATCH',
     path: `${events}/${name}`,
@@ -154,6 +155,18 @@ export function recordEvent(
   };
   // It may have expired, or never have come: then it is made anew.
   return call(client, env, patch, EVENT_TAG, { ...options, ifMissing: create });
+}
+
+/** What the backlog files the Events of an object under. Objects of different kinds may share it. */
+export const eventSubject = (namespace: string, name: string): string => `${namespace}/${name}`;
+
+/** Whether the backlog of a busy cluster has taken a new Event. It takes the normal ones about pods and nodes. */
+export function isDeferred(client: ClientState, { backlog }: Env, { method, body }: Call): boolean {
+  if (backlog === undefined || method !== 'POST' || !client.dialled) return false;
+  const event = body as Event;
+  const { kind, name = '' } = event.involvedObject;
+  if (event.type !== 'Normal' || (kind !== 'Pod' && kind !== 'Node')) return false;
+  return backlog.defer(eventSubject(event.metadata.namespace as string, name), client.agent, event);
 }
 
 /** The tenth different message of a reason is folded, and every one after it. */

@@ -20,6 +20,7 @@ import { bindingsOf } from './authorization/rbac.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
 import { inStoredVersion } from './conversion.ts';
 import { create } from './create.ts';
+import { writeDeferredEvents } from './deferred-events.ts';
 import { remove, removeCollection } from './delete.ts';
 import { noteDormant, withInUse } from './dormant.ts';
 import { ask, askEtcd, bodyOf, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
@@ -181,6 +182,9 @@ function serve(
   if (isMisplaced || (info.subresource === '' && !resource.verbs.includes(verb))) {
     return [respond(from, request, refuse(methodNotAllowed()), warnings)];
   }
+  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
+  const deferred = attempt === 0 ? writeDeferredEvents(handling) : undefined;
+  if (deferred) return [...deferred, ...watchDeadline(state)];
   const unread = unreadOf(state, resource);
   if (unread.length > 0) {
     // etcd answers in order: when it has told its revision, the objects are there.
@@ -197,7 +201,6 @@ function serve(
       ? [...opened, ...noteDormant(state, from, request)]
       : [respond(from, request, refuse(opened as Status), warnings)];
   }
-  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
   const result = withProvisioner(handling, handle(handling));
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }

@@ -4,6 +4,7 @@ import type { ClusterOptions } from '../../../model/cluster.ts';
 import { localPathAddon } from '../../api/local-path-addon.ts';
 import { dnsAddress, isLarge, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
+import { Backlog } from '../../kernel/backlog.ts';
 import { Choices } from '../../kernel/choices.ts';
 import { Heartbeats } from '../../kernel/heartbeats.ts';
 import { Kernel } from '../../kernel/kernel.ts';
@@ -36,8 +37,7 @@ export function switchOn(
   const start = ready ? -lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
-  if (isLarge(layout) && options.shortcuts !== false) kernel.heartbeats = new Heartbeats(kernel, {});
-  else if (options.shortcuts) takeShortcuts(kernel);
+  if (isLarge(layout) && options.shortcuts !== false) takeShortcuts(kernel, null);
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
@@ -47,9 +47,13 @@ export function switchOn(
   return kernel;
 }
 
-/** A small cluster sends every heartbeat while it boots, so that it is the same at time 0 in a program and in the page. */
-export function takeShortcuts(kernel: Kernel): void {
-  kernel.heartbeats ??= new Heartbeats(kernel, { interruptedAt: Math.max(0, kernel.now) });
+/**
+ * From now on the cluster skips healthy heartbeats when it is quiet, and defers Events when it is busy. A small cluster
+ * does neither while it boots, so that it is the same at time 0 with and without shortcuts.
+ */
+export function takeShortcuts(kernel: Kernel, interruptedAt: number | null = kernel.now): void {
+  kernel.heartbeats ??= new Heartbeats(kernel, { interruptedAt });
+  kernel.backlog ??= new Backlog(kernel);
 }
 
 /** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */

@@ -7,6 +7,7 @@ import { finalStatus, podStatus, statusPatch } from './status.ts';
 
 /** What could not be sent is tried again with the full batch. Source: pkg/kubelet/status/status_manager.go */
 const BATCH_MS = 10_000;
+const FIRST_STATUS_MS = 3_000;
 
 /** Computes the pod's status and has it published. */
 export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
@@ -31,6 +32,11 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
   if (target === undefined || worker.base === null) return worker;
+  if (isAboutToRun(k, worker, worker.base)) {
+    if (k.state.unpublished.size === 0) after(k, 'status-batch', FIRST_STATUS_MS);
+    k.state.unpublished.set(worker.uid, true);
+    return worker;
+  }
   const status = statusPatch(worker.base, publishable(worker, worker.base));
   if (status === undefined) return finishDeletion(k, worker, target);
   const body = { metadata: { uid: target.metadata.uid }, status };
@@ -42,6 +48,14 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   );
   return update(k, worker, { publishing: true });
 }
+
+/** In a busy cluster a new pod's first status waits a moment. Most pods run by then, and one write says so. */
+const isAboutToRun = ({ env }: Kubelet, { stage, status, observedAt }: PodWorker, base: PodStatus): boolean =>
+  base.startTime === undefined &&
+  stage === 'sync' &&
+  status.phase === 'Pending' &&
+  env.now - observedAt < FIRST_STATUS_MS &&
+  env.backlog?.isBusy === true;
 
 const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
 

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { EVENT_TAG } from '../../api/client/events.ts';
+import { EVENT_TAG, isDeferred } from '../../api/client/events.ts';
 import { type Call, call } from '../../api/client/index.ts';
 import { patchingStatus } from '../../api/client/writes.ts';
 import { toRFC3339 } from '../../api/time.ts';
@@ -59,6 +59,6 @@ export function failed(pod: Pod, note: string): PodEvent {
 export function record({ state, env, effects }: Turn, event: PodEvent, cause: number): void {
   const { recorder, eventLimiter: limiter } = state.core.head;
   const what = eventCall(recorder, event, env.wallNow);
-  if (what !== undefined)
+  if (what !== undefined && !isDeferred(state.client, env, what))
     effects.push(...call(state.client, env, what, EVENT_TAG, { limiter, cause, periodic: false }));
 }

@@ -7,6 +7,7 @@ import { definitions } from '../../components/index.ts';
 import { startKubeadm, takeShortcuts } from '../../components/kubeadm/bootstrap.ts';
 import type { KubectlState } from '../../components/kubectl/state.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
+import { Backlog, type BacklogDump } from '../../kernel/backlog.ts';
 import type { Disturbance } from '../../kernel/disturbances.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import { ForeignReader, type Snapshot } from '../../kernel/snapshot.ts';
@@ -25,9 +26,11 @@ export function restartedParts(snapshot: Snapshot): ClusterParts {
   const kernel = new Kernel(definitions, snapshot.seed, nearestTick(snapshot.now));
   kernel.nextMessageId = snapshot.nextMessageId;
   kernel.delivered = snapshot.delivered;
-  if (snapshot.heartbeats) takeShortcuts(kernel);
   // A stream that began anew would generate the same UIDs a second time.
   for (const [address, position] of snapshot.streams) kernel.streams.set(address, { position });
+
+  if (snapshot.backlog) kernel.backlog = new Backlog(kernel, reader.read(snapshot.backlog) as BacklogDump);
+  if (snapshot.heartbeats) takeShortcuts(kernel);
 
   const machines = snapshot.machines.map((dump) => reader.read(dump) as Machine);
   const configs = new Map<string, object>(layout.machines.map((config) => [config.name, config]));

@@ -1,0 +1,67 @@
+/** Events that a busy cluster has put into its backlog are written to etcd when a request could see them. */
+import type { Event } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { eventSubject } from '../../api/client/events.ts';
+import { decode } from '../../api/kinds/decode.ts';
+import { kinds } from '../../api/kinds/index.ts';
+import { extended } from '../../api/share.ts';
+import { storageKey } from '../../api/storage-keys.ts';
+import { toRFC3339 } from '../../api/time.ts';
+import { uidFrom } from '../../api/uid.ts';
+import type { Deferred, Deferring, Effect } from '../../kernel/types.ts';
+import { askEtcd } from './etcd-requests.ts';
+import { takeLease, waitForLease } from './event-leases.ts';
+import { entriesForCreate } from './managed-fields.ts';
+import { fieldsOfKind, type Handling, resetting } from './server.ts';
+
+/** The subjects of the backlog that can have Events in a namespace ('' for all), or about the objects of one name there. */
+export function subjectsOf(backlog: Deferring, namespace: string, about?: string): string[] {
+  if (namespace === '' || about === undefined)
+    return backlog.subjects().filter((subject) => namespace === '' || subject.startsWith(`${namespace}/`));
+  const subject = eventSubject(namespace, about);
+  return backlog.of(subject).length > 0 ? [subject] : [];
+}
+
+/** An Event's name is that of its object, a dot and a number. */
+export const objectOfEvent = (name: string): string => name.slice(0, Math.max(0, name.lastIndexOf('.')));
+
+const SELECTED_OBJECT = /(?:^|,)(?:involvedObject|regarding)\.name==?([^,]+)/;
+
+/** Writes the deferred Events that a request could see, and serves it again then; undefined if there are none. */
+export function writeDeferredEvents(handling: Handling): Effect[] | undefined {
+  const { state, env, from, request, since } = handling;
+  const { resource, verb, namespace, name } = handling.info;
+  const { backlog } = env;
+  if (backlog === undefined || resource.storage !== kinds.events.storage || verb === 'create') return undefined;
+  if (verb === 'watch') backlog.watch();
+  const about = name === '' ? SELECTED_OBJECT.exec(request.query?.fieldSelector ?? '')?.[1] : objectOfEvent(name);
+  const subjects = subjectsOf(backlog, namespace, about);
+  if (subjects.length === 0 || state.etcdLost) return undefined;
+  if (!takeLease(state, env)) return waitForLease(state, handling);
+  const success = subjects
+    .flatMap((subject) => backlog.of(subject).map(storedEvent))
+    .map((value) => ({ op: 'put', key: keyOfEvent(value), value, lease: state.eventLease }));
+  for (const subject of subjects) backlog.remove(subject);
+  return askEtcd(state, { wait: 'list', from, request, since }, { type: 'txn', compare: [], success, failure: [] });
+}
+
+export const keyOfEvent = ({ metadata }: KubernetesObject): string =>
+  storageKey(kinds.events, metadata.namespace, metadata.name);
+
+const NO_RESET = resetting([]);
+const stored = new WeakMap<object, KubernetesObject>();
+
+/** The Event as the API server would have stored it at the time. */
+export function storedEvent({ at, by, value }: Deferred): KubernetesObject {
+  let event = stored.get(value);
+  if (event === undefined) {
+    const { object } = decode(kinds.events, value) as { object: Event };
+    const time = toRFC3339(at);
+    const writer = { manager: by, operation: 'Update', time, reset: NO_RESET } as const;
+    const managedFields = [...entriesForCreate(object, fieldsOfKind(kinds.events), writer)];
+    const uid = uidFrom(keyOfEvent(object));
+    event = extended(object, { metadata: extended(object.metadata, { uid, creationTimestamp: time, managedFields }) });
+    stored.set(value, event);
+  }
+  return event;
+}

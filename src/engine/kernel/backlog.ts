@@ -1,0 +1,80 @@
+import { defineTable, type Table } from './table.ts';
+import type { Traffic } from './traffic.ts';
+import type { Deferred, Deferring } from './types.ts';
+
+/** A cluster is busy after so many writes without a pause: about 50 pods that start at once. */
+const BUSY_AFTER_WRITES = 200;
+const PAUSE_MS = 10_000;
+/** How long a write is kept if nobody asks for it: as long as an Event lives. */
+const KEPT_MS = 3_600_000;
+const SWEEP_EVERY_MS = 300_000;
+
+const newWrites = defineTable<readonly Deferred[]>('kernel/backlog');
+
+export interface BacklogDump {
+  readonly inARow: number;
+  readonly lastAt: number;
+  readonly sweptAt: number;
+  readonly isWatched: boolean;
+  readonly writes: Table<readonly Deferred[]>;
+}
+
+/**
+ * Holds the writes of a busy cluster that nobody waits for, by subject, until somebody asks for them. Like the store
+ * that they are meant for, it outlives the processes that made them (docs/decisions/0007).
+ */
+export class Backlog implements Deferring {
+  private inARow = 0;
+  private lastAt = 0;
+  private sweptAt = 0;
+  private isWatched = false;
+  private readonly writes = newWrites();
+  private readonly traffic: Traffic;
+
+  constructor(traffic: Traffic, dump?: BacklogDump) {
+    Object.assign(this, dump);
+    this.traffic = traffic;
+  }
+
+  dump(): BacklogDump {
+    const { inARow, lastAt, sweptAt, isWatched, writes } = this;
+    return { inARow, lastAt, sweptAt, isWatched, writes };
+  }
+
+  get isBusy(): boolean {
+    const { now, disturbances } = this.traffic;
+    return this.inARow > BUSY_AFTER_WRITES && now - this.lastAt < PAUSE_MS && !disturbances?.active.size;
+  }
+
+  defer(subject: string, by: string, value: object): boolean {
+    const { now } = this.traffic;
+    this.inARow = now - this.lastAt < PAUSE_MS ? this.inARow + 1 : 1;
+    this.lastAt = now;
+    if (this.isWatched || !this.isBusy) return false;
+    if (now - this.sweptAt >= SWEEP_EVERY_MS) this.sweep();
+    this.writes.set(subject, (this.writes.get(subject) ?? []).concat([{ at: now, by, value }]));
+    return true;
+  }
+
+  subjects(): string[] {
+    return [...this.writes.keys()];
+  }
+
+  of(subject: string): Deferred[] {
+    return this.writes.get(subject)?.filter(({ at }) => this.traffic.now - at < KEPT_MS) ?? [];
+  }
+
+  remove(subject: string): void {
+    this.writes.delete(subject);
+  }
+
+  watch(): void {
+    this.isWatched = true;
+  }
+
+  private sweep(): void {
+    this.sweptAt = this.traffic.now;
+    for (const [subject, writes] of this.writes.entries())
+      if (this.sweptAt - (writes.at(-1) as Deferred).at >= KEPT_MS) this.writes.delete(subject);
+  }
+}
