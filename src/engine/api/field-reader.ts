@@ -178,7 +178,7 @@ export class FieldReader {
  * and volumes. Safe because nothing in an API object is ever changed in place.
  */
 const inStoredForm = new WeakMap<object, string>();
-const REMEMBERED: ReadonlySet<string> = new Set(['Affinity', 'Container', 'PodTemplateSpec', 'Volume']);
+const REMEMBERED: ReadonlySet<string> = new Set(['Affinity', 'Container', 'PodSpec', 'PodTemplateSpec', 'Volume']);
 
 interface Layout {
   readonly isRemembered: boolean;

@@ -2,9 +2,9 @@ import { MAX_MESSAGES_AT_ONCE } from './limits.ts';
 import { Machines } from './machines.ts';
 import { crash, runStep } from './run-step.ts';
 import {
-  assert,
   ComponentError,
   type ConnectionRefusedBody,
+  EngineError,
   hostOf,
   isRequest,
   type Message,
@@ -90,7 +90,8 @@ export class Kernel extends Machines {
         crash(this, process, message);
         return;
       }
-      assert(this.atOnce <= MAX_MESSAGES_AT_ONCE, `more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
+      if (this.atOnce > MAX_MESSAGES_AT_ONCE)
+        throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
       runStep(this, process, message);
     } catch (error) {
       throw new ComponentError(message, error);

@@ -4,10 +4,10 @@ import type { Machines } from './machines.ts';
 import { wholeTicks } from './time.ts';
 import {
   type Address,
-  assert,
   type Chooser,
   type Deferring,
   type Effect,
+  EngineError,
   type Env,
   type HeartbeatSkipping,
   type Message,
@@ -21,7 +21,8 @@ const PANIC = 2;
 
 /** Hands a message to its component, and does what the step asks for. */
 export function runStep(kernel: Machines, process: Process, message: Message): void {
-  follow(kernel, process, message, kernel.definition(process.component).step);
+  const { step, inPlace } = kernel.definition(process.component);
+  follow(kernel, process, message, step, inPlace);
 }
 
 /**
@@ -30,27 +31,23 @@ export function runStep(kernel: Machines, process: Process, message: Message): v
  */
 export function crash(kernel: Machines, process: Process, message: Message): void {
   const { address, host, component, parent } = process;
-  const { failed } = kernel.definition(component);
+  const { failed, inPlace } = kernel.definition(component);
   if (parent !== undefined) kernel.kill(address, PANIC);
   else if (component === 'machine') {
     kernel.powerOff(host);
     kernel.powerOn(host);
-  } else if (failed !== undefined) follow(kernel, process, message, failed);
+  } else if (failed !== undefined) follow(kernel, process, message, failed, inPlace);
 }
 
-function follow(kernel: Machines, process: Process, message: Message, step: Step<unknown>): void {
-  const effects = effectsOf(kernel, process, message, step);
+function follow(kernel: Machines, process: Process, message: Message, step: Step<unknown>, inPlace = false): void {
+  const env = new StepEnv(kernel, process, message);
+  const effects = inPlace
+    ? step(process.state, message, env)
+    : stepOnDraft(process, (draft) => step(draft, message, env));
   for (const effect of effects) {
     perform(kernel, effect, process, message);
     if (effect.effect === 'exit') break;
   }
-}
-
-function effectsOf(kernel: Machines, process: Process, message: Message, step: Step<unknown>): Effect[] {
-  const { inPlace } = kernel.definition(process.component);
-  const env = new StepEnv(kernel, process, message);
-  if (inPlace) return step(process.state, message, env);
-  return stepOnDraft(process, (draft) => step(draft, message, env));
 }
 
 function perform(kernel: Machines, effect: Effect, process: Process, message: Message): void {
@@ -75,7 +72,7 @@ function perform(kernel: Machines, effect: Effect, process: Process, message: Me
       kernel.agenda.cancel(address, key);
       const body: TimerBody = { type: 'timer', key };
       const due = now + wholeTicks(Math.max(0, effect.afterMs));
-      assert(Number.isFinite(due), `${address} waits for a time that is none (${key})`);
+      if (!Number.isFinite(due)) throw new EngineError(`${address} waits for a time that is none (${key})`);
       const periodic = effect.periodic ?? message.periodic;
       kernel.agenda.set(
         kernel.post(address, address, body, due, effect.cause ?? message.id, periodic) as Message<TimerBody>,

@@ -3,8 +3,6 @@ import { groupOf, type KubernetesObject, type ObjectMeta } from '../../../model/
 import { decode, type FieldValidation } from '../../api/kinds/decode.ts';
 import { applyDefaults } from '../../api/kinds/defaults.ts';
 import { prepareForCreate } from '../../api/kinds/strategy.ts';
-import { validateCreate } from '../../api/kinds/validation.ts';
-import { warningsOn } from '../../api/kinds/warnings.ts';
 import { extended, without } from '../../api/share.ts';
 import {
   alreadyExists,
@@ -28,6 +26,7 @@ import { refusalWhenFull } from './capacity.ts';
 import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
+import { checkNew } from './replicas.ts';
 import {
   answer,
   asStored,
@@ -128,7 +127,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
   noteChange(record, 'validation', admission.object, object);
-  const errors = validateCreate(object, resource);
+  const { errors, warnings } = checkNew(object, resource);
   const { name } = object.metadata;
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), name ?? '', errors));
@@ -136,7 +135,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if (sentVersion && info.verb === 'create') {
     return refuse(untypedError('resourceVersion should not be set on objects to be created'));
   }
-  handling.warnings.push(...warningsOn(object));
+  handling.warnings.push(...warnings);
   const refused = review(handling, 'create', object, undefined);
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object);

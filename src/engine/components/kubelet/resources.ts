@@ -115,6 +115,7 @@ const servesOthers = (pod: Pod, { name, image }: Container): boolean =>
 
 /** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
 export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
+  if (securityContext === undefined && Object.keys(spec.securityContext ?? {}).length === 0) return undefined;
   const all = { ...spec.securityContext, ...securityContext };
   const { runAsUser: uid, runAsGroup: gid, fsGroup, supplementalGroups = [], capabilities } = all;
   const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;

@@ -1,6 +1,7 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
-import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
+import { extended } from '../../api/share.ts';
+import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, type Tag, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
 import type { PodWorker } from './state.ts';
 import { finalStatus, podStatus, statusPatch } from './status.ts';
@@ -37,6 +38,15 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
     k.state.unpublished.set(worker.uid, true);
     return worker;
   }
+  if (canReplace(k, worker, worker.base)) {
+    const body = extended(target, { status: worker.status });
+    ask(
+      k,
+      { method: 'PUT', path: `${pathOf(target)}/status`, body },
+      { to: 'status', uid: worker.uid, version: worker.baseVersion },
+    );
+    return update(k, worker, { publishing: true });
+  }
   const status = statusPatch(worker.base, publishable(worker, worker.base));
   if (status === undefined) return finishDeletion(k, worker, target);
   const body = { metadata: { uid: target.metadata.uid }, status };
@@ -55,6 +65,18 @@ const isAboutToRun = ({ env }: Kubelet, { stage, status, observedAt }: PodWorker
   stage === 'sync' &&
   status.phase === 'Pending' &&
   env.now - observedAt < FIRST_STATUS_MS &&
+  env.backlog?.isBusy === true;
+
+/** That one write has nothing to merge with if the pod has only been scheduled, so the status replaces the stored one. */
+const canReplace = ({ env }: Kubelet, { stage, status, isStatic, pod }: PodWorker, base: PodStatus): boolean =>
+  base.startTime === undefined &&
+  base === pod.status &&
+  stage === 'sync' &&
+  status.phase === 'Running' &&
+  !isStatic &&
+  base.conditions?.length === 1 &&
+  base.conditions[0]?.type === 'PodScheduled' &&
+  Object.keys(base).every((field) => field === 'phase' || field === 'conditions' || field === 'qosClass') &&
   env.backlog?.isBusy === true;
 
 const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
@@ -95,6 +117,9 @@ export function statusAnswered(k: Kubelet, uid: string, answer: Answer): void {
   const sent = update(k, worker, { publishing: false });
   if (answer.status === 200) {
     publish(k, observeStored(k, sent, answer.body as Pod));
+  } else if (answer.status === 409 && sent.baseVersion > ((answer.tag as Tag).version ?? 0)) {
+    // The pod has changed since, and the watch has brought its newer version already.
+    publish(k, sent);
   } else if (answer.status !== 404) {
     retryLater(k, uid);
   }

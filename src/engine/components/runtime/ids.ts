@@ -4,7 +4,9 @@ import type { Env } from '../../kernel/types.ts';
 
 /** An id of 64 hexadecimal digits, as containers and sandboxes have. */
 export function newId(env: Env): string {
-  return hexText(Array.from({ length: 8 }, () => Math.floor(env.random() * 2 ** 32)));
+  const words: number[] = [];
+  for (let i = 0; i < 8; i++) words.push((env.random() * 2 ** 32) | 0);
+  return hexText(words);
 }
 
 /** The same for something that a user can name to crictl: a pod's sandbox, or one of its containers. */

@@ -102,9 +102,25 @@ export function programOf(state: ContainerdState, container: Container): Behavio
     freeDiskBytes(state) > 0 &&
     neighboursOf(state, container).length === 0;
   if (!isAsItComes) return findProgram(state, container);
-  return remembered([image, description, ports, envs, security, workingDir, isTask, linux.memoryLimitBytes], () =>
-    findProgram(state, container),
-  );
+  const given = [image, description, ports, numberOf(envs), security, workingDir, isTask, linux.memoryLimitBytes];
+  return remembered(given, () => findProgram(state, container));
+}
+
+const numbersByList = new WeakMap<object, number>();
+const numbersByText = new Map<string, number>();
+let lastNumber = 0;
+
+/** Equal environments get one number. The variables of a namespace's Services are many, and a node's pods share the list. */
+function numberOf(envs: Container['config']['envs']): number {
+  let number = numbersByList.get(envs);
+  if (number === undefined) {
+    const text = JSON.stringify(envs);
+    number = numbersByText.get(text) ?? ++lastNumber;
+    if (numbersByText.size >= PROGRAMS_MAX) numbersByText.clear();
+    numbersByText.set(text, number);
+    numbersByList.set(envs, number);
+  }
+  return number;
 }
 
 function findProgram(state: ContainerdState, container: Container): Behaviour | string {

@@ -25,7 +25,19 @@ const FIELD_REF = { apiVersion: 'v1' };
  * Source: pkg/apis/core/v1/defaults.go (SetDefaults_Pod)
  */
 export function defaultPod(pod: Pod): Pod {
-  let spec = fill(defaultPodSpec(pod.spec), { enableServiceLinks: true });
+  let spec = defaulted.get(pod.spec);
+  if (spec === undefined) {
+    spec = withPodDefaults(pod.spec);
+    defaulted.set(pod.spec, spec);
+  }
+  return put(pod, 'spec', spec);
+}
+
+/** Replicas bring the very same spec, and then share the result and the fields that it sets. */
+const defaulted = new WeakMap<PodSpec, PodSpec>();
+
+function withPodDefaults(given: PodSpec): PodSpec {
+  let spec = fill(defaultPodSpec(given), { enableServiceLinks: true });
   if (spec.hostNetwork === true) {
     spec = mapField(spec, 'containers', (list) => mapShared(list, withHostPorts));
     spec = mapField(spec, 'initContainers', (list) => mapShared(list, withHostPorts));
@@ -33,8 +45,7 @@ export function defaultPod(pod: Pod): Pod {
   spec = mapField(spec, 'containers', (list) => mapShared(list, withRequestsFromLimits));
   spec = mapField(spec, 'initContainers', (list) => mapShared(list, withRequestsFromLimits));
   spec = defaultPodResources(spec);
-  if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = put(spec, 'terminationGracePeriodSeconds', 1);
-  return put(pod, 'spec', spec);
+  return (spec.terminationGracePeriodSeconds ?? 0) < 0 ? put(spec, 'terminationGracePeriodSeconds', 1) : spec;
 }
 
 /** Templates get the defaults of a spec, but not those of a Pod. */
