@@ -1,5 +1,5 @@
+import type { Conditions } from './disturbances.ts';
 import { defineTable, type Table } from './table.ts';
-import type { Traffic } from './traffic.ts';
 import type { Deferred, Deferring } from './types.ts';
 
 /** A cluster is busy after so many writes without a pause: about 50 pods that start at once. */
@@ -29,11 +29,11 @@ export class Backlog implements Deferring {
   private sweptAt = 0;
   private isWatched = false;
   private readonly writes = newWrites();
-  private readonly traffic: Traffic;
+  private readonly kernel: Conditions;
 
-  constructor(traffic: Traffic, dump?: BacklogDump) {
+  constructor(kernel: Conditions, dump?: BacklogDump) {
     Object.assign(this, dump);
-    this.traffic = traffic;
+    this.kernel = kernel;
   }
 
   dump(): BacklogDump {
@@ -42,12 +42,12 @@ export class Backlog implements Deferring {
   }
 
   get isBusy(): boolean {
-    const { now, disturbances } = this.traffic;
+    const { now, disturbances } = this.kernel;
     return this.inARow > BUSY_AFTER_WRITES && now - this.lastAt < PAUSE_MS && !disturbances?.active.size;
   }
 
   defer(subject: string, by: string, value: object): boolean {
-    const { now } = this.traffic;
+    const { now } = this.kernel;
     this.inARow = now - this.lastAt < PAUSE_MS ? this.inARow + 1 : 1;
     this.lastAt = now;
     if (this.isWatched || !this.isBusy) return false;
@@ -61,7 +61,7 @@ export class Backlog implements Deferring {
   }
 
   of(subject: string): Deferred[] {
-    return this.writes.get(subject)?.filter(({ at }) => this.traffic.now - at < KEPT_MS) ?? [];
+    return this.writes.get(subject)?.filter(({ at }) => this.kernel.now - at < KEPT_MS) ?? [];
   }
 
   remove(subject: string): void {
@@ -73,7 +73,7 @@ export class Backlog implements Deferring {
   }
 
   private sweep(): void {
-    this.sweptAt = this.traffic.now;
+    this.sweptAt = this.kernel.now;
     for (const [subject, writes] of this.writes.entries())
       if (this.sweptAt - (writes.at(-1) as Deferred).at >= KEPT_MS) this.writes.delete(subject);
   }

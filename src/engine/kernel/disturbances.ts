@@ -133,6 +133,12 @@ export class Disturbances {
   }
 }
 
+/** The time, and what is disturbed at that time. */
+export interface Conditions {
+  readonly now: number;
+  readonly disturbances: Disturbances | null;
+}
+
 function isIn(side: Side, other: Side, address: Address): boolean {
   const isNamed = (names: Side): boolean => names.includes(address) || names.includes(hostOf(address));
   return isNamed(side) || (side.includes('*') && !isNamed(other));

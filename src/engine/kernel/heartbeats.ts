@@ -1,4 +1,4 @@
-import type { Traffic } from './traffic.ts';
+import type { Conditions } from './disturbances.ts';
 import type { HeartbeatSkipping } from './types.ts';
 
 /** Longer than a cluster needs to notice a failure: a node's grace period, or a master lease after an election. */
@@ -28,10 +28,13 @@ export class Heartbeats implements HeartbeatSkipping {
   private interruptedAt: number | null;
   private isWatched: boolean;
   private readonly byName = new Map<string, Heartbeat>();
-  private readonly traffic: Traffic;
+  private readonly kernel: Conditions;
 
-  constructor(traffic: Traffic, { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>) {
-    this.traffic = traffic;
+  constructor(
+    kernel: Conditions,
+    { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>,
+  ) {
+    this.kernel = kernel;
     this.interruptedAt = interruptedAt;
     this.isWatched = isWatched;
     for (const [name, sentAt, skippedAt] of heartbeats) this.byName.set(name, { sentAt, skippedAt });
@@ -44,7 +47,7 @@ export class Heartbeats implements HeartbeatSkipping {
 
   /** Something has happened that may make a heartbeat fail, so all are sent again for a while. */
   interrupt(): void {
-    this.interruptedAt = this.traffic.now;
+    this.interruptedAt = this.kernel.now;
   }
 
   watch(): void {
@@ -52,7 +55,7 @@ export class Heartbeats implements HeartbeatSkipping {
   }
 
   skip(name: string, hasSucceeded: boolean): boolean {
-    const { now, disturbances } = this.traffic;
+    const { now, disturbances } = this.kernel;
     const quietSince = (this.interruptedAt ?? Number.NEGATIVE_INFINITY) + QUIET_AFTER_MS;
     if (now < quietSince || this.isWatched || (disturbances !== null && disturbances.active.size > 0)) return false;
     const heartbeat = this.byName.get(name);
