@@ -1,9 +1,9 @@
 /** Events that a busy cluster has put into its backlog are written to etcd when a request could see them. */
-import type { Event } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { eventSubject } from '../../api/client/events.ts';
 import { decode } from '../../api/kinds/decode.ts';
 import { kinds } from '../../api/kinds/index.ts';
+import { fieldTypeOf } from '../../api/patch/field-type.ts';
 import { extended } from '../../api/share.ts';
 import { storageKey } from '../../api/storage-keys.ts';
 import { toRFC3339 } from '../../api/time.ts';
@@ -12,7 +12,7 @@ import type { Deferred, Deferring, Effect } from '../../kernel/types.ts';
 import { askEtcd } from './etcd-requests.ts';
 import { takeLease, waitForLease } from './event-leases.ts';
 import { entriesForCreate } from './managed-fields.ts';
-import { fieldsOfKind, type Handling, resetting } from './server.ts';
+import { type Handling, resetting } from './server.ts';
 
 /** The subjects of the backlog that can have Events in a namespace ('' for all), or about the objects of one name there. */
 export function subjectsOf(backlog: Deferring, namespace: string, about?: string): string[] {
@@ -55,10 +55,10 @@ const stored = new WeakMap<object, KubernetesObject>();
 export function storedEvent({ at, by, value }: Deferred): KubernetesObject {
   let event = stored.get(value);
   if (event === undefined) {
-    const { object } = decode(kinds.events, value) as { object: Event };
+    const { object } = decode(kinds.events, value) as { object: KubernetesObject };
     const time = toRFC3339(at);
     const writer = { manager: by, operation: 'Update', time, reset: NO_RESET } as const;
-    const managedFields = [...entriesForCreate(object, fieldsOfKind(kinds.events), writer)];
+    const managedFields = [...entriesForCreate(object, fieldTypeOf(kinds.events.kind), writer)];
     const uid = uidFrom(keyOfEvent(object));
     event = extended(object, { metadata: extended(object.metadata, { uid, creationTimestamp: time, managedFields }) });
     stored.set(value, event);
