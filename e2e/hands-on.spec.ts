@@ -1,32 +1,10 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
+import { button, press, run, tabTo } from './keys.ts';
 
-const prompt = (page: Page): Locator => page.getByRole('textbox', { name: /^Terminal/ });
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: /^Editor for/ });
-const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const done = (page: Page, count: number): Promise<void> =>
   expect(page.getByRole('contentinfo')).toContainText(`${count} of`, { timeout: 30_000 });
-
-/** Presses Tab until the keyboard is there. Escape first lets it leave the editor. */
-async function tabTo(page: Page, target: Locator): Promise<void> {
-  await expect(target).toBeVisible();
-  for (let presses = 0; presses < 60; presses++) {
-    if (await target.evaluate((element) => element.matches(':focus'))) return;
-    if (await page.locator('.cm-content:focus').count()) await page.keyboard.press('Escape');
-    await page.keyboard.press('Tab');
-  }
-  throw new Error('Tab never gets there.');
-}
-
-async function press(page: Page, name: string): Promise<void> {
-  await tabTo(page, button(page, name));
-  await page.keyboard.press('Enter');
-}
-
-async function run(page: Page, line: string): Promise<void> {
-  await tabTo(page, prompt(page));
-  await page.keyboard.type(`${line}\n`);
-}
 
 /** Types at the end of a line of the editor, and applies the file. */
 async function append(page: Page, line: number, text: string): Promise<void> {

@@ -1,19 +1,49 @@
 // `kube-orrery check` from the source, with 100 seeds: `npm run lessons -- [--seeds 100] [--tell] [files]`.
-// Without files it checks all lessons that come with Orrery.
+// Without files it checks all lessons that come with Orrery, seed by seed, and `--from N` begins with the Nth seed.
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { run } from '../src/server/commands/check.ts';
+import { EXAMPLES } from '../src/server/commands/examples.ts';
+import { reportOf } from '../src/server/commands/files.ts';
+import { findingsOf } from '../src/server/commands/lesson-findings.ts';
 import { lessonPaths } from './lesson-files.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seeds: { type: 'string', default: '100' }, tell: { type: 'boolean', default: false } },
+  options: {
+    seeds: { type: 'string', default: '100' },
+    from: { type: 'string', default: '1' },
+    tell: { type: 'boolean', default: false },
+  },
 });
-const seeds = Number(values.seeds);
-if (!Number.isInteger(seeds) || seeds < 1) {
-  console.error(`--seeds has to be a whole number from 1 on, not ${values.seeds}`);
+
+function wholeNumber(name: 'seeds' | 'from'): number {
+  const value = Number(values[name]);
+  if (Number.isInteger(value) && value >= 1) return value;
+  console.error(`--${name} has to be a whole number from 1 on, not ${values[name]}`);
   process.exit(2);
 }
 
+/** Lessons with the same seed share the cluster that they begin with, so this order is the cheaper one. */
+function checkSeedBySeed(paths: readonly string[], from: number, seeds: number): number {
+  let status = 0;
+  for (let nth = from; nth < from + seeds; nth++) {
+    const reports = paths.flatMap((path) =>
+      findingsOf(readFileSync(path, 'utf8'), { seeds: 1, skipped: nth - 1, examples: EXAMPLES }).map((finding) =>
+        reportOf(path, finding),
+      ),
+    );
+    for (const report of reports) console.error(report);
+    console.log(`seed ${nth}: ${reports.length} mistakes in ${paths.length} lessons`);
+    if (reports.length > 0) status = 1;
+  }
+  return status;
+}
+
+const seeds = wholeNumber('seeds');
 const files = positionals.length > 0 ? positionals : lessonPaths();
-process.exitCode = await run({ files, seeds, tell: values.tell });
+process.exitCode =
+  positionals.length > 0 || values.tell
+    ? await run({ files, seeds, tell: values.tell })
+    : checkSeedBySeed(files, wholeNumber('from'), seeds);
 console.log(JSON.stringify({ lessons: files.length, seeds, cpuSeconds: Math.round(process.cpuUsage().user / 1e6) }));

@@ -65,6 +65,7 @@ export const LONG: readonly string[] = [
   'e2e/history.spec.ts',
   'e2e/hosts.spec.ts',
   'e2e/kept-work.spec.ts',
+  'e2e/keyboard.spec.ts',
   'e2e/learn.spec.ts',
   'e2e/manifests.spec.ts',
   'e2e/offline.spec.ts',

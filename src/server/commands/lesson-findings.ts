@@ -5,6 +5,8 @@ import type { Finding } from './files.ts';
 
 export interface Checking {
   readonly seeds: number;
+  /** How many seeds are left out before the first one. */
+  readonly skipped?: number;
   readonly examples?: Files;
   /** Hears the first seed. */
   readonly hear?: Listener;
@@ -13,13 +15,13 @@ export interface Checking {
 const LISTED_SEEDS = 5;
 
 /** All that is wrong with the text of a lesson, by line. What goes wrong with many seeds is said once. */
-export function findingsOf(text: string, { seeds, examples, hear }: Checking): Finding[] {
+export function findingsOf(text: string, { seeds, skipped = 0, examples, hear }: Checking): Finding[] {
   const read = readLesson(text, examples);
   if ('mistakes' in read) return read.mistakes.map(({ line, what }) => ({ line, what }));
   const { lesson } = read;
   const found = new Map<string, { what: string; failed: number[] }>();
   for (let turn = 0; turn < seeds; turn++) {
-    const seed = (lesson.cluster?.seed ?? 1) + turn;
+    const seed = (lesson.cluster?.seed ?? 1) + skipped + turn;
     for (const [path, what] of flawsOf(lesson, seed, turn === 0 ? hear : undefined)) {
       const known = found.get(path) ?? { what, failed: [] };
       if (!known.failed.includes(seed)) known.failed.push(seed);

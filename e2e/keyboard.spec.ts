@@ -1,0 +1,107 @@
+/**
+ * Finishes lessons with the keyboard alone, by typing their own solutions, and keeps a picture of each step.
+ * It plays one lesson of each form. `LESSONS=. npx playwright test keyboard` plays all whose path matches.
+ */
+import { basename } from 'node:path';
+import { expect, type Page, test } from '@playwright/test';
+import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
+import { type Files, filled, type Step, type Stop } from '../src/model/lessons/lesson.ts';
+import { variablesOf } from '../src/model/lessons/variation.ts';
+import { button, press, run, tabTo } from './keys.ts';
+
+const WANTED = new RegExp(process.env.LESSONS ?? 'basics/probes|challenges/wrong-port|chapters/scheduler');
+const SEED = 1;
+const MOST_WAITS = 30;
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+test.describe.configure({ mode: 'parallel' });
+
+const hereDocument = (command: string, text: string): string => `${command} <<'END'\n${text.trimEnd()}\nEND`;
+
+async function typeSteps(page: Page, steps: readonly Step[], files: Files): Promise<void> {
+  for (const step of steps) {
+    if (typeof step === 'string') await run(page, step);
+    else if ('apply' in step) await run(page, hereDocument('kubectl apply -f -', files[step.apply] ?? step.apply));
+    else if ('write' in step)
+      for (const [name, text] of Object.entries(step.write)) await run(page, hereDocument(`cat > ${name}`, text));
+    else if ('wait' in step) await press(page, 'Wait 30 s');
+    else throw new Error(`A reader cannot type ${JSON.stringify(step)}.`);
+  }
+}
+
+/** Lets time pass in the cluster until the page says so. */
+async function waitUntil(page: Page, isThere: () => Promise<boolean>): Promise<void> {
+  for (let waits = 0; waits < MOST_WAITS; waits++) {
+    await page.waitForTimeout(700);
+    if (await isThere()) return;
+    await press(page, 'Wait 30 s');
+  }
+  expect(await isThere(), await page.getByRole('log').innerText()).toBe(true);
+}
+
+/** Answers, starts what the step does, and skips to its end. */
+async function watch(page: Page, { question, typed, buttonAt, do: [command] = [] }: Stop): Promise<void> {
+  const focused = page.locator(':focus');
+  if (question !== undefined) {
+    await expect(page.getByRole('button', { name: 'I don’t know' })).toBeVisible();
+    await page.keyboard.press(`${question.answers.findIndex(({ right }) => right) + 1}`);
+  }
+  if (typed) {
+    await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
+    await page.keyboard.insertText(command as string);
+  }
+  if (question === undefined || typed || buttonAt !== undefined) {
+    await expect(focused).toHaveRole(typed ? 'textbox' : 'button');
+    if (!/^(Continue|Finish)$/.test(await focused.innerText())) await page.keyboard.press('Enter');
+  }
+  const [skip, end] = [button(page, 'Skip'), button(page, /^(Continue|Finish)$/)];
+  await expect(skip.or(end)).toBeVisible({ timeout: 90_000 });
+  if (await skip.isVisible()) await page.keyboard.press('Shift+Tab');
+  if ((await skip.and(focused).count()) > 0) await page.keyboard.press('Enter');
+  await expect(end).toBeVisible({ timeout: 90_000 });
+  if (question?.answers.some(({ right }) => right))
+    await expect(page.getByRole('main')).toContainText('You were right');
+}
+
+for (const path of lessonPaths().filter((one) => WANTED.test(one) && /lessons\/(?!scenarios)\w+\//.test(one))) {
+  const name = basename(path, '.yaml');
+  test(`${name} is finished by keyboard alone`, async ({ page }, info) => {
+    test.slow();
+    const lesson = lessonAt(path);
+    const { stops, files = {} } = filled(lesson, variablesOf(lesson, SEED));
+    await page.goto(`learn/${name}.html?seed=${SEED}#1`);
+    for (const [i, stop] of stops.entries()) {
+      const { tasks, goal, exam } = stop;
+      const keepPicture = () => page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(stop.name, { timeout: 90_000 });
+      await expect(page.getByText(/^(Preparing the|Starting a|Setting up the exam’s) cluster/)).toHaveCount(0, {
+        timeout: 120_000,
+      });
+      if (exam !== undefined) {
+        await typeSteps(page, exam.tasks[0]?.solution ?? [], files);
+        await page.waitForTimeout(3_000);
+        await press(page, 'End the exam');
+        await press(page, 'End and mark it');
+        await expect(page.getByRole('heading', { name: /^Not passed: [1-9]/ })).toBeVisible({ timeout: 90_000 });
+        return void (await keepPicture());
+      }
+      if (goal !== undefined) {
+        await typeSteps(page, goal.solution, files);
+        await waitUntil(page, () => page.getByRole('heading', { name: /^Fixed in/ }).isVisible());
+        await press(page, 'Show the cause');
+        await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
+        return void (await keepPicture());
+      }
+      for (const [k, { solution }] of tasks?.entries() ?? []) {
+        await typeSteps(page, solution, files);
+        const done = page.getByRole('list', { name: 'Tasks' }).getByRole('img', { name: 'done' });
+        await waitUntil(page, async () => (await done.count()) > k);
+      }
+      if (tasks === undefined) await watch(page, stop);
+      await keepPicture();
+      await tabTo(page, button(page, /^(Continue|Finish)$/));
+      await page.keyboard.press('Enter');
+    }
+    await expect(page.getByRole('heading', { name: `Done: ${lesson.title}` })).toBeVisible();
+  });
+}
