@@ -38,6 +38,8 @@ test.beforeAll(async () => {
         `<pre><code class="language-orrery">${UPDATE}</code></pre><kube-orrery>\n${PROBE}</kube-orrery>`,
       ),
       '/lesson.html': page(lesson),
+      '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
+      '/probe.txt': PROBE ?? '',
       '/goal.html': page(`<kube-orrery allow-acts>
         lesson: 1
         title: Fix it
@@ -73,11 +75,27 @@ test('a block and an element play with the script alone, and continue in Orrery'
   await menu.press('Enter');
   const saving = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'SVG', exact: true }).click();
-  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('>Service web</text>');
+  expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(/>Service web<\/text>.*Readiness probe on</s);
   await menu.press('Enter');
   const opening = context.waitForEvent('page');
   await page.getByRole('menuitem', { name: 'Open in Orrery' }).click();
   await expect((await opening).getByRole('button', { name: /^Pod web-/ }).nth(3)).toBeVisible(SLOW);
+});
+
+test('a figure in a file beside the page is saved as PNG, GIF and video, also after a resize', async ({ page }) => {
+  await page.goto(`${docs.url}file.html`);
+  await page.getByRole('button', { name: 'Delete /ready' }).click(SLOW);
+  await expect(page.getByRole('img', { name: /failed 3 times: 404/ })).toBeVisible(SLOW);
+  await page.setViewportSize({ width: 360, height: 700 });
+  await expect(page.locator('figure.narrow').getByRole('img', { name: /failed 3 times: 404/ })).toBeVisible(SLOW);
+  for (const [item, start] of Object.entries({ PNG: /^.PNG/, GIF: /^GIF89a/, Video: /ftyp|webm/ })) {
+    await page.getByRole('button', { name: 'Export and open' }).click();
+    const saving = page.waitForEvent('download', SLOW);
+    await page.getByRole('menuitem', { name: item }).click();
+    const bytes = readFileSync(await (await saving).path());
+    expect(bytes.subarray(0, 64).toString('latin1')).toMatch(start);
+    expect(bytes.length).toBeGreaterThan(5_000);
+  }
 });
 
 test('the gallery shows its figures without the engine or a shift, and the playground follows the text', async ({
@@ -100,6 +118,8 @@ test('the gallery shows its figures without the engine or a shift, and the playg
 test('a lesson inside the element seeks to the end of a stop, and reports its tasks', async ({ page }, info) => {
   await page.goto(`${docs.url}lesson.html`);
   const frame = page.frameLocator('iframe');
+  await expect(frame.getByText('Worker nodes')).toBeVisible();
+  await expect(frame.getByText('API server')).toHaveCount(0);
   await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
   await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
   expect((await heard(page)).map(({ name }) => name)).toEqual(['more']);

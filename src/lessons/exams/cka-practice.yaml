@@ -1,6 +1,6 @@
 lesson: 1
 title: Practice exam for the CKA
-description: Seventeen tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
+description: Twenty tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
 minutes: 120
 cluster: { workers: 4 }
 vary:
@@ -34,7 +34,7 @@ stops:
       tasks:
         - title: Give a user access
           domain: cka/architecture
-          points: 5
+          points: 4
           lessons: [rbac, forbidden, wrong-group]
           text: |
             The user `$user` joins the on-call team. Grant these permissions, and no others.
@@ -64,21 +64,22 @@ stops:
         - title: Bring a node back
           domain: cka/troubleshooting
           points: 8
-          lessons: [kubelet, node-dies]
+          lessons: [wrong-kubelet, kubelet]
           text: |
             The node `$broken` is not ready. Find out why, and fix it.
           prepare:
-            - ssh $broken systemctl stop kubelet
+            - ssh $broken 'sed -i s#pki/ca.crt#pki/cluster-ca.crt# /var/lib/kubelet/config.yaml; systemctl restart kubelet'
             - wait: { objects: Node/$broken, where: { status.conditions.Ready.status: Unknown } }
           checks:
             - text: The node is ready.
               until: { objects: Node/$broken, where: { status.conditions.Ready.status: true } }
           solution:
-            - ssh $broken systemctl start kubelet
+            - ssh $broken journalctl -u kubelet -n 5
+            - ssh $broken 'sed -i s#pki/cluster-ca.crt#pki/ca.crt# /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 
         - title: Scale with the load
           domain: cka/workloads
-          points: 5
+          points: 4
           lessons: [autoscaling, unknown-target]
           text: |
             Create a HorizontalPodAutoscaler `$app` for the Deployment `$app` in the namespace `brook`.
@@ -217,7 +218,7 @@ stops:
 
         - title: Take a node out of service
           domain: cka/architecture
-          points: 5
+          points: 3
           lessons: [blocked-drain, after-maintenance]
           text: |
             The node `$serviced` gets new memory tonight. Keep new pods away from it, and remove all pods from it except those of DaemonSets. Their local data may be lost.
@@ -290,7 +291,7 @@ stops:
 
         - title: Set a priority and spread pods
           domain: cka/workloads
-          points: 5
+          points: 4
           lessons: [scheduler, rollout-deadlock]
           text: |
             The Deployment `checkout` in the namespace `harbor` matters to the business.
@@ -478,7 +479,7 @@ stops:
 
         - title: Install a Helm chart
           domain: cka/architecture
-          points: 5
+          points: 3
           lessons: [ignored-overlay]
           text: |
             Add the Helm repository `https://charts.orrery.example` under the name `orrery`.
@@ -498,7 +499,7 @@ stops:
 
         - title: Use a custom resource
           domain: cka/architecture
-          points: 5
+          points: 3
           lessons: [api-server]
           text: |
             An operator has added a kind in the API group `ops.example.com`.
@@ -546,7 +547,7 @@ stops:
 
         - title: Issue a client certificate
           domain: cka/architecture
-          points: 5
+          points: 3
           lessons: [api-server, forbidden]
           text: |
             `~/auditor.csr` is the certificate request of a new colleague. Have the cluster sign it for logging in to the API server.
@@ -576,7 +577,7 @@ stops:
 
         - title: Run an agent on the control plane
           domain: cka/workloads
-          points: 5
+          points: 4
           lessons: [missing-agent, reserved-node]
           text: |
             In the namespace `outpost`, create a DaemonSet `monitor` with the image `quay.io/prometheus/node-exporter:v1.8.2`.
@@ -613,3 +614,53 @@ stops:
                             resources:
                               requests: { memory: $memory }
             - kubectl apply -f monitor.yaml
+
+        - title: Run a static pod
+          domain: cka/workloads
+          points: 3
+          lessons: [kubeadm, nobody-schedules]
+          text: |
+            Have the kubelet of `$node` run a static pod named `status` in the namespace `default`, with the image `nginx:1.27`.
+          checks:
+            - text: Its mirror pod is ready, and belongs to the node.
+              until: { pods: status-$node, are: ready, node: $node, where: { metadata.ownerReferences.*.kind: Node, spec.containers.0.image: { contains: nginx } } }
+          solution:
+            - |
+              ssh $node 'cat > /etc/kubernetes/manifests/status.yaml <<EOF
+              apiVersion: v1
+              kind: Pod
+              metadata: { name: status }
+              spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+              EOF'
+
+        - title: Back up etcd
+          domain: cka/architecture
+          points: 4
+          lessons: [backup, from-the-backup]
+          text: |
+            On `kind-control-plane`, save a snapshot of etcd as `/opt/etcd-$code.db`. Then write the path of etcd’s data directory to `~/data-dir.txt` on the laptop.
+          checks:
+            - text: The file is a valid snapshot.
+              until: [{ file: /opt/etcd-$code.db, node: kind-control-plane }, { succeeds: ssh kind-control-plane etcdutl snapshot status /opt/etcd-$code.db }]
+            - text: '`data-dir.txt` has the path.'
+              until: { file: data-dir.txt, contains: /var/lib/etcd }
+          solution:
+            - ssh kind-control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/etcd-$code.db'
+            - ssh kind-control-plane grep data-dir /etc/kubernetes/manifests/etcd.yaml | cut -d= -f2 > ~/data-dir.txt
+
+        - title: Upgrade the control plane
+          domain: cka/architecture
+          points: 5
+          lessons: [upgrade, one-node-behind]
+          text: |
+            Upgrade `kind-control-plane` to v1.35.7, including its kubelet. The workers keep their version.
+          checks:
+            - text: The API server runs the new version.
+              until: { pods: component=kube-apiserver, namespace: kube-system, are: ready, where: { spec.containers.0.image: { contains: v1.35.7 } } }
+            - text: The node’s kubelet has the new version, and no other kubelet does.
+              until:
+                - { objects: Node/kind-control-plane, where: { status.nodeInfo.kubeletVersion: v1.35.7, status.conditions.Ready.status: true } }
+                - { objects: Node, where: { status.nodeInfo.kubeletVersion: v1.35.7 }, count: 1 }
+          solution:
+            - ssh kind-control-plane 'apt-mark unhold kubeadm; apt-get install -y kubeadm=1.35.7-1.1; kubeadm upgrade apply v1.35.7 -y'
+            - ssh kind-control-plane 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet'

@@ -13,6 +13,7 @@ import { type AppsContext, appsContextOf } from './context.ts';
 import { type Figure, moved } from './figure.ts';
 import { contentOf, type Detail, FRAME_HEAD, FRAME_PAD, framed } from './frame.ts';
 import { namespacesOf, type OpenNamespace } from './namespaces.ts';
+import { SIDE_TRAY } from './open-card.ts';
 import { pack } from './pack.ts';
 import { ANCHOR } from './ports.ts';
 import { markPreviewed, previewBanner } from './preview.ts';
@@ -93,9 +94,12 @@ function framesIn(context: AppsContext, namespaces: readonly OpenNamespace[], ro
   const count = namespaces.reduce((sum, { apps }) => sum + apps.length, 0);
   const isTall = room.height >= 440;
   const widest = OPEN_WIDTHS.find(({ card, port }) => card + port + 2 * FRAME_PAD <= room.width) ?? OPEN_WIDTHS[4];
+  const withSideTray = OPEN_WIDTHS.slice(0, 3)
+    .filter(({ card, port }) => count === 1 && !isTall && card + port + SIDE_TRAY + 2 * FRAME_PAD <= room.width)
+    .map((widths) => ({ ...widths, hasSideTray: true }));
   if (count <= MOST_OPEN)
     // The narrowest cards cut most names, so they are only for a phone.
-    for (const widths of room.width < PHONE ? OPEN_WIDTHS : OPEN_WIDTHS.slice(0, -1)) {
+    for (const widths of [...withSideTray, ...(room.width < PHONE ? OPEN_WIDTHS : OPEN_WIDTHS.slice(0, -1))]) {
       const frames = framesOf(context, namespaces, room, {
         closed: USUAL_CARD,
         open: { ...widths, isTall },

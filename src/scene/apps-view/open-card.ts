@@ -1,4 +1,4 @@
-/** Close up: ownership is nesting. What guards a workload stands above it, and what its pods use below. */
+/** Close up: ownership is nesting. What guards a workload stands above it, and what its pods use below or beside it. */
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { App } from '../apps.ts';
 import { BAD, FAINT } from '../colours.ts';
@@ -22,11 +22,16 @@ export interface OpenSize {
   readonly port: number;
   /** Pods have rows of two lines. */
   readonly isTall: boolean;
+  /** What the pods use stands to the right of the card, because the room is low. */
+  readonly hasSideTray?: boolean;
 }
 
 const PAD = 12;
 const HEAD = 46;
 const PORT_DROP = 6;
+const SIDE_GAP = 14;
+/** How much wider a card is with its tray beside it. */
+export const SIDE_TRAY = 190;
 
 export function openCard(context: AppsContext, unit: Unit, app: App, graph: CallGraph, size: OpenSize): Figure {
   const [first, ...others] = unit.ports;
@@ -49,7 +54,16 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
   );
   const problems = problemBoxes(context, problemsOf(unit, graph), { x: 0, y: bottom(area) + 4, width });
   const tiles = [...missingOf(context, unit, graph), ...needsOf(context, unit)];
-  const tray = trayBoxes(context, unit, tiles, rect(0, Math.max(bottom(area), ...problems.map(bottom)) + 8, width, 0));
+  // Calls leave a card on its right.
+  const isBeside = size.hasSideTray === true && !graph.calls.some(({ from }) => from === unit);
+  const tray = trayBoxes(
+    context,
+    unit,
+    tiles,
+    isBeside
+      ? rect(width + SIDE_GAP, top, SIDE_TRAY - SIDE_GAP, 0)
+      : rect(0, Math.max(bottom(area), ...problems.map(bottom)) + 8, width, 0),
+  );
   const boxes = [
     ...guards,
     ...(main?.boxes ?? []),
@@ -62,7 +76,7 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
     ...tray,
   ];
   const wires = [...(main?.wires ?? []), ...waitingWires(tiles, owned.rows, tray, width - PAD / 2)];
-  return { width, height: Math.max(...boxes.map(bottom)), boxes, wires };
+  return { width: Math.max(width, ...tray.map(right)), height: Math.max(...boxes.map(bottom)), boxes, wires };
 }
 
 function headMarks(context: AppsContext, app: App, width: number): Box['marks'] {
@@ -107,11 +121,11 @@ function trayBoxes(context: AppsContext, unit: Unit, tiles: readonly Tile[], { x
     return tileBox(context, tile, { ...cell, y: cell.y + Math.floor(i / across) * (TILE_HEIGHT + 6) });
   });
   const area = rect(x, y, width, Math.max(...boxes.map(bottom)) + 6 - y);
-  const marks = [ground(area, 10, INSET), ...row(10, width / 2, 13, [note(WORDS.card.uses)])];
+  const marks = [ground(area, 10, INSET), ...row(10, Math.max(TILE_WIDTH, width / 2), 13, [note(WORDS.card.uses)])];
   return [{ id: `uses/${unit.id}`, layer: 'card', ...area, marks }, ...boxes];
 }
 
-/** A line from each pod that waits to the first thing that is missing, down the card's right margin. */
+/** A line from each pod that waits to the first thing that is missing, along the card's right margin. */
 function waitingWires(tiles: readonly Tile[], rows: readonly Box[], tray: readonly Box[], x: number): Wire[] {
   const [tile] = tiles;
   const target = tray.find(({ id }) => id === tile?.key);
@@ -120,7 +134,11 @@ function waitingWires(tiles: readonly Tile[], rows: readonly Box[], tray: readon
   const [level, end] = [target.y - 16, right(target) - 30];
   return waiting.map((pod) => {
     const { y } = centre(pod);
-    const points = [point(right(pod), y), point(x, y), point(x, level), point(end, level), point(end, target.y)];
+    const arrival =
+      target.x > x
+        ? [point(x, centre(target).y), point(target.x, centre(target).y)]
+        : [point(x, level), point(end, level), point(end, target.y)];
+    const points = [point(right(pod), y), point(x, y), ...arrival];
     return {
       id: `waits/${pod.id}`,
       from: pod.id,

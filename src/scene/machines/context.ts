@@ -7,6 +7,7 @@ import type { ClusterState } from '../../model/cluster-state.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { showsControlPlane } from '../../model/lessons/shown-parts.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { type App, Apps, byAge, keyOfObject, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
@@ -39,19 +40,6 @@ const IMPLIED_BY: Readonly<Partial<Record<string, readonly string[]>>> = {
   workloads: ['kubectl', 'controller-manager', ...WORKLOAD_KINDS],
 };
 
-/** The control plane is drawn only if a lesson names one of these. */
-const AROUND_HUB = [
-  'apiserver',
-  'kubectl',
-  'etcd',
-  'scheduler',
-  'controller-manager',
-  'controller',
-  'cloud',
-  'cloud-controller-manager',
-  'control-planes',
-];
-
 /** The first objects of a step say which app and which Service it is about. */
 const MOST_ASKED = 200;
 
@@ -83,7 +71,7 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   // Of several Services that are equally meant, the one that receives requests stays open.
   const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
   const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
-  const hasHub = AROUND_HUB.some((part) => named?.has(part));
+  const hasHub = only !== undefined && showsControlPlane(only);
   const has = (part: string): boolean =>
     named === undefined
       ? !ON_REQUEST.includes(part)

@@ -6,6 +6,8 @@ export interface Picture {
   /** Components that take part in the beat. */
   readonly parts: readonly string[];
   readonly nodes: readonly PicturedNode[];
+  /** The parts that a lesson names in `show`. Without it, all are drawn. */
+  readonly only?: readonly string[];
 }
 
 export interface PicturedNode {
@@ -20,7 +22,7 @@ export const MOST_PODS = 6;
 
 /** Makes a picture of whatever a link says. */
 export function readPicture(value: unknown): Picture {
-  const { title, lead, rest, parts, nodes } = fieldsOf(value);
+  const { title, lead, rest, parts, nodes, only } = fieldsOf(value);
   return {
     title: textOf(title),
     lead: textOf(lead),
@@ -33,6 +35,7 @@ export function readPicture(value: unknown): Picture {
         isOff: isOff === true,
         pods: listOf(pods, MOST_PODS).map(Boolean),
       })),
+    ...(Array.isArray(only) && { only: listOf(only, 24).map(textOf) }),
   };
 }
 

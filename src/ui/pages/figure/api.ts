@@ -49,6 +49,8 @@ export interface FileOrder {
   readonly film: Film;
   readonly ms: number;
   readonly title: string;
+  /** What the switch or slider stands at, in words. */
+  readonly setting?: string;
   readonly look?: SiteLook;
   readonly signal: AbortSignal;
   onProgress(done: number): void;

@@ -18,5 +18,15 @@ export async function firstPicture(options: EmbedOptions): Promise<Picture> {
   const { picture, run, lesson, scenario, lang } = options;
   if (run !== undefined) await fromPayload(run, 'run');
   if (picture !== undefined) return readPicture(JSON.parse(await fromPayload(picture, 'picture')));
-  return ((run ?? lesson) === undefined && KNOWN[lang]?.[scenario]) || plainPicture(options);
+  if ((run ?? lesson) === undefined) return KNOWN[lang]?.[scenario] ?? plainPicture(options);
+  // A lesson's name or address is no payload, and the player reports a damaged one.
+  const only = firstShowIn(await fromPayload(lesson ?? '', 'lesson').catch(() => ''));
+  return { ...plainPicture(options), ...(only && { only }) };
+}
+
+/** The first `show` in a lesson's YAML or JSON. The frame has no YAML parser before Play. */
+export function firstShowIn(text: string): string[] | undefined {
+  const list = /[\s{,]"?show"?: *(\[[^\]]*\]|(\s*\n *- *[^\s:]+ *(?=\r?\n|$))+)/.exec(text)?.[1];
+  const parts = list?.match(/\w[\w./@$-]*/g) ?? ['all'];
+  return parts.includes('all') ? undefined : parts;
 }

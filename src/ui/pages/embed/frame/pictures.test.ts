@@ -12,6 +12,7 @@ import { Mirror } from '../../../session/mirror.ts';
 import { readPicture } from '../picture.ts';
 import { pictureOf } from '../player/picture-of.ts';
 import { SCENARIO_NAMES } from '../scenario-names.ts';
+import { firstShowIn } from './first-picture.ts';
 
 const fresh = createCluster({ seed: 1 });
 
@@ -54,4 +55,14 @@ it('whatever a link says becomes a picture', () => {
     parts: [],
     nodes: [{ name: '', isOff: false, pods: [] }],
   });
+});
+
+it.each([
+  ['stops:\n  - { name: a, show: [workers, Service/default/web] }', ['workers', 'Service/default/web']],
+  ['stops:\n  - name: a\n    show:\n      - workers\n      - kube-proxy\n  - name: b', ['workers', 'kube-proxy']],
+  ['{"stops":[{"name":"a","show":["etcd"]}]}', ['etcd']],
+  ['stops:\n  - { name: a, show: [all] }', undefined],
+  ['stops:\n  - name: a\n    say: The logs show: nothing', undefined],
+])('the still picture takes its parts from %j', (text, parts) => {
+  expect(firstShowIn(text)).toEqual(parts);
 });

@@ -1,3 +1,4 @@
+import { shownAt } from '../../../../model/lessons/lesson.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
@@ -8,6 +9,12 @@ import { showingStore } from './show.ts';
 
 /** What the stage shows just now. */
 export function pictureNow(session: Session, title: string): Picture {
+  const { lesson, index } = lessonStore(session).getState();
+  const only = lesson && shownAt(lesson, index);
+  return { ...wholePicture(session, title), ...(only && { only }) };
+}
+
+function wholePicture(session: Session, title: string): Picture {
   const { beat } = session.story.getState();
   const own = sentenceOf(lessonStore(session).getState())?.replaceAll('`', '');
   const caption = session.playback.getState().speed === 'story' ? undefined : session.mirror.captions.at(-1);

@@ -1,3 +1,4 @@
+import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
 import type { Picture, PicturedNode } from '../picture.ts';
 import styles from './poster.module.css';
 import type { FrameWords } from './words.ts';
@@ -54,15 +55,19 @@ export function sketchOf(
   const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
   const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
   const workers = make('div', styles.workers, make('b', styles.frameName, words.workers), row);
-  return { stage: make('div', styles.stage, controlPlane(picture, words), workers, sentence), sentence };
+  const above = picture.only === undefined || showsControlPlane(picture.only) ? [controlPlane(picture, words)] : [];
+  return { stage: make('div', styles.stage, ...above, workers, sentence), sentence };
 }
 
 /** As in the Machines view, the API server is the hub, and every other part has a wire to it. */
-function controlPlane({ parts }: Picture, words: FrameWords): HTMLElement {
+function controlPlane({ parts, only }: Picture, words: FrameWords): HTMLElement {
   const part = (component: string, name: string, className: string | undefined): HTMLElement => {
     const card = make('div', `${styles.part} ${className}`, name);
     card.style.setProperty('--hue', `var(--hue-${component})`);
     card.toggleAttribute('data-acts', parts.includes(component));
+    // The room stays, so that the hub keeps its place.
+    if (component !== 'apiserver' && only?.every((shown) => !component.startsWith(shown.split(/[@/]/)[0] as string)))
+      card.style.visibility = 'hidden';
     return card;
   };
   return make(

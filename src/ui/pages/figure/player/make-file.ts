@@ -8,35 +8,39 @@ import {
   pngOf,
   svgOf,
 } from '../../../../export/index.ts';
-import { captionScene } from '../../../../scene/caption.ts';
+import { type Caption, captionScene } from '../../../../scene/caption.ts';
 import { type Film, frameAt, sceneAt } from '../../../../scene/figure/film.ts';
 import type { FileOrder } from '../api.ts';
 
 /** The last caption is read in this time. */
 const LAST_FRAME_MS = 3_000;
 
-const captionAt = (film: Film, ms: number): string | undefined =>
-  frameAt(film, ms).caption.replaceAll('`', '') || undefined;
+/** A file has no switch, so its state stands above the caption. */
+const captionOf = (text: string, setting: string | undefined): Caption | undefined =>
+  text || setting ? { lines: text ? [{ text: text.replaceAll('`', '') }] : [], note: setting } : undefined;
 
-function* framesOf(film: Film, format: MovieFormat): Generator<MovieFrame> {
+function* framesOf(film: Film, format: MovieFormat, setting: string | undefined): Generator<MovieFrame> {
   const { durationMs } = film;
+  const captionAt = (ms: number): Caption | undefined => captionOf(frameAt(film, ms).caption, setting);
   for (let at = 0; at < durationMs; at += FRAME_MS[format])
-    yield { scene: sceneAt(film, at), caption: captionAt(film, at), ms: FRAME_MS[format], done: at / durationMs };
-  yield { scene: sceneAt(film, durationMs), caption: captionAt(film, durationMs), ms: LAST_FRAME_MS, done: 1 };
+    yield { scene: sceneAt(film, at), caption: captionAt(at), ms: FRAME_MS[format], done: at / durationMs };
+  yield { scene: sceneAt(film, durationMs), caption: captionAt(durationMs), ms: LAST_FRAME_MS, done: 1 };
 }
 
-export async function makeFile({ format, film, ms, title, look, signal, onProgress }: FileOrder): Promise<File> {
-  const [scene, caption] = [sceneAt(film, ms), captionAt(film, ms)];
+export async function makeFile(order: FileOrder): Promise<File> {
+  const { format, film, ms, title, setting, look, signal, onProgress } = order;
+  const [scene, caption] = [sceneAt(film, ms), captionOf(frameAt(film, ms).caption, setting)];
   const { width, height } = scene;
-  const heights = [...new Set(film.frames.map((frame) => frame.caption))].map((text) =>
-    text ? captionScene({ lines: [{ text }] }, width).height : 0,
-  );
+  const heights = [...new Set(film.frames.map((frame) => frame.caption))].map((text) => {
+    const band = captionOf(text, setting);
+    return band ? captionScene(band, width).height : 0;
+  });
   const blob =
     format === 'svg'
       ? new Blob([svgOf(scene, { ...look, title, caption })], { type: 'image/svg+xml' })
       : format === 'png'
         ? await pngOf(scene, { ...look, caption })
-        : await movieOf(framesOf(film, format), {
+        : await movieOf(framesOf(film, format, setting), {
             ...look,
             format,
             size: { width, height },

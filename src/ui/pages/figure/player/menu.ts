@@ -138,6 +138,7 @@ export class Menu {
       ...moment,
       format,
       title: this.#view.still?.controls.title ?? '',
+      setting: this.#view.controls?.control?.textContent?.trim().replace(/\s+/g, ' '),
       look: this.#view.look,
       signal,
       onProgress,
