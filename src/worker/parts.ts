@@ -61,7 +61,7 @@ export const PARTS: Readonly<Record<PartName | 'shellTools' | 'customResources' 
   },
   procfs: {
     namedBy: new RegExp(
-      `${USES_LAPTOP.source}|(\\b|\\\\[nt])(proc|sys|sysctl|mount|df|free|netstat|nproc|clear|hexdump)\\b`,
+      `${USES_LAPTOP.source}|(\\b|\\\\[nt])(proc|sys|sysctl|mount|df|free|netstat|nproc|clear|hexdump|chroot|nsenter)\\b`,
     ),
     script: () => import('../engine/parts/procfs.ts'),
   },

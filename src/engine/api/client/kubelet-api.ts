@@ -5,6 +5,8 @@ export interface KubeletRequest extends BaseBody {
   readonly type: 'kubeletRequest';
   readonly requestId: number;
   readonly op: 'logs' | 'exec' | 'attach' | 'port';
+  /** One of the kubelet's own endpoints, such as `/pods`, in the place of a pod. */
+  readonly endpoint?: string;
   readonly http?: PortRequest;
   readonly namespace: string;
   readonly pod: string;

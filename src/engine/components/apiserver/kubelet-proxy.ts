@@ -117,6 +117,8 @@ export function passUp(state: ApiServerState, from: Address, input: StreamInput)
 /** `pods/proxy` and `services/proxy`. They are loaded on first use, from http-proxy.ts. */
 export const httpProxy: {
   ask?(handling: Handling): Result;
+  /** `nodes/proxy`; undefined for a path that is not modelled. */
+  askNode?(handling: Handling): Result | undefined;
   /** Undefined for a request to another subresource. */
   answer?(status: number, body: unknown, request: ApiRequest): HttpResult | undefined;
 } = {};

@@ -21,7 +21,7 @@ it.each<[Call, number, string, string]>([
     { method: 'GET', path: '/api/v1/nodes/n/proxy/metrics' },
     405,
     'MethodNotAllowed',
-    'nodes/proxy is not modelled: a kubelet here serves logs, exec, attach and ports',
+    'nodes/proxy is not modelled: a kubelet here serves logs, exec, attach, ports, /healthz, /pods and /runningpods',
   ],
   [{ method: 'POST', path: `${POD}/attach` }, 400, 'BadRequest', 'pod p does not have a host assigned'],
   [

@@ -45,9 +45,11 @@ export function handleSubresource(handling: Handling): Result {
       return askKubelet(handling, 'attach');
     case 'portforward':
       return forwardPort(handling);
-    case 'proxy':
-      if (info.resource.kind === 'Node' || !httpProxy.ask) break;
-      return httpProxy.ask(handling);
+    case 'proxy': {
+      const result = (info.resource.kind === 'Node' ? httpProxy.askNode : httpProxy.ask)?.(handling);
+      if (result) return result;
+      break;
+    }
     case 'token':
       return createToken(handling);
   }
@@ -56,5 +58,5 @@ export function handleSubresource(handling: Handling): Result {
 
 /** Of a subresource that a real server has: why there is nothing behind it here. */
 function notModelled({ resource, subresource }: RequestInfo): string {
-  return `${resource.plural}/${subresource} is not modelled: a kubelet here serves logs, exec, attach and ports`;
+  return `${resource.plural}/${subresource} is not modelled: a kubelet here serves logs, exec, attach, ports, /healthz, /pods and /runningpods`;
 }

@@ -26,6 +26,7 @@ export interface PodSandboxConfig {
   readonly portMappings: readonly PortMapping[];
   /** Name of the headless Service's zone that the pod's own name belongs to. */
   readonly domain?: string;
+  readonly hostPID?: true;
   /** By name, with dots. */
   readonly sysctls?: Readonly<Record<string, string>>;
   /** The pod's cgroup, where that is more than the sum of its containers. 0 is no limit. */
@@ -239,6 +240,8 @@ export interface Mount {
   readonly defaultMode?: number;
   /** Users of those files that are not root's. */
   readonly owners?: Readonly<Record<string, number>>;
+  /** It is a `local` PersistentVolume, to which `fsGroup` applies. Not in CRI. */
+  readonly isLocal?: true;
   /** The end of `hostPath` that lies inside the volume. Not in CRI. */
   readonly subPath?: string;
   /** It is a file, a socket or a device, and no directory. Not in CRI. */

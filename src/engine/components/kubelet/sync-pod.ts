@@ -171,6 +171,7 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
     ...(sysctls && {
       sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value])),
     }),
+    ...(spec.hostPID && { hostPID: true }),
     ...(spec.resources && { resources: cgroupOf(spec, pod) }),
   };
 }

@@ -213,6 +213,7 @@ export function mountsOf(
     if (volume.emptyDir?.medium === 'Memory')
       Object.assign(mount, { memoryBytes: bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory) });
     if (below) Object.assign(mount, { subPath: below });
+    if (k.state.claims?.get(`${worker.uid}/${name}`)?.volume?.spec.local) Object.assign(mount, { isLocal: true });
     if (typeof files === 'object') Object.assign(mount, permissionsOf(worker.pod, volume, below));
     mounts.push(
       files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),

@@ -89,7 +89,14 @@ function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): vo
   podEvent(k, worker.pod, 'Warning', reason, message);
   const rejected = update(k, worker, { stage: 'terminated', rejected: true, finished: true });
   const text = `Pod was rejected: ${message}`;
-  setStatus(k, rejected, { ...worker.status, phase: 'Failed', reason, message: text, qosClass: qosClass(worker.pod) });
+  const observedGeneration = worker.pod.metadata.generation;
+  const verdict = {
+    phase: 'Failed',
+    reason,
+    message: text,
+    ...(observedGeneration && { observedGeneration }),
+  } as const;
+  setStatus(k, rejected, { ...worker.status, ...verdict, qosClass: qosClass(worker.pod) });
 }
 
 /** The API server's object has changed. A change of the status alone is no work for the worker. */

@@ -1,5 +1,5 @@
 import type { Content } from '../../programs/shell/disk.ts';
-import type { Io } from '../../programs/shell/world.ts';
+import type { Program, ShellWorld } from '../../programs/shell/world.ts';
 import type { DnsConfig } from '../cri/messages.ts';
 import { NODE_NAME_SERVER } from '../network/outside-names.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
@@ -10,8 +10,9 @@ export const procfs: {
   file?(state: ContainerdState, container: Container, path: string): Content | undefined;
   /** The same on the node. */
   nodeFile?(state: ContainerdState, path: string): Content | undefined;
-  /** Runs a tool such as `df`, `mount` or `sysctl`. */
-  inspect?(state: ContainerdState, container: Container, argv: readonly string[], io: Io): number;
+  /** A tool such as `df`, `mount`, `sysctl` or `chroot`. */
+  tool?(state: ContainerdState, container: Container, name: string): Program<never>;
+  runOnNode?(state: ContainerdState, world: ShellWorld, script: never): unknown;
 } = {};
 
 /** The files that the kubelet and the kernel make for a container. */

@@ -46,6 +46,21 @@ pod(
   'securityContext: {sysctls: [{name: kernel.shm_rmid_forced, value: "1"}]},',
   'resources: {requests: {cpu: 500m}, limits: {cpu: "1", memory: 64Mi}}',
 );
+const ROOT = '{name: v, hostPath: {path: /}}';
+pod(
+  'admin',
+  '{name: v, mountPath: /host, readOnly: true}',
+  ROOT,
+  'hostPID: true,',
+  'securityContext: {privileged: true}',
+);
+pod('visitor', '{name: v, mountPath: /host}', ROOT, 'hostPID: true,');
+cluster.apply(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: local}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+  local: {path: /mnt/old}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/os, operator: Exists}]}]}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: local}, spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`);
+run("ssh kind-worker 'mkdir /mnt/old; touch /mnt/old/f; chmod 600 /mnt/old/f'");
+pod('heir', AT_D, '{name: v, persistentVolumeClaim: {claimName: local}}', 'securityContext: {fsGroup: 9},');
 cluster.advance(30_000);
 
 describe('a volume that the kubelet fills', () => {
@@ -131,5 +146,26 @@ describe('the kernel shows', () => {
     ).toBe(
       "kernel.shm_rmid_forced = 1\nsysctl: error setting key 'kernel.shm_rmid_forced': Read-only file system\nip: RTNETLINK answers: Operation not permitted",
     );
+  });
+});
+
+it('fsGroup opens what is on a persistent volume already', () => {
+  expect(inPod('heir', 'stat -c "%a %g" /d /d/f')).toBe('2775 9\n660 9');
+});
+
+describe("a container reaches its node's files", () => {
+  it.each([
+    ['visitor', 'echo in | chroot /host sh -c "sleep 1; cat - /etc/hostname; exit 3"; echo $?', 'in\nkind-worker\n3'],
+    ['admin', 'chroot /host touch /tmp/a', "touch: cannot touch '/tmp/a': Read-only file system"],
+    ['admin', 'nsenter -t 1 -m -- mkdir /tmp/b; nsenter --mount=/host/proc/1/ns/mnt ls /tmp', 'b'],
+    ['visitor', 'nsenter -t 1 -m ls', 'nsenter: cannot open /proc/1/ns/mnt: Permission denied'],
+    ['visitor', 'chroot /host crictl ps', "orrery: running the node's crictl from a container is not modelled"],
+  ])('in %s: %s', (name, script, printed) => expect(inPod(name, script)).toBe(printed));
+
+  it('in a shell in which somebody types', () => {
+    run('kubectl exec -it visitor -- chroot /host');
+    expect(run('cat /etc/hostname')).toBe('kind-worker');
+    run('exit');
+    expect(run('kubectl get pod visitor -o name')).toBe('pod/visitor');
   });
 });

@@ -65,16 +65,22 @@ export function prepareMounts(
   now: number,
   isFirst: (hostPath: string) => boolean,
 ): void {
-  for (const { hostPath, files, isFile, subPath, readonly } of mounts) {
+  for (const { hostPath, files, isFile, subPath } of mounts) {
     if (files) writeVolume(state, hostPath, files, now);
-    else if (security?.fsGroup && !readonly && hostPath.startsWith(`${KUBELET}plugins/`) && isFirst(hostPath))
-      giveToGroup(state, hostPath, security.fsGroup, security.keepsOwners);
     if (files || (hostPath.startsWith(KUBELET) && !subPath)) continue;
     if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
     const { key, given } = placeOnNode(state, resolved(hostPath));
     const row = state.files.get(key);
     if (row ? row.isRemoved : given() === undefined)
       putFile(state.files, key, { at: now, ...(isFile && { text: '' }) });
+  }
+  if (!security?.fsGroup) return;
+  for (const { hostPath, readonly, isLocal } of mounts) {
+    if (readonly || !(isLocal || hostPath.startsWith(`${KUBELET}plugins/`)) || !isFirst(hostPath)) continue;
+    const root = state.files.get(hostPath);
+    if (isLocal)
+      state.files.set(hostPath, { ...root, gid: security.fsGroup, mode: (root?.mode ?? 0o755) | SET_GROUP | 0o770 });
+    giveToGroup(state, hostPath, security.fsGroup, security.keepsOwners);
   }
 }
 

@@ -49,6 +49,8 @@ export interface ContainerWorld extends ShellWorld {
   filled(lines: readonly string[]): readonly string[];
   /** The programs that run on the pod's address, with their ports. */
   neighbours(): readonly Behaviour[];
+  /** For `chroot` and `nsenter` (procfs/enter-node.ts). */
+  runOnNode(script: never): unknown;
   /** Signals the container's nginx. */
   signalServer(signal: string): void;
 }
@@ -73,7 +75,7 @@ export function worldOf(
   const launch = launchOf(state, container);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
   const address = (): string => addressOf(state, state.sandboxes.get(container.podSandboxId) as Sandbox);
-  return {
+  const world: ContainerWorld = {
     ...files,
     ...{ now: env.now, wallNow: env.wallNow, startedAt: container.upSince, pid, hasOpenInput, isBusybox },
     ...(linux.memoryLimitBytes > 0 && { memoryMax: linux.memoryLimitBytes }),
@@ -110,7 +112,7 @@ export function worldOf(
       const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
       return isSoftware || afterEntrypoint({ ...launch, argv }).isPrepared
         ? runSoftware
-        : (words, io) => procfs.inspect?.(state, container, words, io) ?? notModelled(name);
+        : (procfs.tool?.(state, container, name) ?? (() => notModelled(name)));
     },
     launch: (argv, started) => launched(context, launch, argv, started),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
@@ -119,7 +121,9 @@ export function worldOf(
       const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
       signals.push({ containerId: container.id, pid: target, signal });
     },
+    runOnNode: (script) => procfs.runOnNode?.(state, world, script),
   };
+  return world;
 }
 
 function notModelled(program: string): never {

@@ -121,6 +121,32 @@ describe('the kubelet', () => {
     expect(run('kubectl logs unended | wc -c; kubectl exec files -- printf ab | wc -c')).toBe('4\n2');
   });
 
+  it('says which pods it has, and which of them run', () => {
+    const names = (path: string): string =>
+      run(
+        `kubectl get --raw /api/v1/nodes/kind-worker/proxy/${path} | jq -r '.items[].metadata.name' | grep -x 'files\\|words' | sort`,
+      );
+    expect([names('pods'), names('runningpods/')]).toEqual(['files\nwords', 'files']);
+  });
+
+  it('has observed the generation of a pod that it rejects', () => {
+    pod('huge', 'resources: {requests: {cpu: "100"}}', 'nodeName: kind-worker');
+    cluster.advance(2000);
+    expect(field('huge', '.status.reason} {.status.observedGeneration')).toBe('OutOfcpu 1');
+  });
+
+  it('is not asked for a resize beyond a LimitRange', () => {
+    cluster.apply(
+      '{apiVersion: v1, kind: LimitRange, metadata: {name: most}, spec: {limits: [{type: Container, max: {cpu: "1"}}]}}',
+    );
+    pod('bounded', '');
+    cluster.advance(5000);
+    const patch = '{"spec":{"containers":[{"name":"main","resources":{"limits":{"cpu":"2"}}}]}}';
+    expect(run(`kubectl patch pod bounded --subresource resize -p '${patch}'`)).toContain(
+      'maximum cpu usage per Container is 1',
+    );
+  });
+
   it("has its events described after the scheduler's", () => {
     const reasons = run('kubectl describe pod words').match(/(?<=Normal +)\w+/g);
     expect(reasons?.[0]).toBe('Scheduled');

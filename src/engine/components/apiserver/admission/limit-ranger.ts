@@ -52,7 +52,7 @@ const NONE: readonly LimitRange[] = [];
 function rangesFor({ info, state }: Handling, verb: Verb, object: KubernetesObject): readonly LimitRange[] {
   const isLimited =
     object.kind === 'Pod'
-      ? verb === 'create'
+      ? verb === 'create' || info.subresource === 'resize'
       : object.kind === 'PersistentVolumeClaim' && !object.metadata.deletionTimestamp;
   if (!isLimited || (info.subresource !== '' && info.subresource !== 'resize')) return NONE;
   return state.objects.by('collection', `${RANGES}${info.namespace}/`) as LimitRange[];
