@@ -72,7 +72,11 @@ for (const path of lessonPaths().filter((one) => WANTED.test(one) && /lessons\/(
     await page.goto(`learn/${name}.html?seed=${SEED}#1`);
     for (const [i, stop] of stops.entries()) {
       const { tasks, goal, exam } = stop;
-      const keepPicture = () => page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
+      const keepPicture = async (): Promise<void> => {
+        // Outlines are loaded on first use.
+        await page.waitForTimeout(400);
+        await page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
+      };
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(stop.name, { timeout: 90_000 });
       await expect(page.getByText(/^(Preparing the|Starting a|Setting up the exam’s) cluster/)).toHaveCount(0, {
         timeout: 120_000,
@@ -83,14 +87,14 @@ for (const path of lessonPaths().filter((one) => WANTED.test(one) && /lessons\/(
         await press(page, 'End the exam');
         await press(page, 'End and mark it');
         await expect(page.getByRole('heading', { name: /^Not passed: [1-9]/ })).toBeVisible({ timeout: 90_000 });
-        return void (await keepPicture());
+        return keepPicture();
       }
       if (goal !== undefined) {
         await typeSteps(page, goal.solution, files);
         await waitUntil(page, () => page.getByRole('heading', { name: /^Fixed in/ }).isVisible());
         await press(page, 'Show the cause');
         await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
-        return void (await keepPicture());
+        return keepPicture();
       }
       for (const [k, { solution }] of tasks?.entries() ?? []) {
         await typeSteps(page, solution, files);

@@ -12,8 +12,8 @@ it('every question has three or four different answers', () => {
   expect(odd.map(({ place }) => place)).toEqual([]);
 });
 
-it('every question of a chapter or a path points at something that shows its answer', () => {
-  const own = questions.filter(({ place }) => /chapters|paths|first-visit/.test(place));
+it('every question of the course points at something that shows its answer', () => {
+  const own = questions.filter(({ place }) => /basics|chapters|paths|first-visit/.test(place));
   expect(own.filter(({ evidence }) => !evidence?.look).map(({ place }) => place)).toEqual([]);
 });
 

@@ -188,6 +188,7 @@ stops:
         - text: As before, because the command is refused
           misconception: An autoscaler locks the number of replicas.
           happens: { output: scaled, count: 0 }
+      evidence: { text: 'The autoscaler has raised the number again.', mark: '/50%', look: [Deployment/default/shop] }
     do: [kubectl scale deployment shop --replicas=2, sleep 60; kubectl get hpa]
     until: { objects: Deployment/shop }
     say: The autoscaler simply writes the field again. Leave `replicas` out of your file, or every apply will remove pods for a while.
@@ -206,6 +207,7 @@ stops:
         - text: Still more than its minimum
           right: true
           happens: { pods: app=shop, count: 3.. }
+      evidence: { text: 'Usage is far below the target, and the pods are still there.', mark: '/50%', look: [Deployment/default/shop] }
     do:
       - users: stop
       - sleep 120; kubectl get hpa

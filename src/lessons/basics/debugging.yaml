@@ -199,6 +199,7 @@ stops:
         - text: Nowhere, because the container has ended
           misconception: Logs disappear when a container exits.
           happens: { output: baskets, count: 0 }
+      evidence: { text: 'The log has the program’s own message.', mark: 'cannot start', look: [Pod/default/$pod] }
     do: [kubectl events --for pod/$pod | tail -2, kubectl logs $pod]
     until: { output: baskets }
     say: Events say what Kubernetes did, and logs say what your program did. After a restart, `logs --previous` shows the run that crashed.

@@ -206,6 +206,7 @@ stops:
         - text: They are deleted, and the ReplicaSet replaces them
           misconception: A ReplicaSet outlives its Deployment.
           happens: { pods: app=stock, are: new }
+      evidence: { text: 'No ReplicaSet and no pod of `stock` is left.', look: [Namespace//default] }
     do:
       - kubectl delete deployment stock
       - sleep 5; kubectl get replicasets,pods

@@ -135,6 +135,7 @@ stops:
         - text: Nothing, the pod is gone for good
           right: true
           happens: { objects: Pod/shop, count: 0 }
+      evidence: { text: 'No node has a pod named `shop` any more.', look: [node/kind-worker*] }
     do:
       - kubectl delete pod shop
       - sleep 60; kubectl get pods

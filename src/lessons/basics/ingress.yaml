@@ -143,6 +143,7 @@ stops:
         - text: The Ingress is rejected, because its class is unknown
           misconception: The API server checks that a controller exists.
           happens: { objects: Ingress/shop, count: 0 }
+      evidence: { text: 'The Ingress has no address, and the connection is refused.', mark: 'curl: (7)', look: [Ingress/default/shop] }
     do:
       - kubectl apply -f ingress.yaml
       - |-
@@ -240,6 +241,7 @@ stops:
         - text: A refused connection
           misconception: The controller listens separately for each host.
           happens: { output: 'curl: (7)' }
+      evidence: { text: 'The only rule is for `shop.test`.', mark: '<h1>404', look: [Ingress/default/shop] }
     do:
       - |-
         curl -sS -H 'Host: other.test' kind-control-plane

@@ -165,6 +165,7 @@ stops:
         - text: It does not run again
           right: true
           happens: { pods: job-name=count, are: new, count: 0 }
+      evidence: { text: 'The Job is unchanged, and still has its one pod.', mark: 'unchanged', look: [Job/default/count] }
     do: [kubectl apply -f job.yaml, sleep 10; kubectl get jobs]
     until: { output: unchanged }
     say: A Job is an object like any other, and this one is already as described. To run it again, delete it first.
@@ -202,6 +203,7 @@ stops:
         - text: More and more
           misconception: A Job tries until it succeeds.
           happens: { pods: job-name=broken, count: 4.. }
+      evidence: { text: 'Each attempt has left a pod.', mark: 'Error', look: [Job/default/broken] }
     do: [kubectl apply -f broken.yaml, sleep 90; kubectl get pods -l job-name=broken]
     until: { objects: Job/broken, where: { status.conditions.Failed.status: 'True' } }
     say: The first attempt and two retries each had a pod, with a growing pause between them. Then the Job failed for good.

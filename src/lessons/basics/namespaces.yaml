@@ -215,6 +215,7 @@ stops:
         - text: Sometimes one, and sometimes the other
           misconception: Services of the same name share their requests.
           happens: [{ output: namespace default }, { output: namespace warehouse }]
+      evidence: { text: 'Every answer comes from `default`.', mark: '(namespace default)', look: [Service/default/stock] }
     do:
       - for i in 1 2 3 4; do kubectl exec client -- curl -sS -m 3 stock ; done
     until: { output: teapots }
@@ -234,6 +235,7 @@ stops:
         - text: It gets an answer
           right: true
           happens: { output: namespace warehouse }
+      evidence: { text: 'The answer comes from `warehouse`.', mark: '(namespace warehouse)', look: [Service/warehouse/stock] }
     do: [kubectl exec client -- curl -sS -m 3 stock.warehouse]
     until: { output: teapots }
     say: Namespaces separate names, permissions and quotas, but not the network. That takes a NetworkPolicy.

@@ -194,6 +194,7 @@ stops:
         - text: Yes, one policy is enough
           right: true
           happens: { output: teapots }
+      evidence: { text: 'Both policies apply, and the shop still gets its answer.', mark: 'teapots', look: [NetworkPolicy/default/*] }
     do: [kubectl apply -f deny.yaml, sleep 5; kubectl exec client -- curl -sS -m 3 shop/stock]
     until: { objects: NetworkPolicy/allow-nothing }
     say: Policies only add up. That is why teams begin with one that allows nothing, and add one for each connection.
@@ -212,6 +213,7 @@ stops:
         - text: No, it is not part of the Deployment
           misconception: selects-deployments
           happens: { output: teapots, count: 0 }
+      evidence: { text: 'The policy asks only for the label, so `client` gets an answer.', mark: 'teapots', look: [NetworkPolicy/default/stock] }
     do: [kubectl label pod client app=shop --overwrite, sleep 5; kubectl exec client -- curl -sS -m 3 stock]
     until: { pods: client, where: { metadata.labels.app: shop } }
     say: A policy trusts labels, so it matters who may change pods. That is the subject of the next lesson.

@@ -113,6 +113,7 @@ stops:
         - text: The request is refused
           right: true
           happens: { output: Forbidden }
+      evidence: { text: 'No RoleBinding connects this identity with a Role.', mark: 'Forbidden', look: [ServiceAccount/default/support] }
     do:
       - kubectl create serviceaccount support
       - kubectl get pods --as=system:serviceaccount:default:support
@@ -148,6 +149,7 @@ stops:
         - text: An empty list of pods
           misconception: Objects that you may not see are left out of a list.
           happens: { output: No resources found }
+      evidence: { text: 'The only binding is in `default`.', mark: 'Forbidden', look: [RoleBinding/default/*] }
     do: ['kubectl get pods -n kube-system --as=system:serviceaccount:default:support']
     until: { objects: ServiceAccount/support }
     say: A RoleBinding counts only in its own namespace. For all namespaces there are ClusterRoles and ClusterRoleBindings.

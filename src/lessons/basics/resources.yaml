@@ -136,7 +136,7 @@ stops:
     say: A node adds up the requests of its pods. What they really use does not appear here.
 
   - name: An idle giant
-    objects: [Deployment/shop, Deployment/report]
+    objects: [Deployment/report]
     intro: Each of the two workers has four cores, and they are almost idle.
     prepare:
       - write:
@@ -239,6 +239,7 @@ stops:
         - text: It is killed and restarted
           right: true
           happens: { restarts: app=shop }
+      evidence: { text: 'The new pods were killed for using too much memory.', mark: 'OOMKilled', look: [Deployment/default/shop] }
     do:
       - kubectl set resources deployment shop --requests=memory=16Mi --limits=memory=16Mi
       - sleep 30; kubectl describe pods -l app=shop | grep -A2 'Last State'

@@ -183,6 +183,7 @@ stops:
         - text: The old pods are gone, and nobody answers the requests
           misconception: A rollout removes old pods whether or not the new ones work.
           happens: { endpoints: shop, count: 0 }
+      evidence: { text: 'The Service still has the three old pods as ready endpoints.', mark: '1/1', look: [Service/default/shop] }
     do:
       - kubectl set image deployment/shop shop=orrery/shop:3.0
       - sleep 120; kubectl get pods -l app=shop
@@ -253,6 +254,7 @@ stops:
         - text: Only the settings
           misconception: A revision is a copy of the app's configuration.
           happens: { output: Hello (version 1.1 }
+      evidence: { text: 'The old version answers with the new greeting from the ConfigMap.', mark: 'New look', look: [ConfigMap/default/shop-config] }
     do:
       - kubectl rollout undo deployment shop
       - sleep 40; kubectl exec client -- curl -sS -m 3 shop

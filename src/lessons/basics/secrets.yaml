@@ -112,7 +112,7 @@ stops:
         - text: No, only a hash of it is stored
           misconception: A Secret stores a hash, as a table of passwords does.
           happens: { output: teapot123, count: 0 }
-      evidence: { text: This is the original value., mark: teapot123 }
+      evidence: { text: This is the original value., mark: teapot123, look: [Secret/default/payment] }
     do:
       - kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d; echo
     until: { output: teapot123 }
@@ -212,6 +212,7 @@ stops:
         - text: The new value, in the same pods
           right: true
           happens: [{ output: kettle456 }, { pods: app=shop, are: new, count: 0 }]
+      evidence: { text: 'The file has the new key.', mark: 'kettle456', look: [Secret/default/payment] }
     do:
       - kubectl patch secret payment -p '{"stringData":{"key":"kettle456"}}'
       - sleep 120; kubectl exec deployment/shop -- cat /etc/payment/key; echo

@@ -79,6 +79,7 @@ stops:
         - text: None of the Deployment's pods
           right: true
           happens: { pods: app=shop, where: { status.podIP: $ip }, count: 0 }
+      evidence: { text: 'Compare the two lists: the new pod has a new address.', look: [Pod/default/shop-*] }
     do:
       - kubectl get pods -l app=shop -o wide
       - kubectl delete pod $pod

@@ -184,6 +184,7 @@ stops:
         - text: In the new pod, if that runs on the same node
           misconception: An emptyDir belongs to the node.
           happens: { output: order-teapots }
+      evidence: { text: 'The new pod has an empty directory.', mark: '..', look: [Pod/default/notes-*] }
     do:
       - kubectl delete pod -l app=notes
       - sleep 10; kubectl exec deployment/notes -- ls -a /data
@@ -359,6 +360,7 @@ stops:
         - text: '`baskets-1`, with the same data'
           right: true
           happens: [{ pods: baskets-1, are: new }, { output: basket-42 }]
+      evidence: { text: 'The new pod has the same claim, with the file in it.', mark: 'basket-42', look: [PersistentVolumeClaim/default/data-baskets-1] }
     do:
       - kubectl delete pod baskets-1
       - sleep 10; kubectl exec baskets-1 -- ls /data

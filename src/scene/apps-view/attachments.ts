@@ -1,5 +1,7 @@
-/** The lines from a Gateway to the HTTPRoutes that name it as their parent. */
+/** The lines that are no calls: from a Gateway to its HTTPRoutes, and from an identity through its bindings to Roles. */
+import type { RoleBinding } from '../../model/api/generated/types.ts';
 import { isGateway, isHttpRoute, isTrue, parentKey, routeConditions } from '../../model/gateways.ts';
+import { keyOf } from '../../model/keys.ts';
 import { keyOfObject } from '../apps.ts';
 import { BAD, INK, SOFT, WIRE } from '../colours.ts';
 import type { Point } from '../geometry.ts';
@@ -11,12 +13,27 @@ import type { Unit } from './units.ts';
 export interface Attachment {
   readonly from: Unit;
   readonly to: Unit;
-  /** What the Gateway's controller has said of the route. */
-  readonly verdict: 'accepted' | 'refused' | 'none';
+  /** What the Gateway's controller has said of the route. A binding needs nobody's verdict. */
+  readonly verdict?: 'accepted' | 'refused' | 'none';
+}
+
+export const attachmentsOf = (context: AppsContext, units: Unit[]): Attachment[] => [
+  ...routeAttachments(context, units),
+  ...units.flatMap((unit) => (unit.object.kind === 'RoleBinding' ? bindingAttachments(unit, units) : [])),
+];
+
+function bindingAttachments(binding: Unit, units: readonly Unit[]): Attachment[] {
+  const { metadata, subjects = [], roleRef } = binding.object as RoleBinding;
+  const drawn = ({ kind, name, namespace = metadata.namespace }: { kind: string; name: string; namespace?: string }) =>
+    units.filter(({ id }) => id === keyOf(kind, namespace, name));
+  return [
+    ...subjects.flatMap(drawn).map((from) => ({ from, to: binding })),
+    ...drawn(roleRef).map((to) => ({ from: binding, to })),
+  ];
 }
 
 /** A Gateway of another namespace is added to the units. */
-export function attachmentsOf({ state }: AppsContext, units: Unit[]): Attachment[] {
+function routeAttachments({ state }: AppsContext, units: Unit[]): Attachment[] {
   return [...units].flatMap((to) => {
     const route = to.object;
     if (!isHttpRoute(route)) return [];
@@ -59,6 +76,6 @@ export function attachmentWire(
     ...(verdict === 'refused' && { colour: BAD, width: 2 }),
     isDashed: verdict === 'none',
     end: verdict === 'refused' ? 'cross' : 'arrow',
-    tooltip: WORDS.route.attachment(verdict, from.object.metadata.name, to.object.metadata.name),
+    tooltip: verdict && WORDS.route.attachment(verdict, from.object.metadata.name, to.object.metadata.name),
   };
 }

@@ -1,5 +1,5 @@
 /** From afar: a workload is one card with its Services, and below it stands only what guards it or is wrong. */
-import type { Ingress, Service } from '../../model/api/generated/types.ts';
+import type { Ingress, Role, Service } from '../../model/api/generated/types.ts';
 import { isGateway, isHttpRoute } from '../../model/gateways.ts';
 import { type App, keyOfObject } from '../apps.ts';
 import { BAD, FAINT, WARN } from '../colours.ts';
@@ -110,8 +110,8 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
     toggle(`open/${app.key}`, 'yes', 'down', WORDS.card.open(metadata.name), right(area) - 25, 40),
     ...changeChip(made.find(({ values }) => values) ?? made[0], { ...area, id: unit.id, x: 0, width: right(area) }),
   ];
-  // Most policies select every pod, so from afar one is named only where it blocks a call.
-  const guards = guardsOf(context, app).filter(({ title }) => title !== undefined);
+  // Most policies select every pod, so from afar one is named only where it blocks a call, or beside a lesson's tasks.
+  const guards = guardsOf(context, app).filter(({ title }) => title !== undefined || context.focus.isNarrowed);
   let y = bottom(area);
   for (const guard of guards) {
     boxes.push(tileBox(context, guard, rect(0, y + 3, right(area), LINE_HEIGHT)));
@@ -190,11 +190,18 @@ export function plainCard(context: AppsContext, unit: Unit, graph: CallGraph, si
 }
 
 function objectNote(context: AppsContext, { object }: Unit): Item {
+  if (object.kind === 'Role') return note(rulesText(object as Role));
   const summary = summaryIn(context, object);
   if (object.kind !== 'Ingress') return note(summary?.long ?? '', summary?.isBad ? BAD : FAINT);
   return isServed(object as Ingress)
     ? code(summary?.long ?? '', { size: SMALL, isName: false })
     : note(WORDS.ingress.waits);
+}
+
+function rulesText({ rules = [] }: Role): string {
+  const [first, ...more] = rules;
+  if (first === undefined) return WORDS.role.noRules;
+  return `${first.verbs.join(', ')}: ${first.resources?.join(', ') ?? ''}${more.length > 0 ? ` +${more.length}` : ''}`;
 }
 
 function serviceNotes({ isElsewhere }: Unit, { service }: Port): [Item, Item] {

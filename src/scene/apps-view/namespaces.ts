@@ -48,7 +48,8 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
     const hasRoutes = ROUTING_KINDS.some((kind) => context.store.list(kind, whole.name).length > 0);
     const isEmpty = own.apps.length + own.services.length === 0 && !hasRoutes;
     const fits = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && frames < MOST_FRAMES);
-    const hasRoom = fits && !(hasApps && ADD_ON.test(whole.name));
+    const isAside = ADD_ON.test(whole.name) || (focus.isNarrowed === true && isSystemNamespace(whole.name));
+    const hasRoom = fits && !(hasApps && isAside);
     const opensUnasked = isEmpty ? isBare && whole.name === 'default' : hasRoom;
     if (opensUnasked) [workloads, frames] = [workloads + own.apps.length, frames + 1];
     const isOpen = choice === undefined ? opensUnasked || wanted.includes(whole.name) : choice === 'open';
@@ -101,7 +102,8 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const loose = looseIn(context, namespace);
   const choice = focus.choices?.[`objects/${name}`];
   // A ServiceAccount's tile names its roles already.
-  const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !loose.some(({ kind }) => kind.startsWith('Role'));
+  const areNamed = !focus.isNarrowed && loose.some(({ kind }) => kind.startsWith('Role'));
+  const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areNamed;
   const showsLoose = choice === undefined ? isFew : choice === 'yes';
   const shown = loose.filter((object, i) => (showsLoose && i < MOST_LOOSE) || keyOfObject(object) === selected);
   return {

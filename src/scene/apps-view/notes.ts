@@ -53,7 +53,9 @@ export function guardsOf({ state, store }: AppsContext, app: App): Tile[] {
     const isBad = isDrained && app.object.kind !== 'DaemonSet' && one.status?.disruptionsAllowed === 0;
     return { key: keyOfObject(one), title: WORDS.guard.budget, says: isBad ? WORDS.guard.blocks : summary(one), isBad };
   });
-  const policies = selecting('NetworkPolicy').map((one): Tile => ({ key: keyOfObject(one), says: one.metadata.name }));
+  const policies = (selecting('NetworkPolicy') as Api.NetworkPolicy[]).map(
+    (one): Tile => ({ key: keyOfObject(one), says: [one.metadata.name, ...admittedBy(one)].join(': ') }),
+  );
   const owner = controllerOf(app.object);
   const gateway = gatewayServedBy(app.object);
   const owners = gateway
@@ -62,6 +64,17 @@ export function guardsOf({ state, store }: AppsContext, app: App): Tile[] {
       ? [{ key: keyOf(owner.kind, namespace, owner.name), says: owner.name }]
       : [];
   return [...owners, ...scalers, ...budgets, ...policies];
+}
+
+/** Whom a policy lets in, where that takes only a few words. */
+function admittedBy({ spec }: Api.NetworkPolicy): string[] {
+  const { policyTypes = [], ingress = [] } = spec ?? {};
+  if (policyTypes.join() !== 'Ingress') return [];
+  if (ingress.length === 0) return [WORDS.guard.admitsNobody];
+  const [peer, ...more] = ingress.flatMap(({ from = [{}], ports }) => (ports ? [{}] : from)) as Api.NetworkPolicyPeer[];
+  const labels = Object.entries(peer?.podSelector?.matchLabels ?? {}).map((label) => label.join('='));
+  const isSimple = more.length === 0 && !peer?.namespaceSelector && !peer?.podSelector?.matchExpressions;
+  return isSimple && labels.length > 0 ? [WORDS.guard.admits(labels.join(','))] : [];
 }
 
 const keyOfReference = ({ kind, namespace, name }: Reference): string => keyOf(kind, namespace, name);

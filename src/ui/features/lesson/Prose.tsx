@@ -1,7 +1,7 @@
 import { createElement, Fragment, type ReactNode } from 'react';
 
-/** A longer word has to break somewhere, or it would not fit a line. */
-const SHORT_WORD_WITH_DASH = /((?<!\S)(?=\S{1,30}(?!\S))\S*[-/]\S*)/;
+/** A short word with a dash or a slash, or the name of a flag. A longer word has to break somewhere to fit a line. */
+const UNBROKEN = /(?<!\S)((?=\S{1,30}(?!\S))\S*[-/]\S*|--[\w-]{1,28})/;
 
 /** A command breaks between its words, and not at the dashes of a flag. */
 const code = (text: string): ReactNode =>
@@ -9,7 +9,7 @@ const code = (text: string): ReactNode =>
     'code',
     null,
     ...text
-      .split(SHORT_WORD_WITH_DASH)
+      .split(UNBROKEN)
       .map((piece, i) => (i % 2 === 1 ? createElement('span', { className: 'unbroken' }, piece) : piece)),
   );
 

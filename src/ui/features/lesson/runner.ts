@@ -3,6 +3,7 @@
 import { answersNow } from '../../../lessons/moved-answers.ts';
 import { LessonError } from '../../../model/lessons/calls.ts';
 import { filled, type Lesson, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
+import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { Speed } from '../../../worker/protocol.ts';
@@ -288,6 +289,9 @@ async function enter(session: Session, index: number): Promise<void> {
     if (error !== DROPPED) set(session, { index, phase: 'before' });
     throw error;
   }
+  const { lesson, visits } = state(session);
+  // Beside tasks no story is listed, and the last step of what was prepared would be taken for this stop's.
+  if (lesson && isHandsOn(lesson)) tellSince(session, visits[index]?.at ?? 0);
   const { do: acts, until, question, goal, control, tasks, exam } = stopData.stop;
   const isOpen = tasks ? !areAllDone(known?.marks) : (acts ?? until ?? question ?? goal ?? control ?? exam);
   set(session, {
