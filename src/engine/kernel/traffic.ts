@@ -172,7 +172,9 @@ export class Traffic {
   /** Changes a process's state between its steps. A state that went through a draft is frozen, except for its tables. */
   update<S>(address: Address, change: (draft: Draft<S>) => void): void {
     const process = this.processes.get(address);
-    if (process !== undefined) process.state = produce(process.state as S, change);
+    if (process === undefined) return;
+    if (this.definition(process.component).inPlace) change(process.state as Draft<S>);
+    else process.state = produce(process.state as S, change);
   }
 
   /** A message of the past or on its way, while it is kept. */
