@@ -81,3 +81,23 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   for (const key in right) if (right[key] !== undefined) count--;
   return count === 0;
 }
+
+/**
+ * Makes a function that returns the last value which it was given under a key in place of an equal one, so that replicas
+ * share what they have in common. Equal values must have their fields in the same order.
+ */
+export function sharingEqual<Value>(): (key: string, value: Value) => Value {
+  const last = new Map<string, Value>();
+  return (key, value) => {
+    const known = last.get(key);
+    if (known !== undefined && deepEqual(known, value)) return known;
+    if (last.size >= MAX_SHARED) last.clear();
+    last.set(key, value);
+    return value;
+  };
+}
+
+const MAX_SHARED = 256;
+
+/** Joins the parts of a text that is kept for long. `+` and templates make a tree of them, which is several times as large. */
+export const joined = (...parts: string[]): string => parts.join('');

@@ -1,4 +1,5 @@
 import { nearestTick } from '../kernel/time.ts';
+import { joined } from './share.ts';
 
 /** Virtual time 0 in seconds since 1970: 2026-01-01T00:00:00Z, unless `setEpoch` has moved it. */
 export let EPOCH_SECONDS = 1_767_225_600;
@@ -30,7 +31,7 @@ export function toRFC3339(ms: number): string {
 export function toRFC3339Micro(ms: number): string {
   const whole = toRFC3339(ms);
   const micros = Math.floor((ms - Math.floor(ms / 1000) * 1000) * 1000);
-  return `${whole.slice(0, -1)}.${String(micros).padStart(6, '0')}Z`;
+  return joined(whole.slice(0, -1), '.', String(micros).padStart(6, '0'), 'Z');
 }
 
 /** What Go reckons with where a time was left out: the year 1, long before all that happens. */

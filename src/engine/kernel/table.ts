@@ -6,8 +6,12 @@ export type IndexOf<V> = (value: V, key: string) => string | readonly string[] |
 
 export interface TableKind<V> {
   readonly name: string;
-  readonly indexes: Readonly<Record<string, IndexOf<V>>>;
+  readonly indexNames: readonly string[];
+  readonly indexOf: readonly IndexOf<V>[];
 }
+
+/** The keys by value. A set takes 200 bytes and most values have one key, so that key stands for its set until one is asked for. */
+type Index = Map<string, string | Set<string>>;
 
 const kinds = new Map<string, TableKind<never>>();
 
@@ -17,7 +21,7 @@ const kinds = new Map<string, TableKind<never>>();
  */
 export function defineTable<V>(name: string, indexes: Record<string, IndexOf<V>> = {}): () => Table<V> {
   assert(!kinds.has(name), `table kind ${name} is declared twice`);
-  const kind: TableKind<V> = { name, indexes };
+  const kind: TableKind<V> = { name, indexNames: Object.keys(indexes), indexOf: Object.values(indexes) };
   kinds.set(name, kind as unknown as TableKind<never>);
   return () => new Table<V>(kind);
 }
@@ -34,15 +38,11 @@ const NO_KEYS: ReadonlySet<string> = new Set();
 export class TableImage<V = unknown> {
   readonly kind: TableKind<V>;
   readonly rows: ReadonlyMap<string, V>;
-  readonly indexed: readonly ReadonlyMap<string, ReadonlySet<string>>[];
+  readonly indexed: readonly Index[];
 
-  constructor(
-    kind: TableKind<V>,
-    rows: ReadonlyMap<string, V>,
-    indexed: readonly ReadonlyMap<string, ReadonlySet<string>>[],
-  ) {
+  constructor(kind: TableKind<V>, rows: ReadonlyMap<string, V>, indexed: readonly Index[]) {
     this.kind = kind;
-    this.rows = new Map(rows);
+    this.rows = rows.size === 0 ? NO_ROWS : new Map(rows);
     this.indexed = indexed.map(copyOfIndex);
   }
 
@@ -52,11 +52,15 @@ export class TableImage<V = unknown> {
   }
 }
 
-const copyOfIndex = (index: ReadonlyMap<string, ReadonlySet<string>>): Map<string, Set<string>> => {
-  const copy = new Map<string, Set<string>>();
-  for (const [value, keys] of index) copy.set(value, new Set(keys));
+const copyOfIndex = (index: Index): Index => {
+  const copy: Index = new Map();
+  for (const [value, keys] of index) copy.set(value, typeof keys === 'string' ? keys : new Set(keys));
   return copy;
 };
+
+/** A node has dozens of tables that stay empty. They share these, and get maps of their own with their first row. */
+const NO_ROWS = new Map<string, never>();
+const NO_INDEXES: readonly Index[] = [];
 
 /**
  * A collection that may grow with the cluster: one change costs the same at 10 and at 100,000 rows. Rows are frozen or
@@ -64,20 +68,17 @@ const copyOfIndex = (index: ReadonlyMap<string, ReadonlySet<string>>): Map<strin
  */
 export class Table<V> {
   readonly kind: TableKind<V>;
-  private readonly rows: Map<string, V>;
-  private readonly indexNames: readonly string[];
-  private readonly indexOf: readonly IndexOf<V>[];
-  private readonly indexed: readonly Map<string, Set<string>>[];
+  private rows: Map<string, V> = NO_ROWS;
+  private indexed = NO_INDEXES;
   /** The newest image, as long as nothing has changed since. */
   private kept: TableImage<V> | undefined;
 
   constructor(kind: TableKind<V>, from?: TableImage<V>) {
     this.kind = kind;
-    this.indexNames = Object.keys(kind.indexes);
-    this.indexOf = Object.values(kind.indexes);
-    this.rows = new Map(from?.rows);
-    this.indexed = from?.indexed.map(copyOfIndex) ?? this.indexNames.map(() => new Map());
     this.kept = from;
+    if (from === undefined || from.rows.size === 0) return;
+    this.rows = new Map(from.rows);
+    this.indexed = from.indexed.map(copyOfIndex);
   }
 
   /** What it holds now, for a moment that is kept; `made` is told when it had to be copied. */
@@ -111,11 +112,13 @@ export class Table<V> {
 
   set(key: string, row: V): void {
     const value = withoutDrafts(row);
+    const { indexOf } = this.kind;
     this.kept = undefined;
-    if (this.indexOf.length > 0) {
+    if (this.rows === NO_ROWS) this.allocate();
+    if (indexOf.length > 0) {
       const old = this.rows.get(key);
-      for (let i = 0; i < this.indexOf.length; i++) {
-        const of = this.indexOf[i] as IndexOf<V>;
+      for (let i = 0; i < indexOf.length; i++) {
+        const of = indexOf[i] as IndexOf<V>;
         const after = of(value, key);
         if (old !== undefined) {
           const before = of(old, key);
@@ -132,13 +135,15 @@ export class Table<V> {
     const old = this.rows.get(key);
     if (old === undefined) return undefined;
     this.kept = undefined;
-    for (let i = 0; i < this.indexOf.length; i++) this.unindex(i, this.indexOf[i]?.(old, key), key);
+    const { indexOf } = this.kind;
+    for (let i = 0; i < indexOf.length; i++) this.unindex(i, indexOf[i]?.(old, key), key);
     this.rows.delete(key);
     return old;
   }
 
   clear(): void {
     this.kept = undefined;
+    if (this.rows === NO_ROWS) return;
     this.rows.clear();
     for (const index of this.indexed) index.clear();
   }
@@ -163,71 +168,89 @@ export class Table<V> {
 
   /** Keys whose row has this value in the index; live: do not change the table while iterating. */
   keysBy(index: string, value: string): ReadonlySet<string> {
-    return this.indexed[this.indexNumber(index)]?.get(value) ?? NO_KEYS;
+    const all = this.indexed[this.indexNumber(index)];
+    const keys = all?.get(value) ?? NO_KEYS;
+    if (typeof keys !== 'string') return keys;
+    const set = new Set([keys]);
+    all?.set(value, set);
+    return set;
   }
 
   /** Rows whose value in the index is this one, as a fresh array. */
   by(index: string, value: string): V[] {
+    const keys = this.indexed[this.indexNumber(index)]?.get(value) ?? NO_KEYS;
+    if (typeof keys === 'string') return [this.rows.get(keys) as V];
     const found: V[] = [];
-    for (const key of this.keysBy(index, value)) found.push(this.rows.get(key) as V);
+    for (const key of keys) found.push(this.rows.get(key) as V);
     return found;
   }
 
   /** Values that occur in the index. */
   indexValues(index: string): IterableIterator<string> {
-    return (this.indexed[this.indexNumber(index)] as Map<string, Set<string>>).keys();
+    return (this.indexed[this.indexNumber(index)] ?? NO_ROWS).keys();
   }
 
   /** Rows and index orders for a snapshot: a table filled with them iterates exactly as this one. */
   dump(): { rows: [string, V][]; orders: Record<string, [string, string[]][]> } {
     const orders: Record<string, [string, string[]][]> = {};
-    this.indexNames.forEach((name, i) => {
-      orders[name] = [...(this.indexed[i] as Map<string, Set<string>>)].map(([value, keys]) => [value, [...keys]]);
+    this.kind.indexNames.forEach((name, i) => {
+      orders[name] = [...(this.indexed[i] ?? [])].map(([value, keys]) => [
+        value,
+        typeof keys === 'string' ? [keys] : [...keys],
+      ]);
     });
     return { rows: [...this.rows], orders };
   }
 
   load(dump: { rows: readonly [string, V][]; orders: Record<string, readonly [string, readonly string[]][]> }): void {
     this.clear();
+    if (dump.rows.length === 0) return;
+    this.allocate();
     for (const [key, value] of dump.rows) this.rows.set(key, value);
-    this.indexNames.forEach((name, i) => {
-      const index = this.indexed[i] as Map<string, Set<string>>;
-      for (const [value, keys] of dump.orders[name] ?? []) index.set(value, new Set(keys));
+    this.kind.indexNames.forEach((name, i) => {
+      const index = this.indexed[i] as Index;
+      for (const [value, keys] of dump.orders[name] ?? [])
+        index.set(value, keys.length === 1 ? (keys[0] as string) : new Set(keys));
     });
   }
 
+  private allocate(): void {
+    this.rows = new Map();
+    if (this.kind.indexOf.length > 0) this.indexed = this.kind.indexOf.map(() => new Map());
+  }
+
   private indexNumber(name: string): number {
-    const i = this.indexNames.indexOf(name);
+    const i = this.kind.indexNames.indexOf(name);
     if (i < 0) throw new EngineError(`table ${this.kind.name} has no index ${name}`);
     return i;
   }
 
   private index(i: number, values: string | readonly string[] | undefined, key: string): void {
     if (values === undefined) return;
-    const index = this.indexed[i] as Map<string, Set<string>>;
+    const index = this.indexed[i] as Index;
     if (typeof values === 'string') add(index, values, key);
     else for (const value of values) add(index, value, key);
   }
 
   private unindex(i: number, values: string | readonly string[] | undefined, key: string): void {
     if (values === undefined) return;
-    const index = this.indexed[i] as Map<string, Set<string>>;
+    const index = this.indexed[i] as Index;
     if (typeof values === 'string') remove(index, values, key);
     else for (const value of values) remove(index, value, key);
   }
 }
 
-function add(index: Map<string, Set<string>>, value: string, key: string): void {
+function add(index: Index, value: string, key: string): void {
   const keys = index.get(value);
-  if (keys) keys.add(key);
-  else index.set(value, new Set([key]));
+  if (keys === undefined) index.set(value, key);
+  else if (typeof keys === 'string') index.set(value, new Set([keys, key]));
+  else keys.add(key);
 }
 
-function remove(index: Map<string, Set<string>>, value: string, key: string): void {
+function remove(index: Index, value: string, key: string): void {
   const keys = index.get(value);
-  if (!keys) return;
-  keys.delete(key);
-  if (keys.size === 0) index.delete(value);
+  const isLast = typeof keys === 'object' ? keys.delete(key) && keys.size === 0 : keys === key;
+  if (isLast) index.delete(value);
 }
 
 /** By content, not by identity: a row that came out of a snapshot shares no lists, and must keep its place all the same. */

@@ -2,6 +2,7 @@ import type { Event } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
+import { joined } from '../share.ts';
 import { toRFC3339 } from '../time.ts';
 import { type CallOptions, call } from './client.ts';
 import type { Call } from './messages.ts';
@@ -50,8 +51,7 @@ interface History {
  * Source: staging/src/k8s.io/client-go/tools/record/events_cache.go
  */
 export interface Recorder {
-  readonly component: string;
-  readonly host?: string;
+  readonly source: { readonly component: string; readonly host?: string };
   /** By the object's uid, for each type of event. */
   readonly histories: { Normal?: Table<History>; Warning?: Table<History> };
   made: number;
@@ -69,13 +69,20 @@ const SPAM_BURST = 25;
 const SPAM_REFILL_MS = 300_000;
 
 export function newRecorder(component: string, host?: string): Recorder {
-  return { component, host, histories: {}, made: 0 };
+  return { source: Object.freeze(host ? { component, host } : { component }), histories: {}, made: 0 };
 }
 
 export function involvedOf(object: KubernetesObject, fieldPath?: string): Involved {
   const { namespace, name, uid, resourceVersion } = object.metadata;
   const { apiVersion, kind } = object as { apiVersion: string; kind: string };
-  return { kind, namespace, name: name as string, uid, apiVersion, resourceVersion, ...(fieldPath && { fieldPath }) };
+  if (fieldPath) return { kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath };
+  return { kind, namespace, name, uid, apiVersion, resourceVersion };
+}
+
+/** Upstream appends the time in nanoseconds, in hex; the count of Events stands for the digits below a microsecond. */
+export function eventName(about: string, wallNow: number, made: number): string {
+  const micros = (0x18000000000000 + Math.round(wallNow * 1000)).toString(16);
+  return joined(about, '.', micros, (made & 0xfff).toString(16).padStart(3, '0'));
 }
 
 /** Tag of the answers to event writes: nobody acts on them. */
@@ -121,10 +128,7 @@ export function recordEvent(
   const events = `/api/v1/namespaces/${namespace}/events`;
   const at = toRFC3339(env.wallNow);
   const count = (seen?.count ?? 0) + 1;
-  // Upstream appends the time in nanoseconds, in hex; the counter stands for the digits below a microsecond.
-  const name =
-    seen?.name ??
-    `${about.name}.${(0x18000000000000 + Math.round(env.wallNow * 1000)).toString(16)}${(recorder.made++ & 0xfff).toString(16).padStart(3, '0')}`;
+  const name = seen?.name ?? eventName(about.name, env.wallNow, recorder.made++);
   const firstTimestamp = seen?.firstTimestamp ?? at;
   const newest = { reason, fieldPath, text: told, name, count, firstTimestamp };
   remember(replaced(before.seen, seen, newest).slice(-MAX_SEEN_OF_OBJECT));
@@ -136,14 +140,14 @@ export function recordEvent(
     involvedObject: about,
     reason,
     message,
-    source: recorder.host ? { component: recorder.component, host: recorder.host } : { component: recorder.component },
+    source: recorder.source,
     firstTimestamp,
     lastTimestamp: at,
     count,
     type,
     eventTime: null,
-    reportingComponent: recorder.component,
-    reportingInstance: recorder.host ?? '',
+    reportingComponent: recorder.source.component,
+    reportingInstance: recorder.source.host ?? '',
   };
   const create: Call = { method: 'POST', path: events, body };
   if (seen === undefined) return isDeferred(client, env, create) ? [] : call(client, env, create, EVENT_TAG, options);

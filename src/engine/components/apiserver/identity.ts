@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { hexText, nameBase, randomSuffix, SUFFIX_LENGTH } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { extended } from '../../api/share.ts';
+import { extended, joined } from '../../api/share.ts';
 import { chooseUnique } from '../../kernel/choices.ts';
 import type { Env } from '../../kernel/types.ts';
 
@@ -13,7 +13,9 @@ export function withIdentity(object: KubernetesObject, env: Env): KubernetesObje
   const uid =
     kind === 'Event' || metadata.uid === undefined
       ? metadata.uid
-      : chooseUnique(env, `uid ${kind}/${metadata.namespace ?? ''}/${name}`, metadata.uid, () => newUid(env));
+      : chooseUnique(env, joined('uid ', kind, '/', metadata.namespace ?? '', '/', `${name}`), metadata.uid, () =>
+          newUid(env),
+        );
   if (name === metadata.name && uid === metadata.uid) return object;
   return extended(object, { metadata: extended(metadata, { name, uid }) });
 }
@@ -23,9 +25,9 @@ function generatedName(object: KubernetesObject, env: Env): string {
   const { namespace = '', generateName = '' } = object.metadata;
   const base = nameBase(generateName);
   const node = object.kind === 'Pod' ? daemonNode(object as Pod) : undefined;
-  const key = `name ${object.kind}/${namespace}/${base}${node === undefined ? '' : ` ${node}`}`;
+  const key = joined('name ', object.kind, '/', namespace, '/', base, node === undefined ? '' : ` ${node}`);
   const draw = (): string => randomSuffix(SUFFIX_LENGTH, () => env.random());
-  return base + chooseUnique(env, key, draw(), draw);
+  return joined(base, chooseUnique(env, key, draw(), draw));
 }
 
 /** The pods of a DaemonSet are told apart by their nodes, because the order in which they are created is arbitrary. */

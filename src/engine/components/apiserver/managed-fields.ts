@@ -123,7 +123,7 @@ function withChanges(
     } else result.push(fields === entry.fieldsV1 ? entry : { ...entry, fieldsV1: fields });
   }
   if (own === undefined && !nothingChanged) result.push(newEntry(writer, apiVersion, changed));
-  return arranged(result);
+  return arranged(result.slice());
 }
 
 export function newEntry(writer: Writer, apiVersion: string, fields: FieldSet): ManagedFieldsEntry {

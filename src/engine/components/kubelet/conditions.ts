@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../../model/api/generated/types.ts';
+import { sharingEqual } from '../../api/share.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
 
 type Partial = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
@@ -61,8 +62,12 @@ export function keepOrMake(
   if (generation !== undefined) condition.observedGeneration = generation;
   if (wanted.reason) condition.reason = wanted.reason;
   if (wanted.message) condition.message = wanted.message;
-  return condition;
+  return (wanted.status === 'True' ? sharedTrue : sharedOther)(condition.type, condition);
 }
+
+/** Pods that start in the same second have the same conditions. */
+const sharedTrue = sharingEqual<PodCondition>();
+const sharedOther = sharingEqual<PodCondition>();
 
 function initialized(
   pod: Pod,

@@ -1,6 +1,6 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import { type Call, call, type Involved, involvedOf, recordEvent, reserve } from '../../api/client/index.ts';
-import { extended } from '../../api/share.ts';
+import { extended, sharingEqual } from '../../api/share.ts';
 import { type Body, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import type { CriRequest, CriResponse } from '../cri/messages.ts';
 import type { KubeletState, PodWorker } from './state.ts';
@@ -110,8 +110,11 @@ type EventType = 'Normal' | 'Warning';
 export function podEvent(k: Kubelet, pod: Pod, type: EventType, reason: string, message: string, container = ''): void {
   const list = LISTS.find((one) => pod.spec[one]?.some(({ name }) => name === container)) ?? 'containers';
   const path = container === '' ? undefined : `spec.${list}{${container}}`;
-  event(k, involvedOf(pod, path), type, reason, message);
+  event(k, sharedSubject(pod.metadata.name, involvedOf(pod, path)), type, reason, message);
 }
+
+/** A container's start is told in three Events. */
+const sharedSubject = sharingEqual<Involved>();
 
 const LISTS = ['initContainers', 'ephemeralContainers'] as const;
 

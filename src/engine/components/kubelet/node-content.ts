@@ -1,5 +1,6 @@
-import type { Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
+import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
 import { bytes, subtractQuantities } from '../../../model/api/quantity.ts';
+import { sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { goDuration } from './backoff.ts';
@@ -114,11 +115,14 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
 
 function imageList(k: Kubelet): NonNullable<NodeStatus['images']> {
   const images = [...k.state.images.values()].sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1));
-  return images.slice(0, MAX_IMAGES).map(({ repoDigests, repoTags, sizeBytes }) => ({
-    names: [...repoDigests, ...repoTags],
-    sizeBytes,
-  }));
+  return images
+    .slice(0, MAX_IMAGES)
+    .map(({ id, repoDigests, repoTags, sizeBytes }) =>
+      sharedImage(id, { names: repoDigests.concat(repoTags), sizeBytes }),
+    );
 }
+
+const sharedImage = sharingEqual<ContainerImage>();
 
 /** A condition without its times. */
 type Wanted = readonly [type: string, status: 'True' | 'False', reason: string, message: string];

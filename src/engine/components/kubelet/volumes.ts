@@ -7,7 +7,7 @@ import type {
   VolumeProjection,
 } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
-import { extended } from '../../api/share.ts';
+import { extended, joined } from '../../api/share.ts';
 import { ROOT_CA_BUNDLE, TOKEN_ISSUER, tokenOf } from '../../api/tokens.ts';
 import { send } from '../../kernel/types.ts';
 import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
@@ -154,7 +154,7 @@ const PLUGINS: readonly (readonly [keyof Volume, string])[] = [
 function hostPathOf({ uid }: PodWorker, volume: Volume): string {
   if (volume.hostPath) return volume.hostPath.path;
   const plugin = PLUGINS.find(([field]) => volume[field] !== undefined)?.[1] ?? 'csi';
-  return `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~${plugin}/${volume.name}`;
+  return joined('/var/lib/kubelet/pods/', uid, '/volumes/kubernetes.io~', plugin, '/', volume.name);
 }
 
 /** Where on the node the variables of a container's `fileKeyRef`s stand. */
@@ -219,7 +219,7 @@ export function mountsOf(
       files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),
     );
   }
-  return mounts;
+  return mounts.slice();
 }
 
 /** What a subPath shows of a volume: a file, or the files below a directory. */

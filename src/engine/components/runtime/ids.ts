@@ -1,4 +1,5 @@
 import { hexText } from '../../../model/api/names.ts';
+import { joined } from '../../api/share.ts';
 import { chooseUnique } from '../../kernel/choices.ts';
 import type { Env } from '../../kernel/types.ts';
 
@@ -15,6 +16,6 @@ export function chosenId(
   { namespace, name }: { namespace: string; name: string },
   container?: string,
 ): string {
-  const key = `id ${namespace}/${name}${container === undefined ? '' : ` ${container}`}`;
+  const key = joined('id ', namespace, '/', name, container === undefined ? '' : ` ${container}`);
   return chooseUnique(env, key, newId(env), () => newId(env));
 }

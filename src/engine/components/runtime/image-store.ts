@@ -1,7 +1,11 @@
+import { sharingEqual } from '../../api/share.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { RuntimeImage } from '../cri/messages.ts';
 import { canonicalName, parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
+
+/** All nodes have much the same images. */
+const shared = sharingEqual<RuntimeImage>();
 
 /** Adds an image under its full name; the text must be a valid reference. */
 export function storeImage(images: Table<RuntimeImage>, name: string, description?: string): RuntimeImage | undefined {
@@ -13,14 +17,14 @@ export function storeImage(images: Table<RuntimeImage>, name: string, descriptio
   if (known && description === undefined) return known;
   const digest = imageDigest(reference);
   const { sizeBytes, user } = imageFor({ image: name, description });
-  const image: RuntimeImage = {
+  const image = shared(full, {
     // The digests of an image's configuration and of its manifest differ; ours are the same, rotated.
     id: `sha256:${digest.slice(8)}${digest[7] ?? '0'}`,
     repoTags: reference.tag === '' ? [] : [full],
     repoDigests: [`${reference.domain}/${reference.path}@${digest}`],
     sizeBytes,
     ...(user !== undefined && { user }),
-  };
+  });
   images.set(full, image);
   return image;
 }

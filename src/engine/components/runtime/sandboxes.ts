@@ -1,4 +1,4 @@
-import { extended } from '../../api/share.ts';
+import { extended, sharingEqual } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
 import type { CniAdd, CniDel, CniResult } from '../cri/cni.ts';
 import type {
@@ -54,6 +54,8 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   return [send(`cni@${env.host}`, body)];
 }
 
+const sharedDns = sharingEqual<DnsConfig>();
+
 /** Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig). */
 function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxConfig {
   const { dns: more, hostNetwork, dnsPolicy = hostNetwork ? 'Default' : 'ClusterFirst', namespace } = config;
@@ -67,7 +69,7 @@ function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxCo
           searches: [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'],
           options: ['ndots:5'],
         };
-  if (more === undefined) return extended(config, { dns: base });
+  if (more === undefined) return extended(config, { dns: sharedDns(namespace, base) });
   const nameOf = (option: string): string => option.split(':')[0] as string;
   const own = new Set(more.options.map(nameOf));
   const dns = {

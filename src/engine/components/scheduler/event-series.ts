@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { involvedOf } from '../../api/client/events.ts';
+import { eventName, involvedOf } from '../../api/client/events.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
@@ -37,6 +37,7 @@ const SERIES_MAX = 4096;
 /** A series that goes on is told so often, so that its Event does not expire. */
 const REFRESH_MS = 1_800_000;
 const NOTE_MAX = 1024;
+const NO_SOURCE = {};
 
 export function newEventRecorder(controller: string, host: string): EventRecorder {
   return { controller, instance: `${controller}-${host}`, series: newSeriesTable(), made: 0 };
@@ -67,9 +68,7 @@ export function eventCall(recorder: EventRecorder, event: PodEvent, now: number)
       body,
     };
   }
-  // Upstream appends the time in nanoseconds, in hex; the counter stands for the digits below a microsecond.
-  const nanos = (0x18000000000000 + Math.round(now * 1000)).toString(16);
-  const name = `${podName}.${nanos}${(recorder.made++ & 0xfff).toString(16).padStart(3, '0')}`;
+  const name = eventName(podName, now, recorder.made++);
   recorder.series.set(key, { name, count: 1, lastAt: now, toldAt: now });
   if (recorder.series.size > SERIES_MAX) recorder.series.delete(recorder.series.firstKey()!);
   const body = {
@@ -80,7 +79,7 @@ export function eventCall(recorder: EventRecorder, event: PodEvent, now: number)
     ...(event.related && { related: involvedOf(event.related) }),
     reason,
     message: truncated(event.note),
-    source: {},
+    source: NO_SOURCE,
     firstTimestamp: null,
     lastTimestamp: null,
     type,

@@ -329,8 +329,8 @@ test('only the holder of the Lease schedules; another takes over 15 s after the 
 test('events of its election are in the name of its first profile', () => {
   const named = (config: object) =>
     (definition.create({ server: API, identity: 'cp_1', config }, undefined, 'cp') as SchedulerState).election;
-  expect(named({}).recorder.component).toBe('default-scheduler');
-  expect(named({ profiles: [{ schedulerName: 'packing' }, {}] }).recorder.component).toBe('packing');
+  expect(named({}).recorder.source.component).toBe('default-scheduler');
+  expect(named({ profiles: [{ schedulerName: 'packing' }, {}] }).recorder.source.component).toBe('packing');
 });
 
 test('a snapshot at any moment continues as the original', () => {

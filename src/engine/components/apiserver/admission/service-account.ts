@@ -28,6 +28,7 @@ const SOURCES: NonNullable<NonNullable<Volume['projected']>['sources']> = [
     },
   },
 ];
+const PROJECTED = { sources: SOURCES, defaultMode: 420 };
 
 /**
  * A pod runs as a service account and finds its token in a volume.
@@ -64,13 +65,13 @@ function withToken(spec: PodSpec, random: () => number): PodSpec {
   const mounted = <Any extends Pick<Container, 'volumeMounts'>>(container: Any): Any => {
     if (container.volumeMounts?.some(({ mountPath }) => mountPath === MOUNT_PATH)) return container;
     used = true;
-    return extended(container, { volumeMounts: [...(container.volumeMounts ?? []), mount] });
+    return extended(container, { volumeMounts: (container.volumeMounts ?? []).concat(mount) });
   };
   const containers = spec.containers.map(mounted);
   const initContainers = spec.initContainers?.map(mounted);
   const result: PodSpec = extended(spec, { containers, ...(initContainers && { initContainers }) });
   if (!used || there !== undefined) return result;
-  const volume: Volume = { name, projected: { sources: SOURCES, defaultMode: 420 } };
-  result.volumes = [...(spec.volumes ?? []), volume];
+  const volume: Volume = { name, projected: PROJECTED };
+  result.volumes = (spec.volumes ?? []).concat(volume);
   return result;
 }

@@ -138,7 +138,9 @@ function compareStruct(
     removed ??= {};
     removed[field?.element ?? `f:${name}`] = fieldsOf(before[name], inner);
   }
-  return changed === undefined && removed === undefined ? undefined : { changed, removed };
+  return changed === undefined && removed === undefined
+    ? undefined
+    : { changed: changed && likeLast(changed, type), removed };
 }
 
 /** Specs are shared between objects (a template and its pods), and so is what they add to nothing. */
@@ -220,7 +222,9 @@ function compareLists(old: readonly unknown[], next: readonly unknown[], type: F
     removed ??= {};
     for (const [key, item] of before) removed[key] = fieldsOf(item, element);
   }
-  return changed === undefined && removed === undefined ? undefined : { changed, removed };
+  return changed === undefined && removed === undefined
+    ? undefined
+    : { changed: changed && likeLast(changed, type), removed };
 }
 
 /** Whether two lists have the same elements in the same places, as far as their keys tell. */
@@ -262,7 +266,24 @@ function fieldsOf(value: unknown, type: FieldType): FieldSet {
       set[field?.element ?? `f:${name}`] = fieldsOf(object[name], inner);
     }
   }
-  if (type.deep) known.set(value, { type, set });
+  const shared = likeLast(set, type);
+  if (type.deep) known.set(value, { type, set: shared });
+  return shared;
+}
+
+const lastSets = new WeakMap<FieldType, FieldSet>();
+
+/** The last set that was made for this type, if it has the very same children: replicas have the same fields. */
+function likeLast(set: FieldSet, type: FieldType): FieldSet {
+  const last = lastSets.get(type);
+  if (last !== undefined) {
+    const elements = Object.keys(last);
+    let count = 0;
+    let isSame = true;
+    for (const element in set) isSame &&= elements[count++] === element && last[element] === set[element];
+    if (isSame && count === elements.length) return last;
+  }
+  lastSets.set(type, set);
   return set;
 }
 
