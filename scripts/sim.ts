@@ -1,4 +1,4 @@
-// Simulation testing: `npm run sim -- --seeds N --minutes M --profile ha|kind|cloud [--from S] [--jobs n] [--out file]`, and
+// Simulation testing: `npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files [--from S] [--jobs n] [--out file]`, and
 // `npm run sim -- --sum file file ...` for what several runs came to together.
 // Each seed is a small cluster with a random workload and random faults. Everything that must hold is checked after every
 // message, and at the end the cluster has to heal. The seeds are played in processes of their own, some hundred each; a
@@ -56,9 +56,12 @@ const seeds = Number(option('seeds', '100'));
 const jobs = Number(option('jobs', '1'));
 const out = option('out', '');
 
-if (!['ha', 'kind', 'cloud'].includes(profile) || ![minutes, from, seeds, jobs].every((number) => number > 0)) {
+if (
+  !['ha', 'kind', 'cloud', 'files'].includes(profile) ||
+  ![minutes, from, seeds, jobs].every((number) => number > 0)
+) {
   console.error(
-    'usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud [--from S] [--jobs n] [--out file]',
+    'usage: npm run sim -- --seeds N --minutes M --profile ha|kind|cloud|files [--from S] [--jobs n] [--out file]',
   );
   process.exit(2);
 }

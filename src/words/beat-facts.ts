@@ -153,6 +153,7 @@ export interface ClusterFacts {
   'kubeadm-phase': { host: string; phase: string };
   'nodes-silent': { nodes: readonly string[] };
   'nodes-back': { nodes: readonly string[] };
+  'nodes-ready': { nodes: readonly string[] };
   'nodes-joined': { nodes: readonly string[] };
   'node-unwell': { node: string; why?: string };
   'node-tainted': { node: string; effects: readonly string[] };

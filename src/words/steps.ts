@@ -84,6 +84,7 @@ export function stepsIn(
 
     'nodes-silent': nodeList,
     'nodes-back': nodeList,
+    'nodes-ready': nodeList,
     'nodes-joined': nodeList,
     'node-unwell': ({ why }) => ({ why: why && clipped(why) }),
     'node-tainted': (fact) => ({ effect: fact.effects.find((effect) => effect === 'NoExecute') ?? fact.effects[0] }),

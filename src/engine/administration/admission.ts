@@ -5,6 +5,8 @@ import type { Plugins } from '../components/apiserver/admission/index.ts';
 import type { Plugin } from '../components/apiserver/admission/plugin.ts';
 import { spokenName } from '../components/apiserver/server.ts';
 import type { ApiServerConfig } from '../components/apiserver/state.ts';
+import type { AdministeredConfig } from './launch/api-server.ts';
+import { withPodSecurityConfig } from './pod-security-config.ts';
 
 const words = (text: string): string[] => text.split(/\s+/);
 
@@ -96,12 +98,14 @@ const withSeconds = (usual: Plugin, seconds: Readonly<Record<string, number>>): 
 
 export function admissionPlugins(config: ApiServerConfig, usual: Plugins, isMutating: boolean): Plugins {
   const { disabledPlugins = [], enabledPlugins = [], tolerationSeconds = {} } = config;
+  const { podSecurity } = config as AdministeredConfig;
+  const configured = (name: string, plugin: Plugin): Plugin => {
+    if (name === 'DefaultTolerationSeconds') return withSeconds(plugin, tolerationSeconds);
+    return name === 'PodSecurity' && podSecurity ? withPodSecurityConfig(plugin, podSecurity) : plugin;
+  };
   const kept = usual
     .filter(([name]) => !name.split(', ').every((one) => disabledPlugins.includes(one)))
-    .map(
-      ([name, plugin]) =>
-        [name, name === 'DefaultTolerationSeconds' ? withSeconds(plugin, tolerationSeconds) : plugin] as const,
-    );
+    .map(([name, plugin]) => [name, configured(name, plugin)] as const);
   return [
     ...kept,
     ...Object.entries(isMutating ? OPTIONAL_PLUGINS : {}).filter(([name]) => enabledPlugins.includes(name)),

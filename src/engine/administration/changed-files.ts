@@ -8,12 +8,14 @@ import { componentOf, type MessageOf } from '../kernel/types.ts';
 import { ADMINISTERED, reportChanges, SYSTEM_FILES } from '../programs/laptop/administration.ts';
 import { OWN_PREFIX } from '../programs/shell/assumptions.ts';
 import { newKeyId } from './certificates.ts';
+import { servingAt } from './etcd-clients.ts';
 import { dataFiles, FIRST_DATA, readDatabase, snapshotOf, snapshotText } from './etcd-data.ts';
 import { MANIFESTS } from './files.ts';
 import { StartError } from './flags.ts';
 import type { Host } from './host.ts';
 import { addToJournal, kubeletLine, pidOf } from './journal.ts';
 import { servingOf } from './launch/api-server.ts';
+import { servingOf as etcdServingOf } from './launch/etcd.ts';
 import { startOf } from './launch/index.ts';
 import { CNI_DIRECTORY, readNetworkConfig } from './network-config.ts';
 import { type AsStarted, manifestComplaints, RESTART_MS } from './start-kubelet.ts';
@@ -31,7 +33,10 @@ export function filesChanged(host: Host, { from, body: { paths } }: MessageOf<'f
     isBelow(staticPodPath) &&
     rereadManifests(host, kubelet, staticPodPath);
   if (isBelow(CNI_DIRECTORY)) rereadNetworkConfig(host);
-  if (paths.some((path) => /\.(crt|key|pem)$/.test(path))) reloadCertificates(host);
+  if (paths.some((path) => /\.(crt|key|pem)$/.test(path))) {
+    reloadCertificates(host);
+    reloadEtcdCertificate(host);
+  }
   freezeCopiedData(host, paths);
   // The next attempt of a kubelet that keeps failing may succeed now, so the cluster has not settled before that.
   if (host.system?.services.kubelet === 'restarting') host.announce({}, RESTART_MS);
@@ -121,6 +126,22 @@ function reloadCertificates(host: Host): void {
       'kube-apiserver',
       `{klogError} dynamic_serving_content.go:221] "Unhandled Error" err=${JSON.stringify(`key failed with : ${error.message}`)}`,
     );
+  }
+}
+
+/** etcd reads its own certificate for each connection, and its authorities once. Source: etcd client/pkg/transport/listener.go */
+function reloadEtcdCertificate(host: Host): void {
+  const [container] = host.runtime.containers.by('component', 'etcd');
+  const member = host.stateOf<EtcdState>('etcd');
+  if (container === undefined || member === undefined) return;
+  try {
+    const { certificate } = etcdServingOf(startOf(host.runtime, container, host.wallNow));
+    const serving = servingAt(host.kernel, host.name, member);
+    if (certificate && certificate !== serving.certificate)
+      Object.assign(member, { config: { ...member.config, serving: { ...serving, certificate } } });
+  } catch (error) {
+    // The model goes on with the old one while the files do not fit together.
+    if (!(error instanceof StartError)) throw error;
   }
 }
 

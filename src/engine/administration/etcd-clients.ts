@@ -19,7 +19,7 @@ export interface EtcdClient {
 const configAt = (kernel: Kernel, host: string): MachineConfig => kernel.machine(host).config as MachineConfig;
 
 /** A member on a machine of its own has no certificates in this model, and takes everybody. */
-function servingAt(kernel: Kernel, host: string, { config }: EtcdState): Serving {
+export function servingAt(kernel: Kernel, host: string, { config }: EtcdState): Serving {
   const machine = configAt(kernel, host);
   const [certificate, clientAuthorities] = ['server', 'ca'].map((file) =>
     givenText(machine, `${PKI}/etcd/${file}.crt`),

@@ -10,7 +10,7 @@ export const KINDNET_FILE = '10-kindnet.conflist';
 
 /** The network add-on that an image belongs to, if kindnet stands in for it. */
 export const standsInFor = (image: string): string | undefined =>
-  /\/(flannel)(?=:|@|$)|\/(calico)\/node(?=:|@|$)/.exec(image)?.slice(1).find(Boolean);
+  /\/(?:(flannel)|(calico)\/node|(weave)-kube)(?=:|@|$)/.exec(image)?.slice(1).find(Boolean);
 
 /** Source: kubernetes-sigs/kind images/kindnetd/cmd/kindnetd/cni.go */
 export function networkConfigText(name: string, subnet: string): string {

@@ -18,6 +18,7 @@ export const CLAIM_PROTECTION = 'kubernetes.io/pvc-protection';
 export const VOLUME_PROTECTION = 'kubernetes.io/pv-protection';
 
 /** kind's provisioner, and where it runs. */
+export const MINIKUBE_HOST_PATH = 'k8s.io/minikube-hostpath';
 export const LOCAL_PATH = 'rancher.io/local-path';
 export const LOCAL_PATH_NAMESPACE = 'local-path-storage';
 export const LOCAL_PATH_ACCOUNT = 'local-path-provisioner-service-account';

@@ -18,7 +18,7 @@ import { packageTools } from '../programs/node-tools/packages.ts';
 import { answerScp, scp } from '../programs/node-tools/scp.ts';
 import { systemTools } from '../programs/node-tools/system.ts';
 import { RUN_ON_NODE, restartMachine, runTool } from '../programs/node-tools/tools.ts';
-import { vagrant } from '../programs/node-tools/vagrant.ts';
+import { answerShareKubeconfig, vagrant } from '../programs/node-tools/vagrant.ts';
 import { faketime } from '../programs/openssl/faketime.ts';
 import { openssl } from '../programs/openssl/index.ts';
 import { addTools } from '../programs/shell/builtins.ts';
@@ -38,7 +38,12 @@ export function load(): void {
         endMemberCommand(site, message);
     },
   } satisfies Administration);
-  Object.assign(ANSWERERS, { tool: runTool, scp: answerScp, kubeadm: answerKubeadm });
+  Object.assign(ANSWERERS, {
+    tool: runTool,
+    scp: answerScp,
+    kubeadm: answerKubeadm,
+    shareKubeconfig: answerShareKubeconfig,
+  });
   addTools({ openssl });
   terminal.addPrograms({
     laptop: { faketime, kubeadm, scp, vagrant },

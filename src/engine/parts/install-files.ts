@@ -1,6 +1,8 @@
 import { ingressNginx, metalLb } from '../../model/install-files/add-ons.ts';
 import { envoyGateway, envoyQuickstart, gatewayApi } from '../../model/install-files/gateway-api.ts';
 import { gatewayDefinitions } from '../../model/install-files/gateway-definitions.ts';
+import { calico, flannel, weaveNet } from '../../model/install-files/pod-networks.ts';
+import { DOWNLOADS } from '../programs/laptop/examples/downloads.ts';
 import { addExamples, addStandIns } from '../programs/laptop/examples/index.ts';
 
 const ENVOY_RELEASE = /^https:\/\/github\.com\/envoyproxy\/gateway\/releases\/.*\//.source;
@@ -17,7 +19,14 @@ export function load(): void {
       /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/.*\/(standard|experimental)-install\.yaml$/,
       gatewayDefinitions,
     ],
-    [new RegExp(`${ENVOY_RELEASE}install\\.yaml$`), envoyGateway],
+    [new RegExp(`${ENVOY_RELEASE}install\\.yaml$`), () => envoyGateway()],
     [new RegExp(`${ENVOY_RELEASE}quickstart\\.yaml$`), envoyQuickstart],
+    [/^https:\/\/github\.com\/(flannel-io|coreos)\/flannel\/(releases|raw)\/.*\/kube-flannel\.yml$/, flannel],
+    [/^https:\/\/(docs\.projectcalico\.org|(projectcalico\.)?docs\.tigera\.io)\/.*\/calico\.yaml$/, calico],
+    [
+      /^https:\/\/(github\.com\/weaveworks\/weave\/releases\/.*\.yaml$|(cloud\.weave\.works|reweave\.azurewebsites\.net)\/k8s\/)/,
+      weaveNet,
+    ],
+    ...DOWNLOADS,
   ]);
 }

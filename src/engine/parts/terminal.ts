@@ -3,6 +3,7 @@ import { addCorefileReader } from '../components/network/corefile.ts';
 import { completions } from '../programs/kubectl/complete.ts';
 import { kubectlInPod } from '../programs/kubectl/in-cluster.ts';
 import { kubectl } from '../programs/kubectl/index.ts';
+import { keepApplied } from '../programs/laptop/copy-files.ts';
 import { adminConfig, SERVER } from '../programs/laptop/credentials.ts';
 import { examples } from '../programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from '../programs/laptop/files.ts';
@@ -49,6 +50,7 @@ export function load(): void {
   addLaptop({
     ...laptopWith(programs),
     create,
+    keepApplied,
     answerMachineRequest,
     nodeFile,
     complete: (laptop, terminal, line, site) =>

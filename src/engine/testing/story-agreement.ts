@@ -125,6 +125,7 @@ function claimsOf({ fact, objects }: Beat, seen: Observer): readonly (readonly [
     case 'nodes-silent':
       return fact.nodes.map((node) => ['Unknown', seen.node(node)]);
     case 'nodes-back':
+    case 'nodes-ready':
       return fact.nodes.map((node) => ['True', seen.node(node)]);
     case 'eviction-refused':
     case 'drain-blocked':

@@ -143,6 +143,18 @@ class Story {
       case 'move-leader':
         perform(this.get(), { do: 'moveLeader', member: words[0] as string, to: words[1] as string });
         return 'ok';
+      // damage NODE PATH NUMBER: changes a line of that file as random runs do; restore-files puts all such files back.
+      case 'damage':
+        perform(this.get(), {
+          do: 'damage',
+          node: words[0] as string,
+          path: words[1] as string,
+          how: Number(words[2]),
+        });
+        return 'ok';
+      case 'restore-files':
+        perform(this.get(), { do: 'restoreFiles' });
+        return 'ok';
       // etcdctl, then a change of who is in etcd's group, in JSON; tend: what is next so that the group is whole again.
       case 'etcdctl':
       case 'tend': {

@@ -129,7 +129,8 @@ function frame(context: Context, { control, grid, hasSidebar }: Layout, hub: Rec
     own.flatMap((name) => state.podsOnNode(name).filter((key) => context.showsSystem || !isSystemKey(key))),
   );
   const podsWidth = Math.min(pods.length * 24, right(control) - 14 - used);
-  const notes = isHosted ? TEXT.controlPlane.hosted : only && pods.length === 0 ? TEXT.controlPlane.alsoRuns : '';
+  const whose = machines.length === 0 ? TEXT.controlPlane.absent : TEXT.controlPlane.hosted;
+  const notes = isHosted ? whose : only && pods.length === 0 ? TEXT.controlPlane.alsoRuns : '';
   const marks = [
     ground(control, 16, paint),
     ...row(14, from - control.x, y, [heading]),

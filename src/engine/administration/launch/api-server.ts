@@ -6,11 +6,13 @@ import { ADMISSION_PLUGINS, DEFAULT_PLUGINS, OPTIONAL_PLUGINS, UNMODELLED_DEFAUL
 import type { EtcdClient } from '../etcd-clients.ts';
 import { readOrFail, StartError, wrapped } from '../flags.ts';
 import { addressIn } from '../kubeconfig.ts';
+import { type PodSecurityConfig, readPodSecurityConfig } from '../pod-security-config.ts';
 import { authoritiesAt, checkKeyAt, noteIgnored, pairAt, type Settings, type Start, securePort } from './start.ts';
 
 /** What the API server's configuration has in addition to what its component reads. */
-export interface WithEtcdClient {
+export interface AdministeredConfig {
   readonly etcdClient?: EtcdClient;
+  readonly podSecurity?: PodSecurityConfig;
 }
 
 const MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
@@ -55,7 +57,11 @@ export function apiServer(start: Start): Settings {
     const path = flags.peek(flag);
     if (path) wrapped(failure(path), () => readOrFail(files, path));
   }
-  const config: ApiServerConfig & WithEtcdClient = {
+  const admissionFile = flags.text('admission-control-config-file');
+  const podSecurity =
+    admissionFile && wrapped('failed to apply admission', () => readPodSecurityConfig(start, admissionFile));
+  const config: ApiServerConfig & AdministeredConfig = {
+    ...(podSecurity && { podSecurity }),
     ...{ internalIP, serviceSubnet, serving, etcdClient, ...plugins, ...nodePortsOf(start) },
     etcd: urls.map((url) => `etcd@${machineFor(machine, addressIn(url).host) ?? machine.name}`),
     tolerationSeconds: Object.fromEntries(

@@ -106,7 +106,7 @@ function failure(
   return { program, effects };
 }
 
-/** kindnet does the work of Flannel and of Calico, with their service account. */
+/** kindnet does the work of Flannel, Calico and Weave Net, with their service account. */
 function networkAddOn(runtime: ContainerdState, container: Container): Launched | undefined {
   const isInstaller = container.config.command[0] === 'cp' || container.config.isTask;
   if (isInstaller || runtime.containers.keysBy('component', 'kindnet').size > 0) return undefined;

@@ -39,6 +39,8 @@ export interface Route {
   readonly body?: string;
   /** An address that is asked first. Its answer is `{response}`, and its failure is this one's. */
   readonly calls?: string;
+  /** The body, with status 500, if that call fails. `{response}` then says why. */
+  readonly failure?: string;
   /** A line that is written for each such request. */
   readonly log?: string;
 }
@@ -85,8 +87,10 @@ const fields = (checks: Readonly<Record<string, Check>>): Check =>
 const DAY_MS = 86_400_000;
 const ROUTE: Record<keyof Route, Check> = {
   path: expecting('a path that begins with /', (value) => typeof value === 'string' && value.startsWith('/')),
-  ...{ afterMs: whole(0, DAY_MS), every: whole(1, 1e6), status: whole(200, 599), body: text, log: text },
-  calls: expecting('an address such as http://NAME:PORT/PATH', (value) => /^http:\/\/\S+$/.test(String(value))),
+  ...{ afterMs: whole(0, DAY_MS), every: whole(1, 1e6), status: whole(200, 599), body: text, log: text, failure: text },
+  calls: expecting('an address such as http://NAME:PORT/PATH or mysql://USER:PASSWORD@NAME', (value) =>
+    /^(http|mysql|postgres):\/\/\S+$/.test(String(value)),
+  ),
 };
 const DESCRIPTION: Record<keyof ImageDescription | 'image', Check> = {
   ...{ image: text, sizeMB: whole(1, 100_000), startMs: whole(0, DAY_MS), ports: listOf(whole(1, 65_535)) },

@@ -24,7 +24,8 @@ export function createIngressNginx(config: AddOnConfig): IngressNginxState {
   const client = addOnClient(config, 'nginx-ingress-controller', [
     '/apis/networking.k8s.io/v1/ingresses',
     '/apis/networking.k8s.io/v1/ingressclasses',
-    ...SERVICES_AND_SLICES,
+    // Before v1.4 it watched Endpoints, and its roles allow nothing else.
+    ...(/:v?(0|1\.[0-3])\./.test(config.image) ? ['/api/v1/services', '/api/v1/endpoints'] : SERVICES_AND_SLICES),
     ...(publishesNodes ? [`/api/v1/namespaces/${config.namespace}/pods`] : []),
   ]);
   const recorder = newRecorder('nginx-ingress-controller', '');

@@ -1,4 +1,4 @@
-import type { Ingress, Service } from '../../../model/api/generated/types.ts';
+import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { IngressNginxView } from '../../../model/views/addons.ts';
 import {
   call,
@@ -64,11 +64,11 @@ const isNews = ({ informer, type, object, old }: Delta): boolean =>
   informer === 'ingresses' && type !== 'delete' && object.metadata.generation !== old?.metadata.generation;
 
 const concernsAddresses = ({ config }: IngressNginxState, { informer, object }: Delta): boolean =>
-  informer === 'services' ? objectKey(object) === flagOf(config, 'publish-service') : informer !== 'endpointslices';
+  informer === 'services' ? objectKey(object) === flagOf(config, 'publish-service') : !informer.startsWith('endpoints');
 
 function concernsRoutes({ loaded }: IngressNginxState, { informer, object }: Delta): boolean {
-  if (informer !== 'services' && informer !== 'endpointslices') return informer !== 'pods';
-  const key = informer === 'services' ? objectKey(object as Service) : serviceOfSlice(object);
+  if (informer !== 'services' && !informer.startsWith('endpoints')) return informer !== 'pods';
+  const key = informer === 'endpointslices' ? serviceOfSlice(object) : objectKey(object);
   const rules = loaded?.config.servers.flatMap((server) => server.rules) ?? [];
   return rules.some(({ backends }) => backends.some(({ service }) => service === key));
 }

@@ -98,6 +98,8 @@ export interface KubectlState {
   readonly answered: Table<RawOutcome>;
   /** The computer on which it runs, once somebody has opened a terminal there. */
   laptop?: Laptop;
+  /** What the page has applied under the name of a file, until the laptop gets those files. */
+  appliedFiles?: Record<string, readonly KubernetesObject[]>;
 }
 
 export interface KubectlConfig {

@@ -30,6 +30,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   const { body } = message;
   if (body.type === 'apply') {
     const command = body;
+    const file = /^kubectl apply -f (\w[\w.-]*\.(?:ya?ml|json))(?: |$)/.exec(command.text ?? '')?.[1];
+    if (file) state.appliedFiles = { ...state.appliedFiles, [file]: command.objects };
     const running: Running = { id: command.id, command, outcomes: [] };
     return next(state, running, env);
   }
@@ -80,6 +82,8 @@ function takeTyped(state: KubectlState, { terminal, text, size, files }: TypeCom
   const part = laptopPart();
   state.laptop ??= part.create();
   const context = contextOf(state, env);
+  if (state.appliedFiles) part.keepApplied(context, state.appliedFiles);
+  delete state.appliedFiles;
   return files ? part.copyFiles(context, terminal, files) : part.type(context, terminal, text, size);
 }
 

@@ -1,5 +1,5 @@
 /** What the controllers that people install have in common: their identity, their watches and their writes. */
-import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import type { EndpointSlice, Endpoints, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Call, type ClientState, type InformerSpec, newClient } from '../../api/client/index.ts';
 import { defineTable } from '../../kernel/table.ts';
@@ -68,6 +68,11 @@ export function readyAddresses(
     [one.port, one.name].includes(port),
   );
   if (line === undefined) return undefined;
+  if (client.informers.endpoints)
+    return (cached<Endpoints>(client, 'endpoints', service)?.subsets ?? []).flatMap(({ addresses = [], ports }) => {
+      const target = ports?.find(({ name = '' }) => name === (line.name ?? ''))?.port;
+      return target === undefined ? [] : addresses.map(({ ip }) => `${ip}:${target}`);
+    });
   return slicesOf(client, service).flatMap(({ endpoints, ports, addressType }) => {
     const target = ports?.find(({ name = '' }) => name === (line.name ?? ''))?.port;
     const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready ?? true);

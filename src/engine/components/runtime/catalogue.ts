@@ -4,6 +4,8 @@ import { NGINX, OFFICIAL_IMAGES, SHELL_ONLY } from './official-images.ts';
 import { BOOTCAMP, ECHO, ECHO_BASIC, HEALTH, HELLO_APP, HOSTNAME, LIVENESS, NGINX_HELLO, PODINFO } from './routes.ts';
 import { nginxFiles } from './software/nginx-files.ts';
 
+const REDIS_LOGS = OFFICIAL_IMAGES.redis?.logs ?? [];
+
 const BOOTCAMP_APP: Row = {
   versions: '2.0',
   sizeMB: 80,
@@ -51,6 +53,28 @@ const ROWS: Record<string, Row> = {
   ...COURSE_IMAGES,
   'nginxinc/nginx-unprivileged': { ...NGINX, files: nginxFiles(8080, false), ports: [8080], user: '101' },
   'registry.k8s.io/nginx-slim': { ...NGINX, sizeMB: 28, versions: '0.27', entrypoint: [] },
+  'bprashanth/nginxhttps': { ...NGINX, versions: '1.0', entrypoint: [] },
+  'bitnami/nginx': { ...NGINX, files: nginxFiles(8080, false), ports: [8080], user: '1001', versions: '' },
+  'bitnami/apache': {
+    sizeMB: 70,
+    user: '1001',
+    cmd: ['run.sh'],
+    ports: [8080],
+    routes: [{ path: '/', body: '<html><body><h1>It works!</h1></body></html>\n' }],
+  },
+  'bmuschko/nodejs-hello-world': { sizeMB: 50, cmd: ['node'], ports: [3000], routes: [{ body: 'Hello World\n' }] },
+  'bmuschko/web-app': {
+    sizeMB: 50,
+    cmd: ['node'],
+    ports: [3000],
+    routes: [
+      {
+        calls: 'mysql://{env.DB_USER}:{env.DB_PASSWORD}@{env.DB_HOST}',
+        body: 'Successfully connected to database!',
+        failure: 'Failed to connect to database: {response}',
+      },
+    ],
+  },
   'nginxdemos/hello': {
     ...NGINX,
     system: 'alpine',
@@ -61,6 +85,7 @@ const ROWS: Record<string, Row> = {
   },
   'registry.k8s.io/redis': {
     sizeMB: 40,
+    logs: REDIS_LOGS,
     programs: ['redis-server'],
     cmd: ['redis-server'],
     ports: [6379],

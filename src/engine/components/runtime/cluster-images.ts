@@ -75,11 +75,11 @@ const ROWS: Record<string, Row> = {
     hasShell: true,
     entrypoint: ['/usr/local/bin/kube-proxy'],
     ports: [10256, 10249],
-    routes: HEALTH,
+    routes: [{ path: '/proxyMode', body: '{proxyMode}' }, ...HEALTH],
     component: 'kube-proxy',
     logs: [
       '{klog} server.go:218] "Successfully retrieved NodeIPs" NodeIPs=["{ip}"]',
-      '{klog} server_linux.go:136] "Using iptables Proxier"',
+      '{klog} server_linux.go:136] "Using {proxyMode} Proxier"',
       '{klog} server.go:529] "Version info" version="v{version}"',
     ],
   },

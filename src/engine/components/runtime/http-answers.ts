@@ -1,3 +1,4 @@
+import { parseJson } from '../../api/json.ts';
 import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../programs/shell/network.ts';
 import type { Route } from '../cri/image-description.ts';
 import { answerAsProxy } from './add-ons.ts';
@@ -66,9 +67,10 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
       (upstream ? calls !== undefined : !every || (isCounted && requests % every === 0)),
   );
   if (route === undefined) return { status: 404, body: '404 page not found\n' };
-  const { status = 200, calls, body = calls ? '{response}' : '', log } = route;
+  const { status = 200, calls, body = calls ? '{response}' : '', log, failure } = route;
   if (!calls && !log && !body.includes('{')) return { status, body };
-  const response = upstream && 'text' in upstream ? upstream.text : '';
+  const trouble = upstream && troubleOf(upstream, calls ?? '');
+  const response = trouble ?? (upstream && 'text' in upstream ? upstream.text : '');
   const placeholders = {
     ...placeholdersOf(state, row, at),
     ...placeholdersFor(request),
@@ -76,18 +78,34 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
     response: () => response,
   };
   const fill = (text: string): string => filled(text, row, placeholders);
-  if (calls && !upstream) return forwarded(fill(calls), { method: 'GET', hops: request.hops });
+  if (calls && !upstream) return calling(fill(calls), request.hops);
   // The requests of users are too many for a log.
   if (log && request.method) appendLog(state, row.id, at, [fill(log)]);
-  if (upstream && ('failure' in upstream || upstream.status >= 400))
-    return {
-      status: 502,
-      body: `calling ${fill(calls ?? '')} has failed: ${'failure' in upstream ? TROUBLES[upstream.failure] : `status ${upstream.status}`}\n`,
-    };
+  if (trouble !== undefined)
+    return failure === undefined
+      ? { status: 502, body: `calling ${fill(calls ?? '').replace(/\/\/.*@/, '//')} has failed: ${trouble}\n` }
+      : { status: 500, body: fill(failure) };
   return { status, body: fill(body) };
 }
 
 const TROUBLES = { 'no-name': 'no such host', refused: 'connection refused', silence: 'timeout', empty: 'empty reply' };
+
+function troubleOf(reply: HttpReply, calls: string): string | undefined {
+  if ('failure' in reply) return TROUBLES[reply.failure];
+  if (reply.status >= 400) return `status ${reply.status}`;
+  const result = calls.startsWith('http') ? undefined : parseJson(reply.text);
+  return result && 'value' in result ? (result.value as { error?: string } | null)?.error : undefined;
+}
+
+const LOGIN = /^(mysql|postgres):\/\/(?:([^:]*):(.*)@)?([^@/:]*)(?::(\d+))?(?:\/(.+))?$/;
+
+/** A request over HTTP, or a login at a database. */
+function calling(address: string, hops: number | undefined): HttpAnswer {
+  const [, speaks, user, password, host, port = speaks === 'mysql' ? 3306 : 5432, database] = LOGIN.exec(address) ?? [];
+  if (speaks === undefined) return forwarded(address, { method: 'GET', hops });
+  const body = JSON.stringify({ speaks, words: [], user, password, database, isLocal: false });
+  return forwarded(`http://${host || 'localhost'}:${port}`, { method: COMMAND, body, hops });
+}
 
 /** A request that has been passed on so often goes in a circle. */
 const HOPS_MAX = 10;

@@ -104,6 +104,8 @@ export function imageDigest(reference: ImageReference): string {
 function familiarName({ domain, path }: ImageReference): string {
   if (domain === 'docker.io') return path.startsWith('library/') ? path.slice(8) : path;
   if (domain === 'mirror.gcr.io') return path.replace(/^library\//, '');
+  if (domain === 'gcr.io' && path === 'k8s-staging-metrics-server/metrics-server')
+    return 'registry.k8s.io/metrics-server/metrics-server';
   if (domain === 'k8s.gcr.io') return `registry.k8s.io/${path}`;
   if (domain === 'gcr.io' && /^google[-_]containers\//.test(path)) return `registry.k8s.io/${path.slice(18)}`;
   if (domain === 'public.ecr.aws' && path.startsWith('docker/library/')) return path.slice(15);

@@ -28,6 +28,8 @@ export function placeholdersOf(state: ContainerdState, container: Container, at:
     namespace: () => sandbox?.config.namespace,
     ip: () => sandbox && addressOf(state, sandbox),
     node: () => state.config.name,
+    proxyMode: () =>
+      (state.config as { proxyConfig?: { mode?: string } }).proxyConfig?.mode === 'nftables' ? 'nftables' : 'iptables',
     nodeIP: () => state.config.internalIP,
     envJson: () =>
       JSON.stringify(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { Deployment } from '../../../model/api/generated/types.ts';
+import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../index.ts';
 
 /** Written by the released engines, with the objects that they had. If this fails, the format of a disk has changed. */
@@ -15,12 +15,20 @@ const objectsOf = (cluster: SimulatedCluster): string[] =>
     cluster.list(kind).map(({ metadata }) => `${kind} ${metadata.name} ${metadata.uid}`),
   );
 
+const MIRROR = 'kubernetes.io/config.mirror';
+
 function expectToWork(cluster: SimulatedCluster, objects: readonly string[]): void {
   expect(objectsOf(cluster)).toEqual(objects);
+  const mirrors = cluster.list('Pod').flatMap(({ metadata }) => (metadata.annotations?.[MIRROR] ? metadata : []));
   cluster.advance(120_000);
-  // A static pod whose manifest has changed with the version gets a new mirror.
-  const kept = objects.filter((object) => !/^Pod \S+-kind-control-plane /.test(object));
-  expect(objectsOf(cluster)).toEqual(expect.arrayContaining(kept));
+  // Only a static pod whose manifest has changed with the version gets a new mirror, as after an upgrade.
+  const expected = mirrors.reduce((all, { name, uid, annotations }) => {
+    const { metadata, status } = cluster.get('Pod', 'kube-system', name) as Pod;
+    expect(status?.phase).toBe('Running');
+    const isSame = metadata.annotations?.[MIRROR] === annotations?.[MIRROR];
+    return isSame ? all : all.map((object) => object.replace(uid as string, metadata.uid as string));
+  }, objects);
+  expect(objectsOf(cluster)).toEqual(expect.arrayContaining([...expected]));
   expect(cluster.run('kubectl scale deployment web --replicas=3').status).toBe(0);
   cluster.advance(30_000);
   expect((cluster.get('Deployment', 'default', 'web') as Deployment).status?.readyReplicas).toBe(3);

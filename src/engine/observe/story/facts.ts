@@ -183,7 +183,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- nodes, and the parts that run the cluster ---
   silent: ({ list }) => ({ say: 'nodes-silent', nodes: list.map(nameIn) }),
-  back: ({ list }) => ({ say: 'nodes-back', nodes: list.map(nameIn) }),
+  back: ({ list }) => ({ say: list.every(isReadyAtLast) ? 'nodes-ready' : 'nodes-back', nodes: list.map(nameIn) }),
   joined: ({ list }) => ({ say: 'nodes-joined', nodes: list.map(nameIn) }),
   unwell: ({ list }) => ({ say: 'node-unwell', node: nameIn(list[0] as Happening), why: list[0]?.detail }),
   leader: ({ list }) => {
@@ -367,3 +367,9 @@ const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; re
   (pod === undefined ? [] : statusesOf(pod)).flatMap(
     ({ state, lastState }) => state?.terminated ?? lastState?.terminated ?? [],
   );
+
+/** The node has not been ready since it was registered. */
+function isReadyAtLast({ before }: Happening): boolean {
+  const ready = (before as Node | undefined)?.status?.conditions?.find(({ type }) => type === 'Ready');
+  return ready === undefined || (ready.lastTransitionTime ?? '') <= (before?.metadata.creationTimestamp ?? '');
+}

@@ -14,7 +14,7 @@ export const REAL_ARCHIVE_TOOLS: Programs = Object.fromEntries(
   Object.entries(archiveTools).map(([name, tool]): [string, Program] => [
     name,
     (argv, io) => {
-      const unpacks = name === 'tar' ? /^-?[a-z]*[xt]|^--(extract|list)/ : name === 'gzip' ? /^-[a-z]*d/ : /./;
+      const unpacks = name === 'tar' ? /^-?[a-zC]*[xt]|^--(extract|list)/ : name === 'gzip' ? /^-[a-z]*d/ : /./;
       const isReading = argv
         .slice(name === 'tar' ? 1 : 0, name === 'tar' ? 2 : undefined)
         .some((word) => unpacks.test(word));

@@ -5,6 +5,7 @@ import { isOutside, transfer } from '../laptop/programs/transfer.ts';
 import { statusLine, urlOf } from '../shell/network.ts';
 import { type Chart, loadArchive, loadPath } from './chart.ts';
 import { BUILT_IN, builtInFile } from './charts/repository.ts';
+import { standInChart } from './charts/stand-ins.ts';
 import { readDict, toYaml } from './encoding.ts';
 import { doing, during, fail } from './failure.ts';
 import type { Helm } from './helm.ts';
@@ -160,6 +161,11 @@ export function* findEntry(
 export function* downloadChart(helm: Helm, reference: string): Run<string> {
   const [version, url] = [helm.flags.text('version'), helm.flags.text('repo')];
   const pinned = version && ` --version ${version}`;
+  const standIn = standInChart(reference, version);
+  if (standIn) {
+    helm.sayOnce(`A web page cannot fetch ${reference}, so Orrery uses a shorter chart of its own, without values.\n`);
+    return standIn;
+  }
   if (/^\w+:\/\//.test(reference)) return yield* fetchText(helm, reference, reference + pinned);
   if (url !== '') {
     const entry = yield* findEntry(helm, url, yield* fetchIndex(helm, url, reference), reference, version);

@@ -1,5 +1,6 @@
 /** The phases that `init`, `join` and `upgrade` share. Source: cmd/kubeadm/app/{preflight,phases} */
 import type { Certificate } from '../../administration/certificates.ts';
+import { SECTIONS, withExtras } from '../../administration/component-extras.ts';
 import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../administration/files.ts';
 import { StartError } from '../../administration/flags.ts';
 import { kubeletCredentialFiles, nodeSubject } from '../../administration/pki.ts';
@@ -10,11 +11,6 @@ import type { Session, Work } from './session.ts';
 import type { Settings } from './settings.ts';
 
 export const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
-const SECTIONS = {
-  'kube-apiserver': 'apiServer',
-  'kube-controller-manager': 'controllerManager',
-  'kube-scheduler': 'scheduler',
-} as const;
 const PORTS = { 'kube-apiserver': 6443, 'kube-scheduler': 10259, 'kube-controller-manager': 10257, etcd: 2379 };
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
 const IP_FORWARD = '/proc/sys/net/ipv4/ip_forward';
@@ -67,17 +63,11 @@ export function writeManifests(
     const component = pod.metadata.name as keyof typeof SECTIONS | 'etcd';
     if (!components.includes(component)) continue;
     const joining = peers ? [{ name: 'initial-cluster-state', value: 'existing' }] : [];
-    const extra = component === 'etcd' ? joining : (settings[SECTIONS[component]]?.extraArgs ?? []);
-    const containers = pod.spec.containers.map(({ command = [], image, ...container }) => {
-      const usual = command.slice(1).filter((flag) => !extra.some((one) => flag.startsWith(`--${one.name}=`)));
-      const flags = [...usual, ...extra.map((one) => `--${one.name}=${one.value}`)];
-      return {
-        ...container,
-        command: [component, ...flags],
-        image: image?.replace(KUBERNETES_VERSION, settings.kubernetesVersion),
-      };
+    const extras = component === 'etcd' ? { extraArgs: joining } : (settings[SECTIONS[component]] ?? {});
+    const text = manifestText(withExtras(pod, extras));
+    session.write({
+      [manifestPath(component)]: text.replace(`:${KUBERNETES_VERSION}`, `:${settings.kubernetesVersion}`),
     });
-    session.write({ [manifestPath(component)]: manifestText({ ...pod, spec: { ...pod.spec, containers } }) });
     session.say(
       component === 'etcd'
         ? `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS}"`

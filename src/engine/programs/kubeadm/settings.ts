@@ -1,6 +1,7 @@
 /** The ClusterConfiguration. Source: cmd/kubeadm/app/apis/kubeadm/v1beta4 */
 import type { ConfigMap } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
+import { type ComponentExtras, EXTRAS_SHAPE } from '../../administration/component-extras.ts';
 import { checkShape, documentsIn, type Shape } from '../../administration/documents.ts';
 import { ignoredLine, readOrFail, StartError } from '../../administration/flags.ts';
 import { PKI } from '../../components/kubeadm/manifests.ts';
@@ -8,27 +9,22 @@ import { NEWEST, VERSIONS } from '../node-tools/packages.ts';
 import { only } from '../node-tools/tool.ts';
 import type { Session, Work } from './session.ts';
 
-interface Component {
-  readonly extraArgs?: readonly { readonly name: string; readonly value: string }[];
-}
-
 export interface Settings {
   readonly kubernetesVersion: string;
   readonly controlPlaneEndpoint?: string;
   readonly networking: { readonly podSubnet?: string; readonly serviceSubnet: string };
-  readonly apiServer?: Component & { readonly certSANs?: readonly string[] };
-  readonly controllerManager?: Component;
-  readonly scheduler?: Component;
+  readonly apiServer?: ComponentExtras & { readonly certSANs?: readonly string[] };
+  readonly controllerManager?: ComponentExtras;
+  readonly scheduler?: ComponentExtras;
 }
 
 export const SETTINGS_PATH = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config';
 
-const COMPONENT = { extraArgs: [{ name: 'string', value: 'string' }] } as const;
 const SHAPE: Shape = {
   ...{ apiVersion: 'string', kind: 'string', kubernetesVersion: 'string', controlPlaneEndpoint: 'string' },
   ...{ clusterName: 'string', certificatesDir: 'string', imageRepository: 'string' },
   networking: { podSubnet: 'string', serviceSubnet: 'string', dnsDomain: 'string' },
-  ...{ apiServer: { ...COMPONENT, certSANs: ['string'] }, controllerManager: COMPONENT, scheduler: COMPONENT },
+  ...{ apiServer: { ...EXTRAS_SHAPE, certSANs: ['string'] }, controllerManager: EXTRAS_SHAPE, scheduler: EXTRAS_SHAPE },
 };
 
 function settingsIn(session: Session, text: string): Settings {

@@ -1,7 +1,9 @@
 import { install } from '../shell/file-system.ts';
 import { quoted } from '../shell/state.ts';
+import { yamlOf } from './examples/index.ts';
 import { HOME, laptopFiles } from './files.ts';
 import { promptOf } from './logins.ts';
+import type { LaptopContext } from './part.ts';
 import { show } from './screen.ts';
 import type { LaptopStep } from './step.ts';
 import { type } from './work.ts';
@@ -25,5 +27,17 @@ export function copyFiles(step: LaptopStep, terminal: string, given: Readonly<Re
   for (const [id, { waitsFor }] of [...laptop.terminals.entries()]) {
     const shell = waitsFor === 'command' ? laptop.shells.get(id) : undefined;
     show(laptop, id, shell ? `\r\x1b[K${lines.join('')}${promptOf(shell)}` : lines.join(''));
+  }
+}
+
+/** A file that somebody has written or changed in the terminal stays as it is. */
+export function keepApplied({ laptop, env }: LaptopContext, files: Readonly<Record<string, readonly object[]>>): void {
+  const disk = laptopFiles(laptop, env.wallNow);
+  for (const [name, objects] of Object.entries(files)) {
+    const [path, note, text] = [`${HOME}/${name}`, `applied ${name}`, yamlOf(objects)];
+    const present = disk.readFile(path);
+    if (present !== undefined && present !== laptop.notes.get(note)?.value) continue;
+    disk.writeFile(path, text, false);
+    laptop.notes.set(note, { value: text });
   }
 }

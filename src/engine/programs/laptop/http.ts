@@ -1,5 +1,5 @@
 import { examples, standInFor } from './examples/index.ts';
-import type { Invocation, Run } from './program.ts';
+import { type Invocation, type Run, request } from './program.ts';
 
 /** Where k8s.io has its examples from, on a server that lets web pages read. */
 const EXAMPLES_SOURCE = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/';
@@ -17,7 +17,33 @@ export function* download(invocation: Output, address: string): Run<{ status: nu
   const text = standIn ?? examples().get(url.replace(EXAMPLES_SOURCE, ''));
   if (text !== undefined) return { status: 200, text };
   invocation.err(`Your browser fetches ${url.replace(/#.*/, '')}, which is outside the model.\n`);
+  const answer = yield* fetchByBrowser(url);
+  return INGRESS_FOR_KIND.test(url) ? { ...answer, text: yield* onMappedNode(invocation, answer.text) } : answer;
+}
+
+export function* fetchByBrowser(url: string): Run<{ status: number; text: string }> {
   return (yield { ask: 'download', url }) as { status: number; text: string };
+}
+
+const INGRESS_FOR_KIND = /\/kubernetes\/ingress-nginx\/.*\/provider\/kind\/deploy\.yaml$/;
+const SELECTOR = /^( +)kubernetes\.io\/os: linux\n(?= +serviceAccountName: ingress-nginx\n)/m;
+
+/**
+ * Courses label the node that has the laptop's ports 80 and 443. Until July 2025 this file kept the controller there;
+ * today's lets it run on a worker, where no request of such a course reaches it.
+ */
+function* onMappedNode(invocation: Output, text: string): Run<string> {
+  if (text.includes('ingress-ready') || !SELECTOR.test(text)) return text;
+  const { body } = yield* request({
+    method: 'GET',
+    path: '/api/v1/nodes',
+    query: { labelSelector: 'ingress-ready=true' },
+  });
+  if (!(body as { items?: unknown[] } | undefined)?.items?.length) return text;
+  invocation.err(
+    'This file no longer selects the node with the label ingress-ready=true, as older versions did. Orrery adds that nodeSelector; on a real cluster you have to.\n',
+  );
+  return text.replace(SELECTOR, '$&$1ingress-ready: "true"\n');
 }
 
 export const NOT_FETCHED = 'the server cannot be reached, does not let web pages read it, or sent more than 4 MB';

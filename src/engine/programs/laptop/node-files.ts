@@ -46,7 +46,8 @@ export const nodeFiles = (node: NodeDisk, now: number, root = ''): FileSystem =>
   fileSystem({ disk: node.files, user: ROOT, now, place: (path) => placeOnNode(node, path, root) });
 
 /** The directories of volumes that Kubernetes or a provisioner makes are open to every user. */
-const VOLUME = /^\/var\/lib\/kubelet\/(pods\/.*\/|plugins\/)|^\/(var|opt)\/local-path-provisioner\/./;
+const VOLUME =
+  /^\/var\/lib\/kubelet\/(pods\/.*\/|plugins\/)|^\/(var|opt)\/local-path-provisioner\/.|^\/tmp\/hostpath-provisioner\/./;
 const PRIVATE = /\.key$|^\/etc\/kubernetes\/.*\.(conf|yaml)$/;
 
 export function placeOnNode(node: NodeDisk, given: string, root = ''): Place {

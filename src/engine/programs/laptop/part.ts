@@ -16,6 +16,8 @@ export interface LaptopPart {
   type(step: LaptopContext, terminal: string, text: string, size?: TerminalSize): Effect[];
   /** Files that somebody has dropped on the page. */
   copyFiles(step: LaptopContext, terminal: string, files: Readonly<Record<string, string>>): Effect[];
+  /** Puts what the page has applied into the home directory, so that commands can name those files. */
+  keepApplied(step: LaptopContext, files: Readonly<Record<string, readonly object[]>>): void;
   /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
   bring(step: LaptopContext, terminal: string, what: Outside, reply: unknown): Effect[];
   /** What the last word of a line may become. */

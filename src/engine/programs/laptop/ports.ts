@@ -2,8 +2,14 @@ import type { PortReply } from './program.ts';
 import type { Laptop, Process } from './state.ts';
 import type { LaptopStep } from './step.ts';
 
-/** Not a real port: `minikube tunnel` has it while it runs, and answers with the node that its route leads to. */
+/** Not a real port: `minikube tunnel` has it while it runs, and answers with a `TunnelRoute`. */
 export const TUNNEL_PORT = -1;
+
+export interface TunnelRoute {
+  readonly node: string;
+  /** Where the ports of 127.0.0.1 lead. */
+  readonly addresses: Readonly<Record<number, string>>;
+}
 
 /** The process that listens on a port of the laptop, or of a node. */
 export function listenerAt(laptop: Laptop, host: string | undefined, port: number): [string, Process] | undefined {

@@ -3,6 +3,7 @@ import type { ClusterOptions, MachineSpec } from '../../../model/cluster.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
 import { checkOptions, OptionsError } from '../../inputs/setup/options.ts';
+import { componentsIn, type NodeExtras } from './kind-extras.ts';
 import type { ClusterPlan } from './machines.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -13,15 +14,17 @@ const FIELDS = {
   Node: 'role image labels extraMounts extraPortMappings kubeadmConfigPatches kubeadmConfigPatchesJSON6902',
   Networking:
     'ipFamily apiServerPort apiServerAddress podSubnet serviceSubnet disableDefaultCNI kubeProxyMode dnsSearch',
+  Mount: 'containerPath hostPath readOnly selinuxRelabel propagation',
   PortMapping: 'containerPort hostPort listenAddress protocol',
 };
-const WITHOUT_EFFECT = /^(runtimeConfig|containerd|extraMounts|apiServerPort|dnsSearch|disableDefaultCNI)|JSON6902$/;
+const WITHOUT_EFFECT = /^(runtimeConfig|containerd|apiServerPort|dnsSearch|disableDefaultCNI)|JSON6902$/;
 const MOST_NODES = 100;
 const NODE_LABELS = /node-labels["']?(?::|\s+value:)\s*["']?([^"'\s]+)/g;
 
 export interface KindConfig {
   readonly name: string;
   readonly plan: ClusterPlan;
+  readonly extras: readonly NodeExtras[];
   /** The settings that the model does not have. */
   readonly ignored: readonly string[];
 }
@@ -30,7 +33,7 @@ const wrong = (text: string): never => {
   throw new OptionsError(text);
 };
 
-/** Throws an `OptionsError` with kind's own message. */
+/** Throws an `OptionsError` with kind's own message, or a `StartError` for a patch. */
 export function readKindConfig(text: string | undefined, givenName?: string, image?: string): KindConfig {
   const ignored = new Set<string>();
   const fieldsOf = (value: unknown, type: keyof typeof FIELDS): Fields => {
@@ -50,6 +53,7 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
   const nodes = listOf(config.nodes).map((node) => fieldsOf(node, 'Node'));
   if (nodes.length > MOST_NODES) wrong(`kind makes at most ${MOST_NODES} nodes here`);
   const machines: MachineSpec[] = [];
+  const extras: NodeExtras[] = [];
   const publishedPorts: Record<string, Record<number, number>> = {};
   for (const node of nodes.length > 0 ? nodes : [{} as Fields]) {
     const role = String(node.role ?? 'control-plane');
@@ -57,7 +61,14 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
     const before = machines.filter((other) => other.role === role).length;
     const host = `${name}-${role}${before === 0 ? '' : before + 1}`;
     const patches = [...listOf(config.kubeadmConfigPatches), ...listOf(node.kubeadmConfigPatches)].map(String);
-    if (patches.some((patch) => !patch.includes('node-labels'))) ignored.add('kubeadmConfigPatches other than labels');
+    const components = componentsIn(patches, ignored);
+    const mounts = listOf(node.extraMounts).map((mount) => {
+      const { hostPath, containerPath } = fieldsOf(mount, 'Mount');
+      return typeof hostPath === 'string' && typeof containerPath === 'string' && containerPath.startsWith('/')
+        ? { hostPath, containerPath }
+        : wrong('each of extraMounts needs a hostPath and an absolute containerPath');
+    });
+    extras.push({ host, mounts, components: role === 'worker' ? {} : components });
     const phase = role === 'control-plane' && before === 0 ? 'InitConfiguration' : 'JoinConfiguration';
     const own = Object.entries(node.labels ?? {}).map(([key, value]) => [key, String(value)]);
     machines.push({ name: host, role, labels: Object.fromEntries([...labelsIn(patches, phase), ...own]) });
@@ -82,7 +93,7 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
   };
   checkOptions(options);
   if (machines.filter(({ role }) => role === 'control-plane').length > 7) wrong('at most 7 control-plane nodes fit');
-  return { name, plan: { options, publishedPorts }, ignored: [...ignored] };
+  return { name, plan: { options, publishedPorts }, extras, ignored: [...ignored] };
 }
 
 function documentOf(text: string): unknown {

@@ -1,4 +1,5 @@
 /** Source: kubernetes-sigs/kind, pkg/cmd/kind and pkg/cluster/internal/create */
+import { StartError } from '../../administration/flags.ts';
 import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
 import { OptionsError } from '../../inputs/setup/options.ts';
 import { adminConfig, SERVER } from '../laptop/credentials.ts';
@@ -20,6 +21,7 @@ import {
   writeKubeconfig,
 } from './cluster.ts';
 import { type KindConfig, readKindConfig } from './kind-config.ts';
+import { applyExtras } from './kind-extras.ts';
 
 const USAGE = `Usage:
   kind create cluster [--name NAME] [--config FILE] [--wait 60s]
@@ -85,14 +87,16 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
   try {
     config = readKindConfig(text, givenName, options.value('image'));
   } catch (error) {
-    if (!(error instanceof OptionsError)) throw error;
+    if (!(error instanceof OptionsError || error instanceof StartError)) throw error;
     return fail(io, FAILED + error.message);
   }
-  const { name, plan, ignored } = config;
+  const { name, plan, extras, ignored } = config;
   const old = yield* currentCluster();
   if (old?.tool === 'kind' && old.name === name)
     return fail(io, `${FAILED}node(s) already exist for a cluster with the name "${name}"`);
   if (ignored.length > 0) io.err(`Orrery ignores ${ignored.join(', ')}.`);
+  if (extras.some(({ mounts }) => mounts.length > 0))
+    io.err('Orrery copies the files of extraMounts to the nodes once; later changes are not shared.');
   const cluster = { tool: 'kind', name } as const;
   yield* replaceCluster(io, cluster, plan, options.value('kubeconfig'));
   const nodes = plan.options.machines ?? [];
@@ -106,6 +110,12 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
   if (!(yield* waitFor(io, DEFAULT_ACCOUNT))) return fail(io, `${FAILED}failed to init node with kubeadm`);
   done('Starting control-plane 🕹️', 'Installing CNI 🔌', 'Installing StorageClass 💾');
   if (!(yield* waitForNodes(io, nodes.length, false))) return fail(io, `${FAILED}failed to join node with kubeadm`);
+  for (const node of extras)
+    if (!(yield* applyExtras(io, node)))
+      return fail(
+        io,
+        `${FAILED}the control plane does not start with kubeadmConfigPatches; crictl logs on ${node.host} says why`,
+      );
   done(controlPlanes > 1 && 'Joining more control-plane nodes 🎮');
   done(nodes.length > controlPlanes && 'Joining worker nodes 🚜');
   if (options.has('wait') && (yield* waitForNodes(io, nodes.length, true)))

@@ -1,9 +1,11 @@
 import { ingressNginx, metalLb } from '../../../model/install-files/add-ons.ts';
+import { namespace, workload } from '../../../model/install-files/builders.ts';
 import { yamlOf } from '../laptop/examples/index.ts';
 import { metricsServerRelease } from '../laptop/examples/metrics-server.ts';
 import { type Run, runCommand } from '../laptop/program.ts';
 import { print } from '../shell/tools/io.ts';
-import type { Io } from '../shell/world.ts';
+import type { Options } from '../shell/tools/options.ts';
+import type { Io, Run as ShellRun } from '../shell/world.ts';
 import { currentCluster, fail, type LocalCluster, noteCluster } from './cluster.ts';
 import { boxed } from './minikube-services.ts';
 
@@ -14,6 +16,7 @@ interface Addon {
 }
 
 const ADDONS = new Map<string, Addon>([
+  ['dashboard', { maintainer: 'Kubernetes', objects: dashboardObjects }],
   ['default-storageclass', { maintainer: 'Kubernetes' }],
   [
     'ingress',
@@ -28,6 +31,44 @@ const ADDONS = new Map<string, Addon>([
 function withoutVerifying(): object[] {
   const text = JSON.stringify(metricsServerRelease());
   return JSON.parse(text.replace('"args":[', '"args":["--kubelet-insecure-tls",'));
+}
+
+const DASHBOARD = 'kubernetes-dashboard';
+
+function dashboardObjects(): object[] {
+  const [metadata, labels] = [{ name: DASHBOARD, namespace: DASHBOARD }, { 'k8s-app': DASHBOARD }];
+  const containers = [
+    { name: DASHBOARD, image: 'docker.io/kubernetesui/dashboard:v2.7.0', ports: [{ containerPort: 9090 }] },
+  ];
+  const spec = { selector: labels, ports: [{ port: 80, targetPort: 9090 }] };
+  return [
+    namespace(DASHBOARD),
+    workload('Deployment', metadata, labels, { containers }),
+    { apiVersion: 'v1', kind: 'Service', metadata, spec },
+  ];
+}
+
+/** Enables the addon and runs a proxy until Ctrl-C. Source: minikube's cmd/minikube/cmd/dashboard.go */
+export function* dashboard(io: Io, options: Options, node: string): ShellRun {
+  if (!(yield* currentCluster())?.addons?.includes('dashboard')) {
+    io.err('🔌  Enabling dashboard ...');
+    const code = yield* setAddon(io, 'dashboard', true, node);
+    if (code !== 0) return code;
+  }
+  io.err('🤔  Verifying dashboard health ...');
+  const { out, code } = yield* runCommand(
+    `kubectl -n ${DASHBOARD} rollout status deployment/${DASHBOARD} --timeout=6m`,
+  );
+  if (code !== 0)
+    return fail(io, `❌  Exiting due to SVC_CHECK_TIMEOUT: dashboard service is not running: ${out.trimEnd()}`, 114);
+  io.err('🚀  Launching proxy ...');
+  const port = Number(options.value('port')) || 40_000 + Math.floor(io.world.random() * 20_000);
+  const url = `http://127.0.0.1:${port}/api/v1/namespaces/${DASHBOARD}/services/http:${DASHBOARD}:/proxy/`;
+  print(io, [options.has('url') ? url : `🎉  Opening ${url} in your default browser...`]);
+  io.err(
+    "This laptop has no browser, and the dashboard's pages are not modelled: Orrery's diagram shows the cluster. Ctrl-C ends the proxy.",
+  );
+  return { script: `kubectl proxy --port=${port} > /dev/null` };
 }
 
 export function* addons(io: Io, [verb, name = '']: readonly string[], cluster: LocalCluster, node: string): Run {

@@ -1,6 +1,6 @@
 /** The two ways from the laptop to a Service of minikube. Source: minikube's pkg/minikube/{service,tunnel} */
 import type { Service } from '../../../model/api/generated/types.ts';
-import { TUNNEL_PORT } from '../laptop/ports.ts';
+import { TUNNEL_PORT, type TunnelRoute } from '../laptop/ports.ts';
 import { next, type Run, request } from '../laptop/program.ts';
 import { print } from '../shell/tools/io.ts';
 import type { Options } from '../shell/tools/options.ts';
@@ -83,7 +83,16 @@ export function* tunnel(io: Io, node: MachineSummary): Run {
     reported = report;
     for (const until = io.world.wallNow + TUNNEL_ROUND_MS; io.world.wallNow < until; ) {
       const event = yield* next(until);
-      if (event.type === 'request') yield { ask: 'respond', to: event.from, reply: { status: 200, text: node.name } };
+      if (event.type !== 'request') continue;
+      const route: TunnelRoute = { node: node.name, addresses: addressesByPort(balanced, node) };
+      yield { ask: 'respond', to: event.from, reply: { status: 200, text: JSON.stringify(route) } };
     }
   }
 }
+
+/** On macOS and Windows the tunnel opens these ports at 127.0.0.1, and most courses are written for that. */
+const addressesByPort = (balanced: readonly Service[], node: MachineSummary): TunnelRoute['addresses'] => ({
+  80: node.internalIP,
+  443: node.internalIP,
+  ...Object.fromEntries(balanced.flatMap(({ spec }) => (spec.ports ?? []).map(({ port }) => [port, spec.clusterIP]))),
+});

@@ -1,5 +1,7 @@
 /** minikube with the docker driver on Linux. Source: kubernetes/minikube, cmd/minikube/cmd */
 import type { MachineSpec } from '../../../model/cluster.ts';
+import { standardClass } from '../../api/local-path-addon.ts';
+import { LOCAL_PATH, MINIKUBE_HOST_PATH } from '../../api/volumes.ts';
 import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
 import { type Run as Calls, request } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
@@ -20,17 +22,17 @@ import {
   writeKubeconfig,
 } from './cluster.ts';
 import type { MachineSummary } from './machines.ts';
-import { addons, setAddon } from './minikube-addons.ts';
+import { addons, dashboard, setAddon } from './minikube-addons.ts';
 import { service, tunnel } from './minikube-services.ts';
 
 const VERSION = 'v1.38.1';
 const USAGE = `Usage:
   minikube start [--nodes N] [-p NAME] | status | stop | delete
-  minikube ip | service NAME [--url] | service list | tunnel
+  minikube ip | service NAME [--url] | service list | tunnel | dashboard
   minikube addons list | enable NAME | disable NAME
   minikube ssh [COMMAND] | kubectl -- ARGS`;
 const VALUED =
-  'p profile n namespace node nodes driver d vm-driver cpus memory addons kubernetes-version container-runtime c cni network-plugin extra-config disk-size';
+  'p profile n namespace node nodes driver d vm-driver cpus memory addons kubernetes-version container-runtime c cni network-plugin extra-config disk-size port';
 /** What changes nothing that the model shows. */
 const HARMLESS = ['p', 'profile', 'n', 'nodes', 'addons', 'driver', 'd', 'vm-driver'];
 const MOST_NODES = 100;
@@ -43,7 +45,6 @@ export function* minikube(argv: readonly string[], io: Io): Run {
   if (verb === 'version') return print(io, [`minikube version: ${VERSION}`]);
   if (verb === 'help' || options.has('help', 'h')) return print(io, [USAGE]);
   if (['image', 'docker-env', 'podman-env', 'cache'].includes(verb)) throw new Failure(NO_BUILDS);
-  if (verb === 'dashboard') throw new Failure('the dashboard is not part of this model: the page shows the cluster.');
   const found = yield* currentCluster();
   const isOwn = found?.tool === 'minikube' && (found.name === profile || options.has('all'));
   if (verb === 'start') return yield* start(io, options, profile, isOwn ? found : undefined);
@@ -83,6 +84,8 @@ export function* minikube(argv: readonly string[], io: Io): Run {
       return yield* addons(io, args, found, first.name);
     case 'service':
       return yield* service(io, options, first.internalIP);
+    case 'dashboard':
+      return yield* dashboard(io, options, first.name);
     case 'tunnel':
       return yield* tunnel(io, first);
     default:
@@ -113,6 +116,7 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
   print(io, ['🔗  Configuring CNI (Container Networking Interface) ...', '🔎  Verifying Kubernetes components...']);
   if (!isUp || !(yield* waitForNodes(io, nodes.length, true)))
     return fail(io, '❌  Exiting due to GUEST_START: the nodes did not become ready', 80);
+  if (!existing) yield* replaceStandardClass(io);
   const enabled = ['storage-provisioner', 'default-storageclass'];
   for (const addon of options.values('addons').flatMap((list) => list.split(',')))
     if ((yield* setAddon(io, addon, true, name)) === 0) enabled.push(addon);
@@ -120,6 +124,15 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
     `🌟  Enabled addons: ${enabled.join(', ')}`,
     `🏄  Done! kubectl is now configured to use "${name}" cluster and "default" namespace by default`,
   ]);
+}
+
+/** minikube's class binds a claim at once, where kind's waits for a pod. */
+function* replaceStandardClass(io: Io): Calls<void> {
+  const path = '/apis/storage.k8s.io/v1/storageclasses';
+  yield* waitFor(io, `${path}/standard`);
+  yield* request({ method: 'DELETE', path: `${path}/standard` });
+  const body = { ...standardClass(LOCAL_PATH), provisioner: MINIKUBE_HOST_PATH, volumeBindingMode: 'Immediate' };
+  yield* request({ method: 'POST', path, body });
 }
 
 const specsOf = (name: string, count: number): MachineSpec[] =>

@@ -55,6 +55,11 @@ export const systemTools: Programs = {
     write(io, path, read(io, operands[0]));
     return 0;
   },
+  'apt-key': (argv, io) => {
+    if (argv[1] !== 'add') throw only('apt-key add');
+    read(io, argv[2]);
+    return print(io, ['OK']);
+  },
   containerd: (argv, io) => {
     if (argv[1] === '--version') return print(io, ['containerd github.com/containerd/containerd/v2 v2.2.0']);
     if (argv[1] !== 'config') throw only('containerd config default and --version; systemctl starts it');

@@ -1,9 +1,39 @@
-import { quoted } from '../shell/state.ts';
-import type { Program } from '../shell/world.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
+import { hostOf } from '../../kernel/types.ts';
+import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
+import { ssh } from '../laptop/programs/ssh.ts';
+import { install } from '../shell/file-system.ts';
+import type { Io } from '../shell/world.ts';
+import { type Arrival, filesOn } from './index.ts';
 import { only } from './tool.ts';
 
 /** Courses that use virtual machines reach them with `vagrant ssh NODE`. */
-export const vagrant: Program = ([, verb, node = '', ...rest]) => {
+export function* vagrant([, verb, node = '', ...rest]: readonly string[], io: Io<TerminalWorld>): Run {
   if (verb !== 'ssh') throw only('vagrant ssh NODE; the machines are running already');
-  return { script: quoted(['ssh', node, ...rest.filter((word) => !/^(-c|--command|--)$/.test(word))]) };
-};
+  yield* shareKubeconfig(io, node);
+  return yield* ssh(['ssh', node, ...rest.filter((word) => !/^(-c|--command|--)$/.test(word))], io);
+}
+
+/** The Vagrantfiles of such courses give kubectl the administrator's credentials on the workers too. */
+function* shareKubeconfig(io: Io<TerminalWorld>, name: string): Run<void> {
+  const host = yield* askMachine(io.world.wallNow, { kind: 'find', name });
+  if (host) yield* askMachine(io.world.wallNow, { kind: 'shareKubeconfig' }, host);
+}
+
+declare module '../laptop/machine-requests.ts' {
+  interface MachineQueries {
+    readonly shareKubeconfig: { readonly asked: object; readonly result: true };
+  }
+}
+
+const KUBECONFIG = '/root/.kube/config';
+
+export function answerShareKubeconfig(_asked: object, { site, message, laptop }: Arrival): true {
+  const host = hostOf(message.to);
+  const files = filesOn(site, host, laptop.files);
+  const configs = [...site.kernel.machines.values()].map(({ config }) => config as MachineConfig);
+  const source = configs.find(({ role, isBare }) => role === 'control-plane' && !isBare);
+  const text = source && filesOn(site, source.name, laptop.files).readFile(KUBECONFIG);
+  if (text && files.readFile(KUBECONFIG) === undefined) install(files, { [KUBECONFIG]: text });
+  return true;
+}

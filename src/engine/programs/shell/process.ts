@@ -1,3 +1,4 @@
+import { withoutDrafts } from '../../kernel/draft.ts';
 import { Failure } from './failure.ts';
 import type { Progress, Recorded, ShellWait } from './state.ts';
 import type { Io, Outcome, Program, Run } from './world.ts';
@@ -52,7 +53,8 @@ function takeTurn({ run, recorder }: Live, before: Progress, reply?: unknown): O
   recorder.recorded = [reply === undefined ? {} : { value: reply }];
   const { done, value } = run.next(reply);
   if (done) return value;
-  const progress = { ...before, turns: [...before.turns, recorder.recorded] };
+  // Frozen, so that storing it does not search all earlier turns for drafts again.
+  const progress = Object.freeze({ ...before, turns: [...before.turns, withoutDrafts(recorder.recorded)] });
   live.set(progress, { run, recorder });
   return { wait: 'ask' in value ? { for: 'call', call: value } : value, progress };
 }

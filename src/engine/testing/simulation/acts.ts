@@ -4,6 +4,7 @@ import type { EtcdCommand } from '../../../model/cluster.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { type Fault, FaultError, type SimulatedCluster, type UsersSpec } from '../../index.ts';
 import type { Body } from '../../kernel/types.ts';
+import { damageFile, restoreFiles } from './files.ts';
 import { canLoseDisk, changeGroup, nextCure } from './members.ts';
 
 /** One thing that a user or an accident does, as plain data. */
@@ -21,6 +22,9 @@ export type RandomAction =
   /** Does what is next so that etcd's group is whole again, if anything is. */
   | { readonly do: 'tend' }
   | { readonly do: 'heal' }
+  /** Changes one line of a node's file, as the number says, and restarts the kubelet. */
+  | { readonly do: 'damage'; readonly node: string; readonly path: string; readonly how: number }
+  | { readonly do: 'restoreFiles' }
   /** Users ask a Service, until they are told to stop. */
   | { readonly do: 'ask'; readonly users: UsersSpec }
   | { readonly do: 'stopAsking' }
@@ -72,6 +76,11 @@ export function perform(cluster: SimulatedCluster, act: RandomAction): readonly 
     case 'heal':
       cluster.heal();
       return [act];
+    case 'damage':
+      damageFile(cluster, act.node, act.path, act.how);
+      return [act];
+    case 'restoreFiles':
+      return restoreFiles(cluster) ? [act] : [];
     case 'wait':
       cluster.advance(act.ms);
       return [act];

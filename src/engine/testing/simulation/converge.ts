@@ -27,6 +27,7 @@ export function converge(
   perform: (act: RandomAction) => void,
 ): string | undefined {
   const healedAt = cluster.now;
+  perform({ do: 'restoreFiles' });
   wait(NOTICED_MS);
   for (let isCalm = false; ; ) {
     const [wrong] = wrongNow(cluster);

@@ -5,12 +5,13 @@ import { hostOf } from '../../kernel/types.ts';
 import type { RandomAction } from './acts.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';
+import { randomDamage } from './files.ts';
 import { randomBalancing, randomUsers } from './requests.ts';
 import { withStorage } from './storage-acts.ts';
 import { randomChange, randomUse } from './workload.ts';
 import { withWorkloads } from './workload-acts.ts';
 
-export type Profile = 'kind' | 'ha' | 'cloud';
+export type Profile = 'kind' | 'ha' | 'cloud' | 'files';
 
 /** A whole run: the cluster, and what is done to it. The seed decides everything. */
 export interface RandomRun {
@@ -29,6 +30,7 @@ const SHAPES: Readonly<Record<Profile, readonly ClusterOptions[]>> = {
     { workers: 0, nodeResources: { cpu: '8' } },
     { workers: 2, controlPlanes: 0 },
   ],
+  files: [{ workers: 2 }, { workers: 1, nodeResources: { cpu: '8' } }],
   cloud: [
     { profile: 'cloud', workers: 2 },
     { profile: 'cloud', workers: 3, controlPlanes: 0, proxyConfig: { mode: 'nftables' } },
@@ -63,7 +65,7 @@ export function planOf(seed: number, profile: Profile, minutes: number): RandomR
   const shapes = SHAPES[profile];
   const options = (dice.chance(FIRST_SHAPE) ? shapes[0] : dice.pick(shapes)) as ClusterOptions;
   const isCloud = profile === 'cloud';
-  const isChanging = dice.chance(CHANGING);
+  const isChanging = dice.chance(CHANGING) && profile !== 'files';
   const parts = partsOf(options, isChanging ? [NEW_MEMBER] : []);
   // With dice of their own: what else is done does not depend on them.
   const users = randomUsers(new Dice(seed, 'users'), parts.asking, isCloud);
@@ -74,10 +76,14 @@ export function planOf(seed: number, profile: Profile, minutes: number): RandomR
     const ms = Math.min(dice.spread(SHORTEST_WAIT_MS, longest), endsAt - at);
     acts.push({ do: 'wait', ms });
     at += ms;
+    // The last command has to be over before the files are put back.
+    if (at >= endsAt && profile === 'files') acts.push({ do: 'wait', ms: 1_000 });
     if (at >= endsAt) break;
     if (isChanging && dice.chance(0.2)) acts.push(randomChange(dice, parts.members.map(hostOf)));
     else if (isCloud && dice.chance(0.2)) acts.push(randomBalancing(dice));
     else if (dice.chance(0.5)) acts.push(...randomUse(dice, parts.workers));
+    else if (profile === 'files')
+      acts.push(dice.chance(0.6) ? randomDamage(dice, parts.workers) : { do: 'restoreFiles' });
     else if (dice.chance(0.88))
       acts.push({
         do: 'fault',

@@ -34,6 +34,10 @@ function commandOf(act: RandomAction): string {
       return 'tend';
     case 'heal':
       return 'heal';
+    case 'damage':
+      return `damage ${act.node} ${act.path} ${act.how}`;
+    case 'restoreFiles':
+      return 'restore-files';
     case 'wait':
       return `run ${act.ms}ms only=none`;
   }

@@ -1,14 +1,14 @@
-import type { ConfigMap, PersistentVolume, Pod } from '../../../../model/api/generated/types.ts';
+import type { ConfigMap, Node, PersistentVolume, Pod } from '../../../../model/api/generated/types.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import { creating, deleting, failureOf } from '../../../api/client/writes.ts';
 import { annotated } from '../../../api/volume-matching.ts';
-import { LOCAL_PATH, LOCAL_PATH_NAMESPACE } from '../../../api/volumes.ts';
+import { LOCAL_PATH, LOCAL_PATH_NAMESPACE, MINIKUBE_HOST_PATH, STORAGE_PROVISIONER } from '../../../api/volumes.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { controllerManager } from '../manager.ts';
 import { failOrder, isToBeDeleted, type Order, takeOrder, volumeOf } from '../volume/provisioning.ts';
-import { isClaimKey, volumesIn } from '../volume/stores.ts';
+import { claimsIn, isClaimKey, volumesIn } from '../volume/stores.ts';
 import { helperPod, rootOn } from './helper-pod.ts';
 
 /** A volume that is being made for an order or, without one, deleted. */
@@ -64,10 +64,21 @@ const provisioner: Controller<{ readonly tasks: Tasks }> = {
 export const definition = controllerManager({ component: provisioner.name, name: provisioner.name }, [provisioner]);
 
 function making(key: string, context: ControllerContext): Task | Outcome {
+  const ofMinikube = minikubeOrder(key, context);
+  if (ofMinikube) return 'claim' in ofMinikube ? { order: ofMinikube, since: context.now } : ofMinikube;
   const order = takeOrder(LOCAL_PATH, key, context);
   if (!('claim' in order)) return order;
   const refusal = refusalOf(order);
   return refusal ? failOrder(order, refusal, context) : { order, since: context.now };
+}
+
+/** On minikube it also does the work of minikube's own provisioner, which makes every folder on the first node. */
+function minikubeOrder(key: string, context: ControllerContext): Order | Outcome | undefined {
+  if (claimsIn(context).get(key)?.metadata.annotations?.[STORAGE_PROVISIONER] !== MINIKUBE_HOST_PATH) return undefined;
+  const nodes = [...context.store<Node>('nodes').values()];
+  const node = nodes.find(({ metadata }) => metadata.labels?.['minikube.k8s.io/primary'] === 'true');
+  const order = node && takeOrder(MINIKUBE_HOST_PATH, key, context);
+  return order && 'claim' in order ? { ...order, node } : order;
 }
 
 function refusalOf({ claim: { spec }, node }: Order): string | undefined {
@@ -80,7 +91,7 @@ function refusalOf({ claim: { spec }, node }: Order): string | undefined {
 
 function removing(key: string, context: ControllerContext): Task | Outcome {
   const volume = volumesIn(context).get(key);
-  if (!volume || !isToBeDeleted(LOCAL_PATH, volume)) return DONE;
+  if (!volume || ![LOCAL_PATH, MINIKUBE_HOST_PATH].some((name) => isToBeDeleted(name, volume))) return DONE;
   // The folder has gone with its node.
   if (!context.store('nodes').has(volume.metadata.annotations?.[NODE_OF_VOLUME] ?? ''))
     return { calls: [deleting(volume)] };
@@ -100,9 +111,18 @@ function sendHelper(tasks: Tasks, key: string, settings: ConfigMap, context: Con
 
 function plannedVolume(order: Order, settings: ConfigMap): PersistentVolume | undefined {
   const { name: node = '', labels } = order.node?.metadata ?? {};
+  const { namespace, name } = order.claim.metadata;
+  if (order.storageClass.provisioner === MINIKUBE_HOST_PATH) {
+    // Source: minikube's pkg/storage/storage_provisioner.go. Its volumes are tied to no node.
+    const hostPath = { path: `/tmp/hostpath-provisioner/${namespace}/${name}` };
+    const {
+      spec: { nodeAffinity: _none, ...spec },
+      ...volume
+    } = volumeOf(order, { hostPath }, HOSTNAME, node);
+    return annotated({ ...volume, spec }, { [NODE_OF_VOLUME]: node });
+  }
   const root = rootOn(node, settings);
   if (root === undefined) return undefined;
-  const { namespace, name } = order.claim.metadata;
   const hostPath = { path: `${root}/${order.name}_${namespace}_${name}`, type: 'DirectoryOrCreate' } as const;
   return annotated(volumeOf(order, { hostPath }, HOSTNAME, labels?.[HOSTNAME] ?? node), { [NODE_OF_VOLUME]: node });
 }

@@ -4,9 +4,13 @@ import { METRICS_SERVER_RELEASE, metricsServerRelease } from './metrics-server.t
 import { PODS } from './pods.ts';
 
 type Manifest = () => readonly object[];
+/** It gets the groups of the pattern that the address has matched. */
+type Text = (...groups: string[]) => string;
 
 const added: Record<string, Manifest> = {};
-const standIns: (readonly [address: RegExp, manifest: Manifest])[] = [[METRICS_SERVER_RELEASE, metricsServerRelease]];
+const standIns: (readonly [address: RegExp, content: Manifest | Text])[] = [
+  [METRICS_SERVER_RELEASE, metricsServerRelease],
+];
 let texts: ReadonlyMap<string, string> | undefined;
 
 export const yamlOf = (objects: readonly object[]): string => objects.map((one) => goYaml(one)).join('---\n');
@@ -31,8 +35,9 @@ export function addStandIns(more: typeof standIns): void {
   standIns.push(...more);
 }
 
-/** Our own version of an install file whose server does not let web pages read it. */
+/** Our own version of an install file, a key or a program whose server does not let web pages read it. */
 export function standInFor(url: string): string | undefined {
-  const manifest = standIns.find(([address]) => address.test(url))?.[1];
-  return manifest && yamlOf(manifest());
+  const [address, content] = standIns.find(([one]) => one.test(url)) ?? [];
+  const made = content?.(...(address?.exec(url)?.slice(1) ?? []));
+  return typeof made === 'object' ? yamlOf(made) : made;
 }

@@ -5,6 +5,7 @@ import { networkTools } from '../../shell/tools/network.ts';
 import { CLEAR } from '../../shell/tools/watch.ts';
 import type { Program, Programs } from '../../shell/world.ts';
 import { editor } from './editor.ts';
+import { git } from './git.ts';
 import { docker, NO_BUILDS, ssh } from './ssh.ts';
 import { fromTerminal } from './transfer.ts';
 
@@ -55,7 +56,7 @@ export const PROGRAMS: Programs = {
   docker,
   emacs: editor,
   help: says(HELP),
-  git: says('not part of this model: kubectl apply -f URL and curl -O URL fetch single files.', 127),
+  git,
   kind: onLaptop,
   minikube: onLaptop,
   nano: editor,

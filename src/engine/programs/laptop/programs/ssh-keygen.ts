@@ -3,24 +3,26 @@ import { print, write } from '../../shell/tools/io.ts';
 import { readOptions } from '../../shell/tools/options.ts';
 import type { Io } from '../../shell/world.ts';
 import { NO_KEY, pem } from '../credentials.ts';
+import { nextOrLine, type Run } from '../program.ts';
 
 /** Makes the two files of a key pair, which people put into Secrets. They hold no key. */
-export function sshKeygen(argv: readonly string[], io: Io): number {
+export function* sshKeygen(argv: readonly string[], io: Io): Run {
   const { value, has } = readOptions(argv, 'b t f N C m');
+  const say = (...lines: string[]): number => print(io, has('q') ? [] : lines);
+  function* ask(question: string): Run<string> {
+    if (io.isPiped || !io.world.hasOpenInput) return '';
+    io.out(question);
+    const event = yield* nextOrLine();
+    return event.type === 'line' ? (event.text ?? '').trim() : '';
+  }
   const type = value('t') ?? 'ed25519';
-  const file = value('f') ?? `${io.get('HOME')}/.ssh/id_${type}`;
-  if (!has('f')) io.world.makeDirectory(io.path(`${file}/..`));
+  const usual = `${io.get('HOME')}/.ssh/id_${type}`;
+  say(`Generating public/private ${type} key pair.`);
+  const file = value('f') ?? ((yield* ask(`Enter file in which to save the key (${usual}): `)) || usual);
+  if (file === usual) io.world.makeDirectory(io.path(`${file}/..`));
   write(io, file, pem('OPENSSH PRIVATE KEY', NO_KEY));
   io.world.change(io.path(file), { mode: 0o600 });
-  write(
-    io,
-    `${file}.pub`,
-    `ssh-${type} ${encodeBase64(NO_KEY)} ${value('C') ?? `${io.get('USER') ?? 'root'}@${io.world.hostname}`}\n`,
-  );
-  const said = [
-    `Generating public/private ${type} key pair.`,
-    `Your identification has been saved in ${file}`,
-    `Your public key has been saved in ${file}.pub`,
-  ];
-  return print(io, has('q') ? [] : said);
+  const comment = value('C') ?? `${io.get('USER') ?? 'root'}@${io.world.hostname}`;
+  write(io, `${file}.pub`, `ssh-${type} ${encodeBase64(NO_KEY)} ${comment}\n`);
+  return say(`Your identification has been saved in ${file}`, `Your public key has been saved in ${file}.pub`);
 }

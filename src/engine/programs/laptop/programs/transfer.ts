@@ -15,7 +15,7 @@ import { pause } from '../../shell/tools/basics.ts';
 import type { Io, Network, Run as Waiting } from '../../shell/world.ts';
 import { isApiServer, userIn } from '../credentials.ts';
 import { download, NOT_FETCHED, type Output } from '../http.ts';
-import { TUNNEL_PORT } from '../ports.ts';
+import { TUNNEL_PORT, type TunnelRoute } from '../ports.ts';
 import {
   askMachine,
   type Identity,
@@ -65,14 +65,20 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
     const answer = yield* download(invocation, `https://${place}${url.path}`);
     return answer.status === 0 ? { failure: 'empty', why: NOT_FETCHED } : answer;
   }
-  if (/^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address)) {
+  const isLocal = /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address);
+  if (isLocal) {
     const reply = (yield { ask: 'dial', port, request: asked }) as PortReply | undefined;
     if (reply !== undefined) return 'relayAs' in reply ? yield* askApi(invocation, asked, reply.relayAs) : reply;
   }
-  const mayTunnel = host === undefined && address.startsWith('10.96.');
+  const mayTunnel = host === undefined && (isLocal || address.startsWith('10.96.'));
   const tunnel = mayTunnel ? ((yield { ask: 'dial', port: TUNNEL_PORT, request: asked }) as PortReply) : undefined;
-  const from = tunnel && 'text' in tunnel ? tunnel.text : host;
-  const reply = (yield* askMachine(invocation.now(), { kind: 'network', question }, from)) as HttpReply | undefined;
+  const route = tunnel && 'text' in tunnel ? (JSON.parse(tunnel.text) as TunnelRoute) : undefined;
+  const target = route && (isLocal ? route.addresses[port] : address);
+  const query = {
+    kind: 'network',
+    question: target ? { ...question, url: { ...url, host: target } } : question,
+  } as const;
+  const reply = (yield* askMachine(invocation.now(), query, target ? route.node : host)) as HttpReply | undefined;
   if (reply && 'status' in reply && reply.headers?.[API_SERVER_AT] && asked.method !== CONNECT_ONLY)
     return question.isTrusting ? yield* askApi(invocation, asked, identity) : UNTRUSTED;
   return reply ?? { failure: 'silence' };

@@ -29,10 +29,11 @@ function gzip(argv: readonly string[], io: Io): number {
 export type Entry = readonly [name: string, text: string];
 
 function tar([name = '', first = '', ...rest]: readonly string[], io: Io): number {
-  const { operands, has, value } = readOptions(
-    [name, first.replace(/^(?!-)/, '-'), ...rest],
-    'f C file directory exclude',
-  );
+  // Without a dash, the values of the letters follow in their order: `tar Cxf DIRECTORY FILE`.
+  const flags = first.startsWith('-')
+    ? [first]
+    : [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0)]);
+  const { operands, has, value } = readOptions([name, ...flags, ...rest], 'f C file directory exclude');
   const file = value('f', 'file') ?? '-';
   const inside: Io = {
     ...io,

@@ -1,0 +1,75 @@
+/** What kind's `extraMounts` and `kubeadmConfigPatches` put on the nodes. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { goYaml } from '../../../model/api/go-yaml.ts';
+import { type ComponentExtras, EXTRAS_SHAPE, SECTIONS, withExtras } from '../../administration/component-extras.ts';
+import { checkShape, documentsIn, type Fields } from '../../administration/documents.ts';
+import { isRecord } from '../../api/scalars.ts';
+import { askMachine, type Run } from '../laptop/program.ts';
+import { tree } from '../shell/tools/io.ts';
+import type { Io } from '../shell/world.ts';
+import { waitFor } from './cluster.ts';
+
+export interface NodeExtras {
+  readonly host: string;
+  readonly mounts: readonly { readonly hostPath: string; readonly containerPath: string }[];
+  /** By the name of a static pod. */
+  readonly components: Readonly<Record<string, ComponentExtras>>;
+}
+
+/** Adds to `ignored` what the patches say beyond flags, volumes and labels. Throws a `StartError`. */
+export function componentsIn(patches: readonly string[], ignored: Set<string>): NodeExtras['components'] {
+  const components: Record<string, ComponentExtras> = {};
+  for (const patch of patches) {
+    const { kind, apiVersion: _version, metadata: _name, ...fields } = documentsIn(patch)[0] ?? {};
+    if (kind !== 'ClusterConfiguration') {
+      if (!patch.includes('node-labels')) ignored.add(`the patch of ${kind}`);
+      continue;
+    }
+    for (const [section, given] of Object.entries(fields)) {
+      const [component] = Object.entries(SECTIONS).find(([, one]) => one === section) ?? [];
+      const extras = withListedArguments(given);
+      const unknown = component ? checkShape(extras, EXTRAS_SHAPE, kind, section) : [section];
+      for (const path of unknown) ignored.add(`${path} of the ClusterConfiguration`);
+      if (component) components[component] = { ...components[component], ...(extras as ComponentExtras) };
+    }
+  }
+  return components;
+}
+
+/** Before kubeadm's v1beta4, `extraArgs` was a map. */
+function withListedArguments(section: unknown): unknown {
+  const { extraArgs } = Object(section) as Fields;
+  if (!isRecord(extraArgs)) return section;
+  const listed = Object.entries(extraArgs).map(([name, value]) => ({ name, value: String(value) }));
+  return { ...(section as Fields), extraArgs: listed };
+}
+
+/** Copies the mounts and rewrites the manifests. False if a part of the control plane does not come back. */
+export function* applyExtras(io: Io, { host, mounts, components }: NodeExtras): Run<boolean> {
+  const files: Record<string, string> = {};
+  for (const { hostPath, containerPath } of mounts) {
+    const root = io.path(hostPath);
+    // Docker makes a directory that is missing.
+    if (io.world.readFile(root) === undefined) io.world.makeDirectory(root);
+    for (const path of io.world.list(root) || io.world.readFile(root) !== undefined ? tree(io, root) : []) {
+      const text = io.world.readFile(path);
+      files[`${containerPath}${path.slice(root.length)}${text === undefined ? '/' : ''}`] = text ?? '';
+    }
+  }
+  for (const [component, extras] of Object.entries(components)) {
+    const path = `/etc/kubernetes/manifests/${component}.yaml`;
+    const read = yield* askMachine(io.world.wallNow, { kind: 'scp', path }, host);
+    const [pod] = documentsIn((typeof read === 'object' && read['']) || '');
+    if (pod) files[path] = goYaml(withExtras(pod as unknown as Pod, extras));
+  }
+  const below = Object.entries(files).map(([path, text]) => [path.replace(/\/+/g, '/').replace(/^\//, ''), text]);
+  const put = { name: '', files: Object.fromEntries(below) };
+  if (below.length > 0) yield* askMachine(io.world.wallNow, { kind: 'scp', path: '/', put }, host);
+  for (const [component, { extraArgs = [] }] of Object.entries(components)) {
+    const isBack = ({ spec, status }: Pod): boolean =>
+      status?.containerStatuses?.[0]?.ready === true &&
+      extraArgs.every(({ name, value }) => spec.containers[0]?.command?.includes(`--${name}=${value}`));
+    if (!(yield* waitFor(io, `/api/v1/namespaces/kube-system/pods/${component}-${host}`, isBack))) return false;
+  }
+  return true;
+}
