@@ -5,7 +5,7 @@
 // seed that fails is told at once, and when all are played the first ones that failed are made small and printed as
 // transcripts. The last line is the result as JSON; `--out` has it once a minute too. See docs/simulation.md.
 import { type ChildProcess, fork } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -78,7 +78,7 @@ async function simulate(): Promise<void> {
   // All processes run the same, also when the engine is built anew meanwhile.
   const folder = mkdtempSync(join(tmpdir(), 'orrery-sim-'));
   const program = join(folder, 'sim.mjs');
-  copyFileSync(fileURLToPath(import.meta.url), program);
+  cpSync(fileURLToPath(new URL('.', import.meta.url)), folder, { recursive: true });
   let next = from;
   const takePart = (): Part | undefined => {
     const count = Math.min(SEEDS_AT_ONCE, from + seeds - next);

@@ -5,8 +5,7 @@ import type { Plugins } from '../components/apiserver/admission/index.ts';
 import type { Plugin } from '../components/apiserver/admission/plugin.ts';
 import { spokenName } from '../components/apiserver/server.ts';
 import type { ApiServerConfig } from '../components/apiserver/state.ts';
-import type { AdministeredConfig } from './launch/api-server.ts';
-import { withPodSecurityConfig } from './pod-security-config.ts';
+import { type PodSecurityConfig, withPodSecurityConfig } from './pod-security-config.ts';
 
 const words = (text: string): string[] => text.split(/\s+/);
 
@@ -98,7 +97,7 @@ const withSeconds = (usual: Plugin, seconds: Readonly<Record<string, number>>): 
 
 export function admissionPlugins(config: ApiServerConfig, usual: Plugins, isMutating: boolean): Plugins {
   const { disabledPlugins = [], enabledPlugins = [], tolerationSeconds = {} } = config;
-  const { podSecurity } = config as AdministeredConfig;
+  const { podSecurity } = config as { podSecurity?: PodSecurityConfig };
   const configured = (name: string, plugin: Plugin): Plugin => {
     if (name === 'DefaultTolerationSeconds') return withSeconds(plugin, tolerationSeconds);
     return name === 'PodSecurity' && podSecurity ? withPodSecurityConfig(plugin, podSecurity) : plugin;

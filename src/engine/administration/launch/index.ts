@@ -116,5 +116,6 @@ function networkAddOn(runtime: ContainerdState, container: Container): Launched 
     outcome: "kindnet stands in for it, and gives pods the addresses of the node's podCIDR",
   };
   const program = { ...serves(launchOf(runtime, container)), component: 'kindnet', onTerm: 0, assumption };
-  return { program, config: { user: token.startsWith('system:') ? token : userIn(token, undefined) } };
+  const user = token.startsWith('system:') ? token : userIn(token, undefined);
+  return { program, config: { user, hasOwnRanges: !container.config.image.includes('flannel') } };
 }

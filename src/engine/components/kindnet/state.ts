@@ -11,6 +11,8 @@ export interface KindnetConfig {
   readonly ownNodeOnly?: boolean;
   /** The service account of another network add-on that it stands in for. */
   readonly user?: string;
+  /** That add-on hands out addresses itself, so that a node needs no podCIDR. */
+  readonly hasOwnRanges?: boolean;
 }
 
 /** kindnetd: tells the container runtime which addresses this node's pods get, and the kernel the ways to other nodes' pods. */
@@ -18,6 +20,7 @@ export interface KindnetState {
   readonly client: ClientState;
   readonly nodeName: string;
   readonly ownNodeOnly: boolean;
+  readonly hasOwnRanges?: boolean;
   podCIDR: string;
   /** What is known of other nodes, by their pods' addresses as `10.244.1.`. */
   readonly routes: Table<NodeRoute>;
@@ -30,7 +33,8 @@ export interface KindnetState {
 const newNodes = defineTable<KubernetesObject>('kindnet/nodes');
 const newRoutes = defineTable<NodeRoute>('kindnet/routes');
 
-export function createKindnet({ server, nodeName, ownNodeOnly = false, user }: KindnetConfig): KindnetState {
+export function createKindnet(config: KindnetConfig): KindnetState {
+  const { server, nodeName, ownNodeOnly = false, user, hasOwnRanges } = config;
   const own = ownNodeOnly && { query: { fieldSelector: `metadata.name=${nodeName}` } };
   const client = newClient(server, user ?? 'system:serviceaccount:kube-system:kindnet', 'kindnetd', {
     nodes: { path: '/api/v1/nodes', ...own, table: newNodes },
@@ -39,6 +43,7 @@ export function createKindnet({ server, nodeName, ownNodeOnly = false, user }: K
     client,
     nodeName,
     ownNodeOnly,
+    ...(hasOwnRanges && { hasOwnRanges }),
     podCIDR: '',
     routes: newRoutes(),
     fresh: [],

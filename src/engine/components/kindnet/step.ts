@@ -29,7 +29,7 @@ export const step: Step<KindnetState, Body> = (state, message, env) => {
   const routes = [...state.fresh];
   const isSet = routes.length > 0;
   for (const { type, object } of received.deltas) {
-    const node = object as unknown as Node;
+    const node = state.hasOwnRanges ? withRange(object as unknown as Node) : (object as unknown as Node);
     const podCIDR = node.spec?.podCIDR ?? '';
     if (type === 'delete') continue;
     if (node.metadata.name !== state.nodeName) routes.push(...newRoute(state, routeTo(node)));
@@ -50,6 +50,13 @@ export const step: Step<KindnetState, Body> = (state, message, env) => {
   }
   return effects;
 };
+
+/** A range for a node that has no podCIDR, by the last number of its address. */
+function withRange(node: Node): Node {
+  const address = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+  if (node.spec?.podCIDR || !address) return node;
+  return { ...node, spec: { ...node.spec, podCIDR: `10.244.${address.split('.')[3]}.0/24` } };
+}
 
 function replaceRoutes(routes: readonly NodeRoute[], env: Env): Effect[] {
   const body: ReplaceRoutes = { type: 'replaceRoutes', routes };

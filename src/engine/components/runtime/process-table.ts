@@ -21,8 +21,12 @@ export function processTable(state: ContainerdState, container: Container): Seen
   return [...running.filter(({ config }) => config.name === seesProcessesOf), container].flatMap(processesIn);
 }
 
+/** nginx gives its first process a title. */
+const titled = (argv: readonly string[]): readonly string[] =>
+  argv[0] === 'nginx' ? ['nginx: master process', ...argv] : argv;
+
 function processesIn({ id, program, processes = [], config }: Container, place: number): SeenProcess[] {
-  const own = { pid: 1, argv: program.isUnknown && config.command.length === 0 ? [] : program.argv };
+  const own = { pid: 1, argv: program.isUnknown && config.command.length === 0 ? [] : titled(program.argv) };
   const all = processes.some(({ pid }) => pid === 1) ? processes : [own, ...processes];
   const uid = config.security?.uid ?? 0;
   return all.map(({ pid, argv }) => ({ pid: place * PIDS_A_CONTAINER + pid, argv, uid, containerId: id, ownPid: pid }));

@@ -56,7 +56,7 @@ export function restoreFiles(cluster: SimulatedCluster): boolean {
   const repairs = nodes.flatMap((node) => {
     const moves = [...KUBELET_FILES, ...CONTROL_PLANE_FILES]
       .filter((path) => cluster.nodeFile(backupOf(path), { node }) !== undefined)
-      .map((path) => `cat ${backupOf(path)} > ${path}; rm ${backupOf(path)}`);
+      .map((path) => `[ -e ${backupOf(path)} ] && cat ${backupOf(path)} > ${path}; rm -f ${backupOf(path)}`);
     return moves.length === 0 ? [] : { node, script: `${moves.join('; ')}; ${RESTART}` };
   });
   for (const { node, script } of repairs) cluster.submitTyped(node, `ssh ${node} '${script}'\n`);

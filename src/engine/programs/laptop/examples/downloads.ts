@@ -1,5 +1,4 @@
 /** What guides download to prepare a machine. The machines have these programs already, so the files are placeholders. */
-import { KUBERNETES_VERSION } from '../../../components/kubeadm/manifests.ts';
 import { packed } from '../../shell/tools/archives.ts';
 import { NO_KEY, pem } from '../credentials.ts';
 
@@ -21,7 +20,7 @@ export const DOWNLOADS: readonly (readonly [RegExp, (...groups: string[]) => str
     /^https:\/\/github\.com\/containernetworking\/plugins\/releases\/download\/(v[\d.]+)\/cni-plugins-[\w.-]+\.tgz$/,
     (version = '') => archive('.', 'bridge host-local loopback portmap ptp', version),
   ],
-  [/^https:\/\/dl\.k8s\.io\/release\/stable\.txt$/, () => KUBERNETES_VERSION],
+  [/^https:\/\/dl\.k8s\.io\/release\/stable\.txt$/, () => 'v1.35.6'],
   [
     /^https:\/\/dl\.k8s\.io\/(?:release\/)?(v1\.35\.[0-7])\/bin\/linux\/\w+\/(kubectl|kubeadm|kubelet)$/,
     (version = '', name = '') => program(name, version),

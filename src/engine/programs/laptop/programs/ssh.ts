@@ -21,7 +21,9 @@ export function* ssh([, ...args]: readonly string[], io: Io): Run {
     .join(' ')
     .replace(/^-- |^(\/bin\/)?(ba)?sh$/, '');
   if (command === '' && !io.isPiped) return (yield { ask: 'login', host }) as number;
-  const { out, code } = yield* runCommand(command || io.input(), host);
+  const input = io.isPiped ? io.input() : '';
+  const fed = input === '' ? command : `${quoted(['printf', '%s', input])} | {\n${command}\n}`;
+  const { out, code } = yield* runCommand(command ? fed : input, host);
   io.out(out);
   return code;
 }

@@ -52,7 +52,7 @@ function ps(argv: readonly string[], io: Io): number {
 
 function pidsOf(tool: string, pattern: string, isWholeLine: boolean, io: Io): number[] {
   const fits = ({ argv }: Process): boolean => {
-    const name = baseName(argv[0] ?? '');
+    const name = baseName(argv[0] ?? '').replace(/:.*/, '');
     return tool === 'pgrep' || tool === 'pkill'
       ? regex(pattern).test(isWholeLine ? argv.join(' ') : name)
       : name === pattern;
