@@ -45,6 +45,16 @@ const controller = (component: string, program: string, ...ports: number[]): Row
   ...{ ...GO, sizeMB: 30, memoryMiB: 40, onTerm: 0, user: '65532' },
   ...{ entrypoint: [program], component, ports, routes: HEALTH },
 });
+const MULTITOOL: Row = {
+  ...NGINX,
+  system: 'alpine',
+  sizeMB: 16,
+  versions: '',
+  http: undefined,
+  tools: ['bash', 'curl', 'dig'],
+  routes: [{ body: 'Network MultiTool (with NGINX) - {hostname} - {ip}\n' }],
+};
+const QUOTES: Row = { sizeMB: 60, tools: ['curl'], cmd: ['quotes'], ports: [5000] };
 const NGINX_GATEWAY = controller('nginx-gateway', '/usr/bin/gateway', 8081, 8443, 9113);
 const NGINX_PROXY: Row = { sizeMB: 30, user: '101', entrypoint: ['/agent/start'], ports: [8081, 9113], isProxy: true };
 
@@ -62,6 +72,11 @@ const ROWS: Record<string, Row> = {
     ports: [8080],
     routes: [{ path: '/', body: '<html><body><h1>It works!</h1></body></html>\n' }],
   },
+  'praqma/network-multitool': MULTITOOL,
+  'wbitt/network-multitool': MULTITOOL,
+  'ghcr.io/eficode-academy/network-multitool': MULTITOOL,
+  'ghcr.io/eficode-academy/quotes-flask-frontend': { ...QUOTES, routes: [{ body: '<h1>Programming Quotes</h1>\n' }] },
+  'ghcr.io/eficode-academy/quotes-flask-backend': { ...QUOTES, routes: [{ body: 'Hello from the backend!' }] },
   'bmuschko/nodejs-hello-world': { sizeMB: 50, cmd: ['node'], ports: [3000], routes: [{ body: 'Hello World\n' }] },
   'bmuschko/web-app': {
     sizeMB: 50,

@@ -21,8 +21,8 @@ varnish vault websphere-liberty wordpress xwiki yourls znc zookeeper`),
 );
 
 /** How people name what is meant not to be there. */
-const MEANT_TO_FAIL = /does-?n[o']?t-?exist|non-?exist|not-?(exist|found)|no-?such/i;
-const BAD_TAG = /^(bad|wrong|not-an?|invalid|missing|typo|sometag|lastest|lates|latests|latestt|latets|latst)\b/;
+const MEANT_TO_FAIL = /does-?n[o']?t-?exist|non-?exist|not-?(exist|found|a-version)|no-?such/i;
+const BAD_TAG = /^(bad|wrong|invalid|missing|typo|sometag|lastest|lates|latests|latestt|latets|latst)\b/;
 /** Beginnings of the tags of official images that are no version. */
 const TAG_WORDS =
   /^(latest|stable|mainline|edge|alpine|slim|bookworm|trixie|forky|bullseye|buster|jessie|stretch|jammy|noble|focal|bionic|glibc|musl|uclibc|apache|fpm|cli|php|perl|otel|lts|oracle|oraclelinux|debian|innovation|management|ubi|linux|threaded|devel|rc|beta|unstable)[\d.]*(-|$)/;

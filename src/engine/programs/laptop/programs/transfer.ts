@@ -60,6 +60,10 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
     return { status: 200, text: '', headers: STAND_IN };
   const identity = { user: userIn(asked.headers.authorization?.replace(/^Bearer\s*/, ''), certificate) };
   if (isApiServer(originOf(url))) return yield* askApi(invocation, asked, identity);
+  if (host !== undefined && url.scheme === 'https' && port === 6443 && question.isTrusting) {
+    const found = yield* askMachine(invocation.now(), { kind: 'apiServer', name: address }, host);
+    if (found === 'server') return yield* askApi(invocation, asked, identity);
+  }
   if (isOutside(url)) {
     const place = port === 80 || port === 443 ? address : `${address}:${port}`;
     const answer = yield* download(invocation, `https://${place}${url.path}`);
