@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { getPriority, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Options } from './options.ts';
@@ -110,6 +111,8 @@ export class TestProcess {
       client.isUsable = false;
       client.hear();
     });
+    // The one server must not wait for the processor behind its many clients.
+    if (child.pid !== undefined) setPriority(child.pid, Math.min(19, getPriority() + 5));
     client.child = child;
     process.setMaxListeners(0).on('exit', client.stop);
     return client;
