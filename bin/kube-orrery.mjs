@@ -53,6 +53,7 @@ async function openPage(options) {
 
 async function serveCluster({ seed = 1, profile, workers, speed = 1 }) {
   const { createClusterToday, openApi, runHeadless } = await load('headless');
+  const api = await listening(openApi, 'port');
   let cluster;
   try {
     cluster = createClusterToday({ seed, profile, workers });
@@ -60,7 +61,6 @@ async function serveCluster({ seed = 1, profile, workers, speed = 1 }) {
     stop(error.message, 2);
   }
   cluster.outlive(({ address, error }) => console.error(`The model of ${address} failed, and starts again: ${error}`));
-  const api = await listening(openApi, 'port');
   runHeadless(cluster, api.board, speed);
   // Standard output has only what a script can evaluate.
   console.error(`A cluster is at ${api.url}; Ctrl-C ends it.`);

@@ -13,6 +13,7 @@ interface Chunk {
 const CHUNK = 1024;
 const WHOLE_CHUNKS = Math.ceil(MAX_HISTORY / CHUNK);
 const MAX_CHUNKS = Math.floor(MAX_CAUSES / CHUNK);
+const SHORT_CHUNKS = 4;
 /** The longest chain of periodic messages that is kept as the cause of a non-periodic one. */
 const MAX_ROOTS_AT_ONCE = 40;
 
@@ -38,6 +39,8 @@ export class MessageLog {
   atHand: Message | undefined;
   /** Somebody observes the cluster, and may ask about any message. */
   keepsFloods = false;
+  /** Nobody will ask for causes, so only the last few thousand messages are kept. */
+  isShort = false;
   /** Non-periodic messages since the last act or pause, and when the newest was sent. */
   private inARow = 0;
   private newestAt = 0;
@@ -135,6 +138,7 @@ export class MessageLog {
     const isBefore = ({ id }: Message): boolean => id < newest;
     copy.lighten = log.lighten;
     copy.keepsFloods = log.keepsFloods;
+    copy.isShort = log.isShort;
     copy.acts = log.acts.filter(isBefore);
     for (const chunk of log.chunks) {
       const { news, light } = chunk;
@@ -160,7 +164,7 @@ export class MessageLog {
     this.chunks.push({ news: [first], light: false });
     const old = this.chunks[this.chunks.length - 1 - WHOLE_CHUNKS];
     if (old !== undefined && !old.light) this.makeLight(old, first.sentAt);
-    if (this.chunks.length <= MAX_CHUNKS) return;
+    if (this.chunks.length <= (this.isShort ? SHORT_CHUNKS : MAX_CHUNKS)) return;
     this.chunks.shift();
     const oldest = this.chunks[0]?.news[0] as Message;
     for (const kept of [this.roots, this.also]) {

@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import { EPOCH_SECONDS, setEpoch } from '../../engine/api/time.ts';
 import { createCluster, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts/all.ts';
@@ -15,11 +16,19 @@ const BUSY_MS = 5;
 const REST_MS = 500;
 /** Processor time after which clients are heard again, however far behind the cluster is. */
 const BUDGET_MS = 50;
+/** A cluster that has fallen behind on a busy computer catches up, or its clock would stay wrong. More is given up. */
+const MOST_BEHIND_MS = 600_000;
 
-/** A cluster whose clock agrees with this computer's, so that clients compute the right ages. There can be only one. */
+/**
+ * The cluster of `serve`. Its clock agrees with this computer's, so that clients compute the right ages, and it keeps
+ * nothing for a page to look at. There can be only one.
+ */
 export function createClusterToday(options: Parameters<typeof createCluster>[0]): SimulatedCluster {
   setEpoch(Math.floor(Date.now() / 1000));
+  // V8 would let garbage grow to three times what is in use before it collects it.
+  setFlagsFromString('--heap-growing-percent=50');
   const cluster = createCluster(options);
+  cluster.kernel.log.isShort = true;
   cluster.advanceTo(Math.max(cluster.now, Date.now() - EPOCH_SECONDS * 1000));
   return cluster;
 }
@@ -30,11 +39,17 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
   const calls = new Map<number, number>();
   const waiting = new Set<number>();
   let isStopped = false;
-  const ticker = new Ticker(clock, (realMs) => {
+  let lastAt = clock.now();
+  let behindMs = 0;
+  const ticker = new Ticker(clock, () => {
     if (isStopped) return undefined;
-    const deadline = clock.now() + BUDGET_MS;
-    cluster.advanceTo(cluster.now + realMs * speed, () => clock.now() > deadline);
-    const nextAt = waiting.size > 0 ? 0 : (cluster.kernel.agenda.nextPendingAt() ?? Number.POSITIVE_INFINITY);
+    const [now, before] = [clock.now(), cluster.now];
+    behindMs = Math.min(behindMs + (now - lastAt) * speed, MOST_BEHIND_MS);
+    lastAt = now;
+    cluster.advanceTo(before + Math.max(0, behindMs), () => clock.now() > now + BUDGET_MS);
+    behindMs -= cluster.now - before;
+    const nextAt =
+      waiting.size > 0 || behindMs > BUSY_MS ? 0 : (cluster.kernel.agenda.nextPendingAt() ?? Number.POSITIVE_INFINITY);
     return Math.max(BUSY_MS, Math.min(REST_MS, nextAt - cluster.now) / Math.max(1, speed));
   });
   const tell = (id: number, piece: Piece): void => {

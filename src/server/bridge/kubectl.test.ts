@@ -128,6 +128,14 @@ describe.skipIf(!hasKubectl)('a real kubectl, 1.31 or newer, where one is instal
     });
   });
 
+  it("the end of an attached client's input leaves a container's open", async () => {
+    const container = '{name: c, image: busybox, stdin: true, command: [sh, -c, "cat; echo closed"]}';
+    served.apply(`{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {containers: [${container}]}}`);
+    served.advance(15_000);
+    expect((await run('echo line | kubectl attach -i -q reader')).status).toBe(0);
+    expect((await run('kubectl logs reader')).text).toBe('line\n\n');
+  });
+
   it.each(['true', 'false'])('forwards a port, with WebSockets: %s', async (overWebSocket) => {
     served.apply('{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {containers: [{name: c, image: nginx}]}}');
     served.advance(15_000);

@@ -180,6 +180,8 @@ export interface ContainerConfig {
   readonly hash: string;
   /** Somebody may type for its process; `once`: until the first one hangs up. */
   readonly stdin?: 'open' | 'once';
+  /** Its input is no terminal. */
+  readonly isPipe?: true;
   /** The container whose process namespace it is in, `*` for the pod's. */
   readonly seesProcessesOf?: string;
   /** Variables that stand in files of the node. Not in CRI. */

@@ -108,7 +108,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     terminationMessagePath: container.terminationMessagePath ?? '/dev/termination-log',
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
     hash: hashOf(container),
-    ...(stdin && { stdin: stdinOnce ? 'once' : 'open' }),
+    ...(stdin && { stdin: stdinOnce ? 'once' : 'open', ...(!container.tty && { isPipe: true }) }),
     ...(isTask(pod, container) && { isTask: true, ...(initContainersOf(pod).includes(container) && { isInit: true }) }),
     ...(storageBytes !== undefined && { storageBytes }),
     ...(seesProcessesOf && { seesProcessesOf }),

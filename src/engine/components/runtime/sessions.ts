@@ -65,6 +65,11 @@ export function takeInput(state: ContainerdState, input: StreamInput, env: Env):
   else state.followers.set(id, { ...follower, isPrompted: false });
   const row = state.containers.get(follower.containerId);
   if (!follower.attach || row?.state !== 'RUNNING') return [];
+  // The end of one client's input ends only its session. Source: containerd internal/cri/io/container_io.go (Attach)
+  if (input.text === undefined && !input.isOver && row.config.stdin === 'open' && row.config.isPipe) {
+    state.followers.delete(id);
+    return [logAnswer(follower.from, follower.requestId, '')];
+  }
   if (input.text !== INTERRUPT) return typeAtMain(state, row, input, env);
   if (row.shell && isInteractiveShell(row.shell))
     return advance(state, { ...row, shell: interruptShell(row.shell) }, env);

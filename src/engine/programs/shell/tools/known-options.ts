@@ -21,7 +21,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   id: 'u g G n',
   jq: 'c e j n r s R S M C a compact-output exit-status join-output null-input raw-output slurp raw-input sort-keys monochrome-output color-output',
   ln: 's f n T v',
-  ls: 'a A d h l n r R t 1 L C color',
+  ls: 'a A d h i l n r R t 1 L C color',
   mkdir: 'p v parents',
   mktemp: 'd t q',
   mv: 'f i n T v',

@@ -1,3 +1,4 @@
+import { hash32 } from '../../../kernel/random.ts';
 import { isAssumed, warn } from '../assumptions.ts';
 import { sizeOf } from '../bulk.ts';
 import { formatDate } from '../date.ts';
@@ -47,7 +48,10 @@ export function ls(argv: readonly string[], io: Io): number {
       )
     : given;
   const shownLink = (path: string): string | undefined => (has('L') ? undefined : linkOf(io, path));
-  const lineOf = (path: string, name: string): string => {
+  // The model has no inodes, so a file's number follows from its path.
+  const lineOf = (path: string, name: string): string =>
+    (has('i') ? `${hash32(io.path(path)) % 10_000_000} ` : '') + entryOf(path, name);
+  const entryOf = (path: string, name: string): string => {
     if (!has('l', 'n')) return name;
     const link = shownLink(path);
     const size = link?.length ?? (has('h') ? forHumans(bytesOf(io, path)) : bytesOf(io, path));
