@@ -3,8 +3,15 @@ import type { HeartbeatSkipping } from './types.ts';
 
 /** Longer than a cluster needs to notice a failure: a node's grace period, or a master lease after an election. */
 export const QUIET_AFTER_MS = 60_000;
-/** A heartbeat is sent this often all the same, to find what changes without an event, such as a certificate's expiry. */
-const SEND_EVERY_MS = 300_000;
+/**
+ * A heartbeat is sent all the same every five minutes, to find what changes without an event, such as a certificate's
+ * expiry. Each further thousand machines add five minutes, so that these messages do not grow with the cluster.
+ */
+const sendEveryMs = (machines: number): number => 300_000 * Math.max(1, Math.floor(machines / 1000));
+
+interface Cluster extends Conditions {
+  readonly machines: ReadonlyMap<string, unknown>;
+}
 
 interface Heartbeat {
   /** When it was last sent in a quiet cluster. */
@@ -28,10 +35,10 @@ export class Heartbeats implements HeartbeatSkipping {
   private interruptedAt: number | null;
   private isWatched: boolean;
   private readonly byName = new Map<string, Heartbeat>();
-  private readonly kernel: Conditions;
+  private readonly kernel: Cluster;
 
   constructor(
-    kernel: Conditions,
+    kernel: Cluster,
     { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>,
   ) {
     this.kernel = kernel;
@@ -55,12 +62,12 @@ export class Heartbeats implements HeartbeatSkipping {
   }
 
   skip(name: string, hasSucceeded: boolean): boolean {
-    const { now, disturbances } = this.kernel;
+    const { now, disturbances, machines } = this.kernel;
     const quietSince = (this.interruptedAt ?? Number.NEGATIVE_INFINITY) + QUIET_AFTER_MS;
     if (now < quietSince || this.isWatched || (disturbances !== null && disturbances.active.size > 0)) return false;
     const heartbeat = this.byName.get(name);
     if (heartbeat === undefined) this.byName.set(name, { sentAt: now, skippedAt: null });
-    else if (!hasSucceeded || heartbeat.sentAt < quietSince || now - heartbeat.sentAt >= SEND_EVERY_MS)
+    else if (!hasSucceeded || heartbeat.sentAt < quietSince || now - heartbeat.sentAt >= sendEveryMs(machines.size))
       heartbeat.sentAt = now;
     else {
       heartbeat.skippedAt = now;

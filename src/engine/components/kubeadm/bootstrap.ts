@@ -15,6 +15,9 @@ import { configMaps } from './config-maps.ts';
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
 
+/** By then an API server answers. */
+const CONTROL_PLANE_MS = 5_000;
+
 /**
  * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
  * lives through this before now = 0. With `ready: false` the power comes on at 0.
@@ -25,7 +28,7 @@ export function bootstrap(...given: Parameters<typeof switchOn>): Kernel {
   return kernel;
 }
 
-/** The cluster at the moment at which its power comes on. */
+/** The cluster at the moment at which the last of its machines get power. */
 export function switchOn(
   definitions: Definitions,
   layout: MachineLayout,
@@ -37,12 +40,17 @@ export function switchOn(
   const start = ready ? -lead(layout.machines.length, withAddons) : 0;
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
-  if (isLarge(layout) && options.shortcuts !== false) takeShortcuts(kernel, null);
   const { server } = layout;
   kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   if (!options.bare) startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
+  if (isLarge(layout) && options.shortcuts !== false) takeShortcuts(kernel, null);
+  if (ready && isLarge(layout)) {
+    // Hundreds of workers would spend a tenth of their start on requests that nobody answers yet.
+    for (const { name, role } of layout.machines) if (role !== 'worker') kernel.powerOn(name);
+    kernel.advanceTo(start + CONTROL_PLANE_MS);
+  }
   for (const machine of layout.machines) kernel.powerOn(machine.name);
   return kernel;
 }

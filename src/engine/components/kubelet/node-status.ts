@@ -151,7 +151,7 @@ export function nodeStatusAnswered(k: Kubelet, answer: Answer): void {
 /** The periodic report, so that the controllers know that the kubelet means what it said. */
 export function reportNode(k: Kubelet): void {
   after(k, 'node-report', REPORT_MS, true);
-  sendNodeStatus(k);
+  if (!k.env.heartbeats?.skip(`status/${k.env.host}`, !k.state.node.statusUnderWay)) sendNodeStatus(k);
 }
 
 function keepNode(k: Kubelet, node: Node): void {
