@@ -91,20 +91,32 @@ class Copier {
   private copy(value: unknown): unknown {
     if (typeof value !== 'object' || value === null || unchanging.has(value) || isShared(value)) return value;
     const prototype = Object.getPrototypeOf(value) as object | null;
-    if (prototype === Object.prototype || prototype === Array.prototype || prototype === null) return this.plain(value);
+    if (prototype === Object.prototype || prototype === null) return this.record(value as Record<string, unknown>);
+    if (prototype === Array.prototype) return this.list(value as unknown[]);
     if (!this.done.has(value)) this.done.set(value, this.special(value));
     return this.done.get(value);
   }
 
-  private plain(value: object): object {
-    const copy: unknown[] | Record<string, unknown> = Array.isArray(value) ? [] : {};
+  private record(value: Record<string, unknown>): object {
+    const copy = { ...value };
     let same = true;
-    for (const name in value) {
-      const old = (value as Record<string, unknown>)[name];
+    for (const name in copy) {
+      const old = copy[name];
+      if (typeof old !== 'object' || old === null) continue;
       const made = this.copy(old);
-      same &&= made === old;
-      (copy as Record<string, unknown>)[name] = made;
+      if (made === old) continue;
+      same = false;
+      copy[name] = made;
     }
+    return this.kept(value, copy, same);
+  }
+
+  private list(value: readonly unknown[]): object {
+    const copy = value.map((item) => this.copy(item));
+    return this.kept(value, copy, Object.isFrozen(value) && copy.every((item, i) => item === value[i]));
+  }
+
+  private kept(value: object, copy: object, same: boolean): object {
     if (same && Object.isFrozen(value)) {
       unchanging.add(value);
       return value;

@@ -3,6 +3,7 @@ import { groupOf, type KubernetesObject, type ObjectMeta } from '../../../model/
 import { decode, type FieldValidation } from '../../api/kinds/decode.ts';
 import { applyDefaults } from '../../api/kinds/defaults.ts';
 import { prepareForCreate } from '../../api/kinds/strategy.ts';
+import { isObject } from '../../api/patch/json.ts';
 import { extended, without } from '../../api/share.ts';
 import {
   alreadyExists,
@@ -41,14 +42,33 @@ import {
 
 /** POST to a collection. Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go */
 export function create(handling: Handling): Result {
-  const { info, request } = handling;
+  const { info } = handling;
   if (info.name !== '') return refuse(methodNotAllowed());
-  const decoded = decodeBody(handling, request.body);
-  if ('status' in decoded) return refuse(decoded.status);
-  const object = applyDefaults(decoded.object);
-  const mismatch = namespaceMismatch(handling, object);
+  const read = readNew(handling);
+  if ('status' in read) return refuse(read.status);
+  const mismatch = namespaceMismatch(handling, read.object);
   if (mismatch !== undefined) return refuse(mismatch);
-  return createObject(handling, object, true);
+  return createObject(handling, read.object, true);
+}
+
+/** A controller creates hundreds of pods with one body, which is read once. */
+const readBodies = new WeakMap<object, { path: string; sent: KubernetesObject; object: KubernetesObject }>();
+
+/** The body of a creation, decoded and with its defaults. */
+function readNew(handling: Handling): { object: KubernetesObject } | { status: Status } {
+  const { request, record, warnings } = handling;
+  const { body, path, query } = request;
+  const isOfController = query === undefined && isObject(body);
+  const known = isOfController ? readBodies.get(body) : undefined;
+  if (known?.path === path) {
+    if (record) record.sent = known.sent;
+    return known;
+  }
+  const decoded = decodeBody(handling, body);
+  if ('status' in decoded) return decoded;
+  const read = { path, sent: decoded.object, object: applyDefaults(decoded.object) };
+  if (isOfController && read.object.metadata.generateName && warnings.length === 0) readBodies.set(body, read);
+  return read;
 }
 
 /** Reads a body as the resource's kind; warnings of unknown fields go to the answer. */

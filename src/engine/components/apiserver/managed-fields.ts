@@ -61,6 +61,9 @@ function entriesBefore(
   return entries;
 }
 
+/** An object that has no name yet may be sent again and again. */
+const fieldsOfGenerated = new WeakMap<KubernetesObject, FieldSet>();
+
 /** The entries of a new object: its writer owns all that it sent. */
 export function entriesForCreate(
   object: KubernetesObject,
@@ -70,7 +73,8 @@ export function entriesForCreate(
   if (object.metadata.managedFields !== undefined) {
     return trackUpdate(undefined, object, type, writer).metadata.managedFields ?? [];
   }
-  const changed = fieldsOfNew(object as unknown as JsonObject, type, writer.reset);
+  const changed = fieldsOfGenerated.get(object) ?? fieldsOfNew(object as unknown as JsonObject, type, writer.reset);
+  if (!object.metadata.name) fieldsOfGenerated.set(object, changed);
   return isEmptySet(changed) ? [] : [newEntry(writer, object.apiVersion, changed)];
 }
 

@@ -4,7 +4,6 @@ import { step, view } from './step.ts';
 
 export const definition: ComponentDefinition<CoreDnsState, never, CoreDnsConfig> = {
   component: 'coredns',
-  inPlace: true,
   create: createCoreDns,
   step: step as never,
   peers: (state) => [state.client.server],
