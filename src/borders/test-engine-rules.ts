@@ -115,7 +115,7 @@ function whyWrongBetweenParts(from: string, target: string, isType: boolean): st
   if (COMPONENTS.includes(from)) {
     // A component's messages are its interface: others may know their types, and nothing else.
     if (isType && COMPONENTS.includes(to) && target.endsWith('/messages')) return undefined;
-    if (COMPONENTS.includes(to) || to === 'components' || ['engine', 'engine/index', 'engine/cluster'].includes(target))
+    if (COMPONENTS.includes(to) || to === 'components' || /^engine(\/(index|cluster(-\w+)?))?$/.test(target))
       return 'components do not import each other; they meet through messages';
     if (to === 'observe') return 'a component does not know how it is observed';
   }

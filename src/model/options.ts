@@ -45,7 +45,7 @@ export interface ClusterOptions {
   readonly bare?: boolean;
   /**
    * False: every heartbeat, Event and pod status is sent as a message, also when the cluster is quiet or very busy.
-   * Default: true in a program, and in the page only above 64 machines.
+   * Default: true in a program, and in the page only above 50 workers.
    */
   readonly shortcuts?: boolean;
   /** True (default): already bootstrapped and settled at now = 0. */

@@ -37,10 +37,7 @@ export class Heartbeats implements HeartbeatSkipping {
   private readonly byName = new Map<string, Heartbeat>();
   private readonly kernel: Cluster;
 
-  constructor(
-    kernel: Cluster,
-    { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>,
-  ) {
+  constructor(kernel: Cluster, { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>) {
     this.kernel = kernel;
     this.interruptedAt = interruptedAt;
     this.isWatched = isWatched;

@@ -1,8 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { SavedChoices } from '../../../model/choices.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import { isLarge } from '../../../model/sizes.ts';
 import { localPathAddon } from '../../api/local-path-addon.ts';
-import { dnsAddress, isLarge, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
+import { dnsAddress, LAPTOP, type MachineLayout } from '../../inputs/setup/machines.ts';
 import { proxyModeOf } from '../../inputs/setup/options.ts';
 import { Backlog } from '../../kernel/backlog.ts';
 import { Choices } from '../../kernel/choices.ts';
@@ -45,8 +46,8 @@ export function switchOn(
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   if (!options.bare) startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
-  if (isLarge(layout) && options.shortcuts !== false) takeShortcuts(kernel, null);
-  if (ready && isLarge(layout)) {
+  if (isLarge(options) && options.shortcuts !== false) takeShortcuts(kernel, null);
+  if (ready && isLarge(options)) {
     // Hundreds of workers would spend a tenth of their start on requests that nobody answers yet.
     for (const { name, role } of layout.machines) if (role !== 'worker') kernel.powerOn(name);
     kernel.advanceTo(start + CONTROL_PLANE_MS);

@@ -37,8 +37,6 @@ export interface MachineLayout {
   readonly serviceSubnet: string;
 }
 
-export const isLarge = ({ machines }: MachineLayout): boolean => machines.length > MAX_WATCHED_NODES;
-
 /** Plans the machines. Throws an `OptionsError` that says which option makes no sense. */
 export function planMachines(options: ClusterOptions): MachineLayout {
   checkOptions(options);

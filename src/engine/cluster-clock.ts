@@ -1,0 +1,202 @@
+import type { Frame, Mark, MessageView } from '../model/cluster.ts';
+import type { Fact } from '../words/facts.ts';
+import { ClusterQueries } from './cluster-queries.ts';
+import { followGroupChange } from './inputs/acts/group-changes.ts';
+import { Calls } from './inputs/calls/calls.ts';
+import { type Crash, CrashRecovery } from './inputs/crash-recovery.ts';
+import { EventLoop, type Position } from './inputs/event-loop.ts';
+import { FaultScheduler } from './inputs/faults/fault-scheduler.ts';
+import type { MachineLayout } from './inputs/setup/machines.ts';
+import type { InputState } from './inputs/setup/parts.ts';
+import { SharedWatches } from './inputs/shared-watches/groups.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
+import { hasType, type Message as KernelMessage } from './kernel/types.ts';
+import { FrameBuilder, type Inspected } from './observe/frames.ts';
+import { lightBody } from './observe/light-body.ts';
+import { administration } from './programs/laptop/administration.ts';
+import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
+import type { Site } from './traffic/packets/site.ts';
+import { RequestRunner } from './traffic/users/request-runner.ts';
+import { newUsersState } from './traffic/users/state.ts';
+
+declare module './programs/laptop/administration.ts' {
+  interface Administration {
+    /** Does what a machine's operating system does beside its processes, such as watching their files. */
+    delivered(site: Site, message: KernelMessage): void;
+  }
+}
+
+/** A request that is not answered by then never will be: every client gives up before. */
+const MAX_WAIT_MS = 120_000;
+
+/** The middle layer of a cluster: it moves virtual time, and tells observers what has happened. */
+export class ClusterClock extends ClusterQueries {
+  readonly calls: Calls;
+  readonly sharedWatches: SharedWatches;
+  /** @internal */
+  protected readonly faultScheduler: FaultScheduler;
+  /** @internal */
+  protected readonly loop: EventLoop;
+  /** @internal */
+  protected recovery: CrashRecovery | undefined;
+  /** True during a replay after a crash, whose messages the observers have seen already. */
+  private isReplaying = false;
+  private readonly observers = new Set<{ builder: FrameBuilder; listener: (frame: Frame) => void; marks: Mark[] }>();
+
+  constructor(kernel: Kernel, _layout: MachineLayout, inputs: InputState) {
+    super(kernel, inputs);
+    this.calls = new Calls(kernel, (mark) => this.mark(mark));
+    this.faultScheduler = new FaultScheduler(kernel, inputs, {
+      mark: (mark) => this.mark(mark),
+      tell: (fact, messageId) => this.tell(fact, messageId),
+    });
+    this.loop = new EventLoop(kernel, this.faultScheduler, this.reader);
+    this.bringUsers();
+    this.sharedWatches = new SharedWatches(kernel);
+    kernel.listener = this.sharedWatches;
+    kernel.tap = (message) => this.delivered(message);
+    kernel.log.lighten = lightBody;
+  }
+
+  advance(ms: number): void {
+    this.advanceTo(this.now + ms);
+  }
+
+  /** When a planned fault starts, a fault ends or chaos strikes next. */
+  get nextDeedAt(): number | undefined {
+    return this.faultScheduler.next()?.at;
+  }
+
+  /**
+   * Moves time to the target, or until `stop` returns true after a message or a scheduled event. Returns whether it
+   * reached the target.
+   */
+  advanceTo(target: number, stop?: (message: KernelMessage) => boolean): boolean {
+    const arrived = (this.recovery ?? this.loop).advanceTo(target, stop);
+    this.publish();
+    return arrived;
+  }
+
+  /**
+   * Advances to a position of the same run, so that a replayed act finds the cluster exactly as it was the first time.
+   */
+  advanceToPosition({ at, after }: Position): void {
+    const { kernel } = this;
+    if (kernel.delivered < after) this.advanceTo(at, () => kernel.delivered >= after);
+    this.loop.arrive(at);
+  }
+
+  /** Delivers exactly one message and says which. */
+  step(): MessageView | undefined {
+    const message = this.loop.deliverNext();
+    this.publish();
+    return message && this.reader.view(message);
+  }
+
+  runUntil(predicate: (cluster: this) => boolean, maxMs: number): boolean {
+    const done = this.loop.until(() => predicate(this), maxMs);
+    this.publish();
+    return done;
+  }
+
+  settle(maxMs = 3_600_000): boolean {
+    return this.runUntil(() => this.settled, maxMs);
+  }
+
+  /** @internal */
+  protected waitFor<T>(take: () => T | undefined, requests = 1): T | undefined {
+    const result = this.loop.waitFor(take, requests * MAX_WAIT_MS);
+    this.publish();
+    return result;
+  }
+
+  /**
+   * From now on, a component that throws is restarted, and `tell` is called. By default the error is thrown, which is
+   * what tests want.
+   */
+  outlive(tell: (crash: Crash) => void = () => {}): this {
+    const { kernel, loop } = this;
+    const replay = (from: Moment, again: () => void): void => this.replay(from, again);
+    this.recovery = new CrashRecovery({ kernel, loop, moment: () => this.moment(), replay }, tell);
+    return this;
+  }
+
+  /** This moment, in memory: far cheaper than a snapshot, and `continueFrom` goes on from it. */
+  moment(): Moment {
+    const moment = takeMoment(this.kernel, this.inputs);
+    this.recovery?.keep(moment);
+    return moment;
+  }
+
+  private replay(from: Moment, again: () => void): void {
+    const nothing = Object.fromEntries(Object.keys(this.inputs).map((name) => [name, undefined]));
+    Object.assign(this.inputs, nothing, returnTo(this.kernel, from));
+    this.bringUsers();
+    this.isReplaying = true;
+    again();
+    this.isReplaying = false;
+  }
+
+  private bringUsers(): void {
+    const { users } = this.inputs;
+    this.loop.requestRunner = users && new RequestRunner(users, this.site);
+  }
+
+  /** @internal */
+  protected requestRunner(): RequestRunner {
+    this.inputs.users ??= newUsersState();
+    this.loop.requestRunner ??= new RequestRunner(this.inputs.users, this.site);
+    return this.loop.requestRunner;
+  }
+
+  observe(listener: (frame: Frame) => void, inspected?: Inspected): () => void {
+    const observer = { builder: new FrameBuilder(this.kernel, () => this.store(), inspected), listener, marks: [] };
+    this.observers.add(observer);
+    return () => this.observers.delete(observer);
+  }
+
+  /** Gives every observer a frame with what changed since its last. */
+  publish(): void {
+    this.calls.timePassed();
+    for (const observer of this.observers) {
+      const { faults, planned } = this.inputs;
+      const users = (since: number) => (this.inputs.users === undefined ? undefined : this.users(since));
+      observer.listener(observer.builder.take(observer.marks.splice(0), faults, planned, users));
+    }
+  }
+
+  private delivered(message: KernelMessage): void {
+    this.sharedWatches.delivered(message);
+    followGroupChange(this.kernel, message);
+    if (hasType(message, 'connect')) this.requestRunner().take(message);
+    if (message.body.type === 'machineRequest' && hasLaptop())
+      laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
+    if (hasType(message, 'machineNews') && message.body.replaced) this.forgetMachines(message.body.replaced);
+    else administration.delivered?.(this.site, message);
+    if (this.isReplaying) return;
+    for (const { builder } of this.observers) builder.delivered(message);
+    this.calls.delivered(message);
+  }
+
+  /** Faults and users end with the machines that they were about. */
+  private forgetMachines(replaced: 'work' | 'nothing'): void {
+    Object.assign(this.inputs, { faults: [], planned: [], chaos: [] });
+    delete this.inputs.users;
+    this.bringUsers();
+    if (replaced === 'work') this.inputs.workRemoved = this.workRemoved + 1;
+  }
+
+  /** Adds a caption for something that a user did to the machines, for which there is no message. */
+  private tell(fact: Fact, messageId: number): void {
+    if (this.isReplaying) return;
+    const caption = { at: this.now, messageId, component: 'machine', fact, objects: [] };
+    for (const { builder } of this.observers) builder.say(caption);
+  }
+
+  /** @internal */
+  protected mark(mark: Mark): void {
+    if (this.isReplaying) return;
+    for (const { marks } of this.observers) marks.push(mark);
+  }
+}

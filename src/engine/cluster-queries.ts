@@ -1,0 +1,272 @@
+import type { KubernetesObject } from '../model/api/object.ts';
+import type {
+  ActiveFault,
+  Cause,
+  ClusterOptions,
+  Consequences,
+  Fault,
+  FollowedRequest,
+  NodeRules,
+  ObjectRef,
+  RequestLike,
+  RuleCounts,
+  Tally,
+  TerminalView,
+  Trace,
+  UsersView,
+} from '../model/cluster.ts';
+import type { NodeDetails, PodDetails, PortTree } from '../model/node-details.ts';
+import type { SchedulingDecision } from '../model/views/scheduler.ts';
+import { holdsAtLeast } from './components/apiserver/capacity.ts';
+import type { ApiServerProcess } from './components/apiserver/state.ts';
+import type { Store } from './components/etcd/state.ts';
+import type { KubectlState } from './components/kubectl/state.ts';
+import type { Position } from './inputs/event-loop.ts';
+import { LAPTOP } from './inputs/setup/machines.ts';
+import type { InputState } from './inputs/setup/parts.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import { type PackedSnapshot, pack } from './kernel/pack.ts';
+import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
+import { ClusterReader } from './observe/cluster-reader.ts';
+import { nodeDetails, serviceRules } from './observe/inside/node.ts';
+import { podDetails } from './observe/inside/pod.ts';
+import { type FilePlace, hasLaptop, laptopPart } from './programs/laptop/part.ts';
+import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
+import { networkOf } from './traffic/packets/machine-network.ts';
+import { viewRules } from './traffic/packets/rules-view.ts';
+import type { Site } from './traffic/packets/site.ts';
+import { sumOf } from './traffic/users/counting.ts';
+import { followRequest } from './traffic/users/following.ts';
+import { isAskingAt } from './traffic/users/scripts.ts';
+import { viewUsers } from './traffic/users/viewing.ts';
+
+export const KUBECTL = `kubectl@${LAPTOP}`;
+
+/** The lowest layer of a cluster: what can be read of it. Nothing here takes virtual time or changes anything. */
+export class ClusterQueries {
+  readonly kernel: Kernel;
+  /** @internal */
+  protected readonly inputs: InputState;
+  /** @internal */
+  protected readonly reader: ClusterReader;
+  /** @internal */
+  protected readonly site: Site;
+
+  constructor(kernel: Kernel, inputs: InputState) {
+    this.kernel = kernel;
+    this.inputs = inputs;
+    this.reader = new ClusterReader(kernel);
+    this.site = {
+      kernel,
+      get: (kind, namespace, name) => this.reader.get(kind, namespace, name),
+      list: (kind, namespace) => this.reader.list(kind, namespace),
+    };
+  }
+
+  get now(): number {
+    return this.kernel.now;
+  }
+
+  get options(): ClusterOptions {
+    return this.inputs.options;
+  }
+
+  /** How often kind or minikube has removed a cluster that had somebody's work in it. */
+  get workRemoved(): number {
+    return this.inputs.workRemoved ?? 0;
+  }
+
+  get faults(): readonly ActiveFault[] {
+    return this.inputs.faults;
+  }
+
+  /** Faults that wait for their time. */
+  get planned(): readonly ActiveFault[] {
+    return this.inputs.planned;
+  }
+
+  /** Whether the API server refuses new pods because the cluster has reached `kernel.objectLimit`. */
+  get isFull(): boolean {
+    const { objectLimit, processes } = this.kernel;
+    if (objectLimit === undefined || (this.store()?.keys.size ?? 0) < objectLimit) return false;
+    return [...processes.values()].some(
+      ({ component, state }) =>
+        component === 'apiserver' && holdsAtLeast((state as ApiServerProcess).server, objectLimit),
+    );
+  }
+
+  get settled(): boolean {
+    return this.kernel.pending === 0;
+  }
+
+  /** The current position in the run: the time, and how many messages have been delivered. */
+  get position(): Position {
+    return { at: this.now, after: this.kernel.delivered };
+  }
+
+  get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
+    return this.reader.get(kind, namespace, name);
+  }
+
+  list(kind: string, namespace?: string): KubernetesObject[] {
+    return this.reader.list(kind, namespace);
+  }
+
+  /** etcd's data: of the member that has applied most, on its disk if it does not run. */
+  store(): Store | undefined {
+    return this.reader.store();
+  }
+
+  schedulingDecision(namespace: string, pod: string): SchedulingDecision | undefined {
+    return this.reader.schedulingDecision(namespace, pod);
+  }
+
+  /** The node's packet filter as `iptables-save` prints it; throws a `FaultError` for a machine that does not exist. */
+  iptablesSave(node: string): string {
+    return this.reader.iptablesSave(node);
+  }
+
+  /** The node's rules by Service and as text, in kube-proxy's mode; undefined for a machine that does not exist. */
+  rules(node: string): NodeRules | undefined {
+    return this.kernel.machines.has(node) ? viewRules(this.kernel, node) : undefined;
+  }
+
+  /** A node's routes, veth pairs and images; undefined while it has no power. */
+  nodeDetails(node: string): NodeDetails | undefined {
+    return nodeDetails(this.kernel, node);
+  }
+
+  /** A node's rules for a Service (`namespace/name`), with what their last change replaced. */
+  serviceRules(node: string, service: string): PortTree[] {
+    return serviceRules(this.kernel, node, service);
+  }
+
+  /** What a node knows of a pod (`namespace/name`); without a node, how a pod that is gone has ended. */
+  podDetails(pod: string, node?: string): PodDetails | undefined {
+    return podDetails(this.kernel, pod, node);
+  }
+
+  ruleCounts(node: string): RuleCounts {
+    const counters = this.kernel.machines.has(node) ? networkOf(this.kernel, node).state?.counters : undefined;
+    return Object.fromEntries(counters?.entries() ?? []);
+  }
+
+  /** Events about an object, oldest first. */
+  eventsOf(ref: ObjectRef): KubernetesObject[] {
+    return this.reader.eventsOf(ref);
+  }
+
+  /** What a container has written so far, as its node's log file has it; empty when there is none. */
+  logs(namespace: string, pod: string, container?: string): string {
+    return this.reader.logs(namespace, pod, container);
+  }
+
+  /** What the model has taken for granted about a container, because it cannot run it: a sentence each. */
+  assumptions(namespace: string, pod: string, container?: string): readonly string[] {
+    return this.reader.assumptions(namespace, pod, container);
+  }
+
+  /** REST path of an object; undefined for a kind that is not served. */
+  pathOf(ref: ObjectRef): string | undefined {
+    return this.reader.pathOf(ref);
+  }
+
+  /** The complete chain of causes of a message, or of the last write of an object: nearest first. */
+  why(target: ObjectRef | number): Cause[] {
+    return this.reader.why(target);
+  }
+
+  /** What a message, an act or the writes of an object caused, oldest first. */
+  effects(target: ObjectRef | number): Consequences {
+    return this.reader.effects(target);
+  }
+
+  /** A trace of everything that followed from the root cause of the target; undefined when the log no longer has it. */
+  trace(target: ObjectRef | number): Trace | undefined {
+    return this.reader.trace(target);
+  }
+
+  /** A message that is in flight or still in the log. */
+  message(id: number): ReturnType<ClusterReader['message']> {
+    return this.reader.message(id);
+  }
+
+  /** What the last word of a line may become at a terminal. */
+  completions(terminal: string, line: string): readonly string[] {
+    if (!hasLaptop()) return [];
+    const part = laptopPart();
+    return part.complete(this.kubectl().laptop ?? part.create(), terminal, line, this.site);
+  }
+
+  /** A terminal, with its output from the character at `since` on. */
+  terminal(id: string, since = 0): TerminalView {
+    return viewTerminal(this.kubectl().laptop, id, since);
+  }
+
+  /** The text of a file on a node, or in one of its containers. It needs the terminal to be loaded. */
+  nodeFile(path: string, place: FilePlace): string | undefined {
+    return laptopPart().nodeFile(this.site, this.kubectl().laptop, path, place);
+  }
+
+  /** The last command lines of a terminal, oldest first. */
+  commandHistory(terminal: string): readonly string[] {
+    return this.kubectl().laptop?.terminals.get(terminal)?.history ?? [];
+  }
+
+  /** The text of a file on the laptop, by its absolute path or its name in the home directory. */
+  laptopFile(path: string): string | undefined {
+    return this.kubectl().laptop?.files.get(path.startsWith('/') ? path : `/home/user/${path}`)?.text;
+  }
+
+  /** Whether a command runs in a terminal, or has just been typed. */
+  get isTypedIn(): boolean {
+    const last = this.kernel.log.acts.at(-1);
+    if (last?.body.type === 'typed' && last.dueAt >= this.now) return true;
+    const { laptop } = this.kubectl();
+    return laptop !== undefined && isAtWork(laptop);
+  }
+
+  /** Whether users send requests just now. */
+  get isAsked(): boolean {
+    return this.inputs.users?.users.some((users) => isAskingAt(users, this.now)) ?? false;
+  }
+
+  /** The users' counts and their requests in flight, including requests that have ended since `since`. */
+  users(since = this.now): UsersView[] {
+    return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, since);
+  }
+
+  /** What has become of the requests of all users together. */
+  usersTotal(): Tally {
+    return sumOf(this.inputs.users?.users.map(({ total }) => total) ?? []);
+  }
+
+  /**
+   * A request with its whole path and the rules that it matched: the latest to have ended, or one of the latest
+   * thousand by id.
+   */
+  follow(id?: number | RequestLike): FollowedRequest | undefined {
+    return this.inputs.users && followRequest(this.inputs.users, this.site, this.faults, id);
+  }
+
+  snapshot(): PackedSnapshot {
+    return pack(takeSnapshot(this.kernel, this.inputs, { withDisks: true }));
+  }
+
+  /** Equal for equal clusters. It includes each fault's English sentence, because the digests of released runs do. */
+  digest(sentenceOf: (fault: Fault) => string): string {
+    const told = (active: ActiveFault) => {
+      const { id, fault, ...rest } = active;
+      return { id, fault, sentence: sentenceOf(fault), ...rest };
+    };
+    const { faults, planned } = this.inputs;
+    return digestOf(
+      takeSnapshot(this.kernel, { ...this.inputs, faults: faults.map(told), planned: planned.map(told) }),
+    );
+  }
+
+  /** @internal */
+  protected kubectl(): KubectlState {
+    return this.kernel.state<KubectlState>(KUBECTL) as KubectlState;
+  }
+}
