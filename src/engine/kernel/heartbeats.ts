@@ -9,7 +9,7 @@ export const QUIET_AFTER_MS = 60_000;
  */
 const sendEveryMs = (machines: number): number => 300_000 * Math.max(1, Math.floor(machines / 1000));
 
-interface Cluster extends Conditions {
+interface ClusterConditions extends Conditions {
   readonly machines: ReadonlyMap<string, unknown>;
 }
 
@@ -35,9 +35,12 @@ export class Heartbeats implements HeartbeatSkipping {
   private interruptedAt: number | null;
   private isWatched: boolean;
   private readonly byName = new Map<string, Heartbeat>();
-  private readonly kernel: Cluster;
+  private readonly kernel: ClusterConditions;
 
-  constructor(kernel: Cluster, { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>) {
+  constructor(
+    kernel: ClusterConditions,
+    { interruptedAt = null, isWatched = false, heartbeats = [] }: Partial<HeartbeatsDump>,
+  ) {
     this.kernel = kernel;
     this.interruptedAt = interruptedAt;
     this.isWatched = isWatched;
