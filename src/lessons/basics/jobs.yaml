@@ -153,6 +153,7 @@ stops:
                       command: [curl, -fsS, 'http://stock']
       - kubectl apply -f job.yaml
       - wait: { objects: Job/count, where: { status.succeeded: 1 } }
+      - sleep 30
     question:
       ask: We apply the unchanged file of a Job that has completed. What happens?
       answers:

@@ -38,7 +38,7 @@ export function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
   return (
     <div className={layout.page}>
       <ExamBar exam={exam} attempt={attempt} onAgain={onAgain} />
-      <main key={shown} className={layout.work} data-edits="false">
+      <main key={`${shown} ${marks === undefined}`} className={layout.work} data-edits="false">
         <div className={`${layout.words} ${styles.words}`}>
           {attempt && shown !== undefined && task ? (
             <>
