@@ -286,6 +286,11 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     return ends.map((end) => end?.() ?? { isOpen: false, status: null });
   }
 
+  /** Runs the steps of requests to apps that are due, for a caller that delivers the messages itself. */
+  runRequests(): void {
+    this.loop.requestRunner?.run();
+  }
+
   /** Stops the users of that name, or all users. Requests that were already sent still complete. */
   stopAsking(name?: string): void {
     const body = { type: 'usersStop', ...(name !== undefined && { name }) } as const;

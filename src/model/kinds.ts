@@ -57,6 +57,19 @@ const KINDS: Readonly<Record<KindName, KindTraits>> = {
   ServiceAccount: {},
   StorageClass: {},
   VolumeAttachment: {},
+  ValidatingAdmissionPolicy: {},
+  ValidatingAdmissionPolicyBinding: {},
+  ServiceCIDR: {},
+  IPAddress: {},
+  CSINode: {},
+  CSIStorageCapacity: {},
+  VolumeAttributesClass: {},
+  DeviceClass: {},
+  ResourceClaim: {},
+  ResourceClaimTemplate: {},
+  ResourceSlice: {},
+  FlowSchema: {},
+  PriorityLevelConfiguration: {},
 };
 
 const ORDER = Object.keys(KINDS) as readonly KindName[];

@@ -38,6 +38,14 @@ export const PARTS: Readonly<Record<PartName | 'shellTools' | 'customResources' 
     script: () => import('../engine/parts/agnhost.ts'),
   },
   descriptions: { namedBy: /\bexplain\b|openapi/, script: () => import('../engine/parts/descriptions.ts') },
+  fullApi: {
+    // Its kinds and their paths, the schemas of all kinds, and CEL rules. A command may apply a file that no message shows.
+    namedBy: new RegExp(
+      `${USES_LAPTOP.source}|openapi|webhook|x-kubernetes-validations|(admissionregistration|events|resource|apiserver)\\.k8s\\.io/v1|ipaddress|servicecidr|csinode|storagecapacit|volumeattributesclass|tokenreview`,
+      'i',
+    ),
+    script: () => import('../engine/parts/full-api.ts'),
+  },
   helm: {
     // Not the labels `helm.sh/…`. Real gzip data begins with U+001F, and Tab after the start of its name offers helm.
     namedBy: /helm(?![.\w/-])|gunzip|gzip -|zcat|\\u001f|"line":"h(el?)?"/,

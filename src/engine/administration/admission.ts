@@ -10,14 +10,14 @@ import { type PodSecurityConfig, withPodSecurityConfig } from './pod-security-co
 const words = (text: string): string[] => text.split(/\s+/);
 
 export const UNMODELLED_DEFAULTS = words(`ClusterTrustBundleAttest PodTopologyLabels NodeDeclaredFeatureValidator
-  MutatingAdmissionPolicy ValidatingAdmissionPolicy`);
+  MutatingAdmissionPolicy`);
 
 export const DEFAULT_PLUGINS = [
   ...UNMODELLED_DEFAULTS,
   ...words(`NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition PodSecurity Priority
   DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize RuntimeClass
   CertificateApproval CertificateSigning CertificateSubjectRestriction DefaultIngressClass MutatingAdmissionWebhook
-  ValidatingAdmissionWebhook ResourceQuota`),
+  ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`),
 ];
 
 /** Runs a change on a pod that is being created. */

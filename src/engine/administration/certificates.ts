@@ -156,7 +156,7 @@ export function verificationProblem(text: string, { now, usage, trusted, host }:
   return expiryProblem(authority, now) ?? (fits ? undefined : 'x509: certificate specifies an incompatible key usage');
 }
 
-function nameProblem({ names }: Certificate, host: string): string | undefined {
+export function nameProblem({ names }: Pick<Certificate, 'names'>, host: string): string | undefined {
   const kind = isIP(host) ? 'IP:' : 'DNS:';
   const valid = names.filter((name) => name.startsWith(kind)).map((name) => name.slice(kind.length));
   if (valid.includes(host) || valid.includes(host.replace(/^[^.]+/, '*'))) return undefined;

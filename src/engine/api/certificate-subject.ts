@@ -68,7 +68,8 @@ function addressOf(bytes: readonly number[]): string {
   return bytes.flatMap((byte, i) => (i % 2 ? [] : (byte * 256 + (bytes[i + 1] ?? 0)).toString(16))).join(':');
 }
 
-function elementsOf(bytes: readonly number[]): Element[] {
+/** The DER elements that follow each other in these bytes. */
+export function elementsOf(bytes: readonly number[]): Element[] {
   const elements: Element[] = [];
   for (let at = 0; at + 1 < bytes.length; ) {
     const [tag = 0, first = 0] = bytes.slice(at, at + 2);

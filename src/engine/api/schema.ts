@@ -68,6 +68,9 @@ export function schemaOf(struct: string): StructSchema {
   return schema;
 }
 
+/** For the schemas that are loaded on first use. */
+export const addSchemas = (more: typeof SCHEMAS): void => void Object.assign(SCHEMAS, more);
+
 export function hasSchema(struct: string): boolean {
   return SCHEMAS[struct] !== undefined;
 }

@@ -1,6 +1,7 @@
 import * as administration from './administration.ts';
 import * as agnhost from './agnhost.ts';
 import * as descriptions from './descriptions.ts';
+import * as fullApi from './full-api.ts';
 import * as helm from './helm.ts';
 import * as installFiles from './install-files.ts';
 import * as localClusters from './local-clusters.ts';
@@ -15,6 +16,7 @@ const PARTS = {
   administration,
   agnhost,
   descriptions,
+  fullApi,
   helm,
   installFiles,
   localClusters,

@@ -19,6 +19,7 @@ const WEBHOOK = {
   clientConfig: { service: SERVICE },
   rules: [RULE],
 };
+const CLAIM = { devices: { requests: [{ name: 'a', exactly: { deviceClassName: 'plain' } }] } };
 const REQUEST = `-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64('CN=dev')}\n-----END CERTIFICATE REQUEST-----\n`;
 const VERSION = {
   name: 'v1',
@@ -55,6 +56,20 @@ const REQUIRED: Readonly<Record<string, object>> = {
   ReplicationController: { spec: { template: TEMPLATE } },
   RoleBinding: { roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'plain' } },
   RuntimeClass: { handler: 'runc' },
+  ValidatingAdmissionPolicy: {
+    spec: { matchConstraints: { resourceRules: [RULE] }, validations: [{ expression: 'true' }] },
+  },
+  ValidatingAdmissionPolicyBinding: { spec: { policyName: 'plain', validationActions: ['Deny'] } },
+  IPAddress: { metadata: { name: '192.0.2.1' }, spec: { parentRef: { resource: 'services', name: 'plain' } } },
+  ServiceCIDR: { spec: { cidrs: ['192.0.2.0/24'] } },
+  CSINode: { spec: { drivers: [{ name: 'example.org', nodeID: 'a' }] } },
+  CSIStorageCapacity: { storageClassName: 'plain' },
+  VolumeAttributesClass: { driverName: 'example.org', parameters: { iops: '1' } },
+  ResourceClaim: { spec: CLAIM },
+  ResourceClaimTemplate: { spec: { spec: CLAIM } },
+  ResourceSlice: { spec: { driver: 'example.org', allNodes: true, pool: { name: 'a', resourceSliceCount: 1 } } },
+  FlowSchema: { spec: { priorityLevelConfiguration: { name: 'plain' } } },
+  PriorityLevelConfiguration: { spec: { type: 'Limited', limited: { limitResponse: { type: 'Queue', queuing: {} } } } },
 };
 
 /** A cluster with something of every kind. */

@@ -24,7 +24,7 @@ stops:
   - name: No pod can be created
     prepare:
       - kubectl create namespace $home
-      - kubectl create deployment $checker -n $home --image=nginx:1.27
+      - kubectl create deployment $checker -n $home --image=example/$checker:1.0
       - kubectl expose deployment $checker -n $home --port=443
       - wait: { endpoints: $checker, namespace: $home }
       - apply: webhook.yaml

@@ -72,10 +72,28 @@ export interface Grant {
   readonly rules: readonly PolicyRule[];
 }
 
-/** An object before and after a stage, or one plugin of it. A webhook has neither, because its program is not run. */
+/** An object before and after a stage, or one plugin of it. A webhook or a policy has a verdict instead. */
 export interface StageChange {
   readonly stage: RequestStage;
   readonly by?: string | undefined;
   readonly before?: KubernetesObject | undefined;
   readonly after?: KubernetesObject | undefined;
+  readonly verdict?: Verdict | undefined;
+  /** Why a policy is violated, or the version that a webhook has converted to. */
+  readonly message?: string;
 }
+
+export type Verdict =
+  // An admission webhook. `assumed`: its program is not modelled. `ignored`: the call has failed.
+  | 'waiting'
+  | 'allowed'
+  | 'patched'
+  | 'assumed'
+  | 'ignored'
+  | 'unmatched'
+  // A policy. One that is violated lets the request pass if its binding does not deny.
+  | 'satisfied'
+  | 'violated'
+  // A conversion webhook, and one whose program is not modelled.
+  | 'converted'
+  | 'unconverted';

@@ -1,6 +1,6 @@
 /** What each stage of the API server did with a request, in words. */
 import type { PolicyRule, Status } from '../../model/api/generated/types.ts';
-import type { Grant, RequestPath, RequestRecord, RequestStage } from '../../model/views/request-path.ts';
+import type { Grant, RequestPath, RequestRecord, RequestStage, Verdict } from '../../model/views/request-path.ts';
 import { changedFields, type Field } from './fields.ts';
 import { WORDS } from './text.ts';
 
@@ -35,6 +35,8 @@ export function findingsOf(request: RequestPath, stage: RequestStage): Finding[]
   if (record === undefined) return stage === 'authentication' ? [faint(WORDS.api.unrecorded)] : [];
   const added = additionsOf(record, stage);
   const isEntered = record.stages.includes(stage);
+  const isWaiting = record.changes.some(({ verdict }) => verdict === 'waiting');
+  if (isWaiting && !isEntered) return [];
   const nothing = faint(request.method === 'GET' ? SAID.notForReads : SAID.nothingAdded);
   switch (stage) {
     case 'request':
@@ -44,7 +46,7 @@ export function findingsOf(request: RequestPath, stage: RequestStage): Finding[]
     case 'authorization':
       return [passed(permissionOf(record))];
     case 'storage':
-      return outcomeOf(request, record);
+      return isWaiting ? added : [...added, ...outcomeOf(request, record)];
     case 'decoding':
       if (added.length > 0) return added;
       return [record.sent ? passed(SAID.noDefaults) : nothing];
@@ -54,6 +56,7 @@ export function findingsOf(request: RequestPath, stage: RequestStage): Finding[]
     case 'validation':
       return isEntered ? [...added.slice(0, 1), passed(SAID.valid), ...added.slice(1)] : [nothing];
     case 'validating':
+      if (isWaiting) return added;
       return isEntered ? [...added, passed(SAID.noObjection)] : [nothing];
   }
 }
@@ -69,10 +72,16 @@ function sentFields({ live, sent, write, changes }: RequestRecord): Field[] {
 
 const isSet = ({ value }: Field): boolean => value !== undefined;
 
+const PASSES: readonly Verdict[] = ['allowed', 'satisfied', 'converted'];
+
 function additionsOf({ changes }: RequestRecord, stage: RequestStage): Finding[] {
   const found = new Map<string, Finding>();
-  for (const { by, before, after } of changes.filter((change) => change.stage === stage)) {
-    if (after === undefined) found.set(`${by}`, passed(SAID.webhook(by ?? '')));
+  for (const { by, before, after, verdict, message = '' } of changes.filter((change) => change.stage === stage)) {
+    // A webhook's patch is shown as the fields that it has changed.
+    if (verdict && verdict !== 'patched') {
+      const words = SAID.verdicts[verdict]({ name: by ?? '', message });
+      found.set(words, PASSES.includes(verdict) ? passed(words) : { words });
+    }
     for (const field of changedFields(before, after)) found.set(field.path.join('.'), { sign: 'plus', field, by });
   }
   // Every plugin's first field comes before any plugin's second.
@@ -111,14 +120,18 @@ function outcomeOf({ answer, revision, isDryRun, method }: RequestPath, { write 
   return [...stored, status];
 }
 
+/** The start of a message, which the first line of a refusal has said already. */
+const WHO_REFUSED =
+  /^(\S+( "[^"]*")? is forbidden: (Validating.*? denied request: )?|admission webhook \S+ denied the request: )/;
+
 /** Why a request was refused: the status, and then the missing rule, the invalid fields or the server's message. */
 export function refusalOf({ answer, record }: RequestPath, stage: RequestStage): Finding[] {
   const { reason = '', message = '', details } = (answer?.failure ?? {}) as Partial<Status>;
   const by = record?.plugin === undefined || stage === 'storage' ? '' : ` ${SAID.refusedBy(record.plugin)}`;
   const head: Finding = { sign: 'cross', words: `${answer?.code} ${reason}${by}` };
   if (stage === 'authorization' && record?.bindings) return [head, ...missingRule(record, record.bindings)];
-  const causes = answer?.code === 422 ? (details?.causes ?? []) : [];
-  if (causes.length === 0) return [head, { words: message.replace(/^\S+( "[^"]*")? is forbidden: /, '') }];
+  const causes = answer?.code === 422 ? (details?.causes?.filter(({ field }) => field) ?? []) : [];
+  if (causes.length === 0) return [head, { words: message.replace(WHO_REFUSED, '') }];
   return [head, ...causes.flatMap(({ field = '', message: why = '' }): Finding[] => [{ code: field }, { words: why }])];
 }
 

@@ -22,6 +22,7 @@ import { limitRange } from './limitrange.ts';
 import { namespace } from './namespace.ts';
 import { networkPolicy } from './networkpolicy.ts';
 import { node } from './node.ts';
+import { eventsV1, ON_DEMAND } from './on-demand/names.ts';
 import { pod } from './pod/index.ts';
 import { podDisruptionBudget } from './poddisruptionbudget.ts';
 import { podTemplate } from './podtemplate.ts';
@@ -42,7 +43,8 @@ import { persistentVolume } from './storage/persistentvolume.ts';
 import { persistentVolumeClaim } from './storage/persistentvolumeclaim.ts';
 import { volumeAttachment } from './storage/volumeattachment.ts';
 import { storageClass } from './storageclass.ts';
-import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhook/index.ts';
+
+const { mutatingwebhookconfigurations, validatingwebhookconfigurations, ...others } = ON_DEMAND;
 
 /** Every kind that the API server serves, by the name of its collections, in the order of discovery. */
 export const kinds = {
@@ -82,13 +84,14 @@ export const kinds = {
   csidrivers: csiDriver,
   storageclasses: storageClass,
   volumeattachments: volumeAttachment,
-  mutatingwebhookconfigurations: mutatingWebhookConfiguration,
-  validatingwebhookconfigurations: validatingWebhookConfiguration,
+  mutatingwebhookconfigurations,
+  validatingwebhookconfigurations,
   customresourcedefinitions: customResourceDefinition,
   priorityclasses: priorityClass,
   leases: lease,
   runtimeclasses: runtimeClass,
   endpointslices: endpointSlice,
+  ...others,
 };
 
 export type Plural = keyof typeof kinds;
@@ -99,6 +102,7 @@ const FIRST_GROUPS = ['', 'apiregistration.k8s.io', 'apps'];
 /** Also those that only answer; in the order of discovery. */
 export const SERVED_KINDS: readonly Kind[] = [
   ...KINDS.filter(({ group }) => FIRST_GROUPS.includes(group)),
+  eventsV1,
   ...REVIEWS,
   ...KINDS.filter(({ group }) => !FIRST_GROUPS.includes(group)).flatMap((one) =>
     one.kind === autoscalerV1.kind ? [one, autoscalerV1] : one,

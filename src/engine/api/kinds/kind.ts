@@ -3,6 +3,7 @@ import type {
   CustomResourceSubresourceScale,
   ObjectMeta,
   PodTemplateSpec,
+  WebhookConversion,
 } from '../../../model/api/generated/types.ts';
 import type { Complaints } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
@@ -18,7 +19,7 @@ import type { Columns } from './columns.ts';
  */
 export interface Kind<Object extends KubernetesObject = KubernetesObject> extends Resource, Behaviour<Object> {}
 
-interface Behaviour<Object extends KubernetesObject> {
+export interface Behaviour<Object extends KubernetesObject> {
   /** What is wrong with an object, beside its metadata. */
   readonly checks: Checks<Object>;
   /** Changed metadata is left to the check that all kinds share. */
@@ -71,7 +72,14 @@ interface Behaviour<Object extends KubernetesObject> {
   /** The warning that every answer about it has. */
   readonly deprecation?: string;
   /** Of a version that need not be the one in etcd. */
-  readonly conversion?: { toServed(stored: KubernetesObject): Object; toStored(object: Object): KubernetesObject };
+  readonly conversion?: {
+    toServed(stored: KubernetesObject): Object;
+    toStored(object: Object): KubernetesObject;
+    /** Where a webhook converts: many objects in one call. Field selectors apply to its results. */
+    toAllServed?(stored: readonly KubernetesObject[]): Object[];
+    /** The name that a selectable field has in the stored version. */
+    storedField?(field: string): string;
+  };
   /** Of a custom resource, which has no generated type. */
   readonly custom?: CustomKind;
   readonly openApiSchema?: object;
@@ -84,6 +92,7 @@ interface Behaviour<Object extends KubernetesObject> {
 export interface CustomKind {
   readonly definition: CustomResourceDefinition;
   readonly scale: CustomResourceSubresourceScale | undefined;
+  readonly conversionWebhook: WebhookConversion | undefined;
   readonly fieldType: FieldType;
   /** A body as its schema has it; the reader notes what is unknown or unreadable. */
   read(body: Readonly<Record<string, unknown>>, reader: FieldReader): KubernetesObject;

@@ -1,4 +1,4 @@
-import type { ResourceClaim, ResourceRequirements } from '../../../model/api/generated/types.ts';
+import type { ContainerResourceClaim, ResourceRequirements } from '../../../model/api/generated/types.ts';
 import { checkLabel, checkQualifiedName } from '../../../model/api/names.ts';
 import { compareQuantities, parseQuantity, quantityNanos } from '../../../model/api/quantity.ts';
 import { complain, duplicate, type Errors, forbidden, invalid, NEGATIVE, required } from './field.ts';
@@ -53,11 +53,11 @@ export function validateResources(
   if (resources.claims !== undefined) validateClaims(errors, `${at}.claims`, resources.claims, claims);
 }
 
-/** Each claim, or each request in one, once. Source: the same file (validateResourceClaimNames) */
+/** Each claim, or each request in one, once. Source: the same file (validateContainerResourceClaimNames) */
 function validateClaims(
   errors: Errors,
   field: string,
-  uses: readonly ResourceClaim[],
+  uses: readonly ContainerResourceClaim[],
   claims: readonly string[],
 ): void {
   const seen = new Set<string>();

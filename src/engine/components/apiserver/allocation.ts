@@ -10,7 +10,7 @@ import { type Handling, isDryRun } from './server.ts';
 import { type ApiServerState, allocationsOf } from './state.ts';
 
 const SERVICES = '/registry/services/specs/';
-const DEFAULT_SUBNET = '10.96.0.0/16';
+export const DEFAULT_SUBNET = '10.96.0.0/16';
 
 type Allocated = { readonly object: KubernetesObject } | { readonly status: Status };
 

@@ -13,8 +13,9 @@ import { storageKey } from '../../api/storage-keys.ts';
 import { integerProblem, isFlagSet } from '../../api/strconv.ts';
 import { timeOf, toRFC3339 } from '../../api/time.ts';
 import { validateDeleteOptions } from '../../api/validation/requests.ts';
-import { callAllWebhooks } from './admission/webhooks.ts';
+import { selected } from './conversion.ts';
 import { terminating } from './extensions/definitions.ts';
+import { admitWhole } from './full-api/entry-points.ts';
 import { listOptionsProblem } from './list-options.ts';
 import { listBody } from './read.ts';
 import { enter } from './record.ts';
@@ -58,7 +59,7 @@ export function remove(handling: Handling): Result {
 export function removeObject(handling: Handling, key: string, live: KubernetesObject, options: DeleteOptions): Result {
   // An eviction has been before the webhooks as what it is.
   const hooked =
-    handling.info.subresource === '' ? callAllWebhooks(handling, { operation: 'DELETE', old: live }) : undefined;
+    handling.info.subresource === '' ? admitWhole(handling, { operation: 'DELETE', old: live }).status : undefined;
   const refused = hooked ?? checkPreconditions(live, options);
   if (refused !== undefined) return refuse(refused);
   const now = handling.env.wallNow;
@@ -105,7 +106,7 @@ export function removeCollection(handling: Handling): Result {
   if ('kind' in filter) return refuse(filter);
   const options = readOptions(handling);
   if ('kind' in options && options.kind === 'Status') return refuse(options as Status);
-  const found = existing(state, info.resource, filter);
+  const found = selected(info.resource, filter, (stored) => existing(state, info.resource, stored)) ?? [];
   const metadata = { resourceVersion: String(state.revision) };
   const body = listBody(info.resource, found, metadata, 'json', env.wallNow, undefined);
   const writes: Write[] = [];
@@ -113,6 +114,8 @@ export function removeCollection(handling: Handling): Result {
     const key = storageKey(info.resource, listed.metadata.namespace, listed.metadata.name);
     const live = current(handling, key);
     if (live === undefined) continue;
+    const refused = admitWhole(handling, { operation: 'DELETE', old: live }).status;
+    if (refused) return refuse(refused);
     const decision = decide(live, options as DeleteOptions, env.wallNow);
     if (decision.step === 'pending') continue;
     const value = 'object' in decision ? asStored(decision.object) : undefined;

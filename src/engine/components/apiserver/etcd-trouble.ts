@@ -104,6 +104,7 @@ export function loseEtcd(state: ApiServerState): Effect[] {
       case 'cacheList':
       case 'health':
       case 'aggregated':
+      case 'webhook':
       case 'kubelet':
         break;
       default:

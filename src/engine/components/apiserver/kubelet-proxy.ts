@@ -157,7 +157,7 @@ function containerOf(pod: Pod, wanted: string): string | Status {
 }
 
 /** The words of a command: in the body, or in the query as a JSON list or a single word. */
-function commandOf(query: string | undefined, body: unknown): string[] {
+export function commandOf(query: string | undefined, body: unknown): string[] {
   const sent = (body as { command?: unknown } | undefined)?.command;
   if (Array.isArray(sent)) return sent.map(String);
   if (query === undefined) return [];

@@ -11,8 +11,8 @@ import {
   rootPaths,
   VERSION,
 } from './discovery.ts';
+import { fullApi } from './full-api/entry-points.ts';
 import { negotiate } from './negotiation.ts';
-import { openApiDocument } from './openapi/documents.ts';
 import type { OtherPath } from './request-info.ts';
 
 /** Answers what is not about a resource: discovery, health, version. */
@@ -44,7 +44,7 @@ function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[
     case '/openapi/v3':
       return openApiIndex(served);
   }
-  if (path.startsWith('/openapi/')) return openApiDocument(path, served);
+  if (path.startsWith('/openapi/')) return fullApi.openApiDocument?.(path, served);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
   if (root === 'api' && second === undefined) return apiResourceList(first ?? '', served);

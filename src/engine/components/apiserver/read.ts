@@ -6,7 +6,7 @@ import type { Resource } from '../../api/resources.ts';
 import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
-import { asServed } from './conversion.ts';
+import { asServed, selected } from './conversion.ts';
 import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, readToken, versionProblem, wantsExact, writeToken } from './list-options.ts';
 import { type Form, negotiate } from './negotiation.ts';
@@ -63,13 +63,14 @@ export function list(handling: Handling): Result {
   const known = knownTo(state, info.resource.storage);
   const moment = momentOf(query, version);
   if ('kind' in moment) return refuse(moment);
+  const where = selected.bind(undefined, info.resource, filter);
   let { revision } = moment;
   let found: readonly KubernetesObject[] | undefined;
   if (revision > 0) {
     // What the cache remembers no more, or has not seen yet, etcd knows.
-    if (revision <= known) found = existingAt(state, info.resource, filter, revision);
+    if (revision <= known) found = where((stored) => existingAt(state, info.resource, stored, revision));
     if (found === undefined && attempt === 0) return { type: 'list', revision };
-    found ??= listedBefore(handling, filter);
+    found ??= where((stored) => listedBefore(handling, stored)) ?? [];
   } else {
     if (version === '' && attempt === 0 && !query.continue) return { type: 'list' };
     if (Number(version) > known) {
@@ -77,7 +78,8 @@ export function list(handling: Handling): Result {
       return refuse(tooLargeResourceVersion(Number(version), known));
     }
     revision = known;
-    found = existing(state, info.resource, filter).map((object) => withSkippedRenewal(object, env.heartbeats));
+    found = where((stored) => existing(state, info.resource, stored)) ?? [];
+    found = found.map((object) => withSkippedRenewal(object, env.heartbeats));
   }
   const { start } = moment;
   if (start !== '') found = found.filter((object) => nameInCollection(object, filter) >= start);

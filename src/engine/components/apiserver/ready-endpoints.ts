@@ -7,13 +7,13 @@ export function readyEndpoints(
   { objects }: ApiServerState,
   { metadata: { namespace, name } }: Service,
   portName = '',
-): { pod?: string; at: number }[] {
+): { pod?: string; node?: string; address: string; at: number }[] {
   return (objects.by('collection', `${kinds.endpointslices.storage}${namespace}/`) as EndpointSlice[])
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
     .flatMap(({ endpoints, ports }) => {
       const at = ports?.find((one) => (one.name ?? '') === portName)?.port;
-      return (endpoints ?? []).flatMap(({ conditions, targetRef }) =>
-        at && conditions?.ready !== false ? [{ pod: targetRef?.name, at }] : [],
+      return (endpoints ?? []).flatMap(({ conditions, targetRef, nodeName: node, addresses: [address = ''] }) =>
+        at && conditions?.ready !== false ? [{ pod: targetRef?.name, node, address, at }] : [],
       );
     });
 }

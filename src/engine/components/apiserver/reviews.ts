@@ -4,6 +4,7 @@ import { impersonated, type User } from './authentication.ts';
 import { isAllowed, isPathAllowed } from './authorization/index.ts';
 import { rulesFor } from './authorization/rbac.ts';
 import { fromYaml } from './create.ts';
+import { fullApi } from './full-api/entry-points.ts';
 import { MEDIA_TYPES, wantsOnlyTable } from './negotiation.ts';
 import { answer, type Handling, type Result, refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -25,7 +26,8 @@ interface AccessSpec {
 }
 
 /** Answers a question about who somebody is, or what he may do. Source: pkg/registry/{authentication,authorization} */
-export function review({ state, info, request, user }: Handling): Result {
+export function review(handling: Handling): Result {
+  const { state, info, request, user } = handling;
   if (wantsOnlyTable(request.accept)) return refuse(notAcceptable(MEDIA_TYPES));
   const read = typeof request.body === 'string' ? fromYaml(request.body) : { value: request.body };
   if ('status' in read) return refuse(read.status);
@@ -33,6 +35,7 @@ export function review({ state, info, request, user }: Handling): Result {
   const { apiVersion, kind } = info.resource;
   const answered = (status: object): Result =>
     answer(201, { kind, apiVersion, metadata: metadata ?? {}, ...(kind !== 'SelfSubjectReview' && { spec }), status });
+  if (kind === 'TokenReview' && fullApi.reviewToken) return fullApi.reviewToken(handling, spec);
   switch (kind) {
     case 'SelfSubjectReview':
       return answered({ userInfo: { username: user.name, groups: user.groups } });

@@ -9,6 +9,7 @@ import type { JsonObject } from '../../api/patch/json.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { badRequest, conflict, invalidStatus, notFound } from '../../api/status.ts';
 import { validateScale } from '../../api/validation/requests.ts';
+import { admitWhole } from './full-api/entry-points.ts';
 import { withEntries } from './managed-fields.ts';
 import { difference, type FieldSet, isEmptySet } from './patch/field-set.ts';
 import { applyPatch, readPatch } from './patch-request.ts';
@@ -35,7 +36,9 @@ export function scale(handling: Handling): Result {
   }
   const decoded = decode(endpoint, body ?? '');
   if ('status' in decoded) return refuse(decoded.status);
-  const after = decoded.object as Scale;
+  const admitted = admitWhole(handling, { operation: 'UPDATE', object: decoded.object, old: before });
+  if (admitted.status) return refuse(admitted.status);
+  const after = (admitted.object ?? decoded.object) as Scale;
   if (after.metadata.name !== info.name) {
     return refuse(
       badRequest(`the name of the object (${after.metadata.name}) does not match the name on the URL (${info.name})`),
@@ -52,7 +55,8 @@ export function scale(handling: Handling): Result {
     replicas === before.spec.replicas
       ? changed
       : withScaleOwner(handling, live, changed, nested(path, {}, 'f:') as FieldSet);
-  const main = { ...handling, info: { ...info, subresource: '' } };
+  // Webhooks and policies have seen the Scale, and do not see the workload.
+  const main = { ...handling, info: { ...info, subresource: '' }, journal: undefined };
   const result = replaceObject(main, key, live, owned, false);
   if (result.type === 'answer' && result.code === 200)
     return answer(200, scaleOf(info.resource, result.body as KubernetesObject));

@@ -11,7 +11,7 @@ import { invalidStatus } from '../../api/status.ts';
 import { storageKey } from '../../api/storage-keys.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { type Errors, forbidden, tooLong, unsupported } from '../../api/validation/field.ts';
-import type { Address, Env } from '../../kernel/types.ts';
+import type { Address, Effect, Env } from '../../kernel/types.ts';
 import type { Compare } from '../etcd/messages.ts';
 import type { User } from './authentication.ts';
 import { asServed } from './conversion.ts';
@@ -39,6 +39,8 @@ export interface Handling {
   readonly warnings: string[];
   /** Where the stages note what they do; heartbeats have none. */
   readonly record?: RequestRecord | undefined;
+  /** Present while webhooks or policies may take part (full-api/journal.ts). */
+  readonly journal?: object | undefined;
 }
 
 /** What the handling of a request came to. */
@@ -55,6 +57,8 @@ export type Result =
       /** What an error says before the reason why nobody answers. */
       readonly dial: string;
     }
+  /** It waits for webhooks, and is then handled again. */
+  | { readonly type: 'held'; readonly effects: Effect[] }
   /** A list has to wait until the cache is as new as etcd, or needs what etcd had at a revision. */
   | { readonly type: 'list'; readonly revision?: number };
 

@@ -86,6 +86,18 @@ export type Waiting =
       readonly dial: string;
       readonly since: number;
     }
+  /** The replies of webhooks, with which a request is handled again, or a watch is told of some changes. */
+  | ({ readonly wait: 'webhook'; readonly calls: readonly PendingCall[] } & (
+      | {
+          readonly from: Address;
+          readonly request: ApiRequest;
+          readonly attempt: number;
+          readonly since: number;
+          readonly known: readonly (readonly [string, KubernetesObject | null])[];
+          readonly progress: Progress;
+        }
+      | { readonly watcher: string; readonly changes: readonly Change[]; readonly endsInitialAt?: number }
+    ))
   | { readonly wait: 'cacheList' | 'cacheWatch'; readonly prefix: string }
   | {
       readonly wait:
@@ -99,6 +111,31 @@ export type Waiting =
         | 'masters'
         | 'endpoints';
     };
+
+/** What a webhook has said. `isAssumed`: its program is not modelled. */
+export type WebhookReply =
+  | { readonly review: Readonly<Record<string, unknown>> }
+  | { readonly error: string }
+  | { readonly isAssumed: true };
+
+export interface PendingCall {
+  readonly id: number;
+  readonly key: string;
+  readonly url: string;
+  readonly host: string;
+  readonly caBundle: string;
+  /** The address and port of its connection, or why it has none. */
+  readonly dialed?: string;
+  readonly unreachable?: string;
+  readonly reply?: WebhookReply;
+}
+
+/** What the handling of a request has drawn and heard so far (full-api/journal.ts). */
+export interface Progress {
+  readonly draws: readonly number[];
+  readonly wallNow: number;
+  readonly replies: readonly (readonly [key: string, reply: WebhookReply])[];
+}
 
 /** A question about the server's health. */
 export interface HealthCheck {
@@ -153,6 +190,9 @@ export interface Watcher {
   readonly columnsSent: boolean;
   /** The path's version and resource, where objects have to be converted for it. */
   readonly of?: readonly [apiVersion: string, plural: string];
+  /** Where a webhook converts its objects: the revision up to which it has been given the changes. */
+  readonly convertedTo?: number;
+  readonly isConverting?: boolean;
   /** Prefixes of its client's dormant informers, in the order of their ids; '' for those that wait no longer. */
   readonly dormant?: readonly string[];
 }

@@ -37,6 +37,7 @@ import { beginLease, takeLease, waitForLease } from './event-leases.ts';
 import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
 import { firstEndpoints } from './first-endpoints.ts';
+import { fullApi, WEBHOOK_TIMER } from './full-api/entry-points.ts';
 import { checkHealth, etcdAnswered, isHealthPath } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
 import { kubeletAnswer, passDown, passUp } from './kubelet-proxy.ts';
@@ -50,7 +51,7 @@ import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
 import { review } from './reviews.ts';
 import { CHARGED, type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
-import type { ApiServerProcess, ApiServerState, Waiting } from './state.ts';
+import type { ApiServerProcess, ApiServerState, Progress, Waiting } from './state.ts';
 import { handleSubresource } from './subresources.ts';
 import { update } from './update.ts';
 import { closeWatch, closeWatchesOf, openWatch } from './watch.ts';
@@ -109,7 +110,10 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
     case 'start':
       return begin(state, env);
     case 'timer':
+      if (body.key.startsWith(WEBHOOK_TIMER)) return fullApi.takeTimer?.(state, env, body.key, serve) ?? NOTHING;
       return takeTimer(state, env, body.key);
+    case 'connectAnswer':
+      return fullApi.takeAnswer?.(state, env, body, serve) ?? NOTHING;
     case 'connectionLost':
     case 'connectionRefused': {
       const { peer, requestId } = body;
@@ -134,6 +138,7 @@ function serve(
   attempt: number,
   fresh: ReadonlyMap<string, KubernetesObject | null>,
   since: number,
+  progress?: Progress,
 ): Effect[] {
   const info = requestInfo(state, request);
   const warnings: string[] = [];
@@ -192,7 +197,8 @@ function serve(
     const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
     return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
   }
-  const first = resource.kind === 'Endpoints' ? firstEndpoints(state, user) : undefined;
+  const first =
+    resource.kind === 'Endpoints' ? firstEndpoints(state, user) : fullApi.impliedObjects?.(state, env, resource);
   if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
   if (verb === 'watch') {
     if (resource.kind === 'Lease' && !request.agent.startsWith('kube-controller-manager')) env.heartbeats?.watch();
@@ -270,6 +276,8 @@ function carryOut(handling: Handling, result: Result): Effect[] {
       const waiting: Waiting = { wait: 'read', from, request, attempt, since, keys: missing, known: [...fresh] };
       return [...readFromEtcd(state, waiting), ...watchDeadline(state)];
     }
+    case 'held':
+      return result.effects;
     case 'kubelet': {
       const { to: kubelet, dial, question } = result;
       const requestId = ask(state, { wait: 'kubelet', from, request, kubelet, dial, since: handling.env.now });

@@ -1,8 +1,11 @@
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isRecord } from '../../api/scalars.ts';
 import { methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
-import { callAllWebhooks } from './admission/webhooks.ts';
+import { isFlagSet } from '../../api/strconv.ts';
 import { bind } from './binding.ts';
 import { evict } from './eviction.ts';
-import { askKubelet, httpProxy } from './kubelet-proxy.ts';
+import { admitWhole } from './full-api/entry-points.ts';
+import { askKubelet, commandOf, httpProxy } from './kubelet-proxy.ts';
 import { patch } from './patch-request.ts';
 import { forwardPort } from './port-forward.ts';
 import { get } from './read.ts';
@@ -14,15 +17,19 @@ import { update } from './update.ts';
 
 const CONNECTS = /^(exec|attach|portforward|proxy)$/;
 
+const UNCHANGED: ReturnType<typeof admitWhole> = {};
+
 /** A request to a part of an object. */
-export function handleSubresource(handling: Handling): Result {
-  const { info } = handling;
+export function handleSubresource(given: Handling): Result {
+  const { info, request } = given;
   const known = info.resource.subresources.find(({ name }) => name === info.subresource);
   if (known === undefined) return refuse(info.resource.custom ? notFound(info.resource, info.name) : unknownResource());
   if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
   const operation = CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE';
-  const refused = operation && callAllWebhooks(handling, { operation });
-  if (refused) return refuse(refused);
+  const { status, object } =
+    operation && given.journal ? admitWhole(given, { operation, object: bodyOf(given, known.kind) }) : UNCHANGED;
+  if (status) return refuse(status);
+  const handling = object && operation === 'CREATE' ? { ...given, request: { ...request, body: object } } : given;
   switch (info.subresource) {
     case 'resize':
     case 'status':
@@ -54,6 +61,20 @@ export function handleSubresource(handling: Handling): Result {
       return createToken(handling);
   }
   return refuse(methodNotAllowed(notModelled(info)));
+}
+
+/** What admission sees of a request: its body, or for a connection its options. */
+function bodyOf({ request: { body, query = {} }, info }: Handling, kind: string): KubernetesObject | undefined {
+  if (!CONNECTS.test(info.subresource)) return isRecord(body) ? (body as unknown as KubernetesObject) : undefined;
+  const streams = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isFlagSet(query[name]));
+  const { container, command } = query;
+  const options = { ...Object.fromEntries(streams.map((name) => [name, true])), ...(container && { container }) };
+  return {
+    kind,
+    apiVersion: 'v1',
+    ...options,
+    ...(command && { command: commandOf(command, body) }),
+  } as KubernetesObject;
 }
 
 /** Of a subresource that a real server has: why there is nothing behind it here. */

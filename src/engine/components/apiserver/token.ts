@@ -11,7 +11,7 @@ const HOUR_S = 3600;
 interface TokenSpec {
   readonly audiences?: readonly string[];
   readonly expirationSeconds?: number;
-  readonly boundObjectRef?: object;
+  readonly boundObjectRef?: { readonly kind?: string; readonly name?: string; readonly uid?: string };
 }
 
 /**
@@ -30,13 +30,16 @@ export function createToken(handling: Handling): Result {
   const now = Math.floor(env.wallNow / 1000);
   const { namespace = '', name, uid } = account.metadata;
   const wanted = audiences.length > 0 ? audiences : [TOKEN_ISSUER];
+  const bound = boundObjectRef && {
+    [String(boundObjectRef.kind).toLowerCase()]: { name: boundObjectRef.name, uid: boundObjectRef.uid },
+  };
   const claims = {
     aud: wanted,
     exp: now + expirationSeconds,
     iat: now,
     iss: TOKEN_ISSUER,
     jti: hexText(words(handling, 4), true),
-    'kubernetes.io': { namespace, serviceaccount: { name, uid } },
+    'kubernetes.io': { namespace, ...bound, serviceaccount: { name, uid } },
     nbf: now,
     sub: `system:serviceaccount:${namespace}:${name}`,
   };

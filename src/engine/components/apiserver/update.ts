@@ -134,7 +134,10 @@ export function replaceObject(
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), info.name, errors));
   }
-  if (isSameObject(live, object)) return answer(200, live);
+  if (isSameObject(live, object)) {
+    const denied = handling.journal && review(handling, 'update', object, live);
+    return denied ? refuse(denied) : answer(200, live);
+  }
   if (subresource === '') handling.warnings.push(...warningsOn(object, live));
   const refused = review(handling, 'update', object, live);
   if (refused !== undefined) return refuse(refused);

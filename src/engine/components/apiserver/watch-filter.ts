@@ -30,7 +30,8 @@ export function filterOf(resource: Kind, namespace: string, query: Query = NO_QU
   if (query.fieldSelector) {
     const parsed = parseFieldSelector(resource, query.fieldSelector);
     if ('error' in parsed) return badRequest(parsed.error);
-    fields = parsed.terms;
+    const storedField = resource.conversion?.storedField;
+    fields = storedField ? parsed.terms.map((term) => ({ ...term, field: storedField(term.field) })) : parsed.terms;
   }
   return { namespace, labels, fields };
 }

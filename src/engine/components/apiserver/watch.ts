@@ -10,6 +10,7 @@ import { isFlagSet } from '../../api/strconv.ts';
 import { type Address, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import { asServed } from './conversion.ts';
 import { servedAt } from './extensions/served.ts';
+import { CONVERT_TIMER, fullApi } from './full-api/entry-points.ts';
 import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, versionProblem } from './list-options.ts';
 import { negotiate } from './negotiation.ts';
@@ -86,6 +87,8 @@ export function openWatch(
     ...(resource.conversion && { of: [resource.apiVersion, resource.plural] as const }),
   };
   const key = watcherKey(from, request.requestId);
+  // Ordinary watches are closed with the next bookmarks; a short one asked for its end to the second.
+  const closing = seconds === 0 ? [] : [timer(CLOSE + key, lifeMs, { periodic: true })];
   let events: WatchEvent[];
   if (withInitial) {
     if (Number(version) > known) {
@@ -93,19 +96,17 @@ export function openWatch(
       return [send(from, errorEvent(object, request.requestId))];
     }
     events = existing(state, resource, filter).map((object) => ({ type: 'ADDED', object }));
-    if (watcher.bookmarks && wanted !== 'table')
-      events.push({ type: 'BOOKMARK', object: mark(resource, known, INITIAL_EVENTS_END) });
+    if (watcher.bookmarks && wanted !== 'table') events.push(initialBookmark(resource, known));
   } else if (Number(version) === 0) events = [];
   else {
     const changes = changesAfter(state, prefix, Number(version));
     if (changes === undefined) return [send(from, tooOld(state, prefix, version, request.requestId))];
     events = changes.flatMap((row) => eventFor(filter, row, new Map()) ?? []);
   }
+  if (resource.custom?.conversionWebhook && fullApi.openWatch)
+    return [...fullApi.openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known), ...closing];
   state.watchers.set(key, watcher);
-  const effects = events.length > 0 ? [deliver(state, env.wallNow, key, watcher, events)] : [];
-  // Ordinary watches are closed with the next bookmarks; a short one asked for its end to the second.
-  if (seconds !== 0) effects.push(timer(CLOSE + key, lifeMs, { periodic: true }));
-  return effects;
+  return events.length > 0 ? [deliver(state, env.wallNow, key, watcher, events), ...closing] : closing;
 }
 
 export function closeWatch(state: ApiServerState, from: Address, watchId: number): void {
@@ -155,6 +156,10 @@ export function fanOut(state: ApiServerState, prefix: string, row: Change, now: 
     for (const key of watchers.keysBy('topic', topic)) {
       const watcher = watchers.get(key) as Watcher;
       if (watcher.after !== undefined && row.revision <= watcher.after) continue;
+      if (watcher.convertedTo !== undefined) {
+        effects.push(timer(CONVERT_TIMER + key, 0));
+        continue;
+      }
       const event = eventFor(watcher.filter, row, events);
       if (event !== undefined) effects.push(deliver(state, now, key, watcher, event));
     }
@@ -174,7 +179,7 @@ export function fanOut(state: ApiServerState, prefix: string, row: Change, now: 
 type Events = Map<WatchEvent['type'], readonly WatchEvent[]>;
 
 /** What a change is to a watch: objects that begin or cease to match are ADDED or DELETED to it. */
-function eventFor(filter: WatchFilter, row: Change, events: Events): readonly WatchEvent[] | undefined {
+export function eventFor(filter: WatchFilter, row: Change, events: Events): readonly WatchEvent[] | undefined {
   const { old, object, deleted } = row;
   let before = old !== undefined;
   let after = !deleted;
@@ -198,7 +203,7 @@ function asBefore(old: KubernetesObject, revision: number): KubernetesObject {
   return { ...old, metadata: { ...old.metadata, resourceVersion: String(revision) } };
 }
 
-function deliver(
+export function deliver(
   state: ApiServerState,
   now: number,
   key: string,
@@ -279,6 +284,11 @@ export const FIRST_BOOKMARK = timer(BOOKMARKS, BOOKMARK_MS, { periodic: true });
 
 const INITIAL_EVENTS_END = { annotations: { 'k8s.io/initial-events-end': 'true' } };
 
+export const initialBookmark = (resource: Resource, revision: number): WatchEvent => ({
+  type: 'BOOKMARK',
+  object: mark(resource, revision, INITIAL_EVENTS_END),
+});
+
 function mark({ kind, apiVersion }: Resource, revision: number, more?: object): KubernetesObject {
   return { kind, apiVersion, metadata: { resourceVersion: String(revision), ...more } } as KubernetesObject;
 }
@@ -289,7 +299,7 @@ function tooOld(state: ApiServerState, prefix: string, version: string, watchId:
   return errorEvent(expired(`too old resource version: ${version} (${oldest})`), watchId);
 }
 
-function errorEvent(object: Status, watchId: number): never {
+export function errorEvent(object: Status, watchId: number): never {
   return { type: 'watchEvents', reply: true, watchId, events: [{ type: 'ERROR', object }] } as never;
 }
 

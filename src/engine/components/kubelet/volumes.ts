@@ -80,7 +80,8 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
     } else if (source.secret) {
       part = keysOf(k, worker, 'secrets', source.secret.name, source.secret.items, source.secret.optional);
     } else if (source.downwardAPI) part = downward(k, worker, source.downwardAPI.items ?? []);
-    else if (source.serviceAccountToken) part = { [source.serviceAccountToken.path]: token(worker.pod) };
+    else if (source.serviceAccountToken)
+      part = { [source.serviceAccountToken.path]: token(worker.pod, source.serviceAccountToken.audience) };
     if (typeof part === 'string') return part;
     Object.assign(files, part);
   }
@@ -99,12 +100,12 @@ function serviceAccountFiles(pod: Pod): Files {
   return files;
 }
 
-/** Stands for the token that the API server would issue: it names the service account, and never expires. */
-function token({ metadata: { namespace }, spec }: Pod): string {
+/** Stands for the token that the API server would issue: it names the service account and the pod, and never expires. */
+function token({ metadata: { namespace, name: pod, uid }, spec }: Pod, audience = TOKEN_ISSUER): string {
   const name = spec?.serviceAccountName ?? 'default';
-  const about = { namespace, serviceaccount: { name } };
+  const about = { namespace, pod: { name: pod, uid }, serviceaccount: { name } };
   const sub = `system:serviceaccount:${namespace}:${name}`;
-  return tokenOf({ aud: [TOKEN_ISSUER], iss: TOKEN_ISSUER, 'kubernetes.io': about, sub }, 'not signed');
+  return tokenOf({ aud: [audience], iss: TOKEN_ISSUER, 'kubernetes.io': about, sub }, 'not signed');
 }
 
 function keysOf(

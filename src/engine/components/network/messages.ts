@@ -37,6 +37,8 @@ export interface Connect extends BaseBody {
   /** Key of its pod, and that pod's address. */
   readonly pod: string;
   readonly source: string;
+  /** The name of the webhook, if the API server sends it in place of a pod. */
+  readonly webhook?: string;
   /** Where it goes, or the name that has to be looked up first. */
   readonly address?: string;
   readonly lookUp?: {
@@ -51,6 +53,11 @@ export interface Connect extends BaseBody {
   readonly isPing?: true;
   readonly patienceMs: number;
 }
+
+/** The User-Agent of the API server's calls to webhooks. */
+export const WEBHOOK_AGENT = 'kube-apiserver-admission';
+/** Connections have no handshake, so a server that has a certificate shows it in this header of its answer. */
+export const SERVED_CERTIFICATE = 'x-orrery-certificate';
 
 export interface ConnectAnswer extends BaseBody {
   readonly type: 'connectAnswer';

@@ -1,6 +1,7 @@
 import { parseJson } from '../../api/json.ts';
 import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../programs/shell/network.ts';
 import type { Route } from '../cri/image-description.ts';
+import { WEBHOOK_AGENT } from '../network/messages.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
 import { type Exchange, imagePrograms } from './image-programs.ts';
@@ -33,6 +34,12 @@ export function answerHttp(
   if (request.method === CONNECT_ONLY) return { status: 200, body: '' };
   if (request.method === COMMAND) return answerCommand(state, row, program, request, at) ?? standIn('');
   if (request.method === RAW && !program.answeredBy) return standIn('');
+  // Only agnhost and the routes of a described image say what a webhook would.
+  if (agentOf(request) === WEBHOOK_AGENT && !program.answeredBy && (!program.routes || program.component)) {
+    const unknown = `what ${row.config.image} answers as a webhook`;
+    noteAssumption(state, row.id, at, { unknown, outcome: 'it is assumed to agree and to change nothing' });
+    return standIn('');
+  }
   const proxied = answerAsProxy(state, row, request, at, upstream);
   if (proxied) return proxied;
   const exchange = { state, row, program, request, upMs: now - since, at, upstream };

@@ -9,6 +9,7 @@ interface Cluster {
   readonly kernel: Kernel;
   readonly calls: Calls;
   fork(): Cluster;
+  runRequests(): void;
 }
 
 /** How often, in virtual time, the request's progress is checked. */
@@ -27,7 +28,8 @@ export class ReadOnlyCall {
   private tail: Tail | undefined;
 
   constructor(original: Cluster, request: RestRequest) {
-    const { kernel, calls } = original.fork();
+    const copy = original.fork();
+    const { kernel, calls } = copy;
     let id = 0;
     const hear = (piece: Piece): void => {
       if (this.heard.length === 0) this.way = calls.wayOf(id);
@@ -37,6 +39,8 @@ export class ReadOnlyCall {
     const end = kernel.now + GIVE_UP_MS;
     while (!this.isOver && this.tail === undefined && kernel.now < end) {
       passWithoutWrites(kernel, LOOK_MS);
+      // The API server may have to call a webhook.
+      copy.runRequests();
       this.tail = takeTail(kernel, original.kernel, id);
     }
     if (this.tail !== undefined) passWithoutWrites(kernel, DRAIN_MS);

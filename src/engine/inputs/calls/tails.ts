@@ -53,7 +53,8 @@ function takeRow<V>(table: Table<V>, key: string): Table<V> {
 function watchTail(copy: Kernel, server: Process, id: number): Tail | undefined {
   const found = [...stateOf(server).watchers.entries()].find(([, { watchId }]) => watchId % SPAN === id);
   if (found === undefined) return undefined;
-  const [key, { prefix, until }] = found;
+  const [key, { prefix, until, convertedTo, isConverting }] = found;
+  if (isConverting) return undefined;
   const { address, host } = server;
   const watchers = takeRow(stateOf(server).watchers, key);
   let seen = knownTo(stateOf(server), prefix);
@@ -72,7 +73,8 @@ function watchTail(copy: Kernel, server: Process, id: number): Tail | undefined 
     wasCached = source !== undefined;
     if (source === undefined) return [];
     const changes = changesAfter(source, prefix, seen);
-    if (changes === undefined) return [{ is: 'end' }];
+    // Only a copy can call a conversion webhook, so the client has to watch again from where it is.
+    if (changes === undefined || (convertedTo !== undefined && changes.length > 0)) return [{ is: 'end' }];
     const isMarked = kernel.now - markedAt >= BOOKMARK_MS;
     if (changes.length === 0 && !isMarked) return [];
     seen = changes.at(-1)?.revision ?? seen;

@@ -25,8 +25,9 @@ export const answerTo = <B extends Body>(call: Call, isYes?: (body: B) => boolea
   },
 });
 
-/** The image or the name that a call is about. */
+/** The image, the webhook or the name that a call is about. */
 function subjectOf(body: Body): string | undefined {
   if ('image' in body && typeof body.image === 'string') return body.image;
+  if (body.type === 'connect') return body.webhook;
   return body.type === 'runPodSandbox' || body.type === 'createContainer' ? body.config.name : undefined;
 }

@@ -1,4 +1,5 @@
 import { connect } from './connect.ts';
+import { crdConversionWebhook } from './crd-conversion-webhook.ts';
 import { dnsServerList, dnsSuffix } from './dns.ts';
 import { entrypointTester } from './entrypoint-tester.ts';
 import { etcHosts } from './etc-hosts.ts';
@@ -23,6 +24,7 @@ import { webhook } from './webhook.ts';
 /** In alphabetical order, as `agnhost help` lists them. */
 export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   connect,
+  'crd-conversion-webhook': crdConversionWebhook,
   'dns-server-list': dnsServerList,
   'dns-suffix': dnsSuffix,
   'entrypoint-tester': entrypointTester,
@@ -48,7 +50,6 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 /** The real program has these too. */
 export const NOT_MODELLED: readonly string[] = [
   'audit-proxy',
-  'crd-conversion-webhook',
   'fake-registry-server',
   'mtlsclient',
   'mtlsserver',

@@ -119,7 +119,12 @@ export class RequestRunner {
       answerPing(this.site, message);
       return;
     }
-    this.sendFromPod(hostOf(message.to), body, { requestId: body.requestId, cause, periodic });
+    this.sendFromPod(hostOf(message.to), body, {
+      requestId: body.requestId,
+      cause,
+      periodic,
+      ...(body.webhook !== undefined && { replyTo: message.from }),
+    });
   }
 
   private sendFromPod(machine: string, body: Connect, script: NonNullable<Request['script']>): void {
@@ -275,7 +280,7 @@ export class RequestRunner {
       this.sendFromPod(machine, connect, carried === undefined ? script : { ...script, carried });
     } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
       const answered = answeredWith(this.unlost(served), answer.status, answer.body, answer.headers);
-      const workMs = WORK_MS + cpuWaitOf(kernel, machine, request.server);
+      const workMs = WORK_MS + (answer.delayMs ?? 0) + cpuWaitOf(kernel, machine, request.server);
       this.endLater(workMs + back, answer.failure ? { ...answered, failure: answer.failure } : answered);
     } else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
   }

@@ -44,7 +44,7 @@ export function targetOfScript(machine: string, body: Connect): Target {
 /** The pod among the users, under its key; undefined for a mere look-up, and when too many pods ask. */
 export function usersOfScript(usersState: UsersState, body: Connect, now: number): Users | undefined {
   const { pod, http } = body;
-  if (http === undefined) return undefined;
+  if (http === undefined || body.webhook !== undefined) return undefined;
   const spec = { name: pod, from: pod, to: `http://${hostIn(body)}:${http.port}${http.request.path}` };
   let users = usersState.users.find(({ name, script }) => name === pod && script !== undefined);
   if (users === undefined) {
@@ -85,7 +85,14 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
     ...(headers && { headers }),
     ...(lookUp && { lookUp }),
   };
-  kernel.post(`machine@${target.from}`, `containerd@${target.from}`, answer, kernel.now, script.cause, script.periodic);
+  kernel.post(
+    `machine@${target.from}`,
+    script.replyTo ?? `containerd@${target.from}`,
+    answer,
+    kernel.now,
+    script.cause,
+    script.periodic,
+  );
 }
 
 /** What came of a request that is over, for the server that has sent it. */

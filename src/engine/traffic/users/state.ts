@@ -118,6 +118,8 @@ export interface Request {
     /** The request that a server answers once this one of its own is over. */
     readonly waiting?: Request;
     readonly carried?: unknown;
+    /** Who has sent it, if not the machine's containerd. */
+    readonly replyTo?: string;
   };
   readonly failure?: Failure;
 }

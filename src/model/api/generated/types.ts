@@ -15,6 +15,8 @@ export type TemplateMeta = Partial<ObjectMeta>;
 export type KindName =
   | 'APIService'
   | 'CSIDriver'
+  | 'CSINode'
+  | 'CSIStorageCapacity'
   | 'CertificateSigningRequest'
   | 'ClusterRole'
   | 'ClusterRoleBinding'
@@ -24,10 +26,13 @@ export type KindName =
   | 'CustomResourceDefinition'
   | 'DaemonSet'
   | 'Deployment'
+  | 'DeviceClass'
   | 'EndpointSlice'
   | 'Endpoints'
   | 'Event'
+  | 'FlowSchema'
   | 'HorizontalPodAutoscaler'
+  | 'IPAddress'
   | 'Ingress'
   | 'IngressClass'
   | 'Job'
@@ -43,19 +48,27 @@ export type KindName =
   | 'PodDisruptionBudget'
   | 'PodTemplate'
   | 'PriorityClass'
+  | 'PriorityLevelConfiguration'
   | 'ReplicaSet'
   | 'ReplicationController'
+  | 'ResourceClaim'
+  | 'ResourceClaimTemplate'
   | 'ResourceQuota'
+  | 'ResourceSlice'
   | 'Role'
   | 'RoleBinding'
   | 'RuntimeClass'
   | 'Secret'
   | 'Service'
   | 'ServiceAccount'
+  | 'ServiceCIDR'
   | 'StatefulSet'
   | 'StorageClass'
+  | 'ValidatingAdmissionPolicy'
+  | 'ValidatingAdmissionPolicyBinding'
   | 'ValidatingWebhookConfiguration'
-  | 'VolumeAttachment';
+  | 'VolumeAttachment'
+  | 'VolumeAttributesClass';
 
 export interface APIService {
   apiVersion: 'apiregistration.k8s.io/v1';
@@ -110,6 +123,22 @@ export interface AggregationRule {
   clusterRoleSelectors?: LabelSelector[];
 }
 
+export interface AllocatedDeviceStatus {
+  conditions?: Condition[];
+  data?: Json;
+  device: string;
+  driver: string;
+  networkData?: NetworkDeviceData;
+  pool: string;
+  shareID?: string;
+}
+
+export interface AllocationResult {
+  allocationTimestamp?: Time;
+  devices?: DeviceAllocationResult;
+  nodeSelector?: NodeSelector;
+}
+
 export interface AppArmorProfile {
   localhostProfile?: string;
   type: 'Localhost' | 'RuntimeDefault' | 'Unconfined';
@@ -118,6 +147,11 @@ export interface AppArmorProfile {
 export interface AttachedVolume {
   devicePath: string;
   name: string;
+}
+
+export interface AuditAnnotation {
+  key: string;
+  valueExpression: string;
 }
 
 export interface AutoscalerV1 {
@@ -178,6 +212,10 @@ export interface Binding {
   target: ObjectReference;
 }
 
+export interface CELDeviceSelector {
+  expression: string;
+}
+
 export interface CSIDriver {
   apiVersion: 'storage.k8s.io/v1';
   kind: 'CSIDriver';
@@ -198,6 +236,24 @@ export interface CSIDriverSpec {
   volumeLifecycleModes?: string[];
 }
 
+export interface CSINode {
+  apiVersion: 'storage.k8s.io/v1';
+  kind: 'CSINode';
+  metadata: ObjectMeta;
+  spec: CSINodeSpec;
+}
+
+export interface CSINodeDriver {
+  allocatable?: VolumeNodeResources;
+  name: string;
+  nodeID: string;
+  topologyKeys?: string[];
+}
+
+export interface CSINodeSpec {
+  drivers: CSINodeDriver[];
+}
+
 export interface CSIPersistentVolumeSource {
   controllerExpandSecretRef?: SecretReference;
   controllerPublishSecretRef?: SecretReference;
@@ -211,6 +267,16 @@ export interface CSIPersistentVolumeSource {
   volumeHandle: string;
 }
 
+export interface CSIStorageCapacity {
+  apiVersion: 'storage.k8s.io/v1';
+  capacity?: Quantity;
+  kind: 'CSIStorageCapacity';
+  maximumVolumeSize?: Quantity;
+  metadata: ObjectMeta;
+  nodeTopology?: LabelSelector;
+  storageClassName: string;
+}
+
 export interface CSIVolumeSource {
   driver: string;
   fsType?: string;
@@ -222,6 +288,22 @@ export interface CSIVolumeSource {
 export interface Capabilities {
   add?: string[];
   drop?: string[];
+}
+
+export interface CapacityRequestPolicy {
+  default?: Quantity;
+  validRange?: CapacityRequestPolicyRange;
+  validValues?: Quantity[];
+}
+
+export interface CapacityRequestPolicyRange {
+  max?: Quantity;
+  min: Quantity;
+  step?: Quantity;
+}
+
+export interface CapacityRequirements {
+  requests?: Record<string, Quantity>;
 }
 
 export interface CephFSPersistentVolumeSource {
@@ -419,6 +501,11 @@ export interface ContainerResizePolicy {
   restartPolicy: string;
 }
 
+export interface ContainerResourceClaim {
+  name: string;
+  request?: string;
+}
+
 export interface ContainerResourceMetricSource {
   container: string;
   name: string;
@@ -507,6 +594,15 @@ export interface ConversionServiceReference {
   namespace: string;
   path?: string;
   port?: number;
+}
+
+export interface Counter {
+  value: Quantity;
+}
+
+export interface CounterSet {
+  counters: Record<string, Counter>;
+  name: string;
 }
 
 export interface CronJob {
@@ -725,6 +821,131 @@ export interface DeploymentStrategy {
   type?: 'Recreate' | 'RollingUpdate';
 }
 
+export interface Device {
+  allNodes?: boolean;
+  allowMultipleAllocations?: boolean;
+  attributes?: Record<string, DeviceAttribute>;
+  bindingConditions?: string[];
+  bindingFailureConditions?: string[];
+  bindsToNode?: boolean;
+  capacity?: Record<string, DeviceCapacity>;
+  consumesCounters?: DeviceCounterConsumption[];
+  name: string;
+  nodeName?: string;
+  nodeSelector?: NodeSelector;
+  taints?: DeviceTaint[];
+}
+
+export interface DeviceAllocationConfiguration {
+  opaque?: OpaqueDeviceConfiguration;
+  requests?: string[];
+  source: string;
+}
+
+export interface DeviceAllocationResult {
+  config?: DeviceAllocationConfiguration[];
+  results?: DeviceRequestAllocationResult[];
+}
+
+export interface DeviceAttribute {
+  bool?: boolean;
+  int?: number;
+  string?: string;
+  version?: string;
+}
+
+export interface DeviceCapacity {
+  requestPolicy?: CapacityRequestPolicy;
+  value: Quantity;
+}
+
+export interface DeviceClaim {
+  config?: DeviceClaimConfiguration[];
+  constraints?: DeviceConstraint[];
+  requests?: DeviceRequest[];
+}
+
+export interface DeviceClaimConfiguration {
+  opaque?: OpaqueDeviceConfiguration;
+  requests?: string[];
+}
+
+export interface DeviceClass {
+  apiVersion: 'resource.k8s.io/v1';
+  kind: 'DeviceClass';
+  metadata: ObjectMeta;
+  spec: DeviceClassSpec;
+}
+
+export interface DeviceClassConfiguration {
+  opaque?: OpaqueDeviceConfiguration;
+}
+
+export interface DeviceClassSpec {
+  config?: DeviceClassConfiguration[];
+  extendedResourceName?: string;
+  selectors?: DeviceSelector[];
+}
+
+export interface DeviceConstraint {
+  distinctAttribute?: string;
+  matchAttribute?: string;
+  requests?: string[];
+}
+
+export interface DeviceCounterConsumption {
+  counterSet: string;
+  counters: Record<string, Counter>;
+}
+
+export interface DeviceRequest {
+  exactly?: ExactDeviceRequest;
+  firstAvailable?: DeviceSubRequest[];
+  name: string;
+}
+
+export interface DeviceRequestAllocationResult {
+  adminAccess?: boolean;
+  bindingConditions?: string[];
+  bindingFailureConditions?: string[];
+  consumedCapacity?: Record<string, Quantity>;
+  device: string;
+  driver: string;
+  pool: string;
+  request: string;
+  shareID?: string;
+  tolerations?: DeviceToleration[];
+}
+
+export interface DeviceSelector {
+  cel?: CELDeviceSelector;
+}
+
+export interface DeviceSubRequest {
+  allocationMode?: string;
+  capacity?: CapacityRequirements;
+  count?: number;
+  deviceClassName: string;
+  name: string;
+  selectors?: DeviceSelector[];
+  tolerations?: DeviceToleration[];
+}
+
+export interface DeviceTaint {
+  effect: string;
+  key: string;
+  timeAdded?: Time;
+  value?: string;
+}
+
+export interface DeviceToleration {
+  effect?: string;
+  key?: string;
+  operator?: string;
+  tolerationSeconds?: number;
+  value?: string;
+}
+
 export interface DownwardAPIProjection {
   items?: DownwardAPIVolumeFile[];
 }
@@ -899,6 +1120,31 @@ export interface EventSource {
   host?: string;
 }
 
+export interface EventsEvent {
+  action?: string;
+  apiVersion: 'events.k8s.io/v1';
+  deprecatedCount?: number;
+  deprecatedFirstTimestamp?: Time;
+  deprecatedLastTimestamp?: Time;
+  deprecatedSource?: EventSource;
+  eventTime: MicroTime;
+  kind: 'Event';
+  metadata: ObjectMeta;
+  note?: string;
+  reason?: string;
+  regarding?: ObjectReference;
+  related?: ObjectReference;
+  reportingController?: string;
+  reportingInstance?: string;
+  series?: EventsEventSeries;
+  type?: string;
+}
+
+export interface EventsEventSeries {
+  count: number;
+  lastObservedTime: MicroTime;
+}
+
 export interface Eviction {
   apiVersion: 'policy/v1';
   deleteOptions?: DeleteOptions;
@@ -906,8 +1152,28 @@ export interface Eviction {
   metadata: ObjectMeta;
 }
 
+export interface ExactDeviceRequest {
+  adminAccess?: boolean;
+  allocationMode?: string;
+  capacity?: CapacityRequirements;
+  count?: number;
+  deviceClassName: string;
+  selectors?: DeviceSelector[];
+  tolerations?: DeviceToleration[];
+}
+
 export interface ExecAction {
   command?: string[];
+}
+
+export interface ExemptPriorityLevelConfiguration {
+  lendablePercent?: number;
+  nominalConcurrencyShares?: number;
+}
+
+export interface ExpressionWarning {
+  fieldRef: string;
+  warning: string;
 }
 
 export interface ExternalDocumentation {
@@ -961,6 +1227,44 @@ export interface FlockerVolumeSource {
   datasetUUID?: string;
 }
 
+export interface FlowDistinguisherMethod {
+  type: string;
+}
+
+export interface FlowSchema {
+  apiVersion: 'flowcontrol.apiserver.k8s.io/v1';
+  kind: 'FlowSchema';
+  metadata: ObjectMeta;
+  spec: FlowSchemaSpec;
+  status?: FlowSchemaStatus;
+}
+
+export interface FlowSchemaCondition {
+  lastTransitionTime?: Time;
+  message?: string;
+  reason?: string;
+  status?: string;
+  type?: string;
+}
+
+export interface FlowSchemaSpec {
+  distinguisherMethod?: FlowDistinguisherMethod;
+  matchingPrecedence?: number;
+  priorityLevelConfiguration: PriorityLevelConfigurationReference;
+  rules?: PolicyRulesWithSubjects[];
+}
+
+export interface FlowSchemaStatus {
+  conditions?: FlowSchemaCondition[];
+}
+
+export interface FlowSubject {
+  group?: GroupSubject;
+  kind: string;
+  serviceAccount?: ServiceAccountSubject;
+  user?: UserSubject;
+}
+
 export interface ForNode {
   name: string;
 }
@@ -998,6 +1302,10 @@ export interface GlusterfsVolumeSource {
   endpoints: string;
   path: string;
   readOnly?: boolean;
+}
+
+export interface GroupSubject {
+  name: string;
 }
 
 export interface HPAScalingPolicy {
@@ -1086,6 +1394,17 @@ export interface HostIP {
 export interface HostPathVolumeSource {
   path: string;
   type?: '' | 'BlockDevice' | 'CharDevice' | 'Directory' | 'DirectoryOrCreate' | 'File' | 'FileOrCreate' | 'Socket';
+}
+
+export interface IPAddress {
+  apiVersion: 'networking.k8s.io/v1';
+  kind: 'IPAddress';
+  metadata: ObjectMeta;
+  spec: IPAddressSpec;
+}
+
+export interface IPAddressSpec {
+  parentRef: ParentReference;
 }
 
 export interface IPBlock {
@@ -1370,6 +1689,18 @@ export interface LimitRangeSpec {
   limits: LimitRangeItem[];
 }
 
+export interface LimitResponse {
+  queuing?: QueuingConfiguration;
+  type: string;
+}
+
+export interface LimitedPriorityLevelConfiguration {
+  borrowingLimitPercent?: number;
+  lendablePercent?: number;
+  limitResponse?: LimitResponse;
+  nominalConcurrencyShares?: number;
+}
+
 export interface LinuxContainerUser {
   gid: number;
   supplementalGroups?: number[];
@@ -1416,6 +1747,14 @@ export interface ManagedFieldsEntry {
 export interface MatchCondition {
   expression: string;
   name: string;
+}
+
+export interface MatchResources {
+  excludeResourceRules?: NamedRuleWithOperations[];
+  matchPolicy?: 'Equivalent' | 'Exact';
+  namespaceSelector?: LabelSelector;
+  objectSelector?: LabelSelector;
+  resourceRules?: NamedRuleWithOperations[];
 }
 
 export interface MetricIdentifier {
@@ -1487,6 +1826,15 @@ export interface NFSVolumeSource {
   server: string;
 }
 
+export interface NamedRuleWithOperations {
+  apiGroups?: string[];
+  apiVersions?: string[];
+  operations?: ('*' | 'CONNECT' | 'CREATE' | 'DELETE' | 'UPDATE')[];
+  resourceNames?: string[];
+  resources?: string[];
+  scope?: '*' | 'Cluster' | 'Namespaced';
+}
+
 export interface Namespace {
   apiVersion: 'v1';
   kind: 'Namespace';
@@ -1510,6 +1858,12 @@ export interface NamespaceSpec {
 export interface NamespaceStatus {
   conditions?: NamespaceCondition[];
   phase?: 'Active' | 'Terminating';
+}
+
+export interface NetworkDeviceData {
+  hardwareAddress?: string;
+  interfaceName?: string;
+  ips?: string[];
 }
 
 export interface NetworkPolicy {
@@ -1664,6 +2018,11 @@ export interface NodeSystemInfo {
   systemUUID: string;
 }
 
+export interface NonResourcePolicyRule {
+  nonResourceURLs: string[];
+  verbs: string[];
+}
+
 export interface ObjectFieldSelector {
   apiVersion?: string;
   fieldPath: string;
@@ -1709,6 +2068,11 @@ export interface ObjectReference {
   uid?: string;
 }
 
+export interface OpaqueDeviceConfiguration {
+  driver: string;
+  parameters: Json;
+}
+
 export interface Overhead {
   podFixed?: Record<string, Quantity>;
 }
@@ -1720,6 +2084,25 @@ export interface OwnerReference {
   kind: string;
   name: string;
   uid: string;
+}
+
+export interface ParamKind {
+  apiVersion?: string;
+  kind?: string;
+}
+
+export interface ParamRef {
+  name?: string;
+  namespace?: string;
+  parameterNotFoundAction?: string;
+  selector?: LabelSelector;
+}
+
+export interface ParentReference {
+  group?: string;
+  name: string;
+  namespace?: string;
+  resource: string;
 }
 
 export interface PersistentVolume {
@@ -2076,6 +2459,12 @@ export interface PolicyRule {
   verbs: string[];
 }
 
+export interface PolicyRulesWithSubjects {
+  nonResourceRules?: NonResourcePolicyRule[];
+  resourceRules?: ResourcePolicyRule[];
+  subjects: FlowSubject[];
+}
+
 export interface PortStatus {
   error?: string;
   port: number;
@@ -2108,6 +2497,36 @@ export interface PriorityClass {
   value: number;
 }
 
+export interface PriorityLevelConfiguration {
+  apiVersion: 'flowcontrol.apiserver.k8s.io/v1';
+  kind: 'PriorityLevelConfiguration';
+  metadata: ObjectMeta;
+  spec: PriorityLevelConfigurationSpec;
+  status?: PriorityLevelConfigurationStatus;
+}
+
+export interface PriorityLevelConfigurationCondition {
+  lastTransitionTime?: Time;
+  message?: string;
+  reason?: string;
+  status?: string;
+  type?: string;
+}
+
+export interface PriorityLevelConfigurationReference {
+  name: string;
+}
+
+export interface PriorityLevelConfigurationSpec {
+  exempt?: ExemptPriorityLevelConfiguration;
+  limited?: LimitedPriorityLevelConfiguration;
+  type: string;
+}
+
+export interface PriorityLevelConfigurationStatus {
+  conditions?: PriorityLevelConfigurationCondition[];
+}
+
 export interface Probe {
   exec?: ExecAction;
   failureThreshold?: number;
@@ -2124,6 +2543,12 @@ export interface Probe {
 export interface ProjectedVolumeSource {
   defaultMode?: number;
   sources?: VolumeProjection[];
+}
+
+export interface QueuingConfiguration {
+  handSize?: number;
+  queueLengthLimit?: number;
+  queues?: number;
 }
 
 export interface QuobyteVolumeSource {
@@ -2223,8 +2648,40 @@ export interface ReplicationControllerStatus {
 }
 
 export interface ResourceClaim {
+  apiVersion: 'resource.k8s.io/v1';
+  kind: 'ResourceClaim';
+  metadata: ObjectMeta;
+  spec: ResourceClaimSpec;
+  status?: ResourceClaimStatus;
+}
+
+export interface ResourceClaimConsumerReference {
+  apiGroup?: string;
   name: string;
-  request?: string;
+  resource: string;
+  uid: string;
+}
+
+export interface ResourceClaimSpec {
+  devices?: DeviceClaim;
+}
+
+export interface ResourceClaimStatus {
+  allocation?: AllocationResult;
+  devices?: AllocatedDeviceStatus[];
+  reservedFor?: ResourceClaimConsumerReference[];
+}
+
+export interface ResourceClaimTemplate {
+  apiVersion: 'resource.k8s.io/v1';
+  kind: 'ResourceClaimTemplate';
+  metadata: ObjectMeta;
+  spec: ResourceClaimTemplateSpec;
+}
+
+export interface ResourceClaimTemplateSpec {
+  metadata?: TemplateMeta;
+  spec: ResourceClaimSpec;
 }
 
 export interface ResourceFieldSelector {
@@ -2248,6 +2705,20 @@ export interface ResourceMetricStatus {
   name: string;
 }
 
+export interface ResourcePolicyRule {
+  apiGroups: string[];
+  clusterScope?: boolean;
+  namespaces?: string[];
+  resources: string[];
+  verbs: string[];
+}
+
+export interface ResourcePool {
+  generation: number;
+  name: string;
+  resourceSliceCount: number;
+}
+
 export interface ResourceQuota {
   apiVersion: 'v1';
   kind: 'ResourceQuota';
@@ -2268,9 +2739,27 @@ export interface ResourceQuotaStatus {
 }
 
 export interface ResourceRequirements {
-  claims?: ResourceClaim[];
+  claims?: ContainerResourceClaim[];
   limits?: Record<string, Quantity>;
   requests?: Record<string, Quantity>;
+}
+
+export interface ResourceSlice {
+  apiVersion: 'resource.k8s.io/v1';
+  kind: 'ResourceSlice';
+  metadata: ObjectMeta;
+  spec: ResourceSliceSpec;
+}
+
+export interface ResourceSliceSpec {
+  allNodes?: boolean;
+  devices?: Device[];
+  driver: string;
+  nodeName?: string;
+  nodeSelector?: NodeSelector;
+  perDeviceNodeSelection?: boolean;
+  pool: ResourcePool;
+  sharedCounters?: CounterSet[];
 }
 
 export interface ResourceStatus {
@@ -2476,6 +2965,11 @@ export interface ServiceAccount {
   secrets?: ObjectReference[];
 }
 
+export interface ServiceAccountSubject {
+  name: string;
+  namespace: string;
+}
+
 export interface ServiceAccountTokenProjection {
   audience?: string;
   expirationSeconds?: number;
@@ -2485,6 +2979,22 @@ export interface ServiceAccountTokenProjection {
 export interface ServiceBackendPort {
   name?: string;
   number?: number;
+}
+
+export interface ServiceCIDR {
+  apiVersion: 'networking.k8s.io/v1';
+  kind: 'ServiceCIDR';
+  metadata: ObjectMeta;
+  spec: ServiceCIDRSpec;
+  status?: ServiceCIDRStatus;
+}
+
+export interface ServiceCIDRSpec {
+  cidrs?: string[];
+}
+
+export interface ServiceCIDRStatus {
+  conditions?: Condition[];
 }
 
 export interface ServicePort {
@@ -2712,6 +3222,10 @@ export interface TopologySpreadConstraint {
   whenUnsatisfiable: 'DoNotSchedule' | 'ScheduleAnyway';
 }
 
+export interface TypeChecking {
+  expressionWarnings?: ExpressionWarning[];
+}
+
 export interface TypedLocalObjectReference {
   apiGroup?: string;
   kind: string;
@@ -2728,6 +3242,48 @@ export interface TypedObjectReference {
 export interface UncountedTerminatedPods {
   failed?: string[];
   succeeded?: string[];
+}
+
+export interface UserSubject {
+  name: string;
+}
+
+export interface ValidatingAdmissionPolicy {
+  apiVersion: 'admissionregistration.k8s.io/v1';
+  kind: 'ValidatingAdmissionPolicy';
+  metadata: ObjectMeta;
+  spec: ValidatingAdmissionPolicySpec;
+  status?: ValidatingAdmissionPolicyStatus;
+}
+
+export interface ValidatingAdmissionPolicyBinding {
+  apiVersion: 'admissionregistration.k8s.io/v1';
+  kind: 'ValidatingAdmissionPolicyBinding';
+  metadata: ObjectMeta;
+  spec: ValidatingAdmissionPolicyBindingSpec;
+}
+
+export interface ValidatingAdmissionPolicyBindingSpec {
+  matchResources?: MatchResources;
+  paramRef?: ParamRef;
+  policyName?: string;
+  validationActions?: ('Audit' | 'Deny' | 'Warn')[];
+}
+
+export interface ValidatingAdmissionPolicySpec {
+  auditAnnotations?: AuditAnnotation[];
+  failurePolicy?: 'Fail' | 'Ignore';
+  matchConditions?: MatchCondition[];
+  matchConstraints?: MatchResources;
+  paramKind?: ParamKind;
+  validations?: Validation[];
+  variables?: Variable[];
+}
+
+export interface ValidatingAdmissionPolicyStatus {
+  conditions?: Condition[];
+  observedGeneration?: number;
+  typeChecking?: TypeChecking;
 }
 
 export interface ValidatingWebhook {
@@ -2751,6 +3307,13 @@ export interface ValidatingWebhookConfiguration {
   webhooks?: ValidatingWebhook[];
 }
 
+export interface Validation {
+  expression: string;
+  message?: string;
+  messageExpression?: string;
+  reason?: string;
+}
+
 export interface ValidationRule {
   fieldPath?: string;
   message?: string;
@@ -2758,6 +3321,11 @@ export interface ValidationRule {
   optionalOldSelf?: boolean;
   reason?: 'FieldValueDuplicate' | 'FieldValueForbidden' | 'FieldValueInvalid' | 'FieldValueRequired';
   rule: string;
+}
+
+export interface Variable {
+  expression: string;
+  name: string;
 }
 
 export interface Volume {
@@ -2820,6 +3388,14 @@ export interface VolumeAttachmentStatus {
   detachError?: VolumeError;
 }
 
+export interface VolumeAttributesClass {
+  apiVersion: 'storage.k8s.io/v1';
+  driverName: string;
+  kind: 'VolumeAttributesClass';
+  metadata: ObjectMeta;
+  parameters?: Record<string, string>;
+}
+
 export interface VolumeDevice {
   devicePath: string;
   name: string;
@@ -2850,6 +3426,10 @@ export interface VolumeMountStatus {
 
 export interface VolumeNodeAffinity {
   required?: NodeSelector;
+}
+
+export interface VolumeNodeResources {
+  count?: number;
 }
 
 export interface VolumeProjection {

@@ -41,6 +41,7 @@ import { service } from './service.tsx';
 import { serviceAccount } from './serviceaccount.ts';
 import { statefulSet } from './statefulset.tsx';
 import { storageClass } from './storageclass.tsx';
+import { ABOUT } from './text.ts';
 import { volumeAttachment } from './volumeattachment.tsx';
 import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
 
@@ -89,6 +90,19 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   ServiceAccount: serviceAccount,
   StorageClass: storageClass,
   VolumeAttachment: volumeAttachment,
+  ValidatingAdmissionPolicy: { about: ABOUT.validatingAdmissionPolicy },
+  ValidatingAdmissionPolicyBinding: { about: ABOUT.validatingAdmissionPolicyBinding },
+  ServiceCIDR: { about: ABOUT.serviceCidr },
+  IPAddress: { about: ABOUT.ipAddress },
+  CSINode: { about: ABOUT.storageDetails },
+  CSIStorageCapacity: { about: ABOUT.storageDetails },
+  VolumeAttributesClass: { about: ABOUT.storageDetails },
+  DeviceClass: { about: ABOUT.devices },
+  ResourceClaim: { about: ABOUT.devices },
+  ResourceClaimTemplate: { about: ABOUT.devices },
+  ResourceSlice: { about: ABOUT.devices },
+  FlowSchema: { about: ABOUT.flowControl },
+  PriorityLevelConfiguration: { about: ABOUT.flowControl },
 };
 
 export function kindPage(kind: string, apiVersion = ''): KindPage {

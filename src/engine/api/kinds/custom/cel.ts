@@ -8,6 +8,13 @@ export type { ASTNode };
 const MATCHES = 'matchesAsInGo';
 
 let environment: Environment | undefined;
+let libraries: ((environment: Environment) => void) | undefined;
+
+/** Kubernetes' own functions, other than those for patterns, are loaded on first use. */
+export function addCelLibraries(register: typeof libraries): void {
+  libraries = register;
+  environment = undefined;
+}
 
 function compiled(pattern: string): Regex {
   const regex = goRegex(pattern);
@@ -25,7 +32,12 @@ function findAll(text: string, pattern: string, limit = -1n): string[] {
 
 /** Throws the library's error for what is no expression. */
 export function parseCel(expression: string): ReturnType<Environment['parse']> {
-  environment ??= new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true })
+  return celEnvironment().parse(expression);
+}
+
+export function celEnvironment(): Environment {
+  if (environment) return environment;
+  environment = new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true })
     .registerFunction(`string.${MATCHES}(string): bool`, matches)
     .registerFunction(`${MATCHES}(string, string): bool`, matches)
     .registerFunction(
@@ -34,7 +46,8 @@ export function parseCel(expression: string): ReturnType<Environment['parse']> {
     )
     .registerFunction('string.findAll(string): list<string>', findAll)
     .registerFunction('string.findAll(string, int): list<string>', findAll);
-  return environment.parse(expression);
+  libraries?.(environment);
+  return environment;
 }
 
 /** The expressions directly inside one. */
@@ -47,15 +60,18 @@ function renameMatches(node: ASTNode): void {
   partsOf(node).forEach(renameMatches);
 }
 
-/** An expression with a function that only Kubernetes' own CEL libraries have comes to nothing, and so refuses nothing. */
-export function evaluate(expression: string, variables: Record<string, unknown>): { result?: unknown; error?: string } {
+/** `failure` is whatever went wrong. It is an `error` too where a real server certainly fails in the same way. */
+export function evaluate(
+  expression: string,
+  variables: Record<string, unknown>,
+): { result?: unknown; error?: string; failure?: string } {
   try {
     const run = parseCel(expression);
     renameMatches(run.ast);
     return { result: run(variables) };
   } catch (error) {
-    if (error instanceof PatternError) return { error: error.message };
+    if (error instanceof PatternError) return { error: error.message, failure: error.message };
     const missing = /^No such key: (\S+)/.exec((error as Error).message)?.[1];
-    return { error: missing && `no such key: ${missing}` };
+    return { error: missing && `no such key: ${missing}`, failure: (error as Error).message.split('\n')[0] };
   }
 }

@@ -32,7 +32,7 @@ export function kindsOfDefinition(definition: CustomResourceDefinition): readonl
 const schemaOf = ({ schema }: Version): Schema => schema?.openAPIV3Schema ?? {};
 
 function customKind(definition: CustomResourceDefinition, version: Version): Kind {
-  const { group, versions } = definition.spec;
+  const { group, versions, conversion } = definition.spec;
   const schema = schemaOf(version);
   const hasStatus = version.subresources?.status !== undefined;
   const check = (errors: Errors, object: Custom, old?: Custom): void => validate(errors, version, object, old);
@@ -44,17 +44,10 @@ function customKind(definition: CustomResourceDefinition, version: Version): Kin
     isSeldom: true,
     needsVersion: true,
     deprecation: deprecationOf(definition, version),
-    openApiSchema: {
-      ...schema,
-      properties: {
-        apiVersion: { type: 'string' },
-        kind: { type: 'string' },
-        metadata: { type: 'object' },
-        ...schema.properties,
-      },
-    },
+    openApiSchema: schema,
     custom: {
       definition,
+      conversionWebhook: conversion?.strategy === 'Webhook' ? conversion.webhook : undefined,
       scale: version.subresources?.scale,
       fieldType: fieldTypeOfSchema(schema),
       read: (body, reader) => read(body, schema, reader),

@@ -1,6 +1,7 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { administration } from '../../../programs/laptop/administration.ts';
+import { fullApi } from '../full-api/entry-points.ts';
 import { enter, noteChange } from '../record.ts';
 import type { Handling } from '../server.ts';
 import type { ApiServerConfig } from '../state.ts';
@@ -19,7 +20,6 @@ import { runtimeClass } from './runtime-class.ts';
 import { serviceAccount } from './service-account.ts';
 import { defaultStorageClass, persistentVolumeClaimResize, storageObjectInUseProtection } from './storage.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
-import { callWebhooks } from './webhooks.ts';
 
 export type Plugins = readonly (readonly [name: string, plugin: Plugin])[];
 
@@ -66,8 +66,22 @@ declare module '../../../programs/laptop/administration.ts' {
 const configured = ({ state: { config } }: Handling, usual: Plugins, isMutating: boolean): Plugins =>
   (config.serving && administration.admissionPlugins?.(config, usual, isMutating)) ?? usual;
 
-/** Runs every mutating plugin on an object that is created or replaced. */
+/** Runs every mutating plugin and webhook on an object that is created or replaced. */
 export function admit(
+  handling: Handling,
+  verb: Verb,
+  object: KubernetesObject,
+  old: KubernetesObject | undefined,
+): Admission {
+  const first = runMutating(handling, verb, object, old);
+  if (!handling.journal || !('object' in first)) return first;
+  const attempt = { operation: verb.toUpperCase(), object: first.object, old };
+  const result = fullApi.mutate?.(handling, attempt, (changed) => runMutating(handling, verb, changed, old)) ?? first;
+  if ('object' in result) enter(handling.record, 'mutating');
+  return result;
+}
+
+function runMutating(
   handling: Handling,
   verb: Verb,
   object: KubernetesObject,
@@ -82,11 +96,11 @@ export function admit(
     noteChange(handling.record, 'mutating', admitted, result.object);
     admitted = result.object;
   }
-  const status = callWebhooks(handling, 'mutating', { operation: verb.toUpperCase(), object: admitted, old });
-  return status ? { status } : { object: admitted };
+  enter(handling.record, 'mutating');
+  return { object: admitted };
 }
 
-/** What a validating plugin has against the finished object. */
+/** What a validating plugin, a policy or a webhook has against the finished object. */
 export function review(
   handling: Handling,
   verb: Verb,
@@ -98,5 +112,8 @@ export function review(
     const result = plugin(handling, verb, object, old);
     if ('status' in result) return result.status;
   }
-  return callWebhooks(handling, 'validating', { operation: verb.toUpperCase(), object, old });
+  enter(handling.record, 'validating');
+  const refused = handling.journal && fullApi.validate?.(handling, { operation: verb.toUpperCase(), object, old });
+  if (!refused) enter(handling.record, 'validating');
+  return refused;
 }

@@ -5,6 +5,7 @@ import { deepEqual } from '../../../api/share.ts';
 import { type Effect, type Env, timer } from '../../../kernel/types.ts';
 import { markedAsDeleting } from '../delete.ts';
 import { askEtcd } from '../etcd-requests.ts';
+import { fullApi } from '../full-api/entry-points.ts';
 import { asStored, unchanged } from '../server.ts';
 import type { ApiServerState } from '../state.ts';
 import { keysUnder, loadSeldom } from '../watch-cache.ts';
@@ -12,7 +13,7 @@ import { withAvailability } from './availability.ts';
 import { CLEANUP, withNamesJudged } from './definitions.ts';
 import { withAggregatedRules } from './roles.ts';
 import { DEFINITIONS, definitionsOf } from './served.ts';
-import { API_SERVICES, EXTENSIONS, ROLES } from './wake.ts';
+import { API_SERVICES, EXTENSIONS, POLICIES, ROLES } from './wake.ts';
 
 /** A write that is lost causes no change that would bring the next round. */
 const AGAIN_MS = 5000;
@@ -23,7 +24,7 @@ interface Wanted {
   readonly object?: KubernetesObject;
 }
 
-/** The controllers inside the API server: they establish and empty definitions, say which APIServices are available, and aggregate roles. */
+/** The controllers inside the API server: they establish and empty definitions, say which APIServices are available, check the types of policies, and aggregate roles. */
 export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Effect[] {
   const again = timer(EXTENSIONS, AGAIN_MS, { periodic: true });
   if (state.etcdLost) return [again];
@@ -44,6 +45,7 @@ export function reconcileExtensions(state: ApiServerState, { wallNow }: Env): Ef
       key: API_SERVICES + one.metadata.name,
       object: withAvailability(state, one, wallNow),
     })),
+    ...(fullApi.checkedPolicies?.(state) ?? []).map((object) => ({ key: POLICIES + object.metadata.name, object })),
     ...roles.map((one) => ({ key: ROLES + one.metadata.name, object: withAggregatedRules(one, roles) })),
   ];
   // One at a time: each write brings the next round, and no two definitions get the same name.

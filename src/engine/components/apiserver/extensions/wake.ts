@@ -10,6 +10,7 @@ import { DEFINITIONS } from './served.ts';
 export const EXTENSIONS = 'extensions';
 export const API_SERVICES = kinds.apiservices.storage;
 export const ROLES = kinds.clusterroles.storage;
+export const POLICIES = kinds.validatingadmissionpolicies.storage;
 const OF_API_SERVICES = [API_SERVICES, kinds.services.storage, kinds.endpointslices.storage];
 
 /** After a change, or a fresh list, of what the server's own controllers look at: has them run, and ends watches of a kind that is no more. */
@@ -20,6 +21,7 @@ export function wakeExtensions(state: ApiServerState, prefix: string, change?: C
     const ended = isRedefined ? endWatches(state, storageOf(change.object as CustomResourceDefinition)) : [];
     return [...ended, timer(EXTENSIONS, 0)];
   }
+  if (prefix === POLICIES) return [timer(EXTENSIONS, 0)];
   if (prefix === ROLES)
     return [change?.old, change?.object].some((role) => takesPartInAggregation(role, change?.old !== undefined))
       ? [timer(EXTENSIONS, 0)]

@@ -1,8 +1,9 @@
 /** The project's own words for the types and fields that people look up: `Struct`, `Struct.field`, or `.field` of any. */
 export const DESCRIPTION_TEXTS = `
-.apiVersion The group and version of the schema that the object is written in.
+.apiVersion APIVersion defines the group and version of the schema that the object is written in.
 .kind The type of the object, in CamelCase.
-.metadata Name, namespace, labels and what else every object has.
+.metadata Standard object's metadata: its name, namespace, labels and what else every object has.
+ObjectMeta.creationTimestamp CreationTimestamp is a timestamp that the API server sets when it first stores the object.
 .spec The state that is asked for.
 .conditions The latest observations, one of each type.
 .observedGeneration The generation of the spec that this status is about.

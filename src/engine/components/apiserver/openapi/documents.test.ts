@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { SERVED_KINDS } from '../../../api/kinds/index.ts';
 import { openApiDocument } from './documents.ts';
+import * as fullApi from '../../../parts/full-api.ts';
+
+fullApi.load();
 
 type Schemas = Record<string, { required?: string[]; properties?: Record<string, Record<string, unknown>> }>;
 

@@ -1,6 +1,7 @@
 import { groupVersionPath, type Resource } from '../../../api/resources.ts';
 import { hasSchema } from '../../../api/schema.ts';
 import { VERSION } from '../discovery.ts';
+import { publishedSchema } from './custom-schemas.ts';
 import { addStruct, referenceTo, type Schemas } from './schemas.ts';
 
 /** A resource; a custom one brings its own schema. */
@@ -24,10 +25,10 @@ const OPERATIONS: readonly (readonly [verb: string, method: string, isNamed: boo
 
 /** `/openapi/v2`, or `/openapi/v3/...` of a group and version. Source: staging/src/k8s.io/apiserver/pkg/server/routes/openapi.go */
 export function openApiDocument(path: string, served: readonly Described[]): object | undefined {
-  if (path === '/openapi/v2') return asSwagger(partsOf(served));
+  if (path === '/openapi/v2') return asSwagger(partsOf(served, true));
   const resources = served.filter((resource) => path === `/openapi/v3${groupVersionPath(resource)}`);
   if (resources.length === 0) return undefined;
-  const { paths, schemas } = partsOf(resources);
+  const { paths, schemas } = partsOf(resources, false);
   return { openapi: '3.0.0', info: INFO, paths, components: { schemas } };
 }
 
@@ -36,10 +37,10 @@ interface Parts {
   readonly schemas: Schemas;
 }
 
-function partsOf(resources: readonly Described[]): Parts {
+function partsOf(resources: readonly Described[], isV2: boolean): Parts {
   const { paths, schemas }: Parts = { paths: {}, schemas: {} };
   for (const resource of resources) {
-    const name = addKind(schemas, resource);
+    const name = addKind(schemas, resource, isV2);
     const place = resource.namespaced ? '/namespaces/{namespace}' : '';
     for (const [verb, method, isNamed] of OPERATIONS) {
       const path = `${groupVersionPath(resource)}${place}/${resource.plural}${isNamed ? '/{name}' : ''}`;
@@ -49,10 +50,15 @@ function partsOf(resources: readonly Described[]): Parts {
   return { paths, schemas };
 }
 
-function addKind(schemas: Schemas, { group, version, kind, struct = kind, openApiSchema }: Described): string {
+function addKind(
+  schemas: Schemas,
+  { group, version, kind, struct = kind, openApiSchema }: Described,
+  isV2: boolean,
+): string {
   const isBuiltIn = openApiSchema === undefined && hasSchema(kind);
   const name = isBuiltIn ? addStruct(schemas, struct) : [...group.split('.').reverse(), version, kind].join('.');
-  schemas[name] = { type: 'object', ...schemas[name], ...openApiSchema, [KIND]: [{ group, kind, version }] };
+  const own = openApiSchema ? publishedSchema(schemas, openApiSchema, isV2) : schemas[name];
+  schemas[name] = { type: 'object', ...own, [KIND]: [{ group, kind, version }] };
   return name;
 }
 

@@ -31,18 +31,27 @@ const SCALARS: Readonly<Record<string, readonly [schema: object, name?: string]>
   ],
 };
 
+/** Structs that have another name here, because two packages use theirs (scripts/generate-api.mjs). */
+const REAL_NAMES: Readonly<Record<string, string>> = {
+  AutoscalerV1: 'HorizontalPodAutoscaler',
+  ContainerResourceClaim: 'ResourceClaim',
+  EventsEvent: 'Event',
+  EventsEventSeries: 'EventSeries',
+  FlowSubject: 'Subject',
+};
+
 const packages = new Map<string, string>();
 
 /** A struct belongs to the first package that uses it: the shared one, the core group, then the others. */
 function longNameOf(struct: string): string {
   if (packages.size === 0) {
     for (const shared of ['ObjectMeta', 'LabelSelector', 'Condition']) claim({ kind: 'struct', struct: shared }, META);
-    for (const { kind, group, version } of SERVED_KINDS) {
+    for (const { kind, struct = kind, group, version } of SERVED_KINDS) {
       const name = group.split('.')[0] || 'core';
-      claim({ kind: 'struct', struct: kind }, `${PACKAGES[name] ?? `io.k8s.api.${name}`}.${version}`);
+      claim({ kind: 'struct', struct }, `${PACKAGES[name] ?? `io.k8s.api.${name}`}.${version}`);
     }
   }
-  return `${packages.get(struct)}.${struct}`;
+  return `${packages.get(struct)}.${REAL_NAMES[struct] ?? struct}`;
 }
 
 function claim(type: TypeSchema, owner: string): void {

@@ -19,6 +19,8 @@ export interface HttpAnswer {
   readonly failure?: RequestFailure;
   /** The key of the Ingress or HTTPRoute that a proxy has followed; empty if none has matched. */
   readonly route?: string;
+  /** How long the server waits before it sends it. */
+  readonly delayMs?: number;
   /** The file that it is. */
   readonly file?: string;
   readonly headers?: Readonly<Record<string, string>>;

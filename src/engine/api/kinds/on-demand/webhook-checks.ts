@@ -1,12 +1,11 @@
 import type { MutatingWebhook, RuleWithOperations } from '../../../../model/api/generated/types.ts';
-import { checkLabel1035, checkPortNumber, checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
-import { complain, duplicate, type Errors, invalid, required, tooMany, unsupported } from '../../validation/field.ts';
+import { checkLabel1035, checkPortNumber, checkSubdomain } from '../../../../model/api/names.ts';
+import { complain, duplicate, type Errors, invalid, required } from '../../validation/field.ts';
 import { validateLabelSelector } from '../../validation/labels.ts';
-import { compileCel } from '../custom/cel-compile.ts';
-import { DYN } from '../custom/cel-types.ts';
+import { among, isRepeated } from './checks.ts';
+import { admissionVariables, validateConditions } from './expressions.ts';
 
 const REVIEW_VERSIONS = ['v1', 'v1beta1'];
-const CONDITIONS_MAX = 64;
 
 /** Source: pkg/apis/admissionregistration/validation/validation.go (validateMutatingWebhookConfiguration) */
 export function validateWebhooks(errors: Errors, { webhooks = [] }: { webhooks?: readonly MutatingWebhook[] }): void {
@@ -16,18 +15,10 @@ export function validateWebhooks(errors: Errors, { webhooks = [] }: { webhooks?:
     for (const [n, rule] of (hook.rules ?? []).entries()) validateRule(errors, `${at}.rules[${n}]`, rule);
     validatePolicies(errors, at, hook);
     validateClient(errors, `${at}.clientConfig`, hook);
-    validateConditions(errors, `${at}.matchConditions`, hook);
+    validateConditions(errors, `${at}.matchConditions`, hook.matchConditions, admissionVariables());
     validateVersions(errors, `${at}.admissionReviewVersions`, hook.admissionReviewVersions ?? []);
     if (isRepeated(webhooks, index)) duplicate(errors, `${at}.name`, hook.name);
   }
-}
-
-const isRepeated = (all: readonly { name: string }[], index: number): boolean =>
-  all.slice(0, index).some(({ name }) => name && name === all[index]?.name);
-
-function among(errors: Errors, field: string, value: string | undefined, supported: string): void {
-  if (value !== undefined && !supported.split(' ').includes(value))
-    unsupported(errors, field, value, supported.split(' '));
 }
 
 function validateName(errors: Errors, field: string, name = ''): void {
@@ -51,7 +42,7 @@ function validatePolicies(errors: Errors, at: string, hook: MutatingWebhook): vo
   among(errors, `${at}.reinvocationPolicy`, hook.reinvocationPolicy, 'IfNeeded Never');
 }
 
-function validateRule(errors: Errors, at: string, rule: RuleWithOperations): void {
+export function validateRule(errors: Errors, at: string, rule: RuleWithOperations): void {
   const listed = (name: 'operations' | 'apiGroups' | 'apiVersions', what: string): readonly string[] => {
     const list = rule[name] ?? [];
     if (list.length === 0) required(errors, `${at}.${name}`);
@@ -122,29 +113,6 @@ function validateUrl(errors: Errors, field: string, url: string): void {
   if (user !== undefined) invalid(errors, field, user, 'user information is not permitted in the URL');
   if (fragment) invalid(errors, field, fragment, 'fragments are not permitted in the URL');
   if (query) invalid(errors, field, query, 'query parameters are not permitted in the URL');
-}
-
-function validateConditions(errors: Errors, field: string, { matchConditions = [] }: MutatingWebhook): void {
-  if (matchConditions.length > CONDITIONS_MAX) tooMany(errors, field, matchConditions.length, CONDITIONS_MAX);
-  for (const [n, { name, expression = '' }] of matchConditions.entries()) {
-    validateExpression(errors, `${field}[${n}].expression`, expression.trim());
-    if (name) complain(errors, `${field}[${n}].name`, name, checkQualifiedName(name));
-    else required(errors, `${field}[${n}].name`);
-    if (isRepeated(matchConditions, n)) duplicate(errors, `${field}[${n}].name`, name);
-  }
-}
-
-const VARIABLES = new Map(
-  ['object', 'oldObject', 'request', 'authorizer', 'namespaceObject'].map((name) => [name, DYN]),
-);
-
-/** Source: staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go */
-function validateExpression(errors: Errors, field: string, expression: string): void {
-  const found = expression === '' ? undefined : compileCel(expression, VARIABLES);
-  if (found === undefined) required(errors, field);
-  else if ('issues' in found) invalid(errors, field, expression, `compilation failed: ${found.issues}`);
-  else if (found.type.name !== 'bool' && found.type.name !== 'dyn')
-    invalid(errors, field, expression, `must evaluate to bool but got ${found.type.name}`);
 }
 
 function validateVersions(errors: Errors, field: string, versions: readonly string[]): void {

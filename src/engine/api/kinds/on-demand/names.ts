@@ -1,0 +1,44 @@
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { CREATED_AT } from '../columns.ts';
+import { type Kind, kind, subresource } from '../kind.ts';
+
+type More = Partial<Kind> & { readonly hasStatus?: true };
+
+const named = (group: string, name: string, { hasStatus, ...more }: More = {}): Kind =>
+  kind<KubernetesObject>(`${group}.k8s.io/v1`, name, {
+    namespaced: false,
+    isSeldom: true,
+    plural: `${name.toLowerCase().replace(/y$/, 'ie').replace(/ss$/, 'sse')}s`,
+    subresources: hasStatus ? [subresource('status', name)] : [],
+    checks: {},
+    columns: CREATED_AT,
+    ...more,
+  });
+
+const admission = (name: string, more?: More): Kind =>
+  named('admissionregistration', name, { categories: ['api-extensions'], ...more });
+
+/**
+ * Kinds that few clusters use. Discovery and the controllers need only their names. Their schemas, defaults, checks and
+ * columns are in the other files of this folder, which are loaded on first use (src/engine/parts/full-api.ts).
+ */
+export const ON_DEMAND = {
+  ipaddresses: named('networking', 'IPAddress', { shortNames: ['ip'] }),
+  servicecidrs: named('networking', 'ServiceCIDR', { hasStatus: true }),
+  csinodes: named('storage', 'CSINode'),
+  csistoragecapacities: named('storage', 'CSIStorageCapacity', { namespaced: true }),
+  volumeattributesclasses: named('storage', 'VolumeAttributesClass', { shortNames: ['vac'] }),
+  mutatingwebhookconfigurations: admission('MutatingWebhookConfiguration'),
+  validatingadmissionpolicies: admission('ValidatingAdmissionPolicy', { hasStatus: true }),
+  validatingadmissionpolicybindings: admission('ValidatingAdmissionPolicyBinding'),
+  validatingwebhookconfigurations: admission('ValidatingWebhookConfiguration'),
+  deviceclasses: named('resource', 'DeviceClass'),
+  resourceclaims: named('resource', 'ResourceClaim', { namespaced: true, hasStatus: true }),
+  resourceclaimtemplates: named('resource', 'ResourceClaimTemplate', { namespaced: true }),
+  resourceslices: named('resource', 'ResourceSlice'),
+  flowschemas: named('flowcontrol.apiserver', 'FlowSchema', { hasStatus: true }),
+  prioritylevelconfigurations: named('flowcontrol.apiserver', 'PriorityLevelConfiguration', { hasStatus: true }),
+};
+
+/** Another view of the Events of the core group. */
+export const eventsV1 = named('events', 'Event', { namespaced: true, shortNames: ['ev'], isSeldom: false });

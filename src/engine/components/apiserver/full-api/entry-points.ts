@@ -1,0 +1,65 @@
+import type { Status } from '../../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../../model/api/object.ts';
+import type { ApiRequest } from '../../../api/client/messages.ts';
+import type { Kind } from '../../../api/kinds/kind.ts';
+import type { Address, Effect, Env } from '../../../kernel/types.ts';
+import type { ConnectAnswer } from '../../network/messages.ts';
+import type { Admission } from '../admission/plugin.ts';
+import type { Handling, Result } from '../server.ts';
+import type { ApiServerState, Progress, Watcher } from '../state.ts';
+
+/** What webhooks and policies are asked about. */
+export interface Attempt {
+  readonly operation: string;
+  readonly object?: KubernetesObject | undefined;
+  readonly old?: KubernetesObject | undefined;
+}
+
+/** Handles a request from the beginning. */
+export type Serve = (
+  state: ApiServerState,
+  env: Env,
+  from: Address,
+  request: ApiRequest,
+  attempt: number,
+  fresh: ReadonlyMap<string, KubernetesObject | null>,
+  since: number,
+  progress?: Progress,
+) => Effect[];
+
+/** Where the rest of the API server calls the code of this folder, which is loaded on first use. */
+export interface FullApi {
+  /** Runs `handle`, and holds the request whenever it has to wait for webhooks. */
+  handle(handling: Handling, handle: (handling: Handling) => Result, progress: Progress | undefined): Result;
+  /** `plugins` runs the built-in plugins again when a webhook has changed the object. */
+  mutate(
+    handling: Handling,
+    attempt: Attempt,
+    plugins?: (object: KubernetesObject) => Admission,
+  ): Admission | undefined;
+  validate(handling: Handling, attempt: Attempt): Status | undefined;
+  takeAnswer(state: ApiServerState, env: Env, answer: ConnectAnswer, serve: Serve): Effect[];
+  takeTimer(state: ApiServerState, env: Env, key: string, serve: Serve): Effect[];
+  /** Opens a watch whose objects a webhook converts. Without `after` it begins with the objects that exist. */
+  openWatch(state: ApiServerState, env: Env, watcher: Watcher, after: number | undefined): Effect[];
+  openApiDocument(path: string, served: readonly Kind[]): object | undefined;
+  reviewToken(handling: Handling, spec: object): Result;
+  /** The transaction that stores the objects of a kind that a real server would have made by now. */
+  impliedObjects(state: ApiServerState, env: Env, kind: Kind): object | undefined;
+  /** The policies with the status that they should have. */
+  checkedPolicies(state: ApiServerState): KubernetesObject[];
+}
+
+export const fullApi: Partial<FullApi> = {};
+
+/** The keys of this folder's timers begin with it. */
+export const WEBHOOK_TIMER = 'webhook/';
+/** With a watcher's key: there are changes to convert for it. */
+export const CONVERT_TIMER = `${WEBHOOK_TIMER}watch/`;
+
+/** Both phases of admission, for a request between whose phases nothing happens. Only a refusal or a change is returned. */
+export function admitWhole(handling: Handling, attempt: Attempt): { status?: Status; object?: KubernetesObject } {
+  const mutated = fullApi.mutate?.(handling, attempt) ?? {};
+  const status = 'status' in mutated ? mutated.status : fullApi.validate?.(handling, { ...attempt, ...mutated });
+  return status ? { status: status as Status } : mutated;
+}

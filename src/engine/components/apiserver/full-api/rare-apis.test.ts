@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { createCluster } from '../../../index.ts';
+import { applied } from './test-webhooks.ts';
+
+const cluster = createCluster({ workers: 1 });
+const get = (path: string, query = {}): unknown => cluster.request({ method: 'GET', path, query }).body;
+const post = (path: string, body: object) =>
+  cluster.request({ method: 'POST', path, body }).body as { status: { token: string } };
+
+test('events.k8s.io shows the Events of the core group under other names', () => {
+  const path = '/apis/events.k8s.io/v1/namespaces/default/events';
+  const event = {
+    ...{ metadata: { name: 'e' }, regarding: { namespace: 'default', name: 'it' }, note: 'hello', type: 'Normal' },
+    ...{ action: 'Do', reason: 'Test', reportingController: 'me', reportingInstance: 'here' },
+  };
+  expect(post(path, event)).toMatchObject({ message: expect.stringContaining('eventTime: Required value') });
+  post(path, { ...event, eventTime: '2026-01-01T00:00:00.000000Z' });
+  expect(get('/api/v1/namespaces/default/events/e')).toMatchObject({
+    message: 'hello',
+    involvedObject: { name: 'it' },
+  });
+  expect(get(path, { fieldSelector: 'regarding.name=it' })).toMatchObject({ items: [{ note: 'hello' }] });
+});
+
+test('a TokenReview accepts a token for its audience while its account exists', () => {
+  applied(cluster, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'robot' } });
+  const { token } = post('/api/v1/namespaces/default/serviceaccounts/robot/token', {}).status;
+  const review = (spec: object) => post('/apis/authentication.k8s.io/v1/tokenreviews', { spec }).status;
+  expect(review({ token })).toMatchObject({
+    authenticated: true,
+    user: { username: 'system:serviceaccount:default:robot' },
+  });
+  expect(review({ token, audiences: ['vault'] })).toEqual({
+    user: {},
+    error: expect.stringContaining('target audiences'),
+  });
+  expect(review({ token: 'nonsense' })).toEqual({ user: {}, error: 'invalid bearer token' });
+  cluster.delete({ kind: 'ServiceAccount', namespace: 'default', name: 'robot' });
+  expect(review({ token })).toEqual({ user: {}, error: expect.stringContaining('invalidated') });
+});
+
+test('the default ServiceCIDR exists, and an IPAddress for each Service', () => {
+  expect(get('/apis/networking.k8s.io/v1/servicecidrs/kubernetes')).toMatchObject({
+    spec: { cidrs: ['10.96.0.0/16'] },
+  });
+  const path = '/apis/networking.k8s.io/v1/ipaddresses/10.96.0.77';
+  applied(cluster, {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 's' },
+    spec: { clusterIP: '10.96.0.77', ports: [{ port: 1 }] },
+  });
+  expect(get(path)).toMatchObject({ spec: { parentRef: { resource: 'services', name: 's' } } });
+  cluster.delete({ kind: 'Service', namespace: 'default', name: 's' });
+  expect(get(path)).toMatchObject({ code: 404 });
+});
+
+test('a write of a kind that nothing acts on gets a warning', () => {
+  expect(
+    applied(cluster, { apiVersion: 'resource.k8s.io/v1', kind: 'DeviceClass', metadata: { name: 'gpu' }, spec: {} }),
+  ).toBe('created; Orrery stores this DeviceClass, but nothing acts on it: no device is ever allocated to a pod');
+});
+
+test('version 2 of OpenAPI leaves out the fields of a custom resource that keeps unknown ones', () => {
+  const spec = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, properties: { a: { type: 'string' } } };
+  const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
+  applied(cluster, {
+    ...{
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'cups.a.example' },
+    },
+    spec: {
+      group: 'a.example',
+      scope: 'Cluster',
+      names: { plural: 'cups', kind: 'Cup' },
+      versions: [{ name: 'v1', served: true, storage: true, schema }],
+    },
+  });
+  cluster.advance(1000);
+  const name = 'example.a.v1.Cup';
+  expect(get('/openapi/v2')).toHaveProperty(['definitions', name, 'properties', 'spec'], {
+    'x-kubernetes-preserve-unknown-fields': true,
+  });
+  const v3 = get('/openapi/v3/apis/a.example/v1');
+  expect(v3).toHaveProperty(['components', 'schemas', name, 'properties', 'spec'], spec);
+  expect(v3).toHaveProperty(['components', 'schemas', name, 'properties', 'metadata', 'allOf']);
+});
