@@ -207,7 +207,7 @@ function serve(
       ? [...opened, ...noteDormant(state, from, request)]
       : [respond(from, request, refuse(opened as Status), warnings)];
   }
-  const result = withProvisioner(handling, handle(handling));
+  const result = withProvisioner(handling, fullApi.handle?.(handling, handle, progress) ?? handle(handling));
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
 
