@@ -1,6 +1,7 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { parseJson } from '../../api/json.ts';
+import { decode } from '../../api/kinds/decode.ts';
 import { applyDefaults } from '../../api/kinds/defaults.ts';
 import type { FieldType } from '../../api/patch/field-type.ts';
 import { isObject, type JsonObject } from '../../api/patch/json.ts';
@@ -127,8 +128,10 @@ function apply(handling: Handling): Result {
   }
   const key = keyOfRequest(handling);
   const live = current(handling, key);
-  const checked = decodeBody(handling, configuration);
+  const checked = decode(info.resource, configuration);
   if ('status' in checked) return refuse(checked.status);
+  if (checked.warnings.length > 0) return refuse(undeclared(checked.object, checked.warnings));
+  if (handling.record) handling.record.sent = checked.object;
   const named = checked.object.metadata.name
     ? configuration
     : { ...configuration, metadata: { ...configuration.metadata, name: info.name } };
@@ -157,6 +160,14 @@ function apply(handling: Handling): Result {
   if ('status' in decoded) return refuse(decoded.status);
   const object = applyDefaults(decoded.object, live);
   return live === undefined ? createObject(handling, object, false) : replaceObject(handling, key, live, object, false);
+}
+
+/** Server-side apply takes no unknown field, whatever `fieldValidation` says. Source: managedfields/internal/structuredmerge.go */
+function undeclared({ apiVersion, kind, metadata }: KubernetesObject, unknown: readonly string[]): Status {
+  const errors = unknown.map((warning) => `.${/"(.*)"/s.exec(warning)?.[1]}: field not declared in schema`);
+  const what = `${metadata.namespace ?? ''}/${metadata.name ?? ''}; ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
+  const why = errors.length === 1 ? errors.join() : ['errors:', ...errors].join('\n  ');
+  return untypedError(`failed to create typed patch object (${what}): ${why}`);
 }
 
 function readConfiguration(body: unknown): { configuration: KubernetesObject } | { status: Status } {

@@ -10,7 +10,7 @@ import { readJson } from './functions/formats.ts';
 import type { Helm } from './helm.ts';
 import { type ReleaseFacts, renderChart } from './render.ts';
 import { fetchText } from './repositories.ts';
-import { isBuiltInKind, liveObject } from './resources.ts';
+import { liveObject } from './resources.ts';
 import { schemaProblems } from './schema.ts';
 import { isInRange } from './semver.ts';
 import { setValues, typedValue } from './set-values.ts';
@@ -127,7 +127,6 @@ export function* render(
 
 function* lookUp(helm: Helm, [apiVersion, kind, namespace, name]: Lookup): Run<Dict | undefined> {
   const resource = yield* resourceOf(helm.client, apiVersion, kind);
-  if (resource === undefined && isBuiltInKind(apiVersion, kind)) return undefined;
   if (resource === undefined)
     fail(`error calling lookup: unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`);
   if (name !== '') return (yield* liveObject(helm, { resource, namespace, name })) as Dict | undefined;

@@ -30,13 +30,6 @@ export const isSame = (a: Placed, b: Placed): boolean =>
 export const isKept = ({ metadata }: KubernetesObject): boolean =>
   metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
 
-/** Kinds that every real cluster has. Where the model lacks one, the rest of a chart is installed all the same. */
-const BUILT_IN_KINDS =
-  /^(admissionregistration\.k8s\.io\/v1 ValidatingAdmissionPolicy(Binding)?|flowcontrol\.apiserver\.k8s\.io\/v1 (FlowSchema|PriorityLevelConfiguration)|node\.k8s\.io\/v1 RuntimeClass|storage\.k8s\.io\/v1 CSIDriver|resource\.k8s\.io\/v1 DeviceClass)$/;
-
-export const isBuiltInKind = (apiVersion: string, kind: string): boolean =>
-  BUILT_IN_KINDS.test(`${apiVersion} ${kind}`);
-
 function objectsIn(value: unknown): KubernetesObject[] {
   const missing = ['apiVersion', 'kind']
     .filter((field) => !isDict(value) || typeof value[field] !== 'string')
@@ -76,8 +69,6 @@ export function* build(helm: Helm, manifest = ''): Run<Placed[]> {
         namespace,
         name,
       });
-    else if (isBuiltInKind(apiVersion, kind))
-      helm.sayOnce(`orrery: the model has no ${kind}, so "${name}" is left out.\n`);
     else
       problems.push(
         `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,

@@ -212,6 +212,12 @@ it('quota: three of five pods', () => {
   expect((refused[0] as { message?: string }).message).toContain('exceeded quota: team-quota');
 });
 
+it('admission policy: only the app whose image has a version gets its pod', () => {
+  const cluster = applied('admission-policy', 2);
+  expect([pods(cluster, 'pinned').length, pods(cluster, 'unpinned').length]).toEqual([1, 0]);
+  expect(JSON.stringify(cluster.list('Event', 'default'))).toContain('denied request: name a version of nginx:latest');
+});
+
 it('StatefulSet: a deleted pod comes back with its name and its data', () => {
   const cluster = applied('statefulset');
   const { text } = cluster.run(

@@ -2,6 +2,8 @@ import english from '../../../languages/en/examples.json';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { gatewayApi } from '../../../model/install-files/gateway-api.ts';
 import { catalogue } from '../../../words/catalogue.ts';
+import admissionApps from './admission-apps.yaml?raw';
+import admissionPolicy from './admission-policy.yaml?raw';
 import antiAffinity from './anti-affinity.yaml?raw';
 import autoscaler from './autoscaler.yaml?raw';
 import crashLoop from './crash-loop.yaml?raw';
@@ -234,6 +236,15 @@ export const EXAMPLES: readonly Example[] = [
     ...TEXT.quota,
     steps: one(quota),
     page: 'concepts/policy/resource-quotas/',
+  },
+  {
+    id: 'admission-policy',
+    ...TEXT['admission-policy'],
+    steps: [
+      { label: TEXT.steps.thePolicy, text: admissionPolicy },
+      { label: TEXT.steps.twoApps, text: admissionApps },
+    ],
+    page: 'reference/access-authn-authz/validating-admission-policy/',
   },
 ];
 

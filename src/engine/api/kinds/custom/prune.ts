@@ -1,5 +1,6 @@
 import { isRecord } from '../../scalars.ts';
-import { mapShared } from '../../share.ts';
+import { schemaOf } from '../../schema.ts';
+import { mapShared, without } from '../../share.ts';
 import { below, EMBEDDED, type Fields, itemsOf, KEEPS_UNKNOWN, META, propertyOf, type Schema } from './schema.ts';
 
 /**
@@ -24,11 +25,19 @@ function conformedObject(value: Fields, schema: Schema, unknown: string[], at: s
     const isMeta = isResource && META.includes(name);
     if (inner && !isMeta) field = conformed(orDefault(field, inner), inner, unknown, below(at, name));
     if (field === undefined) continue;
+    if (isMeta && at !== '' && isRecord(field)) field = knownMetadata(field, unknown, below(at, name));
     if (inner || isMeta || schema[KEEPS_UNKNOWN] || schema.additionalProperties === true) kept.push([name, field]);
     else unknown.push(below(at, name));
   }
   const isSame = kept.length === Object.keys(value).length && kept.every(([name, field]) => value[name] === field);
   return isSame ? value : Object.fromEntries(kept);
+}
+
+/** The metadata of an embedded object has the fields of ObjectMeta. Source: schema/objectmeta/algorithm.go there */
+function knownMetadata(metadata: Fields, unknown: string[], at: string): Fields {
+  const others = Object.keys(metadata).filter((name) => !schemaOf('ObjectMeta').fields.has(name));
+  unknown.push(...others.map((name) => below(at, name)));
+  return others.reduce(without, metadata);
 }
 
 /** A null counts as nothing, unless the schema allows it. */

@@ -61,6 +61,16 @@ test('a write of a kind that nothing acts on gets a warning', () => {
   ).toBe('created; Orrery stores this DeviceClass, but nothing acts on it: no device is ever allocated to a pod');
 });
 
+test('server-side apply takes no unknown field, even without strict validation', () => {
+  const request = { method: 'PATCH', path: '/api/v1/namespaces/default/configmaps/a', query: { fieldManager: 'me' } };
+  const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, spec: {} };
+  expect(
+    cluster.request({ ...request, headers: { 'content-type': 'application/apply-patch+yaml' }, body }).body,
+  ).toMatchObject({
+    message: 'failed to create typed patch object (/a; /v1, Kind=ConfigMap): .spec: field not declared in schema',
+  });
+});
+
 test('version 2 of OpenAPI leaves out the fields of a custom resource that keeps unknown ones', () => {
   const spec = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, properties: { a: { type: 'string' } } };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };

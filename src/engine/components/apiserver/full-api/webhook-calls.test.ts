@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../../index.ts';
@@ -125,6 +126,11 @@ describe('a mutating webhook', () => {
       volumeMounts: [{ name: spec.volumes?.[0]?.name }],
     });
   });
+});
+
+test('the commands in the manual start a webhook that labels a ConfigMap', () => {
+  const [, commands = ''] = /```sh\n(.*?)```/s.exec(readFileSync('docs/admission.md', 'utf8')) ?? [];
+  expect((base.fork() as SimulatedCluster).run(commands).text).toMatch(/^demo .* added-label=yes$/m);
 });
 
 describe('a conversion webhook', () => {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { SERVED_KINDS } from '../../../api/kinds/index.ts';
-import { openApiDocument } from './documents.ts';
 import * as fullApi from '../../../parts/full-api.ts';
+import { openApiDocument } from './documents.ts';
 
 fullApi.load();
 
