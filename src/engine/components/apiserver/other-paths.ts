@@ -21,13 +21,26 @@ export function answerOtherPath(
   { path, underVersion }: OtherPath,
   served: readonly Kind[],
 ): { code: number; body: unknown } {
-  const document = documentAt(path.replace(/\/$/, ''), request, served);
+  const document = sharedDocument(path.replace(/\/$/, ''), request, served);
   if (document !== undefined && request.method === 'GET') return { code: 200, body: document };
   if (document !== undefined || underVersion) {
     const status = document === undefined ? unknownResource() : methodNotAllowed();
     return { code: status.code as number, body: status };
   }
   return { code: 404, body: '404 page not found\n' };
+}
+
+let described: readonly Kind[] = [];
+const documents = new Map<string, unknown>();
+
+/** Clients ask for the same large documents again and again, and the message log keeps every answer. */
+function sharedDocument(path: string, request: ApiRequest, served: readonly Kind[]): unknown {
+  if (served.length !== described.length || served.some((kind, at) => kind !== described[at])) documents.clear();
+  described = served;
+  const key = `${negotiate(request.accept)} ${path}`;
+  const document = documents.get(key) ?? documentAt(path, request, served);
+  if (document !== undefined) documents.set(key, document);
+  return document;
 }
 
 function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[]): unknown {

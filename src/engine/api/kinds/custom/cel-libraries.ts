@@ -1,4 +1,3 @@
-import type { Environment } from '@marcbachmann/cel-js';
 import {
   addQuantities,
   compareQuantities,
@@ -8,7 +7,7 @@ import {
 } from '../../../../model/api/quantity.ts';
 import { isCIDR, isIP, isIPv4, isStrictSubset } from '../../ip.ts';
 import { deepEqual } from '../../share.ts';
-import { type ASTNode, celEnvironment, parseCel, partsOf } from './cel.ts';
+import { type ASTNode, celEnvironment, type Environment, parseCel, partsOf } from './cel.ts';
 
 // The functions that Kubernetes adds to CEL. Source: staging/src/k8s.io/apiserver/pkg/cel/library, github.com/google/cel-go/ext
 

@@ -2,7 +2,7 @@ import { type ASTNode, Environment } from '@marcbachmann/cel-js';
 import { goRegex, PatternError } from '../../regex/go.ts';
 import type { Regex } from '../../regex/matcher.ts';
 
-export type { ASTNode };
+export type { ASTNode, Environment };
 
 /** The library's own `matches` uses JavaScript's expressions and cannot be replaced, so calls to it are renamed. */
 const MATCHES = 'matchesAsInGo';

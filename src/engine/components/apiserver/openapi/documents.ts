@@ -1,3 +1,4 @@
+import { SERVED_KINDS } from '../../../api/kinds/index.ts';
 import { groupVersionPath, type Resource } from '../../../api/resources.ts';
 import { hasSchema } from '../../../api/schema.ts';
 import { VERSION } from '../discovery.ts';
@@ -25,7 +26,7 @@ const OPERATIONS: readonly (readonly [verb: string, method: string, isNamed: boo
 
 /** `/openapi/v2`, or `/openapi/v3/...` of a group and version. Source: staging/src/k8s.io/apiserver/pkg/server/routes/openapi.go */
 export function openApiDocument(path: string, served: readonly Described[]): object | undefined {
-  if (path === '/openapi/v2') return asSwagger(partsOf(served, true));
+  if (path === '/openapi/v2') return swaggerOf(served);
   const resources = served.filter((resource) => path === `/openapi/v3${groupVersionPath(resource)}`);
   if (resources.length === 0) return undefined;
   const { paths, schemas } = partsOf(resources, false);
@@ -78,9 +79,29 @@ function operationOf({ group, version, kind, openApiSchema }: Described, verb: s
   };
 }
 
+interface Swagger {
+  readonly paths: Schemas;
+  readonly definitions: Schemas;
+}
+
+let builtIn: Swagger | undefined;
+
+/** Most of the document is about the built-in kinds, and is the same whatever custom resources come and go. */
+function swaggerOf(served: readonly Described[]): object {
+  builtIn ??= asSwagger(partsOf(SERVED_KINDS, true));
+  const own = asSwagger(
+    partsOf(
+      served.filter((one) => !SERVED_KINDS.includes(one as never)),
+      true,
+    ),
+  );
+  const paths = { ...builtIn.paths, ...own.paths };
+  return { swagger: '2.0', info: INFO, paths, definitions: { ...own.definitions, ...builtIn.definitions } };
+}
+
 /** Version 2 has no `allOf` around references, no `oneOf`, and no bodies by media type. */
-function asSwagger({ paths, schemas }: Parts): object {
-  const text = JSON.stringify({ swagger: '2.0', info: INFO, paths, definitions: schemas });
+function asSwagger({ paths, schemas }: Parts): Swagger {
+  const text = JSON.stringify({ paths, definitions: schemas });
   return JSON.parse(text.replaceAll('#/components/schemas/', '#/definitions/'), (key, value) => {
     if (key === 'requestBody') return undefined;
     if (key === '200') return { description: 'OK', ...value.content?.['application/json'] };
