@@ -22,6 +22,7 @@ export class Helm {
   readonly invocation: Invocation;
   readonly client: Kubectl;
   readonly disk: FileSystem;
+  private readonly said = new Set<string>();
   private seed: number | undefined;
 
   constructor(
@@ -46,6 +47,11 @@ export class Helm {
 
   err(text: string): void {
     this.invocation.err(text);
+  }
+
+  sayOnce(text: string): void {
+    if (!this.said.has(text)) this.err(text);
+    this.said.add(text);
   }
 
   warn(message: string): void {
