@@ -35,6 +35,16 @@ export interface Api {
  */
 const IDLE_MS = 120_000;
 
+/**
+ * Node's HTTP parser reads straight from TLS unless somebody listens for data. If a request then arrives while a large
+ * answer still counts as unwritten, the parser is paused, is fed the rest of the request all the same, and drops the
+ * connection with "Parse Error: Paused". Read through the stream, that rest waits.
+ */
+function readThroughStream(socket: Duplex): void {
+  const listener = (): void => {};
+  socket.on('data', listener).off('data', listener);
+}
+
 /** Serves the Kubernetes API over TLS on 127.0.0.1, for whatever cluster is plugged in. */
 export async function openApi({ port = 0, kubeconfig }: ApiOptions = {}): Promise<Api> {
   const credentials = await newCredentials();
@@ -44,6 +54,7 @@ export async function openApi({ port = 0, kubeconfig }: ApiOptions = {}): Promis
     { cert, key, keepAliveTimeout: IDLE_MS, headersTimeout: IDLE_MS },
     (incoming, out) => void answer(incoming, out, token, board),
   );
+  server.on('secureConnection', readThroughStream);
   server.on('upgrade', (incoming: IncomingMessage, wire: Duplex, unread: Buffer) => {
     try {
       admit(incoming, token);
