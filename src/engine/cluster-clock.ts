@@ -179,10 +179,12 @@ export class ClusterClock extends ClusterQueries {
     this.calls.delivered(message);
   }
 
-  /** Faults and users end with the machines that they were about. */
+  /** Faults, users and deferred Events end with the machines that they were about. */
   private forgetMachines(replaced: 'work' | 'nothing'): void {
     Object.assign(this.inputs, { faults: [], planned: [], chaos: [] });
     delete this.inputs.users;
+    const { backlog } = this.kernel;
+    for (const subject of backlog?.subjects() ?? []) backlog?.remove(subject);
     this.bringUsers();
     if (replaced === 'work') this.inputs.workRemoved = this.workRemoved + 1;
   }

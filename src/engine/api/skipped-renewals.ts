@@ -15,6 +15,8 @@ export function withSkippedRenewal(
     return object;
   const lease = object as Lease;
   const skippedAt = heartbeats.skippedAt(leaseHeartbeat(lease.metadata.namespace, lease.metadata.name));
-  if (skippedAt <= (timeOf(lease.spec?.renewTime) ?? NO_TIME)) return object;
+  // The time of the last write counts too, because a holder with a wrong clock writes an earlier `renewTime`.
+  const times = [lease.spec?.renewTime, ...(lease.metadata.managedFields ?? []).map(({ time }) => time)];
+  if (times.some((time) => skippedAt <= (timeOf(time) ?? NO_TIME))) return object;
   return { ...lease, spec: { ...lease.spec, renewTime: toRFC3339Micro(skippedAt) } } as Lease;
 }

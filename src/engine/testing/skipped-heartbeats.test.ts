@@ -74,6 +74,16 @@ describe('a quiet cluster that skips heartbeats', () => {
     expect(renewals((body as { items: object[] }).items)).toEqual(expected);
   });
 
+  it('shows the renewals of a node whose clock is behind as it writes them', () => {
+    const [skipping, sending] = [fast, plain].map((original) => {
+      const cluster = original.fork();
+      cluster.inject({ kind: 'clock-skew', target: 'kind-worker', ms: -600_000 });
+      cluster.advance(15_000);
+      return renewals(cluster.list('Lease', 'kube-node-lease'));
+    });
+    expect(skipping).toEqual(sending);
+  });
+
   it('has the same health', () => {
     const healthOf = (original: SimulatedCluster): unknown => {
       const cluster = original.fork();

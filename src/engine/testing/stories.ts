@@ -197,7 +197,7 @@ export const STORIES: Readonly<Record<string, StoryToTell>> = {
 
 /** The cluster just after what was done to it. */
 export function begin({ options, before = [], act }: StoryToTell, seed = 1): SimulatedCluster {
-  const cluster = createCluster({ seed, ...options });
+  const cluster = createCluster({ seed, shortcuts: false, ...options });
   for (const done of before) {
     perform(cluster, done);
     cluster.settle();
