@@ -1,5 +1,6 @@
 import type { Event } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { withoutDrafts } from '../../kernel/draft.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
 import { joined } from '../share.ts';
@@ -140,7 +141,7 @@ export function recordEvent(
     involvedObject: about,
     reason,
     message,
-    source: recorder.source,
+    source: withoutDrafts(recorder.source),
     firstTimestamp,
     lastTimestamp: at,
     count,
