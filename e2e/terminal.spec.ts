@@ -104,3 +104,14 @@ test("a node's tools are loaded on first use, and its files decide what runs", a
   await run('sleep 5; kubectl get nodes', 'was refused');
   expect(complaints).toEqual([]);
 });
+
+test('a container has agnhost, its cgroup and the links of its volumes', async ({ page }) => {
+  const { run, complaints } = await openTerminal(page);
+  await run('kubectl run t --image=registry.k8s.io/e2e-test-images/agnhost:2.59', 'pod/t created');
+  await run('kubectl wait --for=condition=Ready pod/t', 'condition met');
+  await run('kubectl exec t -- /agnhost mounttest --fs_type=/dev/shm', '"/dev/shm": tmpfs');
+  await run('kubectl exec t -- cat /sys/fs/cgroup/cpu.max', 'max 100000');
+  await run('kubectl exec t -- ls -l /run/secrets/kubernetes.io/serviceaccount', 'token -> ..data/token');
+  await run('kubectl exec t -- ip -br address', '10.244.');
+  expect(complaints).toEqual([]);
+});

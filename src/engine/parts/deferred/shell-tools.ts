@@ -1,4 +1,6 @@
 import '../../programs/shell/tools/files.ts';
+import '../../programs/shell/tools/ip.ts';
+import '../../programs/shell/tools/listing.ts';
 import '../../programs/shell/tools/system.ts';
 import '../../programs/shell/tools/text.ts';
 import { addGeneralTools } from '../../programs/shell/builtins.ts';
