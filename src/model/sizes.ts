@@ -1,5 +1,6 @@
 /** How large a cluster in the page may be, and from which size it is treated as large. */
 import type { ClusterOptions } from './options.ts';
+import type { Speed } from './playback.ts';
 
 export const MOST_WORKERS = 1_000;
 /** Pods of the example apps in a new cluster. */
@@ -15,8 +16,12 @@ export const workersOf = ({ machines, workers = 3 }: ClusterOptions): number =>
 
 export const isLarge = (options: ClusterOptions): boolean => workersOf(options) > MOST_CARDS;
 
-/** A large cluster begins at this speed instead of telling stories. */
-export const LARGE_SPEED = 10;
+/**
+ * A step of a story is known only when a copy of the cluster has got there, which takes too long with hundreds of nodes.
+ * Such a cluster begins at ten times real time instead.
+ */
+export const speedFor = (options: ClusterOptions, wanted: Speed): Speed =>
+  wanted === 'story' && workersOf(options) > 100 ? 10 : wanted;
 
 /** The page has only the newest Events of a large cluster. */
 export const MOST_EVENTS = 1_000;

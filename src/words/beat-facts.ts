@@ -71,6 +71,8 @@ export interface PodFacts {
   /** `node`: the one that all of them are on, when that is why. */
   'pods-unready': { pods: number; node?: string; services: readonly string[] };
   'pods-given-up': { pods: number; node?: string; made: number };
+  /** The first of several unreachable nodes loses its pods. */
+  'evictions-begin': { node: string; pods: number; waiting: number };
   'pods-gone': { pods: number };
   'pods-done': { pods: number; hasFailed: boolean; reason?: string };
 

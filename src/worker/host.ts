@@ -1,6 +1,6 @@
 import type { Outcome } from '../engine/cluster.ts';
 import { type ClusterOptions, type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
-import { isLarge, MOST_WORKERS, workersOf } from '../model/sizes.ts';
+import { isLarge, MOST_WORKERS, speedFor, workersOf } from '../model/sizes.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Follower } from './follower.ts';
@@ -442,6 +442,7 @@ export class Host {
     history.rename(history.branch, run.name);
     if (run.shown !== undefined) history.seek(run.shown);
     this.player.playing = false;
+    this.player.setSpeed(speedFor(run.options, this.player.speed), undefined);
     this.begin(history, record.take());
     this.post({ type: 'loaded', name: run.name, ...report });
   }

@@ -21,7 +21,8 @@ export class Player {
   /** Whether time goes on for real programs that talk to the cluster: then nothing else moves it. */
   isVisited: () => boolean = () => false;
   readonly story: Storyteller;
-  private speed: Speed = 'story';
+  /** Change it with `setSpeed`. */
+  speed: Speed = 'story';
   /** For how long a command has stood still because its story is not known yet. */
   private lookedMs = 0;
   /** While a step is made: where it began. */

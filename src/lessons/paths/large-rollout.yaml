@@ -3,7 +3,7 @@ title: A rollout across 60 nodes
 description: In a large cluster a rolling update comes in waves. See how large they are, how far a bad version gets, and why a DaemonSet takes so much longer.
 minutes: 5
 parts: [controller-manager, scheduler, kubelet]
-cluster: { workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
+cluster: { controlPlanes: 0, workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   web.yaml: |
     apiVersion: apps/v1
@@ -34,7 +34,7 @@ stops:
     prepare:
       - apply: web.yaml
       - wait: { objects: Deployment/web, where: { status.availableReplicas: 120 } }
-    show: [apiserver, controller-manager, scheduler, workers, kubelet]
+    show: [apiserver, controller-manager, workers]
     intro: Each tile is a node, and `web` has 120 pods on them. Give it a new version, with the default strategy.
     question:
       ask: A Deployment with 120 replicas gets a new image. How many new pods are created before the first one is available?
@@ -49,8 +49,8 @@ stops:
           misconception: A rolling update starts the whole new version before it stops the old one.
           happens: { pods: app=web, are: new, count: 120 }
       evidence:
-        text: The outlined Deployment has 60 new pods and 90 old ones.
-        look: [Deployment/default/web]
+        text: The outlined legend counts 60 new pods and 90 old ones.
+        look: [fleet/legend]
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:1.28
@@ -105,8 +105,8 @@ stops:
           misconception: A DaemonSet updates all nodes at once.
           happens: { pods: app=agent, are: old, count: 0 }
       evidence:
-        text: Most pods of the outlined DaemonSet still have the old version.
-        look: [DaemonSet/default/agent]
+        text: The outlined legend shows that most pods still have the old version.
+        look: [fleet/legend]
     typed: true
     do:
       - kubectl set image daemonset/agent nginx=nginx:1.28

@@ -3,7 +3,7 @@ title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
 minutes: 7
 parts: [scheduler, controller-manager, kubelet]
-cluster: { workers: 18, zones: [zone-a, zone-b, zone-c] }
+cluster: { controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   apps.yaml: |
     apiVersion: apps/v1
@@ -39,7 +39,7 @@ stops:
       - kubectl cordon -l 'topology.kubernetes.io/zone in (zone-a,zone-c)'
       - apply: apps.yaml
       - wait: [{ pods: app=plain, are: ready, count: 18 }, { pods: app=spread, are: ready, count: 1 }]
-    show: [apiserver, controller-manager, scheduler, workers, kubelet]
+    show: [apiserver, controller-manager, workers]
     intro: Two apps were deployed while zone-a and zone-c were cordoned. All 18 pods of `plain` went to zone-b. `spread` has a topology spread constraint over the zones, so 17 of its pods wait.
     question:
       ask: An app’s pods all landed in one zone while the others were cordoned. What happens to them when the others open?
@@ -107,6 +107,7 @@ stops:
     say: The node controller taints one node of a zone every ten seconds. That takes a minute for six nodes, and almost an hour for 333.
 
   - name: The replacements
+    show: [apiserver, controller-manager, scheduler, workers]
     intro: The ReplicaSets create a new pod for each one that is evicted. There is plenty of room in zone-a and zone-c.
     question:
       ask: An app must be spread evenly over three zones, and one of them is down. Where do its replacement pods go?
@@ -143,7 +144,7 @@ stops:
         - { label: 6 of 6, do: [{ break: { kind: zone-outage, target: zone-b } }] }
         - { label: 4 of 6, do: [{ break: { kind: zone-outage, target: zone-b, percent: 60 } }] }
         - label: 31 of 51
-          cluster: { workers: 51, zones: [zone-b], addons: false }
+          cluster: { workers: 51, zones: [zone-b] }
           do: [{ break: { kind: zone-outage, target: zone-b, percent: 60 } }]
       asked: 1
       seconds: 270

@@ -41,7 +41,9 @@ interface Surroundings {
 function fleet(context: Context, zones: readonly Zone[], layout: FleetLayout, around: Surroundings): Drawing {
   const { pitch, columns, tilesX, legend, chart } = layout;
   const scale = scaleOf(zones);
-  const marksOf = tileMaker(context, pitch, scale);
+  const all = zones.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const across = podsAcross(all, pitch, scale);
+  const marksOf = tileMaker(context, { pitch, scale, across });
   const lens = lensNode(context, zones) as FleetNode;
   const ringOf = ringMaker(context, zones, lens);
   const grid = { x: tilesX, y: ZONE_HEADING, pitch, columns };
@@ -51,14 +53,13 @@ function fleet(context: Context, zones: readonly Zone[], layout: FleetLayout, ar
     const looks = zone.nodes.map((node) => marksOf(node, isDown, ringOf(node)));
     return zoneBoxes(context, zone, layout.zones[i] as Rect, { ...grid, nodes, looks });
   });
-  const all = zones.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const ready = zones.reduce((sum, { nodes }) => sum + nodes.filter(({ isReady }) => isReady).length, 0);
   return {
     boxes: [
       workersFrame(around.area, { ready, all, y: 13, trunkX: around.root.x, areWorkers: true }),
       ...frames,
       ...lensBoxes(context, lens, layout.lens),
-      legendBox(context, zones, podsAcross(pitch, scale) === 0 ? scale : undefined, legend),
+      legendBox(context, zones, across === 0 ? scale : undefined, legend),
       ...(chart === undefined ? [] : chartBox(context, chart)),
     ],
     wires: [...branches(zones, layout, around), ...(layout.isOneRow ? [lensWire(zones, layout, lens)] : [])],

@@ -11,24 +11,35 @@ import { type Look, OFF_PODS, oldColour, tileMarks, UNREADY_PODS } from './tile.
 
 const SAMPLE = 18;
 
+type Line = readonly [isSeen: boolean, Look, words: string];
+
 /** `scale`: the number of pods that fills a tile; undefined where each pod is drawn. */
-export function legendBox({ app }: Context, zones: readonly Zone[], scale: number | undefined, area: Rect): Box {
+export function legendBox(
+  { app, apps, showsSystem }: Context,
+  zones: readonly Zone[],
+  scale: number | undefined,
+  area: Rect,
+): Box {
   const some = (is: (node: FleetNode) => boolean): boolean => zones.some(({ nodes }) => nodes.some(is));
   const has = (what: 'starting' | 'unready' | 'failing'): boolean =>
     scale !== undefined && some(({ isOn, shares }) => isOn && shares.some(({ counts }) => counts[what] > 0));
   const colour = app?.colour ?? (APP_COLOURS[0] as string);
   const { legend: words } = WORDS;
-  const all: readonly (readonly [isSeen: boolean, Look, words: string])[] = [
+  const rolling = [app, ...apps.all].find((one) => one?.revisions.length && (showsSystem || !one.isSystem));
+  const versions = (rolling?.revisions.slice(0, 3) ?? []).map(({ tag, isOld, pods }): Line => {
+    const own = rolling?.colour ?? colour;
+    const count = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined).length;
+    const look: Look =
+      scale === undefined ? { pods: [{ colour: own, isOld }] } : { layers: [[isOld ? oldColour(own) : own, 1]] };
+    return [true, look, words.version(count, tag, isOld)];
+  });
+  const all: readonly Line[] = [
     scale === undefined
       ? [true, { pods: [{ colour }] }, words.pods]
       : [true, { layers: [[colour, 0.7]] }, words.filled(scale)],
     [some(({ isOn }) => !isOn), { isOff: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] }, words.off],
     [some(({ isTainted }) => isTainted), { isOff: true, isTainted: true }, words.tainted],
-    [
-      scale !== undefined && some(({ shares }) => shares.some(({ isOld }) => isOld)),
-      { layers: [[oldColour(colour), 0.7]] },
-      words.old,
-    ],
+    ...versions,
     [has('failing'), { layers: [[BAD, 0.4]] }, words.failing],
     [some(({ isOn, isReady, isBroken }) => isOn && (!isReady || isBroken)), { outline: BAD }, words.notReady],
     [has('starting'), { layers: [[colour, 0.7]], isStarting: true }, words.starting],

@@ -28,7 +28,7 @@ export const UNREADY_PODS = WIRE;
 /** The light colours of apps would not show on a tile if they were paler still, so an old version is darker. */
 export const oldColour = (colour: Colour): Colour => mix(colour, 48, ON_APP);
 
-const SCALES = [4, 9, 16, 25, 32, 48, 64, 80, 110];
+const SCALES = [1, 4, 9, 16, 25, 32, 48, 64, 80, 110];
 const SMALLEST_POD = 11;
 
 /** The number of pods that fills a tile. All tiles have the same, so that they can be compared. */
@@ -45,10 +45,13 @@ export function scaleOf(zones: readonly Zone[]): number {
 
 export const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
 
-/** How many pods stand side by side in a tile; 0 where they are too small to be drawn one by one. */
-export function podsAcross(pitch: number, scale: number): number {
-  const across = Math.ceil(Math.sqrt(scale));
-  return (pitch - gapOf(pitch) - 6) / across >= SMALLEST_POD + 2 ? across : 0;
+/** With more nodes than this, single pods would be a pattern in which nothing stands out. */
+const FEW_NODES = 30;
+
+/** How many pods stand side by side in a tile; 0 where they are not drawn one by one. */
+export function podsAcross(nodes: number, pitch: number, scale: number): number {
+  const across = Math.max(2, Math.ceil(Math.sqrt(scale)));
+  return nodes <= FEW_NODES && (pitch - gapOf(pitch) - 6) / across >= SMALLEST_POD + 2 ? across : 0;
 }
 
 /** The pods that the reader is shown of a node, oldest first. */
@@ -58,8 +61,7 @@ export const shownPods = ({ apps, showsSystem }: Context, { pods }: FleetNode): 
 /** Gives each node its marks. A selected workload is the only one in colour. */
 export function tileMaker(
   context: Context,
-  pitch: number,
-  scale: number,
+  { pitch, scale, across }: Readonly<Record<'pitch' | 'scale' | 'across', number>>,
 ): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
   const { apps, focus } = context;
   const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
@@ -67,8 +69,7 @@ export function tileMaker(
   const colours = [...new Set(apps.all.map(colourOf))];
   const places = new Map(apps.all.map((app) => [app, 2 * colours.indexOf(colourOf(app))]));
   const palette = [...colours.flatMap((colour) => [colour, oldColour(colour)]), UNREADY_PODS, BAD];
-  const across = podsAcross(pitch, scale);
-  const cache = cacheFor(`${pitch} ${scale} ${colours.join()}`);
+  const cache = cacheFor(`${pitch} ${scale} ${across} ${colours.join()}`);
   const counts = new Uint16Array(palette.length);
   const add = (place: number, count: number): void => {
     counts[place] = (counts[place] ?? 0) + count;

@@ -1,13 +1,5 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
-import {
-  isLarge,
-  LARGE_SPEED,
-  MOST_PODS,
-  MOST_PODS_PER_NODE,
-  MOST_WORKERS,
-  MOST_ZONES,
-  zoneNames,
-} from '../../model/sizes.ts';
+import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, speedFor, zoneNames } from '../../model/sizes.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
@@ -122,7 +114,7 @@ export function startOptions(search: string): StartOptions {
   own.delete('lesson');
   const nodes = wholeNumber(own.get('workers') ?? '', 0, MOST_WORKERS) ?? STANDARD_WORKERS;
   const grammar = { ...GRAMMAR, pods: podsOption(Math.min(MOST_PODS, nodes * MOST_PODS_PER_NODE)) };
-  const defaults = isLarge({ workers: nodes }) ? { ...DEFAULTS, speed: LARGE_SPEED } : DEFAULTS;
+  const defaults = { ...DEFAULTS, speed: speedFor({ workers: nodes }, DEFAULTS.speed) };
   const { options: asked, problems } = readAddress(own.toString(), grammar, defaults);
   const { seed, workers, zones, pods, profile, proxy, etcd, playing, speed, inPage, view } = asked;
   return {

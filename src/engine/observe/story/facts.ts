@@ -128,10 +128,12 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     if (pods.length === 0) return undefined;
     return { say: 'pods-unready', pods: pods.length, services, ...(isSilent && others.length === 0 && { node }) };
   },
-  'given-up': ({ list }) => {
+  'given-up': ({ list }, scene) => {
     const ending = of(list, 'pod-ending');
     const [node, ...others] = distinct(ending, nodeOf);
     const made = of(list, 'pod-made').length;
+    const waiting = others.length === 0 ? scene.nodesAwaitingEviction() : 0;
+    if (node !== undefined && waiting > 1) return { say: 'evictions-begin', node, pods: ending.length, waiting };
     return { say: 'pods-given-up', pods: ending.length, made, ...(others.length === 0 && { node }) };
   },
   gone: ({ list }) => ({ say: 'pods-gone', pods: list.length }),

@@ -146,6 +146,7 @@ export class Outline {
     if (say === 'outside-told' && !plan.isOutage) return steps < plan.limit - 1;
     if (this.told.has(say) || PASSING.has(say) || say === 'pods-ready' || say === 'members-ready') return false;
     const hasReadyPods = this.told.has('pods-ready') || this.told.has('apps-ready');
+    if (say === 'pods-given-up' && this.told.has('evictions-begin')) return false;
     if (say === 'rules-written' && !hasReadyPods) return false;
     if (say === 'apps-ready' && plan.reserved.includes('containers-started') && !this.told.has('containers-started'))
       return false;
@@ -203,7 +204,7 @@ export class Outline {
     if (apps.length === 0) return undefined;
     const isGone = fault.kind === 'cloud-vm-gone';
     const reserved: Say[] = [fault.kind === 'zone-outage' ? 'zone-lost' : 'broken', 'nodes-silent'];
-    if (fault.kind === 'zone-outage') reserved.push('pods-unready');
+    if (fault.kind === 'zone-outage') reserved.push('pods-unready', 'evictions-begin');
     reserved.push(...(isGone ? (['machines-gone', 'pods-collected'] as const) : (['pods-given-up'] as const)));
     if (fault.forMs !== undefined) reserved.push('outside-told', isGone ? 'nodes-initialized' : 'nodes-back');
     if (fault.forMs !== undefined && isGone) reserved.push('routes-made');

@@ -152,6 +152,19 @@ export class Scene {
     return { nodes: nodes.size, pods };
   }
 
+  /** How many unreachable nodes still have pods of Deployments and their like. */
+  nodesAwaitingEviction(): number {
+    const silent = this.all('Node').filter((node) => condition(node, 'Ready')?.status === 'Unknown');
+    const staying = this.pods.filter(
+      (pod) =>
+        pod.metadata.deletionTimestamp === undefined &&
+        controllerOf(pod)?.kind !== 'DaemonSet' &&
+        !this.isClustersOwn(keyOf(pod), pod),
+    );
+    const used = new Set(staying.map(({ spec }) => spec.nodeName));
+    return silent.filter(({ metadata }) => used.has(metadata.name)).length;
+  }
+
   /** Whether it belongs to the cluster itself. People put add-ons into kube-system too. */
   isClustersOwn(key: string, object?: KubernetesObject): boolean {
     return isSystem(key.split('/')[1]) && !(this.applied.size > 0 && this.applied.has(this.appOf(key, object).key));

@@ -117,11 +117,12 @@ export class Teller {
     // An app that keeps failing and coming back does so with other numbers each time, and is no news for that.
     const isOfRequests = group.list[0]?.what === 'requests';
     const isOfSubject = this.goesOn(group.topic) || FAILS.has(group.topic);
-    const saying = isOfRequests
-      ? fact.say
-      : isOfSubject
-        ? `${fact.say} ${this.subjectOf(group)}`
-        : JSON.stringify(fact);
+    const saying =
+      isOfRequests || fact.say === 'evictions-begin'
+        ? fact.say
+        : isOfSubject
+          ? `${fact.say} ${this.subjectOf(group)}`
+          : JSON.stringify(fact);
     // Every part is told as often as it acts, unless it only fails again.
     const isToldOnce = isOfRequests || isOfSubject || !this.isInFull || fact.say === 'eviction-refused';
     if (this.said.has(saying) && isToldOnce) {

@@ -1,6 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { Event } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { MOST_EVENTS } from '../../../model/sizes.ts';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { useSession } from '../../session/context.ts';
@@ -46,6 +48,7 @@ export function Events() {
           {TEXT.warnings}
         </label>
       </form>
+      {isFleet(mirror) && <p className={panel.none}>{TEXT.large(MOST_EVENTS)}</p>}
       {shown.length === 0 ? (
         <p className={panel.none}>{rows.length === 0 ? TEXT.none : TEXT.noMatch}</p>
       ) : (

@@ -1,5 +1,5 @@
 import { type FormEvent, useRef, useState } from 'react';
-import { isLarge as isLargeCluster, LARGE_SPEED, MOST_PODS, MOST_WORKERS } from '../../../../model/sizes.ts';
+import { isLarge as isLargeCluster, MOST_PODS, MOST_WORKERS, speedFor } from '../../../../model/sizes.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { Choice, Field } from '../../../kit/Field.tsx';
@@ -44,10 +44,9 @@ export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boole
     }
     const { options, pods } = read;
     const { speed } = session.playback.getState();
-    // The next step of a story is known only when a copy of the cluster has got there, which takes long in a large one.
     createCluster(session, options, {
       playing: true,
-      speed: speed === 'story' && isLargeCluster(options) ? LARGE_SPEED : speed,
+      speed: speedFor(options, speed),
       pods,
     });
     // The guide's first visit is about an empty cluster.

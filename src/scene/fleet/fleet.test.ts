@@ -1,0 +1,94 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type ClusterOptions, createCluster } from '../../engine/index.ts';
+import { sceneOf } from '../../headless/scene.ts';
+import type { Scene } from '../scene.ts';
+import { sceneToSvg } from '../svg.ts';
+import { anyFocus, anySize, manifestsOf, type Watched, watch } from '../testing/clusters.ts';
+import { flawsOf, textOf } from '../testing/flaws.ts';
+import { fleetView } from './index.ts';
+
+const SIZE = { width: 1440, height: 728 };
+
+function withWeb(options: ClusterOptions, replicas: number): Watched {
+  const watched = watch(createCluster({ seed: 1, ...options }));
+  watched.cluster.apply(manifestsOf({ name: 'web', replicas }));
+  watched.cluster.advance(30_000);
+  return watched;
+}
+
+const boxOf = ({ boxes }: Scene, id: string) => boxes.filter((box) => box.id === id);
+const looksOf = ({ boxes }: Scene) => boxes.flatMap(({ tiles }) => tiles?.looks ?? []);
+
+function expectNoFlaws({ state }: Watched): void {
+  const workers = state.machineNames().filter((name) => state.machine(name)?.role === 'worker');
+  const cases = fc.sample(fc.tuple(anyFocus(state), anySize, fc.constantFrom(...workers)), { seed: 1, numRuns: 40 });
+  const flawed = cases.flatMap(([focus, size, lens]) => {
+    const scene = fleetView(state, { ...focus, lens }, size);
+    const zones = scene.boxes.filter(({ tiles }) => tiles);
+    const tiled = zones.flatMap(({ tiles }) => tiles?.nodes ?? []);
+    if (focus.only === undefined) expect(tiled.toSorted()).toEqual(workers.toSorted());
+    const cramped = zones.filter(
+      ({ tiles: { x = 0, y = 0, pitch = 0, columns = 1, nodes = [] } = {}, width, height }) =>
+        x + columns * pitch > width || y + Math.ceil(nodes.length / columns) * pitch > height,
+    );
+    return [...flawsOf(scene), ...cramped.map(({ id }) => `Tiles stick out of ${id}.`)]
+      .slice(0, 2)
+      .map((flaw) => `${size.width}x${size.height} ${focus.only ?? ''}: ${flaw}`);
+  });
+  expect(flawed).toEqual([]);
+}
+
+describe('a cluster of 54 workers in three zones', () => {
+  const watched = withWeb({ controlPlanes: 0, workers: 54, zones: ['a', 'b', 'c'], addons: false }, 108);
+  const { cluster, state } = watched;
+
+  it('is what Machines shows, also as SVG', async () => {
+    const scene = await sceneOf(watched, { view: 'machines', size: SIZE });
+    expect(textOf(boxOf(scene, 'zone/b'))).toBe('b 18 nodes All Ready 36 pods');
+    const palette = { colour: (colour: string) => colour, font: '', mono: '' };
+    const svg = sceneToSvg(scene, { title: '', palette });
+    expect(svg.match(/<rect [^>]*meter-track[^>]*\/><path [^>]*--app-aqua/g)?.length).toBe(54 + 1);
+  });
+
+  it('has the node under the pointer in its lens, and changes only the two tiles whose ring moves', () => {
+    const [before, after] = [{}, { lens: 'kind-worker9' }].map((focus) =>
+      fleetView(state, { ...focus, hasControls: true }, SIZE),
+    ) as [Scene, Scene];
+    expect(looksOf(after).filter((look, i) => look !== looksOf(before)[i])).toHaveLength(2);
+    expect(boxOf(after, 'lens/inside')[0]?.action).toEqual({ do: 'open', view: 'node/kind-worker9' });
+    const pods = after.boxes.filter(({ id }) => id.startsWith('Pod/')).map(({ id }) => id);
+    expect(pods.sort()).toEqual(state.podsOnNode('kind-worker9'));
+  });
+
+  it('counts the versions of a rollout', () => {
+    cluster.apply(manifestsOf({ name: 'web', replicas: 108, image: 'nginx:no-such-tag' }));
+    cluster.advance(20_000);
+    const legend = textOf(boxOf(fleetView(state, {}, SIZE), 'fleet/legend'));
+    expect(legend).toContain('54 pods of no-such-tag (new) 81 pods of 1.27 (old) pods that fail');
+    expectNoFlaws(watched);
+  });
+
+  it('says what the API believes of a zone without power, and how fast it is tainted', () => {
+    const zone = (): string | undefined => boxOf(fleetView(state, {}, SIZE), 'zone/b')[0]?.label;
+    cluster.inject({ kind: 'zone-outage', target: 'b' });
+    cluster.advance(10_000);
+    expect(zone()).toMatch(/^b, 18 nodes, No power, API: 18 Ready, [1-9]\d of \d+ pods ready$/);
+    cluster.advance(90_000);
+    expect(zone()).toMatch(
+      /No power, API: 0 Ready, 0 of \d+ pods ready, FullDisruption: [4-6] tainted, one every 10 s$/,
+    );
+    expectNoFlaws(watched);
+  });
+});
+
+it.each<ClusterOptions>([
+  { workers: 1 },
+  { profile: 'ha', workers: 9, zones: [...'abcdefg', 'a-zone-with-a-name-that-is-very-long-indeed-0123456789'] },
+  { profile: 'cloud', workers: 5 },
+])('%j is drawn without flaws at any size', (options) => {
+  const watched = withWeb(options, 24);
+  watched.cluster.inject({ kind: 'partition', target: ['kind-worker'] });
+  watched.cluster.advance(60_000);
+  expectNoFlaws(watched);
+});

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import type { Pod } from '../model/api/generated/types.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
+import type { Frame } from '../model/frame.ts';
+import { MOST_EVENTS } from '../model/sizes.ts';
+import { Mirror } from '../ui/session/mirror.ts';
+import { joinPieces, piecesOf } from './frame-pieces.ts';
+import { Host } from './host.ts';
+import { PageObjects } from './page-objects.ts';
+import type { FromWorker, Query, Run, ToWorker } from './protocol.ts';
+
+const LARGE = { seed: 1, controlPlanes: 0, workers: 51, zones: ['a', 'b', 'c'], addons: false };
+const create = (options: object, pods?: number): ToWorker => ({
+  type: 'create',
+  options,
+  playing: false,
+  speed: 1,
+  pods,
+});
+
+/** A host whose clock moves whenever it is read, so that each tick soon has had its time, and the page's mirror of it. */
+class Page {
+  readonly said: FromWorker[] = [];
+  readonly mirror = new Mirror();
+  private readonly due: (() => void)[] = [];
+  private realMs = 0;
+  private readonly hear = joinPieces((message) => {
+    this.said.push(message);
+    if (message.type === 'frame') this.mirror.apply(message.frame, message.epoch, message.place);
+  });
+  private readonly host = new Host(
+    (message) => {
+      for (const piece of piecesOf(message)) this.hear(piece);
+    },
+    { now: () => this.realMs++, after: (_, call) => void this.due.push(call) },
+  );
+
+  send(message: ToWorker, ticks = Infinity): void {
+    this.host.receive(message);
+    for (let i = 0; i < ticks && this.due.length > 0; i++) this.due.shift()?.();
+  }
+
+  ask(query: Query): unknown {
+    this.send({ type: 'query', id: 1, query });
+    return this.said.findLast((message) => message.type === 'answer')?.answer;
+  }
+
+  pass(ms: number): void {
+    this.ask({ ask: 'lesson', call: 'pass', with: this.mirror.now + ms });
+  }
+
+  get frame(): Frame {
+    return this.said.findLast((message) => message.type === 'frame')?.frame as Frame;
+  }
+
+  get pods(): Pod[] {
+    return this.mirror.keysOfKind('Pod').map((key) => this.mirror.object(key) as Pod);
+  }
+}
+
+describe('a large cluster', () => {
+  const page = new Page();
+
+  it('reports progress while it is made, and answers what was asked meanwhile', () => {
+    page.send(create(LARGE, 102), 3);
+    expect(page.mirror.ready).toBe(false);
+    const { inputs } = page.ask({ ask: 'run', isQuick: true }) as Run;
+    const steps = page.said.flatMap((message) => (message.type === 'making' ? (message.progress ?? []) : []));
+    expect([...new Set(steps.map(({ of, all }) => `${all} ${of}`))]).toEqual(['51 nodes', '102 pods']);
+    expect(inputs).toHaveLength(1);
+    expect(page.mirror.podCounts.at(-1)).toMatchObject({ ready: 102, starting: 0 });
+  });
+
+  it('sends only the machines that changed, and the agents of the nodes that are looked at', () => {
+    const kubelets = (): string[] => page.mirror.addresses().filter((address) => address.startsWith('kubelet@'));
+    page.pass(20_000);
+    expect([page.frame.machines, kubelets()]).toEqual([[], []]);
+    page.send({ type: 'inspect', nodes: ['kind-worker7'] });
+    expect(kubelets()).toEqual(['kubelet@kind-worker7']);
+    page.send({ type: 'inspect', nodes: ['kind-worker8'] });
+    expect(kubelets()).toEqual(['kubelet@kind-worker8']);
+    page.send({ type: 'input', id: 2, input: { act: 'inject', fault: { kind: 'zone-outage', target: 'b' } } });
+    expect(page.frame.machines.map(({ powered }) => powered)).toEqual(Array(17).fill(false));
+    expect(page.mirror.machineNames()).toHaveLength(52);
+    expect(page.mirror.component('kubelet@kind-worker8')?.running).toBe(false);
+  });
+
+  it('sends only the objects that differ after a jump in time', () => {
+    const [then, before] = [page.mirror.now, page.pods];
+    page.pass(70_000);
+    const after = page.pods;
+    expect(page.mirror.podCounts.at(-1)).toMatchObject({ ready: 68, unready: 34 });
+    page.send({ type: 'seek', at: then });
+    expect(page.pods).toEqual(before);
+    page.send({ type: 'seek', at: Number.MAX_VALUE });
+    expect(page.pods).toEqual(after);
+    expect(page.mirror.podCounts.at(-1)).toMatchObject({ ready: 68, unready: 34 });
+    expect(page.frame.objects.filter(([key]) => key.startsWith('Pod/')).length).toBeLessThan(102);
+  });
+
+  it('is saved as a run that replays exactly', () => {
+    const other = new Page();
+    other.send({ type: 'load', run: page.ask({ ask: 'run' }) as Run });
+    expect(other.said.find(({ type }) => type === 'loaded')).toEqual({ type: 'loaded', name: 'main' });
+    expect(other.pods).toEqual(page.pods);
+  });
+
+  it('can be cancelled, which leaves the cluster from before', () => {
+    const { run, now } = page.mirror;
+    page.send(create({ ...LARGE, workers: 300 }), 3);
+    page.send({ type: 'cancel' });
+    expect(page.said.at(-1)).toEqual({ type: 'making' });
+    page.pass(1_000);
+    expect([page.mirror.run, page.mirror.now]).toEqual([run, now + 1_000]);
+  });
+
+  it('gives way to the default cluster when it is cancelled as the first', () => {
+    const fresh = new Page();
+    fresh.send(create(LARGE), 1);
+    fresh.send({ type: 'cancel' });
+    expect(fresh.mirror.keysOfKind('Node')).toHaveLength(4);
+  });
+
+  it('is refused at once beyond the limit', () => {
+    const run = { ...(page.ask({ ask: 'run', isQuick: true }) as Run), options: { workers: 1_001 } };
+    page.send({ type: 'load', run }, 0);
+    expect(page.said.at(-1)).toMatchObject({ type: 'loaded', error: expect.stringContaining('at most 1000 workers') });
+  });
+});
+
+it('the page keeps only the newest Events of a large cluster', () => {
+  const event = (i: number): [string, KubernetesObject] => [
+    `Event/default/e${i}`,
+    { apiVersion: 'v1', kind: 'Event', metadata: { name: `e${i}`, resourceVersion: `${i}` } },
+  ];
+  const objects = new PageObjects();
+  const all = Array.from({ length: MOST_EVENTS + 5 }, (_, i) => event(i)).reverse();
+  expect(objects.reduce({ full: true, objects: all } as unknown as Frame).objects).toEqual(all.slice(0, -5).reverse());
+  const later = [event(9_999), ['Event/default/e0', null]];
+  expect(objects.reduce({ objects: later } as unknown as Frame).objects).toEqual([
+    later[0],
+    ['Event/default/e5', null],
+  ]);
+});
