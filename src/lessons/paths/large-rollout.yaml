@@ -10,7 +10,7 @@ files:
     kind: Deployment
     metadata: { name: web }
     spec:
-      replicas: 120
+      replicas: 80
       minReadySeconds: 5
       selector: { matchLabels: { app: web } }
       template:
@@ -33,47 +33,47 @@ stops:
     view: fleet
     prepare:
       - apply: web.yaml
-      - wait: { objects: Deployment/web, where: { status.availableReplicas: 120 } }
+      - wait: { objects: Deployment/web, where: { status.availableReplicas: 80 } }
     show: [apiserver, controller-manager, workers]
-    intro: Each tile is a node, and `web` has 120 pods on them. Give it a new version, with the default strategy.
+    intro: Each tile is a node, and `web` has 80 pods on them. Give it a new version, with the default strategy.
     question:
-      ask: A Deployment with 120 replicas gets a new image. How many new pods are created before the first one is available?
+      ask: A Deployment with 80 replicas gets a new image. How many new pods are created before the first one is available?
       answers:
         - text: One
           misconception: A rolling update replaces one pod at a time.
           happens: { pods: app=web, are: new, count: 1 }
-        - text: '60'
+        - text: '40'
           right: true
-          happens: { pods: app=web, are: new, count: 60 }
-        - text: All 120
+          happens: { pods: app=web, are: new, count: 40 }
+        - text: All 80
           misconception: A rolling update starts the whole new version before it stops the old one.
-          happens: { pods: app=web, are: new, count: 120 }
+          happens: { pods: app=web, are: new, count: 80 }
       evidence:
-        text: The outlined legend counts 60 new pods and 90 old ones.
+        text: The outlined legend counts 40 new pods and 60 old ones.
         look: [fleet/legend]
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:1.28
-    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 60 } }, { pods: app=web, are: old, count: 90 }]
-    say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 30 old pods stop and 60 new ones start, in all zones at once. A Deployment does not go zone by zone.'
+    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 40 } }, { pods: app=web, are: old, count: 60 }]
+    say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 20 old pods stop and 40 new ones start, in all zones at once. A Deployment does not go zone by zone.'
 
   - name: The other waves
     intro: Here a new pod counts as available once it has been ready for five seconds. Each one that does lets an old pod go.
     button: Go on
-    until: [{ objects: ReplicaSet, where: { status.replicas: 0 } }, { objects: Deployment/web, where: { status.availableReplicas: 120 } }, { pods: app=web, are: leaving, count: 0 }]
+    until: [{ objects: ReplicaSet, where: { status.replicas: 0 } }, { objects: Deployment/web, where: { status.availableReplicas: 80 } }, { pods: app=web, are: leaving, count: 0 }]
     say: The limits are shares of the replicas, so a large Deployment needs about as few waves as a small one.
 
   - name: A bad version
     intro: The next version names an image that does not exist.
     question:
-      ask: A Deployment with 120 replicas is updated to an image that does not exist. How many pods keep serving?
+      ask: A Deployment with 80 replicas is updated to an image that does not exist. How many pods keep serving?
       answers:
-        - text: All 120
+        - text: All 80
           misconception: An old pod stops only when a new one is ready.
-          happens: { pods: app=web, are: ready, count: 120 }
-        - text: '90'
+          happens: { pods: app=web, are: ready, count: 80 }
+        - text: '60'
           right: true
-          happens: { pods: app=web, are: ready, count: 90 }
+          happens: { pods: app=web, are: ready, count: 60 }
         - text: None
           misconception: A rollout goes on whether or not the new pods work.
           happens: { pods: app=web, are: ready, count: 0 }
@@ -83,8 +83,8 @@ stops:
     typed: true
     do:
       - kubectl set image deployment/web nginx=nginx:no-such-tag
-    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 60 } }, { pods: app=web, are: new, count: 60, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }, { pods: app=web, are: leaving, count: 0 }]
-    say: 'The rollout stops after its first wave, but 30 good pods are gone by then. With `maxUnavailable: 0` all 120 would still serve.'
+    until: [{ objects: Deployment/web, where: { status.updatedReplicas: 40 } }, { pods: app=web, are: new, count: 40, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }, { pods: app=web, are: leaving, count: 0 }]
+    say: 'The rollout stops after its first wave, but 20 good pods are gone by then. With `maxUnavailable: 0` all 80 would still serve.'
 
   - name: One on every node
     prepare:

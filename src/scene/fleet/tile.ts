@@ -28,7 +28,7 @@ export const UNREADY_PODS = WIRE;
 /** The light colours of apps would not show on a tile if they were paler still, so an old version is darker. */
 export const oldColour = (colour: Colour): Colour => mix(colour, 48, ON_APP);
 
-const SCALES = [1, 4, 9, 16, 25, 32, 48, 64, 80, 110];
+const SCALES = [1, 2, 4, 9, 16, 25, 32, 48, 64, 80, 110];
 const SMALLEST_POD = 11;
 
 /** The number of pods that fills a tile. All tiles have the same, so that they can be compared. */

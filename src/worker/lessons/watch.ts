@@ -52,7 +52,9 @@ export class Watch {
   /** The first condition that does not hold. Those that need a copy of the cluster are looked at last. */
   unmet(conditions: Conditions = []): Condition | undefined {
     const all = [conditions].flat();
-    const [first] = all.filter((one) => !isTriedInCopy(one) && !this.isMet(one));
+    const isUnmet = (one: Condition): boolean => !isTriedInCopy(one) && !this.isMet(one);
+    // Writes are counted only when they are looked at, so a list that may have them is gone through to its end.
+    const first = all.some(({ writes, any, not }) => writes ?? any ?? not) ? all.filter(isUnmet)[0] : all.find(isUnmet);
     return first ?? all.find((one) => isTriedInCopy(one) && !this.isMetInCopy(one));
   }
 
