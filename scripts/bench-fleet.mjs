@@ -21,7 +21,10 @@ export async function framesOfFleet(page, base, traceTasks) {
   await page.getByText(/of 1\.28 \(new\)/).waitFor({ timeout: MAKING_MS });
   const rollout = await watch(page, zone, traceTasks);
   await page.getByRole('button', { name: 'Cut the power of zone-b' }).click();
-  await page.getByText(/ tainted/).first().waitFor({ timeout: MAKING_MS });
+  await page
+    .getByText(/ tainted/)
+    .first()
+    .waitFor({ timeout: MAKING_MS });
   const outage = await watch(page, zone, traceTasks);
   return { rollout: rollout.gap, 'rollout-cpu': rollout.cpu, outage: outage.gap, 'outage-cpu': outage.cpu };
 }

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
+import { framesOfFleet } from './bench-fleet.mjs';
 import { launchOptions } from './browser.mjs';
 import { slowLine } from './slow-line.mjs';
 
@@ -12,6 +13,7 @@ const FIGURES = {
   'page-first-act': firstAct,
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
+  'page-frames-fleet': (page) => framesOfFleet(page, base, traceTasks),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
   'page-cpu-requests': costOfRequests,
@@ -227,6 +229,12 @@ async function memoryOfEmbeds(page) {
 
 /** Processor ms of the longest task of the main thread while something is done. */
 async function longestTask(page, act) {
+  const { tasks } = await traceTasks(page, act);
+  return Math.max(...tasks.map(({ tdur }) => tdur)) / 1000;
+}
+
+/** The browser's trace of that time, and the tasks of the main thread in it. */
+async function traceTasks(page, act) {
   const session = await page.context().newCDPSession(page);
   const events = [];
   session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
@@ -238,8 +246,7 @@ async function longestTask(page, act) {
   await complete;
   const tasks = events.filter(({ ph, name, tdur }) => ph === 'X' && tdur !== undefined && name.endsWith('RunTask'));
   const main = mainThread(events);
-  const longest = Math.max(...tasks.filter((event) => threadOf(event) === main).map(({ tdur }) => tdur));
-  return longest / 1000;
+  return { events, tasks: tasks.filter((event) => threadOf(event) === main) };
 }
 
 function threadOf({ pid, tid }) {
