@@ -1,6 +1,7 @@
 import type { Pod } from './api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from './api/object.ts';
-import { type ClusterState, objectsOf } from './cluster-state.ts';
+import type { ClusterState } from './cluster-state.ts';
+import { type PodLook, podState } from './pod-status.ts';
 
 export type PodGrouping = 'node' | 'owner';
 
@@ -18,7 +19,7 @@ const GROUP_OF: Readonly<Record<PodGrouping, (pod: Pod) => string>> = {
  */
 export class PodGroups {
   readonly #groupOf: (pod: Pod) => string;
-  readonly #members = new Map<string, Map<string, Pod>>();
+  readonly #members = new Map<string, Map<PodLook, Map<string, Pod>>>();
   readonly #lists = new Map<string, readonly Pod[]>();
   readonly #changed = new Set<string>();
 
@@ -27,20 +28,26 @@ export class PodGroups {
   }
 
   put(key: string, old: Pod | undefined, pod: Pod | null): void {
-    const [before, after] = [old && this.#groupOf(old), pod ? this.#groupOf(pod) : undefined];
-    if (before !== undefined && before !== after) {
-      this.#members.get(before)?.delete(key);
-      this.#changed.add(before);
-    }
-    if (pod === null || after === undefined) return;
-    this.#members.set(after, (this.#members.get(after) ?? new Map()).set(key, pod));
-    this.#changed.add(after);
+    if (old !== undefined) this.#alike(old).delete(key);
+    if (pod !== null) this.#alike(pod).set(key, pod);
+  }
+
+  /** The pods of its group that look as it does. They are about to change. */
+  #alike(pod: Pod): Map<string, Pod> {
+    const [group, { look }] = [this.#groupOf(pod), podState(pod)];
+    const byLook = this.#members.get(group) ?? new Map<PodLook, Map<string, Pod>>();
+    const alike = byLook.get(look) ?? new Map<string, Pod>();
+    this.#members.set(group, byLook.set(look, alike));
+    this.#changed.add(group);
+    return alike;
   }
 
   get lists(): ReadonlyMap<string, readonly Pod[]> {
     for (const group of this.#changed) {
-      const members = this.#members.get(group);
-      if (members?.size) this.#lists.set(group, [...members.values()]);
+      const byLook = new Map([...(this.#members.get(group) ?? [])].map(([look, pods]) => [look, [...pods.values()]]));
+      const all = ([] as Pod[]).concat(...byLook.values());
+      looks.set(all, byLook);
+      if (all.length > 0) this.#lists.set(group, all);
       else for (const map of [this.#members, this.#lists]) map.delete(group);
     }
     this.#changed.clear();
@@ -48,15 +55,32 @@ export class PodGroups {
   }
 }
 
+const looks = new WeakMap<readonly Pod[], ReadonlyMap<PodLook, readonly Pod[]>>();
+
+/** How many of a group's pods look so. */
+export const countOf = (group: readonly Pod[], look: PodLook): number => looks.get(group)?.get(look)?.length ?? 0;
+
+/** Of more pods than this that look alike, the others have nothing new to say. */
+const SAMPLE = 50;
+
+/** All pods of a small group, and of a large one some of each look. */
+export const sampleOf = (group: readonly Pod[]): readonly Pod[] =>
+  [...(looks.get(group)?.values() ?? [group])].flatMap((alike) => alike.slice(0, SAMPLE));
+
 /** The groups that the state keeps, or else new ones. */
-export function podsBy(state: ClusterState, by: PodGrouping): ReadonlyMap<string, readonly Pod[]> {
-  if (state.podsBy !== undefined) return state.podsBy(by);
+export const podsBy = (state: ClusterState, by: PodGrouping): ReadonlyMap<string, readonly Pod[]> =>
+  state.podsBy?.(by) ?? grouped(state, state.keysOfKind('Pod'), by);
+
+function grouped(state: ClusterState, keys: readonly string[], by: PodGrouping): ReadonlyMap<string, readonly Pod[]> {
   const groups = new PodGroups(by);
-  for (const [i, pod] of objectsOf<Pod>(state, state.keysOfKind('Pod')).entries()) groups.put(`${i}`, undefined, pod);
+  for (const key of keys) groups.put(key, undefined, state.object<Pod>(key) ?? null);
   return groups.lists;
 }
 
 /** The pods whose controller this object is. */
 export function podsOwnedBy(state: ClusterState, { kind, metadata }: KubernetesObject): readonly Pod[] {
-  return podsBy(state, 'owner').get(`${kind}/${metadata.namespace}/${metadata.name}/${metadata.uid}`) ?? [];
+  if (state.podsBy !== undefined)
+    return state.podsBy('owner').get(`${kind}/${metadata.namespace}/${metadata.name}/${metadata.uid}`) ?? [];
+  const keys = state.ownedBy(metadata.uid ?? '').filter((key) => key.startsWith('Pod/'));
+  return [...grouped(state, keys, 'owner').values()][0] ?? [];
 }

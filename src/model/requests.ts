@@ -30,16 +30,40 @@ export function endpointsOf(state: ClusterState, service: string): readonly Endp
   const known = listed.get(first);
   if (known?.slices.length === slices.length && known.slices.every((one, i) => one === slices[i]))
     return known.endpoints;
-  const all = slices
-    .flatMap((slice) => slice.endpoints ?? [])
-    .map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
+  const byAddress = new Map<string, Endpoint>();
+  for (const slice of slices) for (const endpoint of endpointsIn(slice)) byAddress.set(endpoint.ip, endpoint);
+  const endpoints = [...byAddress.values()];
+  listed.set(first, { slices, endpoints });
+  return endpoints;
+}
+
+/** The same, only counted. The slices of a large Service are added up, because hardly any endpoint is in two of them. */
+export function countEndpoints(state: ClusterState, service: string): { readonly ready: number; readonly all: number } {
+  const { namespace, name } = splitKey(service);
+  const slices = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name));
+  const isLarge = slices.length > FEW_SLICES;
+  const lists = isLarge ? slices.map(endpointsIn) : [endpointsOf(state, service)];
+  let [ready, all] = [0, 0];
+  for (const list of lists) {
+    all += list.length;
+    for (const { isReady } of list) if (isReady) ready++;
+  }
+  return { ready, all };
+}
+
+const FEW_SLICES = 10;
+const ofSlices = new WeakMap<EndpointSlice, readonly Endpoint[]>();
+
+function endpointsIn(slice: EndpointSlice): readonly Endpoint[] {
+  const endpoints =
+    ofSlices.get(slice) ??
+    (slice.endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
       ip,
       node: nodeName,
-      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', namespace, targetRef.name ?? '') : undefined,
+      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', slice.metadata.namespace, targetRef.name ?? '') : undefined,
       isReady: conditions?.ready !== false,
     }));
-  const endpoints = [...new Map(all.map((endpoint) => [endpoint.ip, endpoint])).values()];
-  listed.set(first, { slices, endpoints });
+  ofSlices.set(slice, endpoints);
   return endpoints;
 }
 

@@ -6,7 +6,7 @@ import { type Template, templateOf } from '../model/api/pod-template.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
 import { WORKLOAD_KINDS } from '../model/kinds.ts';
-import { podsBy } from '../model/pod-groups.ts';
+import { countOf, podsBy, sampleOf } from '../model/pod-groups.ts';
 import { podState } from '../model/pod-status.ts';
 import { viewOf } from '../model/views/components.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
@@ -21,6 +21,8 @@ export interface App {
   readonly colour: Colour;
   /** Oldest first, unless there are hundreds. */
   readonly pods: readonly Pod[];
+  /** The same, unless there are hundreds: then some of each revision and each state, which is enough to search. */
+  readonly sample: readonly Pod[];
   /** The newest first; empty unless a pod of an older revision still exists. */
   readonly revisions: readonly Revision[];
 }
@@ -30,6 +32,8 @@ export interface Revision {
   readonly tag: string;
   readonly isOld: boolean;
   readonly pods: readonly Pod[];
+  /** How many of them are being deleted. */
+  readonly leaving: number;
   has(pod: Pod): boolean;
 }
 
@@ -78,7 +82,9 @@ export class Apps {
       const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
       const colour = isSystem ? SYSTEM_COLOUR : colourFor(object.metadata.name, taken);
-      const app = { key, object, isSystem, colour, pods: joined(own), revisions: revisionsOf(state, object, own) };
+      const pods = joined(own);
+      const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
+      const app = { key, object, isSystem, colour, pods, sample, revisions: revisionsOf(state, object, own) };
       this.#byKey.set(key, app);
       return app;
     });
@@ -182,7 +188,12 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
       const has = (pod: Pod): boolean => isOf(one, pod);
       const own =
         kind === 'Deployment' ? byOwner.filter(([pod]) => has(pod as Pod)) : byOwner.map((all) => all.filter(has));
-      return { number: numberOf(one), isOld: i > 0, pods: joined(own), has };
+      const leavingOf = (pods: readonly Pod[]): number =>
+        kind === 'Deployment'
+          ? countOf(pods, 'terminating')
+          : pods.filter(({ metadata }) => metadata.deletionTimestamp).length;
+      const leaving = own.reduce((sum, pods) => sum + leavingOf(pods), 0);
+      return { number: numberOf(one), isOld: i > 0, pods: joined(own), leaving, has };
     })
     .filter((one) => !one.isOld || one.pods.length > 0);
   if (groups.length < 2) return [];

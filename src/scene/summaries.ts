@@ -17,6 +17,7 @@ import type {
 import type { KubernetesObject } from '../model/api/object.ts';
 import { endOf, usesOf } from '../model/api/workload-status.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
+import { countOf, podsOwnedBy } from '../model/pod-groups.ts';
 import { podState } from '../model/pod-status.ts';
 import { TEXT } from './text.ts';
 
@@ -45,11 +46,10 @@ function replicated(workload: Deployment, state: ClusterState): Summary {
 }
 
 /** The pods are counted as the picture draws them. A workload's status follows them a moment later. */
-function readyPodsOf(state: ClusterState, { metadata }: KubernetesObject): number {
-  const owned = (uid = ''): KubernetesObject[] => objectsOf(state, state.ownedBy(uid));
-  return owned(metadata.uid)
-    .flatMap((object) => (object.kind === 'ReplicaSet' ? owned(object.metadata.uid) : object))
-    .filter((object) => object.kind === 'Pod' && podState(object as Pod).look === 'running').length;
+function readyPodsOf(state: ClusterState, workload: KubernetesObject): number {
+  const owners =
+    workload.kind === 'Deployment' ? objectsOf(state, state.ownedBy(workload.metadata.uid ?? '')) : [workload];
+  return owners.reduce((sum, owner) => sum + countOf(podsOwnedBy(state, owner), 'running'), 0);
 }
 
 /** The first of several, and how many follow. Without any it is for everything. */

@@ -49,8 +49,8 @@ export const portWidthOf = (unit: Unit, size: CardSize): number =>
   unit.ports.length === 0 ? 0 : needsName(unit) ? size.namedPort : size.port;
 
 /** The word for the first pod that is in trouble. */
-export function troubleOf(context: AppsContext, { pods }: App): string | undefined {
-  return pods.map((pod) => statusOf(context, pod)).find(({ colour }) => colour !== FAINT)?.said;
+export function troubleOf(context: AppsContext, { sample }: App): string | undefined {
+  return sample.map((pod) => statusOf(context, pod)).find(({ colour }) => colour !== FAINT)?.said;
 }
 
 /** What the closed and the open card have in common. It is red while it has a pod in trouble and none that is ready. */

@@ -130,7 +130,7 @@ function looseIn(context: AppsContext, { name, apps }: Namespace): KubernetesObj
   if (candidates.length === 0) return [];
   const used = new Set<string>();
   for (const app of apps) {
-    for (const { kind, name: called } of [app.object, ...app.pods].flatMap(referencesOf))
+    for (const { kind, name: called } of [app.object, ...app.sample].flatMap(referencesOf))
       used.add(keyOf(kind, name, called));
     for (const { key } of guardsOf(context, app)) used.add(key);
   }

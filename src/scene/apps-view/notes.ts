@@ -48,7 +48,9 @@ export function guardsOf({ state, store }: AppsContext, app: App): Tile[] {
       const range = WORDS.guard.range(one.spec.minReplicas ?? 1, one.spec.maxReplicas);
       return { key: keyOfObject(one), title: WORDS.guard.autoscaler, says: `${range} · ${summary(one)}` };
     });
-  const isDrained = app.pods.some(({ spec }) => state.object<Api.Node>(`Node//${spec.nodeName}`)?.spec?.unschedulable);
+  const isDrained = app.sample.some(
+    ({ spec }) => state.object<Api.Node>(`Node//${spec.nodeName}`)?.spec?.unschedulable,
+  );
   const budgets = (selecting('PodDisruptionBudget') as Api.PodDisruptionBudget[]).map((one): Tile => {
     const isBad = isDrained && app.object.kind !== 'DaemonSet' && one.status?.disruptionsAllowed === 0;
     return { key: keyOfObject(one), title: WORDS.guard.budget, says: isBad ? WORDS.guard.blocks : summary(one), isBad };
@@ -96,7 +98,7 @@ export function missingOf({ state }: AppsContext, unit: Unit, graph: CallGraph):
   const objects = [...neededBy(unit)]
     .filter(([key, { isOptional }]) => state.object(key) === undefined && !isOptional)
     .map(([key]): Tile => {
-      const pods = unit.app?.pods ?? [];
+      const pods = unit.app?.sample ?? [];
       const waiting = pods.filter(
         (pod) =>
           !['running', 'terminating', 'succeeded'].includes(podState(pod).look) &&

@@ -1,11 +1,13 @@
 /** What an open workload owns: its ReplicaSets or Jobs, the old above the new, with their pods and those pods' claims. */
+
 import type { PersistentVolumeClaim, Pod, ReplicaSet } from '../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { keyOf } from '../../model/keys.ts';
+import { podsOwnedBy } from '../../model/pod-groups.ts';
 import { podState } from '../../model/pod-status.ts';
 import { referencesOf } from '../../model/references.ts';
-import { type App, byAge, keyOfObject, templateOf } from '../apps.ts';
+import { type App, byAge, keyOfObject, oldestFirst, templateOf } from '../apps.ts';
 import { BAD, FAINT, INK, LINE, OUTLINE, SURFACE } from '../colours.ts';
 import { ground, INSET } from '../drawing/boxes.ts';
 import { code, either, optional, pod as podItem, row, SMALL, versionTag } from '../drawing/row.ts';
@@ -51,7 +53,7 @@ export function ownedBoxes(context: AppsContext, app: App, room: Rect, nesting: 
   const parts: Owned[] = [];
   for (const [i, set] of sets.entries()) {
     const y = Math.max((parts.at(-1)?.end ?? room.y) + SET_GAP, nesting.firstRow - SET_HEAD);
-    const own = app.pods.filter((pod) => isControlledBy(pod, set));
+    const own = oldestFirst(podsOwnedBy(context.state, set));
     const pods = podRows(context, app, own, rect(room.x + 6, y + SET_HEAD, room.width - 12, 0), nesting);
     const area = rect(room.x, y, room.width, pods.end - y + (own.length > 0 ? 6 : 0));
     const age = set.kind !== 'ReplicaSet' || sets.length === 1 ? undefined : i < sets.length - 1 ? 'old' : 'new';

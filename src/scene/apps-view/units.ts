@@ -34,7 +34,7 @@ export const labelsOf = ({ object }: App): Labels => podTemplateOf(object)?.meta
 
 /** A selector may name a label that only the controller adds, such as a StatefulSet's pod name. */
 export const selectsApp = (selector: KubernetesObject, app: App): boolean =>
-  selectsLabels(selector, labelsOf(app)) || app.pods.some(({ metadata }) => selectsLabels(selector, metadata.labels));
+  selectsLabels(selector, labelsOf(app)) || app.sample.some(({ metadata }) => selectsLabels(selector, metadata.labels));
 
 export function unitsOf(
   store: ObjectStore,
@@ -50,7 +50,7 @@ export function unitsOf(
     // One label rules out most workloads, which keeps hundreds of them cheap.
     const [label = '', value] = Object.entries(service.spec.selector ?? {})[0] ?? [];
     const mayMatch = (app: App, i: number): boolean =>
-      labels[i]?.[label] === value || app.pods.some(({ metadata }) => metadata.labels?.[label] === value);
+      labels[i]?.[label] === value || app.sample.some(({ metadata }) => metadata.labels?.[label] === value);
     const selected = workloads.filter(({ app }, i) => mayMatch(app, i) && selectsApp(service, app));
     for (const [i, { id, ports }] of selected.entries())
       ports.push({ id: i === 0 ? key : `${key}#${id}`, key, service });

@@ -4,7 +4,7 @@ import { controllerOf } from '../../model/api/object.ts';
 import type { ActiveFault, MachineView } from '../../model/cluster.ts';
 import { podsBy } from '../../model/pod-groups.ts';
 import { type PodLook, podState } from '../../model/pod-status.ts';
-import { type App, readyOf } from '../apps.ts';
+import { readyOf } from '../apps.ts';
 import type { Context } from '../machines/context.ts';
 
 export interface Counts {
@@ -16,7 +16,8 @@ export interface Counts {
 
 /** The pods of one version of one app on a node. Those that are over or being deleted do not count. */
 export interface Share {
-  readonly app: App;
+  /** The key of the app. */
+  readonly app: string;
   readonly isOld: boolean;
   readonly counts: Readonly<Counts>;
 }
@@ -32,6 +33,8 @@ export interface FleetNode {
   readonly isBroken: boolean;
   readonly pods: readonly Pod[];
   readonly shares: readonly Share[];
+  /** How many pods its shares have. */
+  readonly total: number;
 }
 
 export interface Zone {
@@ -41,37 +44,18 @@ export interface Zone {
   readonly outages: readonly ActiveFault[];
 }
 
-export const totalOf = ({ ready, starting, unready, failing }: Counts): number => ready + starting + unready + failing;
+const totalOf = ({ ready, starting, unready, failing }: Counts): number => ready + starting + unready + failing;
 
 /** The workers by zone, in the order in which they were made. */
-export function zonesIn({ state, apps, showsSystem }: Context): Zone[] {
-  const podsByNode = podsBy(state, 'node');
-  const broken = new Set(state.faults.flatMap(({ fault }) => fault.target ?? []));
-  const owners = new Map<string, Omit<Share, 'counts'> | null>();
-  const ownerOf = ({ id, pod }: Group): Omit<Share, 'counts'> | null => {
-    let owner = owners.get(id);
-    if (owner === undefined) {
-      const app = apps.ofPod(pod);
-      owner = app && (showsSystem || !app.isSystem) ? { app, isOld: apps.revisionOf(pod)?.isOld === true } : null;
-      owners.set(id, owner);
-    }
-    return owner;
-  };
+export function zonesIn(context: Context): Zone[] {
+  const { state } = context;
+  const nodeOf = nodeMaker(context);
   const byZone = new Map<string, FleetNode[]>();
   for (const name of state.machineNames()) {
-    const { role, zone = '', powered: isOn } = state.machine(name) as MachineView;
-    if (role !== 'worker') continue;
-    const pods = podsByNode.get(name) ?? NO_PODS;
-    const shares: Share[] = [];
-    for (const group of groupsOf(pods)) {
-      const owner = ownerOf(group);
-      if (owner !== null) shares.push({ app: owner.app, isOld: owner.isOld, counts: group.counts });
-    }
-    const object = state.object<Node>(`Node//${name}`);
-    const isReady = readyOf(object) === 'True';
-    const isTainted = !isReady && object?.spec?.taints?.some(isOfLifecycle) === true;
-    const isCordoned = object?.spec?.unschedulable === true;
-    const node = { name, isOn, isReady, isTainted, isCordoned, isBroken: isOn && broken.has(name), pods, shares };
+    const machine = state.machine(name) as MachineView;
+    if (machine.role !== 'worker') continue;
+    const { zone = '' } = machine;
+    const node = nodeOf(machine);
     if (byZone.get(zone)?.push(node) === undefined) byZone.set(zone, [node]);
   }
   return [...byZone.keys()].sort().map((name) => ({
@@ -79,6 +63,50 @@ export function zonesIn({ state, apps, showsSystem }: Context): Zone[] {
     nodes: byZone.get(name) ?? [],
     outages: state.faults.filter(({ fault }) => fault.kind === 'zone-outage' && fault.target === name),
   }));
+}
+
+/** A node as it was last counted, and what it was counted from. */
+const counted = new WeakMap<
+  MachineView,
+  { readonly key: string; readonly object: Node | undefined; readonly style: string; readonly node: FleetNode }
+>();
+let lastStyle = '';
+
+/** A node stays the same object for as long as nothing about it changes. */
+function nodeMaker({ state, apps, showsSystem }: Context): (machine: MachineView) => FleetNode {
+  const podsByNode = podsBy(state, 'node');
+  const broken = new Set(state.faults.flatMap(({ fault }) => fault.target ?? []));
+  const versions = apps.all.map(({ key, revisions }) => `${key} ${revisions.map(({ tag }) => tag)}`);
+  const current = `${showsSystem} ${versions}`;
+  // Comparing a string with itself takes no time, and with an equal one it does.
+  if (current !== lastStyle) lastStyle = current;
+  const style = lastStyle;
+  const owners = new Map<string, Omit<Share, 'counts'>[]>();
+  const shareOf = ({ id, pod, counts }: Group): Share[] => {
+    if (!owners.has(id)) {
+      const app = apps.ofPod(pod);
+      const isShown = app !== undefined && (showsSystem || !app.isSystem);
+      owners.set(id, isShown ? [{ app: app.key, isOld: apps.revisionOf(pod)?.isOld === true }] : []);
+    }
+    return owners.get(id)?.map(({ app, isOld }) => ({ app, isOld, counts })) ?? [];
+  };
+  return (machine) => {
+    const { name, powered: isOn } = machine;
+    const old = counted.get(machine);
+    const key = old?.key ?? `Node//${name}`;
+    const [object, pods] = [state.object<Node>(key), podsByNode.get(name) ?? NO_PODS];
+    const isBroken = isOn && broken.has(name);
+    if (old?.style === style && old.object === object && old.node.pods === pods && old.node.isBroken === isBroken)
+      return old.node;
+    const shares = groupsOf(pods).flatMap(shareOf);
+    const total = shares.reduce((sum, { counts }) => sum + totalOf(counts), 0);
+    const isReady = readyOf(object) === 'True';
+    const isTainted = !isReady && object?.spec?.taints?.some(isOfLifecycle) === true;
+    const isCordoned = object?.spec?.unschedulable === true;
+    const node = { name, isOn, isReady, isTainted, isCordoned, isBroken, pods, shares, total };
+    counted.set(machine, { key, object, style, node });
+    return node;
+  };
 }
 
 const isOfLifecycle = ({ key, effect }: { readonly key: string; readonly effect: string }): boolean =>

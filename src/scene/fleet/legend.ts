@@ -26,9 +26,9 @@ export function legendBox(
   const colour = app?.colour ?? (APP_COLOURS[0] as string);
   const { legend: words } = WORDS;
   const rolling = [app, ...apps.all].find((one) => one?.revisions.length && (showsSystem || !one.isSystem));
-  const versions = (rolling?.revisions.slice(0, 3) ?? []).map(({ tag, isOld, pods }): Line => {
+  const versions = (rolling?.revisions.slice(0, 3) ?? []).map(({ tag, isOld, pods, leaving }): Line => {
     const own = rolling?.colour ?? colour;
-    const count = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined).length;
+    const count = pods.length - leaving;
     const look: Look =
       scale === undefined ? { pods: [{ colour: own, isOld }] } : { layers: [[isOld ? oldColour(own) : own, 1]] };
     return [true, look, words.version(count, tag, isOld)];

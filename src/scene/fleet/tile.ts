@@ -6,7 +6,7 @@ import type { PodStyle } from '../drawing/row.ts';
 import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import type { Colour, Mark, RectMark } from '../scene.ts';
-import { type FleetNode, totalOf, type Zone } from './census.ts';
+import type { FleetNode, Zone } from './census.ts';
 
 /** All that decides how a tile is drawn. */
 export interface Look {
@@ -34,12 +34,7 @@ const SMALLEST_POD = 11;
 /** The number of pods that fills a tile. All tiles have the same, so that they can be compared. */
 export function scaleOf(zones: readonly Zone[]): number {
   let most = 0;
-  for (const { nodes } of zones)
-    for (const { shares } of nodes)
-      most = Math.max(
-        most,
-        shares.reduce((sum, { counts }) => sum + totalOf(counts), 0),
-      );
+  for (const { nodes } of zones) for (const { total } of nodes) most = Math.max(most, total);
   return SCALES.find((scale) => scale >= most) ?? most;
 }
 
@@ -67,14 +62,14 @@ export function tileMaker(
   const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
   const colourOf = (app: App): Colour => (selected === undefined || app === selected ? app.colour : SYSTEM_COLOUR);
   const colours = [...new Set(apps.all.map(colourOf))];
-  const places = new Map(apps.all.map((app) => [app, 2 * colours.indexOf(colourOf(app))]));
+  const places = new Map(apps.all.map((app) => [app.key, 2 * colours.indexOf(colourOf(app))]));
   const palette = [...colours.flatMap((colour) => [colour, oldColour(colour)]), UNREADY_PODS, BAD];
-  const cache = cacheFor(`${pitch} ${scale} ${across} ${colours.join()}`);
+  const cache = cacheFor(`${pitch} ${scale} ${across} ${colours} ${[...places]}`);
   const counts = new Uint16Array(palette.length);
   const add = (place: number, count: number): void => {
     counts[place] = (counts[place] ?? 0) + count;
   };
-  return (node, isZoneDown, ring) => {
+  const marksOf = (node: FleetNode, isZoneDown: boolean, ring?: Colour): readonly Mark[] => {
     const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
     // That a whole zone is not ready is said once, on its frame.
     const outline = isOn && !isZoneDown && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
@@ -93,7 +88,7 @@ export function tileMaker(
             .slice(0, across ** 2)
             .map((pod) => apps.styleOf(pod));
     const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${outline}${ring}`;
-    let marks = cache.get(key);
+    let marks = cache.byLook.get(key);
     if (marks === undefined) {
       const all = counts.reduce((sum, count) => sum + count);
       const layers = isOn
@@ -101,19 +96,36 @@ export function tileMaker(
         : [[OFF_PODS, all / scale] as const];
       const content = pods ? { pods, across } : { layers, isStarting };
       marks = tileMarks({ ...content, isOff: !isOn, isTainted, outline, ring }, pitch);
-      cache.set(key, marks);
+      cache.byLook.set(key, marks);
     }
     return marks;
   };
+  return (node, isZoneDown, ring) => {
+    // A pod's own shape also depends on what its kubelet reports.
+    if (ring !== undefined || across > 0) return marksOf(node, isZoneDown, ring);
+    const known = cache.byNode[isZoneDown ? 1 : 0];
+    if (!known.has(node)) known.set(node, marksOf(node, isZoneDown));
+    return known.get(node) ?? [];
+  };
+}
+
+type ByNode = WeakMap<FleetNode, readonly Mark[]>;
+
+/** The stage paints a tile again only when it gets another array of marks. */
+interface Cache {
+  readonly style: string;
+  readonly byLook: Map<string, readonly Mark[]>;
+  /** In a zone that is up, and in one that is down. */
+  readonly byNode: readonly [ByNode, ByNode];
 }
 
 const MOST_LOOKS = 5_000;
-let looks = { style: '', marks: new Map<string, readonly Mark[]>() };
+let lastCache: Cache | undefined;
 
-/** The stage paints a tile again only when it gets another array of marks. */
-function cacheFor(style: string): Map<string, readonly Mark[]> {
-  if (looks.style !== style || looks.marks.size > MOST_LOOKS) looks = { style, marks: new Map() };
-  return looks.marks;
+function cacheFor(style: string): Cache {
+  if (lastCache?.style !== style) lastCache = { style, byLook: new Map(), byNode: [new WeakMap(), new WeakMap()] };
+  if (lastCache.byLook.size > MOST_LOOKS) lastCache.byLook.clear();
+  return lastCache;
 }
 
 /** The node controller sets the taint, so it has that component's hue. */

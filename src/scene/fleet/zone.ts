@@ -1,7 +1,6 @@
 /** A zone: its name and status, what the node controller does about it, and its tiles. */
 import type { Node } from '../../model/api/generated/types.ts';
 import { viewOf } from '../../model/views/components.ts';
-import type { App } from '../apps.ts';
 import { BAD, FAINT, hueOf, INK, SURFACE, WIRE } from '../colours.ts';
 import { acting, CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { centred, either, group, type Item, icon, optional, pod, row, SMALL, text, title } from '../drawing/row.ts';
@@ -10,7 +9,7 @@ import type { Context } from '../machines/context.ts';
 import type { Box, Tiles } from '../scene.ts';
 import { foremost, replicasOf, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
-import { type FleetNode, totalOf, type Zone } from './census.ts';
+import type { FleetNode, Zone } from './census.ts';
 import { ZONE_HEADING } from './layout.ts';
 import { WORDS } from './text.ts';
 
@@ -36,7 +35,7 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
         : ({ word: WORDS.zone.allReady, colour: FAINT, icon: 'check' } as const);
   const plug = zone.name !== '' && context.hasControls ? plugOf(zone, area) : undefined;
   const headEnd = (plug?.x ?? right(area) - 6) - area.x - 6;
-  const pods = podsOf(zone);
+  const pods = podsOf(context, zone);
   const eviction = evictionOf(context, zone, all - ready);
   const isConcerned = context.roles.concerns(id);
   const paint =
@@ -74,21 +73,20 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
 /** More apps than this are only added up. */
 const MOST_APPS = 4;
 
-function podsOf({ nodes }: Zone): { readonly words: string; readonly items: readonly Item[] } {
-  const byApp = new Map<App, number>();
+function podsOf({ apps }: Context, { nodes }: Zone): { readonly words: string; readonly items: readonly Item[] } {
+  const byApp = new Map<string, number>();
   let [ready, all] = [0, 0];
-  for (const { shares } of nodes) {
+  for (const { shares, total } of nodes) {
+    all += total;
     for (const { app, counts } of shares) {
       byApp.set(app, (byApp.get(app) ?? 0) + counts.ready);
       ready += counts.ready;
-      all += totalOf(counts);
     }
   }
   const words = ready === all ? TEXT.pods(all) : WORDS.zone.podsReady(ready, all);
-  const apps = [...byApp].sort(([one], [other]) => (one.key < other.key ? -1 : 1));
-  const each = apps.map(([{ colour }, count]) =>
-    group([pod({ colour }, 10), text(WORDS.count(count), { size: SMALL })]),
-  );
+  const each = apps.all
+    .filter(({ key }) => byApp.has(key))
+    .map(({ key, colour }) => group([pod({ colour }, 10), text(WORDS.count(byApp.get(key) ?? 0), { size: SMALL })]));
   const hasApps = each.length > 1 && each.length <= MOST_APPS && ready > 0;
   return {
     words,

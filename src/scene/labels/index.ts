@@ -36,7 +36,9 @@ export const labelsView: View = (state, focus, size) => {
   const top = choices.length > 0 ? 54 : 24;
 
   const isMatch = (pod: Pod): boolean => missOf(pod, wanted) === undefined;
-  const pods = [...all.filter(isMatch), ...all.filter((pod) => !isMatch(pod))].slice(0, MOST_PODS);
+  const matching = all.filter(isMatch).slice(0, MOST_PODS);
+  const others = matching.length < MOST_PODS ? all.filter((pod) => !isMatch(pod)) : [];
+  const pods = [...matching, ...others].slice(0, MOST_PODS);
   const owner = chosen && selectorCard(chosen, left, top, narrow, pointed);
   const listed = slices.flatMap(({ endpoints }) => endpoints ?? []);
   const endpoints = pods.flatMap(

@@ -4,7 +4,8 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Labels } from '../../model/api/selectors.ts';
 import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
-import { byAge, keyOfObject } from '../apps.ts';
+import { podsBy } from '../../model/pod-groups.ts';
+import { byAge, keyOfObject, oldestFirst } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 
 export interface Selector {
@@ -44,10 +45,15 @@ export function subjectOf(state: ClusterState, { choices, selection }: Focus): S
   const wanted = [choices?.selector, selection?.type === 'object' ? selection.key : undefined];
   const chosen = wanted.map((key) => selectors.find((one) => one.key === key)).find(Boolean) ?? selectors[0];
   const { namespace = 'default', name = '' } = chosen?.object.metadata ?? {};
+  const groups = [...podsBy(state, 'owner')];
+  const isHere = (pod: Pod | undefined): boolean => pod?.metadata.namespace === namespace;
+  // The pods of a controller are all in its namespace.
+  const inNamespace = ([owner, pods]: (typeof groups)[number]): (readonly Pod[])[] =>
+    owner === '' ? [pods.filter(isHere)] : isHere(pods[0]) ? [pods] : [];
   return {
     selectors,
     chosen,
     slices: chosen?.object.kind === 'Service' ? objectsOf(state, state.slicesOfService(namespace, name)) : [],
-    pods: own<Pod>('Pod').filter(({ metadata }) => metadata.namespace === namespace),
+    pods: oldestFirst(([] as Pod[]).concat(...groups.flatMap(inNamespace))),
   };
 }

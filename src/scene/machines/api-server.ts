@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { MessageView } from '../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
-import { endpointsOf } from '../../model/requests.ts';
+import { countEndpoints } from '../../model/requests.ts';
 import { readyOf, templateOf } from '../apps.ts';
 import { BAD, BRAND, INK, ON_BRAND, SURFACE } from '../colours.ts';
 import { DOWN, ground, rule } from '../drawing/boxes.ts';
@@ -162,7 +162,7 @@ function fieldsOf({ state }: Context, key: string, object: KubernetesObject): Fi
       ];
     case 'Service': {
       const { type = 'ClusterIP', clusterIP = '', externalName } = (object as Service).spec ?? {};
-      const ready = endpointsOf(state, key).filter(({ isReady }) => isReady).length;
+      const ready = countEndpoints(state, key).ready;
       return [
         ['address', externalName ?? clusterIP],
         ['type', type],

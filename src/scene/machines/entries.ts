@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
 import { isSystemKey } from '../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/kinds.ts';
-import { endpointsOf } from '../../model/requests.ts';
+import { countEndpoints } from '../../model/requests.ts';
 import type { App } from '../apps.ts';
 import { SYSTEM_COLOUR } from '../colours.ts';
 import type { Colour } from '../scene.ts';
@@ -90,13 +90,11 @@ function serviceEntry({ state, apps }: Context, key: string): Entry {
     status,
   } = state.object(key) as Service;
   const { type = 'ClusterIP', clusterIP, externalName, ports, selector } = spec ?? {};
-  const endpoints = endpointsOf(state, key);
-  const ready = endpoints.filter(({ isReady }) => isReady).length;
+  const { ready, all } = countEndpoints(state, key);
   const isHeadless = clusterIP === 'None';
   const outside = status?.loadBalancer?.ingress?.[0]?.ip;
   const address = externalName ?? (isHeadless ? undefined : `${clusterIP}:${ports?.[0]?.port}`);
-  const long =
-    externalName ?? (endpoints.length === 0 ? TEXT.lists.noEndpoints : TEXT.lists.endpoints(ready, endpoints.length));
+  const long = externalName ?? (all === 0 ? TEXT.lists.noEndpoints : TEXT.lists.endpoints(ready, all));
   const app = apps.of(key);
   return {
     ...{ key, list: 'services', name, namespace, app },

@@ -37,6 +37,7 @@ export interface Position {
 const NO_POSITION: Position = { now: 0, epoch: 0, run: -1, branch: 1, settled: true, etcdRevision: 0, ready: false };
 
 const KEPT_WRITTEN = 50;
+const CROWD = 2_000;
 
 const newPodGroups = (): Record<PodGrouping, PodGroups> => ({
   node: new PodGroups('node'),
@@ -148,6 +149,11 @@ export class Mirror implements ClusterState {
 
   podsBy(by: PodGrouping): ReadonlyMap<string, readonly Pod[]> {
     return this.#podGroups[by].lists;
+  }
+
+  /** With thousands of objects, whatever reads many of them does so less often. */
+  get isCrowded(): boolean {
+    return this.countOfKind('Pod') > CROWD;
   }
 
   get lastWritten(): Iterable<string> {

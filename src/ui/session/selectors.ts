@@ -7,6 +7,7 @@ import { useSession } from './context.ts';
 import type { Past } from './past.ts';
 import { isPast, type PlaybackState } from './playback.ts';
 import { type Preferences, preferences } from './preferences.ts';
+import { useSlowMirror } from './use-slow.ts';
 import type { View } from './view.ts';
 
 /** Reads from the mirror and renders again when the topic changes; `read` must give the same value until then. */
@@ -38,7 +39,7 @@ export const useUnboundPods = (): readonly string[] => {
 
 export const useOwnedBy = (uid: string): readonly string[] => {
   const { mirror } = useSession();
-  return useMirror(`owned:${uid}`, () => mirror.ownedBy(uid));
+  return useSlowMirror(`owned:${uid}`, () => mirror.ownedBy(uid));
 };
 
 export const useMachineNames = (): readonly string[] => {

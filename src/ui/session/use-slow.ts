@@ -5,6 +5,7 @@ import type { Mirror } from './mirror.ts';
 
 /** Figures that change faster than this can only flicker. */
 const EVERY_MS = 200;
+const CROWDED_MS = 1_000;
 
 /** As `useMirror`, but renders at most five times a second; the last change is never lost. */
 export function useSlowMirror<T>(topic: string, read: () => T): T {
@@ -23,7 +24,7 @@ function subscribeSlowly(mirror: Mirror, topic: string, listener: () => void): (
   };
   const stop = mirror.subscribe(topic, () => {
     if (timer !== undefined) return;
-    const wait = toldAt + EVERY_MS - performance.now();
+    const wait = toldAt + (mirror.isCrowded ? CROWDED_MS : EVERY_MS) - performance.now();
     if (wait <= 0) tell();
     else timer = setTimeout(tell, wait);
   });

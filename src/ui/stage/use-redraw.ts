@@ -3,7 +3,7 @@ import type { Mirror } from '../session/mirror.ts';
 
 /** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */
 const REDRAW_MS = 120;
-/** The same while nothing but heartbeats and requests happen. */
+/** The same while nothing but heartbeats and requests happen, and among thousands of pods. */
 const CALM_REDRAW_MS = 400;
 
 /**
@@ -35,7 +35,8 @@ export function useRedraw(mirror: Mirror, version: unknown, redraw: () => void):
     atOnce.current = () => plan(0);
     const stop = mirror.subscribe('frame', () => {
       const { settled, epoch } = mirror;
-      plan(settled && before.settled && epoch === before.epoch ? CALM_REDRAW_MS : REDRAW_MS);
+      const isCalm = (mirror.isCrowded || (settled && before.settled)) && epoch === before.epoch;
+      plan(isCalm ? CALM_REDRAW_MS : REDRAW_MS);
       before = mirror.store.getState();
     });
     // A frame may have come since the render.

@@ -1,4 +1,4 @@
-import type { Deployment, Event, Pod, Service } from '../../../model/api/generated/types.ts';
+import type { Deployment, Event, Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { Fault } from '../../../model/faults.ts';
 import { traitsOf } from '../../../model/kinds.ts';
@@ -154,7 +154,7 @@ export class Scene {
 
   /** How many unreachable nodes still have pods of Deployments and their like. */
   nodesAwaitingEviction(): number {
-    const silent = this.all('Node').filter((node) => condition(node, 'Ready')?.status === 'Unknown');
+    const silent = (this.all('Node') as Node[]).filter((node) => condition(node, 'Ready')?.status === 'Unknown');
     const staying = this.pods.filter(
       (pod) =>
         pod.metadata.deletionTimestamp === undefined &&

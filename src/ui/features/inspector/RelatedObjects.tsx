@@ -12,7 +12,10 @@ import { TEXT } from '../panel/text.ts';
 /** What an object uses and what uses it, whether it exists or not. */
 export function RelatedObjects({ objectKey }: { readonly objectKey: string }): ReactNode {
   const { mirror } = useSession();
-  const revision = useSlowMirror('revision', () => mirror.etcdRevision);
+  const revision = useSlowMirror('revision', () =>
+    // Finding them visits every object, which among thousands is done only when this one's spec has changed.
+    mirror.isCrowded ? `${mirror.epoch} ${mirror.object(objectKey)?.metadata.generation}` : mirror.etcdRevision,
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: the mirror changes in place, and the revision stands for it.
   const { uses, usedBy } = useMemo(
     () => relations(storeOf(mirror), mirror.kinds(), splitKey(objectKey)),

@@ -1,12 +1,13 @@
 import { componentOf, hostOf } from '../../../model/address.ts';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { useAddresses, useMachine, useMirror, useObject } from '../../session/selectors.ts';
-import { useSlowComponent } from '../../session/use-slow.ts';
+import { useAddresses, useMachine, useObject } from '../../session/selectors.ts';
+import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 import { PublicAddress } from '../cloud/PublicAddress.tsx';
 import styles from '../panel/object.module.css';
 import { Chips, ComponentLink, Facts, Note, ObjectLink, Section } from '../panel/parts.tsx';
@@ -56,11 +57,13 @@ function Body({ of }: { readonly of: string }) {
   );
 }
 
+const MAX_SLICES = 10;
+
 function Endpoints({ namespace, name }: { readonly namespace: string; readonly name: string }) {
   const { mirror } = useSession();
-  const slices = useMirror(`service-slices:${namespace}/${name}`, () => mirror.slicesOfService(namespace, name));
+  const slices = useSlowMirror(`service-slices:${namespace}/${name}`, () => mirror.slicesOfService(namespace, name));
   // The topic tells of changes inside the slices too, the list of keys does not: it is the newest revision that differs.
-  useMirror(`service-slices:${namespace}/${name}`, () =>
+  useSlowMirror(`service-slices:${namespace}/${name}`, () =>
     slices.map((key) => mirror.object(key)?.metadata.resourceVersion).join(),
   );
   const endpoints = slices.flatMap((key) => mirror.object<EndpointSlice>(key)?.endpoints ?? []);
@@ -71,11 +74,12 @@ function Endpoints({ namespace, name }: { readonly namespace: string; readonly n
       ) : (
         <EndpointTable endpoints={endpoints} namespace={namespace} />
       )}
-      {slices.map((key) => (
+      {slices.slice(0, MAX_SLICES).map((key) => (
         <Note key={key}>
           EndpointSlice <ObjectLink of={key} />
         </Note>
       ))}
+      {slices.length > MAX_SLICES && <Note>{TEXT.more(slices.length - MAX_SLICES)}</Note>}
     </Section>
   );
 }
@@ -85,7 +89,10 @@ const MAX_NODES = 20;
 
 /** Whether each node's kernel has the newest rules of this Service. */
 function RuleLag({ service }: { readonly service: string }) {
+  const { mirror } = useSession();
   const proxies = useAddresses().filter((address) => componentOf(address) === 'kube-proxy');
+  // Of a large cluster the page knows only a few nodes' agents.
+  if (isFleet(mirror)) return null;
   return (
     <Section title={TEXT.ruleLag}>
       <ul className={styles.lag}>

@@ -3,8 +3,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { objectsOf } from '../../../../model/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
-import { podsOwnedBy } from '../../../../model/pod-groups.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
@@ -107,21 +106,6 @@ const keyed = (pods: readonly Pod[]): Pods =>
 function podsOf(owner: KubernetesObject, mirror: Mirror): Pods {
   if (owner.kind !== 'Deployment') return keyed(sampleOf(podsOwnedBy(mirror, owner)));
   return objectsOf(mirror, mirror.ownedBy(owner.metadata.uid ?? '')).flatMap((set) => podsOf(set, mirror));
-}
-
-const samples = new WeakMap<readonly Pod[], readonly Pod[]>();
-
-function sampleOf(pods: readonly Pod[]): readonly Pod[] {
-  const seen = new Map<string, number>();
-  const isNeeded = (pod: Pod): boolean => {
-    const { look } = podState(pod);
-    const count = (seen.get(look) ?? 0) + 1;
-    seen.set(look, count);
-    return count <= MOST_ASKED;
-  };
-  const sample = samples.get(pods) ?? pods.filter(isNeeded);
-  samples.set(pods, sample);
-  return sample;
 }
 
 function lineOf(
