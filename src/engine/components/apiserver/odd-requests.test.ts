@@ -16,6 +16,11 @@ function cluster(): TestServer {
   return server;
 }
 
+it('an update with the resourceVersion "0" is unconditional', () => {
+  const body = { metadata: { name: 'm', resourceVersion: '0' }, data: { a: 'b' } };
+  expect(cluster().call({ method: 'PUT', path: `${NAMESPACE}/configmaps/m`, body }).status).toBe(200);
+});
+
 it.each<[Call, number, string, string]>([
   [
     { method: 'GET', path: '/api/v1/nodes/n/proxy/metrics' },

@@ -103,7 +103,7 @@ export function replaceObject(
   let object = sent;
   const version = object.metadata.resourceVersion;
   const liveVersion = live.metadata.resourceVersion as string;
-  if (!version) {
+  if (!version || version === '0') {
     if (resource.needsVersion && subresource === '') return refuse(needsVersion(object));
     object = { ...object, metadata: { ...object.metadata, resourceVersion: liveVersion } };
   } else if (version !== liveVersion) {

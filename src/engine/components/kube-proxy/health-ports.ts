@@ -1,3 +1,4 @@
+import { toRFC3339 } from '../../api/time.ts';
 import { serviceFragments } from '../network/fragments.ts';
 import { isCurrent, type KubeProxyState } from './state.ts';
 
@@ -16,7 +17,12 @@ const HEALTHZ_PORT = 10_256;
  */
 export function healthOfProxy(state: KubeProxyState, port: number, now: number): HttpAnswer | undefined {
   const isHealthy = isCurrent(state, now);
-  if (port === HEALTHZ_PORT) return answer(isHealthy && state.nodeEligible, {});
+  if (port === HEALTHZ_PORT) {
+    const currentTime = toRFC3339(now);
+    const lastUpdated = isHealthy ? currentTime : toRFC3339(state.queuedAt);
+    const { nodeEligible } = state;
+    return answer(isHealthy && nodeEligible, { lastUpdated, currentTime, nodeEligible, healthy: isHealthy });
+  }
   const node = { name: state.nodeName, ip: state.nodeIP, zone: state.zone };
   for (const { service, slices } of state.written.values()) {
     if (service.spec?.healthCheckNodePort !== port) continue;

@@ -74,7 +74,8 @@ const ROWS: Record<string, Row> = {
     startMs: 300,
     hasShell: true,
     entrypoint: ['/usr/local/bin/kube-proxy'],
-    ports: [10256, 10249],
+    // Its process answers on the port for health checks.
+    ports: [10249],
     routes: [{ path: '/proxyMode', body: '{proxyMode}' }, ...HEALTH],
     component: 'kube-proxy',
     logs: [

@@ -42,6 +42,13 @@ describe('names', () => {
   });
 });
 
+it('kube-proxy reports its own health on port 10256', () => {
+  expect(JSON.parse(run('ssh kind-worker curl -s localhost:10256/healthz'))).toMatchObject({
+    healthy: true,
+    nodeEligible: true,
+  });
+});
+
 describe('ping', () => {
   it.each([
     [
