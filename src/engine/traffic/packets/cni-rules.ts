@@ -63,6 +63,8 @@ export function hostPortChains(sandboxes: readonly Sandbox[], podRange: string):
   const shared: Rule[] = [];
   const own: Chain[] = [];
   for (const { id, ip, config } of sandboxes) {
+    // No CNI plugin is called for a pod on the host's network.
+    if (config.hostNetwork) continue;
     const name = `CNI-DN-${sha256Hex(`kindnet${id}`).slice(0, HASH_CHARS)}`;
     const rules: Rule[] = [];
     for (const { hostPort: dport, containerPort, protocol: spoken, hostIP } of config.portMappings) {
