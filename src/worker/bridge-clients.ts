@@ -113,9 +113,14 @@ export class BridgeClients {
     }
   }
 
-  private read({ cluster }: History, id: number, request: RestRequest): void {
+  private read(history: History, id: number, request: RestRequest): void {
+    const { cluster } = history;
     try {
       const readOnlyCall = new ReadOnlyCall(cluster, request);
+      if (readOnlyCall.needsWrite) {
+        this.write(history, id, request);
+        return;
+      }
       this.exchanges.set(id, { readOnlyCall, isWaiting: true });
       this.slowReplay.add(readOnlyCall.way, cluster.now, this.house.player.visitedRate);
     } catch {

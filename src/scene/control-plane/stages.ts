@@ -84,12 +84,13 @@ function additionsOf({ changes }: RequestRecord, stage: RequestStage): Finding[]
     }
     for (const field of changedFields(before, after)) found.set(field.path.join('.'), { sign: 'plus', field, by });
   }
-  // Every plugin's first field comes before any plugin's second.
+  // Every plugin's first field comes before any plugin's second, and what webhooks and policies did comes first.
+  const installed = new Set(changes.flatMap(({ by, verdict }) => (verdict ? [by] : [])));
   const counts = new Map<string | undefined, number>();
   const turns = [...found.values()].map((finding) => {
     const by = 'by' in finding ? finding.by : undefined;
     counts.set(by, (counts.get(by) ?? 0) + 1);
-    return { finding, turn: counts.get(by) as number };
+    return { finding, turn: 'words' in finding || installed.has(by) ? 0 : (counts.get(by) as number) };
   });
   return turns.sort((one, other) => one.turn - other.turn).map(({ finding }) => finding);
 }

@@ -1,4 +1,4 @@
-import type { Pod, ResourceQuota } from '../../../model/api/generated/types.ts';
+import type { PersistentVolumeClaim, Pod, ResourceQuota } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { qualifiedResource } from '../resources.ts';
 import { KINDS, kindOf } from './index.ts';
@@ -24,7 +24,8 @@ export function isQuotaResource(name: string): boolean {
     COMPUTE.has(name) ||
     COUNTED.has(name) ||
     isRequest ||
-    name.includes('.storageclass.storage.k8s.io/')
+    name.includes('.storageclass.storage.k8s.io/') ||
+    name.endsWith('.deviceclass.resource.k8s.io/devices')
   );
 }
 
@@ -44,20 +45,26 @@ export function isCounted({ namespaced, isUncollected }: Kind): boolean {
   return namespaced && isUncollected !== true;
 }
 
-/** Whether an object counts in a quota: scopes choose among pods, and leave everything else out. */
+/** Whether an object counts in a quota: scopes choose among pods or claims, and leave everything else out. */
 export function quotaConcerns(quota: ResourceQuota, object: KubernetesObject): boolean {
   const { scopes, scopeSelector } = quota.spec;
   if (!scopes?.length && !scopeSelector?.matchExpressions?.length) return true;
-  if (object.kind !== 'Pod') return false;
-  const pod = object as Pod;
-  if (scopes?.some((scope) => !inScope(scope, 'Exists', [], pod))) return false;
+  if (scopes?.some((scope) => !inScope(scope, 'Exists', [], object))) return false;
   return (scopeSelector?.matchExpressions ?? []).every(({ scopeName, operator, values = [] }) =>
-    inScope(scopeName, operator, values, pod),
+    inScope(scopeName, operator, values, object),
   );
 }
 
 /** Source: pkg/quota/v1/evaluator/core/pods.go (podMatchesScopeFunc) */
-function inScope(scope: string, operator: string, values: readonly string[], pod: Pod): boolean {
+function inScope(scope: string, operator: string, values: readonly string[], object: KubernetesObject): boolean {
+  const isChosen = (name = ''): boolean =>
+    operator.endsWith('In') ? values.includes(name) === (operator === 'In') : (name !== '') === (operator === 'Exists');
+  if (object.kind === 'PersistentVolumeClaim')
+    return (
+      scope === 'VolumeAttributesClass' && isChosen((object as PersistentVolumeClaim).spec.volumeAttributesClassName)
+    );
+  if (object.kind !== 'Pod') return false;
+  const pod = object as Pod;
   switch (scope) {
     case 'Terminating':
       return pod.spec?.activeDeadlineSeconds !== undefined;
@@ -67,12 +74,8 @@ function inScope(scope: string, operator: string, values: readonly string[], pod
       return isBestEffort(pod);
     case 'NotBestEffort':
       return !isBestEffort(pod);
-    case 'PriorityClass': {
-      const name = pod.spec?.priorityClassName ?? '';
-      if (operator === 'Exists') return name !== '';
-      if (operator === 'DoesNotExist') return name === '';
-      return values.includes(name) === (operator === 'In');
-    }
+    case 'PriorityClass':
+      return isChosen(pod.spec?.priorityClassName);
     case 'CrossNamespacePodAffinity':
       return reachesOtherNamespaces(pod);
     default:

@@ -16,7 +16,7 @@ export function validateCreate(
   const errors: Errors = [];
   validateMetadata(errors, object.metadata, kind?.namespaced !== false, kind?.checkName);
   kind?.checks.create?.(errors, object);
-  return errors;
+  return kind?.custom ? errors.filter(isNotAboutDomain) : errors;
 }
 
 /**
@@ -39,5 +39,8 @@ export function validateUpdate(
     checks[subresource]?.(errors, object, old);
   else if (checks.update !== undefined) checks.update(errors, object, old);
   else checks.create?.(errors, object);
-  return errors;
+  return kind?.custom ? errors.filter(isNotAboutDomain) : errors;
 }
+
+/** A finalizer of a custom resource needs no domain; it gets a warning instead. */
+const isNotAboutDomain = ({ field }: FieldError): boolean => !field.startsWith('metadata.finalizers[');

@@ -8,7 +8,7 @@ import { validateLabels } from './labels.ts';
 const ANNOTATION_BYTES = 262_144;
 
 /** Finalizers without a domain that the system itself uses. */
-const STANDARD_FINALIZERS: ReadonlySet<string> = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
+export const STANDARD_FINALIZERS: ReadonlySet<string> = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
 /**
  * Metadata of a new object.

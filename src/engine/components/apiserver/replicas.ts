@@ -24,7 +24,7 @@ export function checkNew(object: KubernetesObject, kind: Kind): { errors: FieldE
     return { errors, warnings: [] };
   }
   const errors = validateCreate(object, kind);
-  const warnings = errors.length > 0 ? [] : warningsOn(object);
+  const warnings = errors.length > 0 ? [] : warningsOn(object, undefined, kind);
   if (owner !== '' && errors.length + warnings.length === 0) {
     if (flawless.size >= MAX_OWNERS) flawless.clear();
     flawless.set(owner, object as Pod);

@@ -4,6 +4,7 @@ import type { ApiRequest } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { REVIEWS } from '../../api/kinds/reviews.ts';
 import {
+  badRequest,
   methodNotAllowed,
   notAcceptable,
   unknownResource,
@@ -69,6 +70,7 @@ const NOTHING: Effect[] = [];
 const NO_FRESH: ReadonlyMap<string, KubernetesObject | null> = new Map();
 /** A write that loses against others this often is given up. */
 const MAX_ATTEMPTS = 10;
+const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
 /**
  * kube-apiserver: authentication, authorization, admission, validation, and a watch cache in front of etcd.
@@ -142,6 +144,16 @@ function serve(
 ): Effect[] {
   const info = requestInfo(state, request);
   const warnings: string[] = [];
+  const timeout = request.query?.timeout;
+  if (timeout && !DURATION.test(timeout))
+    return [
+      respond(
+        from,
+        request,
+        refuse(badRequest(`invalid timeout specified in the request URL - time: invalid duration "${timeout}"`)),
+        warnings,
+      ),
+    ];
   if (!isResourceRequest(info)) {
     if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
     return (

@@ -138,7 +138,7 @@ export function replaceObject(
     const denied = handling.journal && review(handling, 'update', object, live);
     return denied ? refuse(denied) : answer(200, live);
   }
-  if (subresource === '') handling.warnings.push(...warningsOn(object, live));
+  if (subresource === '') handling.warnings.push(...warningsOn(object, live, resource));
   const refused = review(handling, 'update', object, live);
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object, live);

@@ -1,5 +1,6 @@
 import type { RestRequest } from '../../../model/api/rest.ts';
 import type { MessageView } from '../../../model/cluster.ts';
+import type { ApiServerProcess } from '../../components/apiserver/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Calls, GIVE_UP_MS, unanswered } from './calls.ts';
 import { isLastPiece, type Piece } from './pieces.ts';
@@ -24,6 +25,8 @@ const DRAIN_MS = 60;
 export class ReadOnlyCall {
   /** The messages that carried it in the copy. */
   way: readonly MessageView[] = [];
+  /** The API server has to store objects before it can answer, as for the first read of Endpoints. A copy cannot. */
+  needsWrite = false;
   private readonly heard: { readonly at: number; readonly piece: Piece }[] = [];
   private tail: Tail | undefined;
 
@@ -38,7 +41,8 @@ export class ReadOnlyCall {
     id = calls.open(request, hear);
     const end = kernel.now + GIVE_UP_MS;
     while (!this.isOver && this.tail === undefined && kernel.now < end) {
-      passWithoutWrites(kernel, LOOK_MS);
+      this.needsWrite = passWithoutWrites(kernel, LOOK_MS);
+      if (this.needsWrite) return;
       // The API server may have to call a webhook.
       copy.runRequests();
       this.tail = takeTail(kernel, original.kernel, id);
@@ -59,12 +63,20 @@ export class ReadOnlyCall {
   }
 }
 
-/** Drops the copy's writes, because an answer must not name a revision that the original may use for something else. */
-function passWithoutWrites(kernel: Kernel, ms: number): void {
+/**
+ * Drops the copy's writes, because an answer must not name a revision that the original may use for something else.
+ * Returns whether a read was waiting for one of them.
+ */
+function passWithoutWrites(kernel: Kernel, ms: number): boolean {
+  let isAwaited = false;
   const end = kernel.now + ms;
   for (let next = kernel.agenda.next(); next !== undefined && next.dueAt <= end; next = kernel.agenda.next()) {
-    if (next.body.type === 'txn') kernel.agenda.take(next);
-    else kernel.deliverNext();
+    if (next.body.type === 'txn') {
+      isAwaited ||=
+        kernel.state<ApiServerProcess>(next.from)?.server?.waiting.get(next.body.requestId)?.wait === 'list';
+      kernel.agenda.take(next);
+    } else kernel.deliverNext();
   }
   kernel.passTo(end);
+  return isAwaited;
 }

@@ -7,6 +7,7 @@ import type { FieldReader } from '../../field-reader.ts';
 import { goValue } from '../../go-value.ts';
 import { deepEqual, put, without } from '../../share.ts';
 import { type Errors, invalid } from '../../validation/field.ts';
+import { STANDARD_FINALIZERS } from '../../validation/metadata.ts';
 import { selectable } from '../fields.ts';
 import type { Kind } from '../kind.ts';
 import { customColumns } from './columns.ts';
@@ -56,6 +57,7 @@ function customKind(definition: CustomResourceDefinition, version: Version): Kin
     prepareForCreate: (object) => withGeneration(hasStatus ? without(object, 'status') : object, 1),
     prepareForUpdate: (object, old, subresource) =>
       subresource === 'status' ? withNewStatus(object, old) : changed(object, old, hasStatus),
+    warnings: finalizerWarnings,
     checks: { create: check, update: check, status: check },
     fields: selectable(...(version.selectableFields ?? []).map(({ jsonPath }) => jsonPath.slice(1))),
     columns: customColumns(version.additionalPrinterColumns),
@@ -81,6 +83,18 @@ function deprecationOf(
     deprecationWarning ??
     `${group}/${name} ${names.kind} is deprecated${better ? `; use ${group}/${better.name} ${names.kind}` : ''}`
   );
+}
+
+/** Source: pkg/registry/customresource/validator.go there (validateKubeFinalizerName) */
+function finalizerWarnings({ metadata }: Custom, old?: Custom): string[] {
+  return (metadata.finalizers ?? [])
+    .filter(
+      (name) => !name.includes('/') && !STANDARD_FINALIZERS.has(name) && !old?.metadata.finalizers?.includes(name),
+    )
+    .map(
+      (name) =>
+        `metadata.finalizers: "${name}": prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''} to avoid accidental conflicts with other finalizer writers`,
+    );
 }
 
 const withGeneration = (object: Custom, generation: number): Custom => ({

@@ -32,21 +32,27 @@ function hasRules(schema: Schema | undefined): boolean {
 function checkBelow(errors: Errors, place: Place): void {
   if (place.value === null) return;
   for (const rule of place.schema[RULES] ?? []) check(errors, rule, place);
-  for (const inner of placesIn(place)) checkBelow(errors, inner);
+  // Unlike the errors of the schema, those of rules write the key of a map in brackets.
+  const isMap = valuesOf(place.schema) !== undefined;
+  for (const inner of placesIn(place))
+    checkBelow(errors, isMap ? { ...inner, at: `${place.at}[${inner.at.slice(place.at.length + 1)}]` } : inner);
 }
 
 function check(
   errors: Errors,
-  { rule, message, messageExpression, reason, fieldPath = '' }: ValidationRule,
+  { rule, message, messageExpression, reason, fieldPath = '', optionalOldSelf }: ValidationRule,
   { at, schema, value, old }: Place,
 ): void {
   // A rule about a change needs an earlier value; any other spares what has not changed.
-  if (/\boldSelf\b/.test(rule) ? old === undefined : deepEqual(value, old)) return;
+  if (/\boldSelf\b/.test(rule) ? old === undefined && !optionalOldSelf : deepEqual(value, old)) return;
   const variables = { self: celValue(value, schema), oldSelf: celValue(old ?? null, schema) };
-  const { result, error } = evaluate(rule, variables);
+  const previous = old === undefined ? 'optional.none()' : 'optional.of(oldSelf)';
+  const run = (text: string) =>
+    evaluate(optionalOldSelf ? `cel.bind(oldSelf, ${previous}, ${text}\n)` : text, variables);
+  const { result, error } = run(rule);
   if (error) invalid(errors, at || ROOT, schema.type, `${error} evaluating rule: ${(message ?? rule).trim()}`);
   if (result !== false) return;
-  const made = messageExpression && evaluate(messageExpression, variables).result;
+  const made = messageExpression && run(messageExpression).result;
   errors.push({
     type: (reason?.replace('FieldValue', '') ?? 'Invalid') as FieldErrorType,
     field: (at + fieldPath).replace(/^\./, '') || ROOT,

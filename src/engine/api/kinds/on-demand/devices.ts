@@ -13,7 +13,7 @@ import { duplicate, type Errors, forbidden, invalid, required, unsupported } fro
 import { type Columns, created } from '../columns.ts';
 import { DYN } from '../custom/cel-types.ts';
 import { selectable } from '../fields.ts';
-import type { Behaviour } from '../kind.ts';
+import type { Behaviour, Usage } from '../kind.ts';
 import { each, immutable, isRepeated, requireName, storedOnly } from './checks.ts';
 import { validateExpression } from './expressions.ts';
 
@@ -32,6 +32,7 @@ export const deviceClass: Behaviour<DeviceClass> = {
 export const resourceClaim: Behaviour<ResourceClaim> = {
   ...SHARED,
   defaults: (given) => mapField(given, 'spec', claimDefaults),
+  usage: devicesByClass,
   checks: {
     create: (errors, { spec }) => validateClaim(errors, 'spec', spec),
     update: (errors, { spec }, old) => immutable(errors, 'spec', spec, old.spec),
@@ -86,6 +87,23 @@ export const resourceSlice: Behaviour<ResourceSlice> = {
     },
   },
 };
+
+/** A request for all devices counts as the most that a claim can get. */
+const DEVICES_MAX = 32;
+
+/** Source: pkg/quota/v1/evaluator/core/resource_claims.go */
+function devicesByClass({ spec }: ResourceClaim): Usage {
+  const sums = new Map<string, number>();
+  for (const { exactly, firstAvailable = [] } of spec.devices?.requests ?? []) {
+    const most = new Map<string, number>();
+    for (const { deviceClassName: name, count = DEVICES_MAX } of exactly ? [exactly] : firstAvailable)
+      most.set(name, Math.max(count, most.get(name) ?? 0));
+    for (const [name, count] of most) sums.set(name, count + (sums.get(name) ?? 0));
+  }
+  return Object.fromEntries(
+    [...sums].map(([name, count]) => [`${name}.deviceclass.resource.k8s.io/devices`, String(count)]),
+  );
+}
 
 function requestDefaults<Request extends ExactDeviceRequest>(given: Request): Request {
   const request = fill<ExactDeviceRequest>(given, { allocationMode: 'ExactCount' });

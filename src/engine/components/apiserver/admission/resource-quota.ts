@@ -35,13 +35,15 @@ export function chargeQuota(
   const keys = state.objects.keysBy('collection', `${QUOTAS}${info.namespace}/`);
   if (keys.size === 0 || state.config.disabledPlugins?.includes('ResourceQuota')) return FREE;
   enter(handling.record, 'validating', 'ResourceQuota');
-  const added = withoutOld(quotaUsage(object, info.resource), old);
+  const usage = quotaUsage(object, info.resource);
   const compare: Compare[] = [];
   const operations: Operation[] = [];
   const missing: string[] = [];
   for (const key of keys) {
     const quota = current(handling, key) as ResourceQuota | undefined;
     if (quota === undefined || !quotaConcerns(quota, object)) continue;
+    // An update can bring an object into a quota's scope.
+    const added = withoutOld(usage, old && quotaConcerns(quota, old) ? old : undefined);
     const { hard = {}, used } = quota.status ?? {};
     const limited = Object.keys(quota.spec?.hard ?? {}).filter((name) => added[name] !== undefined);
     if (object.kind === 'Pod' && !info.resource.custom && old === undefined)

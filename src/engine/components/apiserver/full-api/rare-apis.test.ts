@@ -71,6 +71,66 @@ test('server-side apply takes no unknown field, even without strict validation',
   });
 });
 
+test('a request with an unreadable timeout is rejected', () => {
+  expect([get('/version', { timeout: 'soon' }), get('/version', { timeout: '1m30s' })]).toMatchObject([
+    { code: 400 },
+    { major: '1' },
+  ]);
+});
+
+test('a custom resource can have any finalizer, and rules about a value that is new', () => {
+  const rule = {
+    rule: '!oldSelf.hasValue() ? self == 1 : self > oldSelf.value()',
+    optionalOldSelf: true,
+    message: 'no',
+  };
+  const sizes = { type: 'object', additionalProperties: { type: 'integer', 'x-kubernetes-validations': [rule] } };
+  const versions = [
+    { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object', properties: { sizes } } } },
+  ];
+  const spec = { group: 'a.example', scope: 'Cluster', names: { plural: 'mugs', kind: 'Mug' }, versions };
+  applied(cluster, {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'mugs.a.example' },
+    spec,
+  });
+  cluster.advance(1000);
+  const write = (a: number): string =>
+    applied(cluster, {
+      apiVersion: 'a.example/v1',
+      kind: 'Mug',
+      metadata: { name: 'm', finalizers: ['mine'] },
+      sizes: { a },
+    });
+  expect(write(2)).toContain('sizes[a]: Invalid value: 2: no');
+  expect(write(1)).toMatch(/^created; metadata.finalizers: "mine": prefer a domain-qualified/);
+  expect([write(3), write(2)]).toEqual(['configured', expect.stringContaining('Invalid value: 2: no')]);
+});
+
+test('quotas count devices, claims of an attributes class, and a pod that an update brings into their scope', () => {
+  const create = (kind: string, name: string, spec: object, apiVersion = 'v1'): string =>
+    applied(cluster, { apiVersion, kind, metadata: { name }, spec });
+  const gold = { scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] };
+  create('ResourceQuota', 'devices', { hard: { 'gpu.deviceclass.resource.k8s.io/devices': '1' } });
+  create('ResourceQuota', 'gold', {
+    hard: { persistentvolumeclaims: '0' },
+    scopeSelector: { matchExpressions: [gold] },
+  });
+  create('ResourceQuota', 'ending', { hard: { pods: '0' }, scopes: ['Terminating'] });
+  cluster.advance(1000);
+  const devices = { requests: [{ name: 'a', exactly: { deviceClassName: 'gpu', count: 2 } }] };
+  expect(create('ResourceClaim', 'a', { devices }, 'resource.k8s.io/v1')).toContain('exceeded quota: devices');
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  expect(create('PersistentVolumeClaim', 'a', { ...claim, volumeAttributesClassName: 'gold' })).toContain(
+    'exceeded quota: gold',
+  );
+  expect(create('PersistentVolumeClaim', 'a', claim)).toBe('created');
+  const containers = [{ name: 'a', image: 'nginx' }];
+  expect(create('Pod', 'a', { containers })).toBe('created');
+  expect(create('Pod', 'a', { containers, activeDeadlineSeconds: 9 })).toContain('exceeded quota: ending');
+});
+
 test('version 2 of OpenAPI leaves out the fields of a custom resource that keeps unknown ones', () => {
   const spec = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, properties: { a: { type: 'string' } } };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };

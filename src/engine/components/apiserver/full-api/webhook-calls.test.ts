@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../../index.ts';
+import { ReadOnlyCall } from '../../../inputs/calls/read-only-call.ts';
 import { applied, startServer } from './test-webhooks.ts';
 
 const base = createCluster({ workers: 1 });
@@ -181,6 +182,13 @@ describe('a conversion webhook', () => {
     });
     cluster.advance(1000);
     expect(events).toEqual(['ADDED a', 'ADDED c', 'DELETED a', 'DELETED c']);
+  });
+
+  test('is called for a read in a copy of the cluster too', () => {
+    create('e', 'w');
+    const call = new ReadOnlyCall(cluster, { method: 'GET', path: `${path('v2')}/e` });
+    cluster.advance(1000);
+    expect(call.take(cluster)).toMatchObject([{ response: { body: { host: 'w' } } }]);
   });
 
   test('that is down fails only the requests for other versions than the stored one', () => {
