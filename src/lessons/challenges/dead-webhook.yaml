@@ -30,6 +30,7 @@ stops:
       - apply: webhook.yaml
       - kubectl scale deployment $checker -n $home --replicas=0
       - wait: { endpoints: $checker, namespace: $home, count: 0 }
+      - sleep 3
       - kubectl scale deployment $checker -n $home --replicas=1
       - kubectl create deployment $app --image=nginx:1.27 --replicas=2
       - wait: { objects: Deployment/$app, where: { status.conditions.ReplicaFailure.status: true } }

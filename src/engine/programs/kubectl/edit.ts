@@ -120,7 +120,7 @@ function* save(kubectl: Kubectl, list: readonly Found[], text: string, file: str
     const name = `${plural}${group && `.${group}`} ${JSON.stringify(found.name)}`;
     if (reason === 'Invalid') {
       kubectl.err(`error: ${name} is invalid\n`);
-      const causes = (details?.causes ?? []).map((cause) => `\n* ${cause.field}: ${cause.message}`);
+      const causes = (details?.causes ?? []).map((cause) => `\n* ${cause.field ?? ''}: ${cause.message}`);
       reasons.push(`${name} was not valid${causes.length > 0 ? ':' : ''}${causes.join('')}`);
     } else if (reason === 'NotFound') {
       kubectl.err(`error: ${name} could not be found on the server\n`);

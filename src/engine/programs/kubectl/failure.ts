@@ -36,7 +36,7 @@ function invalid(message: string, details: Status['details']): string {
   if (details === undefined) return `The request is invalid${message && `: ${message}`}`;
   const { kind = '', name = '', causes = [] } = details;
   const about = kind || name ? `The ${kind} ${JSON.stringify(name)} is invalid` : 'The request is invalid';
-  const lines = [...new Set(causes.map((cause) => `${cause.field}: ${cause.message}`))];
+  const lines = [...new Set(causes.map((cause) => `${cause.field ?? ''}: ${cause.message}`))];
   if (lines.length === 0) return kind || name || !message ? about : `${about}: ${message}`;
   return lines.length === 1 ? `${about}: ${lines[0]}` : [`${about}: `, ...lines.map((line) => `* ${line}`)].join('\n');
 }

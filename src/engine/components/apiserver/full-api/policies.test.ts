@@ -63,6 +63,16 @@ test('the binding says what a violation leads to, and where', () => {
   expect([write({ other: '' }), write()]).toEqual(['created', `${BOTH} denied request: size is 2Gi`]);
 });
 
+test('kubectl prints a denial as the real one does', () => {
+  enforce(validating('false', { message: 'no' }));
+  expect(cluster.run('kubectl create configmap a').text).toContain(
+    `configmaps "a" is forbidden: ${BOTH} denied request: no`,
+  );
+  expect(cluster.run('kubectl create configmap a -o yaml --dry-run=client | kubectl apply -f -').text).toContain(
+    `The configmaps "a" is invalid: : ${BOTH}`,
+  );
+});
+
 test('parameters come from another object', () => {
   const spec = {
     paramKind: { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass' },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
-import { createCluster, type SimulatedCluster } from '../../../index.ts';
+import { createCluster, restore, type SimulatedCluster } from '../../../index.ts';
 import { ReadOnlyCall } from '../../../inputs/calls/read-only-call.ts';
 import { applied, startServer } from './test-webhooks.ts';
 
@@ -87,6 +87,16 @@ describe('a validating webhook', () => {
     expect(
       cluster.request({ method: 'PUT', path, body: { metadata: { name: 'a' }, spec: { replicas: 1 } } }).status,
     ).toBe(400);
+  });
+
+  test('that is being called when a snapshot is taken still answers after it is restored', () => {
+    const cluster = withHooks('Validating', 'configmaps', ['/always-allow-delay-5s']);
+    cluster.calls.open({ method: 'POST', path: MAPS, body: map() });
+    cluster.advance(1000);
+    const restored = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
+    expect(stored(restored)).toBeUndefined();
+    restored.advance(5000);
+    expect(stored(restored)).toBeDefined();
   });
 
   test('is reached from a managed control plane', () => {
