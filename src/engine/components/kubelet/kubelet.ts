@@ -34,42 +34,45 @@ export interface Tag {
 export const PATCH_TYPE = 'application/strategic-merge-patch+json';
 
 /**
- * The worker with some fields changed. Written out, because that takes half the time of spreading two objects, and it is
- * done some 25 times for the start of one pod.
+ * The worker with some fields changed. The copy is written out, because it is made some 25 times for the start of one
+ * pod, and copies of copies by a spread do not share a hidden class in V8.
  */
 export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>): PodWorker {
-  const { task, plan, sandbox, verdict, base } = change;
   const next: PodWorker = {
     uid: worker.uid,
     key: worker.key,
     objects: worker.objects,
     isStatic: worker.isStatic,
     observedAt: worker.observedAt,
-    pod: change.pod ?? worker.pod,
-    stage: change.stage ?? worker.stage,
-    gone: change.gone ?? worker.gone,
-    rejected: change.rejected ?? worker.rejected,
-    finished: change.finished ?? worker.finished,
-    verdict: verdict === undefined ? worker.verdict : verdict,
-    task: task === undefined ? worker.task : task,
-    plan: plan === undefined ? worker.plan : plan,
-    again: change.again ?? worker.again,
-    syncedAt: change.syncedAt ?? worker.syncedAt,
-    endedAt: change.endedAt ?? worker.endedAt,
-    sandbox: sandbox === undefined ? worker.sandbox : sandbox,
-    oldSandboxes: change.oldSandboxes ?? worker.oldSandboxes,
-    runs: change.runs ?? worker.runs,
-    before: change.before ?? worker.before,
-    reasons: change.reasons ?? worker.reasons,
-    mountFailures: change.mountFailures ?? worker.mountFailures,
-    graceSeconds: change.graceSeconds ?? worker.graceSeconds,
-    killedAt: change.killedAt ?? worker.killedAt,
-    status: change.status ?? worker.status,
-    base: base === undefined ? worker.base : base,
-    baseVersion: change.baseVersion ?? worker.baseVersion,
-    publishing: change.publishing ?? worker.publishing,
-    deleting: change.deleting ?? worker.deleting,
+    pod: worker.pod,
+    stage: worker.stage,
+    gone: worker.gone,
+    rejected: worker.rejected,
+    finished: worker.finished,
+    verdict: worker.verdict,
+    task: worker.task,
+    plan: worker.plan,
+    again: worker.again,
+    syncedAt: worker.syncedAt,
+    endedAt: worker.endedAt,
+    sandbox: worker.sandbox,
+    oldSandboxes: worker.oldSandboxes,
+    runs: worker.runs,
+    before: worker.before,
+    reasons: worker.reasons,
+    mountFailures: worker.mountFailures,
+    graceSeconds: worker.graceSeconds,
+    killedAt: worker.killedAt,
+    status: worker.status,
+    base: worker.base,
+    baseVersion: worker.baseVersion,
+    publishing: worker.publishing,
+    deleting: worker.deleting,
   };
+  for (const name in change) {
+    const value = change[name as keyof PodWorker];
+    if (value !== undefined && name !== 'resize') (next as unknown as Record<string, unknown>)[name] = value;
+  }
   const resize = change.resize === undefined ? worker.resize : change.resize;
   if (resize) Object.assign(next, { resize });
   k.state.pods.set(worker.uid, next);
