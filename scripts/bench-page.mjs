@@ -5,12 +5,15 @@ import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
+import { firstStep, lessonOpening, memoryOfGallery, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
-import { slowLine } from './slow-line.mjs';
 
 /** 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
 const FIGURES = {
-  'page-first-act': firstAct,
+  'page-first-act': (page) => firstStep(page, server),
+  'page-lesson': (page) => lessonOpening(page, base),
+  'page-load-task': taskOfLoading,
+  'gallery-memory': (page) => memoryOfGallery(page, base),
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
   'page-frames-fleet': (page) => framesOfFleet(page, base, traceTasks),
@@ -21,8 +24,6 @@ const FIGURES = {
   'page-cpu-rest': (page) => usage(page, ''),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
 };
-/** How much slower than this one the processor of a visitor is. */
-const SLOWER = 4;
 /** Until a page that was opened has done all that opening it brings. */
 const OPENING_MS = 10_000;
 /** Real time that is watched: all 100 pods are up by then at 1×. */
@@ -43,35 +44,6 @@ try {
 } finally {
   await browser.close();
   server.close();
-}
-
-/**
- * How long a first visitor with a slow line and a slow processor waits for the first act: from opening the page, over
- * pressing "Deploy ..." as soon as that can be done, until the first beat is told. The middle one of three visits.
- */
-async function firstAct(page) {
-  const line = await slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
-  const times = [];
-  for (let visit = 0; visit < 3; visit++) {
-    const context = await page.context().browser().newContext({ viewport: page.viewportSize() });
-    const visitor = await context.newPage();
-    const session = await context.newCDPSession(visitor);
-    // This slows the page's own thread; a browser slows no worker.
-    await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
-    await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
-    await visitor.waitForFunction(() => {
-      const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
-      deploy?.click();
-      return deploy?.disabled === false;
-    });
-    const moved = await visitor.waitForFunction(
-      () => document.body.textContent.includes('You apply web with 3 replicas') && performance.now(),
-    );
-    times.push(await moved.jsonValue());
-    await context.close();
-  }
-  line.close();
-  return times.sort((a, b) => a - b)[1];
 }
 
 /** The page with a manifest in the editor, not applied yet; `apply` applies it. */
@@ -137,9 +109,20 @@ async function taskOfFirstStory(page) {
   const deploy = page.getByRole('button', { name: 'Deploy a web app' });
   await deploy.waitFor();
   await page.waitForTimeout(OPENING_MS);
+  // The first question sets Playwright up in the page, which is a long task of its own.
+  await shown(page, /Deploy a web app/);
   const longest = await longestTask(page, async () => {
     await deploy.evaluate((button) => button.click());
     await shown(page, /Cut its power/);
+  });
+  return longest * SLOWER;
+}
+
+/** From opening the page until the engine has taken over, for a visitor with a slow processor. */
+async function taskOfLoading(page) {
+  const longest = await longestTask(page, async () => {
+    await page.goto(new URL('index.html', base).href);
+    await page.waitForTimeout(OPENING_MS);
   });
   return longest * SLOWER;
 }

@@ -16,11 +16,16 @@ function deferredModules(): Map<string, string[]> {
   return new Map(entries);
 }
 
+function exportsOf(module: string): { readonly functions: string[]; readonly variables: string[] } {
+  const found = [...readFileSync(module, 'utf8').matchAll(/^export (function\*?|const) (\w+)( = \()?/gm)];
+  const isFunction = ([, keyword, , arrow]: RegExpExecArray): boolean => keyword !== 'const' || arrow !== undefined;
+  const names = (all: RegExpExecArray[]): string[] => all.map(([, , name = '']) => name);
+  return { functions: names(found.filter(isFunction)), variables: names(found.filter((one) => !isFunction(one))) };
+}
+
 /** Has a module's exports: functions that call the real ones, and variables that are undefined until those are there. */
 function stubOf(module: string): string {
-  const found = [...readFileSync(module, 'utf8').matchAll(/^export (function\*?|const) (\w+)( = \()?/gm)];
-  const functions = found.filter(([, keyword, , arrow]) => keyword !== 'const' || arrow).map(([, , name]) => name);
-  const variables = found.map(([, , name]) => name).filter((name) => !functions.includes(name));
+  const { functions, variables } = exportsOf(module);
   return [
     'let real;',
     'const missing = (name) => { throw new Error(name + " is in a part of the engine that has not been loaded"); };',
@@ -56,11 +61,12 @@ export function deferModules(): Plugin {
     transform: {
       filter: { id: /\/parts\/deferred\// },
       handler(code, part) {
-        const provisions = (parts.get(part) ?? []).map(
-          (module, i) =>
-            `import * as real${i} from ${JSON.stringify(module)};` +
-            `import { provide as provide${i} } from ${JSON.stringify(stubIdOf(module))}; provide${i}(real${i});`,
-        );
+        const provisions = (parts.get(part) ?? []).map((module, i) => {
+          const names = Object.values(exportsOf(module)).flat();
+          return `import { ${names} } from ${JSON.stringify(module)};
+            import { provide as provide${i} } from ${JSON.stringify(stubIdOf(module))};
+            provide${i}({ ${names} });`;
+        });
         return [code, ...provisions].join('\n');
       },
     },

@@ -10,7 +10,7 @@ const PLAYING = source('ui/pages/learn/Playing.tsx');
 const CHUNKS: readonly (readonly [name: string, root: string, only?: RegExp])[] = [
   ['shell', source('learn.tsx')],
   ['react-flow', PLAYING, /\/node_modules\/(@xyflow|d3-).*js$/],
-  ['words', source('words/index.ts')],
+  ['words', source('words/first-words.ts')],
   ['scene', source('scene/views.ts')],
   ['cluster', PLAYING],
   ['full-page', FULL_PAGE],

@@ -5,6 +5,7 @@ import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { preferences } from './ui/session/preferences.ts';
 import type { Session } from './ui/session/session.ts';
+import './words/index.ts';
 import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';

@@ -27,8 +27,13 @@ const start = startOptions(location.search);
 keepPreferences(() => localStorage);
 // The development server can show a made-up cluster: index.html#fixture.
 const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
+// Only what the engine reports needs the rest of the words, and they arrive long before it.
+const after = import('./words/index.ts');
+if (isFixture) await after;
 const session = createSession(
-  isFixture ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash) : createWorkerSource(start),
+  isFixture
+    ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash)
+    : createWorkerSource({ ...start, after }),
 );
 session.view.setState({ address: start.view });
 // Where the guide is no column, a first visitor would not find it.

@@ -20,6 +20,7 @@ import type { Caption } from '../scene/caption.ts';
 import type { Focus } from '../scene/focus.ts';
 import { durationText } from '../ui/kit/time.ts';
 import { type Sentence, sentenceOf, whileMoving } from '../ui/stage/sentence.ts';
+import '../words/index.ts';
 import { TEXT as STAGE } from '../ui/stage/text.ts';
 import type { Replay } from './replay.ts';
 

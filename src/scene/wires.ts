@@ -3,7 +3,7 @@ import { componentOf, hostOf, isNodeAgent } from '../model/address.ts';
 import type { ActiveFault, MessageView } from '../model/cluster.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
 import { isBetween, LINK_FAULTS } from '../model/links.ts';
-import { brokenText } from '../words/index.ts';
+import { brokenText } from '../words/first-words.ts';
 import { BAD, hueOf, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';
 import type { IconName } from './drawing/icons.ts';

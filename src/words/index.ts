@@ -1,31 +1,7 @@
-import type { BeatFact } from './beat-facts.ts';
-import { PAGE_TRANSLATION } from './catalogue.ts';
-import type { Fact, FaultName, FaultValues, HealthName, MessageFact } from './facts.ts';
-import { type BeatText, type FaultWords, type Glossary, languageOf } from './language.ts';
+import { addFactWords } from './first-words.ts';
+import { labelsIn } from './labels.ts';
+import { sentencesIn } from './sentences.ts';
 
-/** What the page speaks. */
-const language = languageOf(PAGE_TRANSLATION);
+export * from './first-words.ts';
 
-/** The sentence of a fact, or two. */
-export const say = (fact: Fact): string => language.sentence(fact);
-
-/** What a message says, in a few words. */
-export const messageLabel = (fact: MessageFact): string => language.label(fact);
-
-/** The sentence of a beat. */
-export const beatText = (fact: BeatFact): BeatText => language.step(fact);
-
-/** What a kind of fault is called, and what is said of it. */
-export const faultWords = (kind: string): FaultWords => language.faults[kind as FaultName];
-
-/** What a line of a cluster's health is about. */
-export const healthTitle = (line: HealthName): string => language.health[line].title;
-
-/** What is wrong with it, in a few words. */
-export const healthTrouble = (line: HealthName, state: 'degraded' | 'stopped'): string => language.health[line][state];
-
-/** What is broken, by a fault that goes on or is planned. */
-export const brokenText = ({ fault }: { readonly fault: FaultValues }): string => faultWords(fault.kind).begun(fault);
-
-/** What the words of the trade mean. */
-export const glossary = (): Promise<Glossary> => language.glossary();
+addFactWords({ sentencesIn, labelsIn });

@@ -1,22 +1,9 @@
-import englishHealth from '../languages/en/cluster/health.json';
 import type { BeatFact } from './beat-facts.ts';
-import { catalogue, type Translation } from './catalogue.ts';
-import type {
-  ComesBack,
-  Fact,
-  Facts,
-  FaultName,
-  FaultValues,
-  HealthName,
-  MessageFact,
-  MilestoneFacts,
-} from './facts.ts';
-import { faultsIn } from './faults.ts';
+import type { Translation } from './catalogue.ts';
+import type { ComesBack, Fact, FaultName, FaultValues, HealthName, MessageFact } from './facts.ts';
 import { labelsIn } from './labels.ts';
-import { namesIn } from './names.ts';
 import { sentencesIn } from './sentences.ts';
-import { stepsIn } from './steps.ts';
-import { sayWith } from './values.ts';
+import { languageWith } from './step-language.ts';
 
 /** What a beat says: `title` in the list of what was told; `lead`, the half that stands out, and `rest` beside the action. */
 export interface BeatText {
@@ -63,24 +50,5 @@ export interface Language {
 }
 
 /** Joins a translation's messages, in src/languages/…/cluster, with the code that prepares their values. */
-export function languageOf(translation: Translation): Language {
-  const names = namesIn(translation);
-  const faults = faultsIn(translation, names);
-  const sentences = sentencesIn(translation, names, faults);
-  const sentence = (fact: Fact): string => {
-    if (fact.say in sentences)
-      return sayWith<Omit<Facts, keyof MilestoneFacts>, string>(sentences, fact as never, names);
-    // A milestone is a step of a story as well, and has the same words there.
-    const { lead, rest } = step({ ...fact, more: 0 } as BeatFact);
-    return `${lead} ${rest}`.trim();
-  };
-  const step = stepsIn(translation, names, { faults, sentence });
-  return {
-    sentence,
-    label: labelsIn(translation, names),
-    step,
-    faults,
-    health: catalogue('cluster/health', englishHealth, translation),
-    glossary: async () => (await import('./glossary.ts')).glossaryIn(translation),
-  };
-}
+export const languageOf = (translation: Translation): Language =>
+  languageWith(translation, () => ({ sentencesIn, labelsIn }));

@@ -9,6 +9,8 @@ export { openLine };
 export interface WorkerSourceOptions {
   /** Run the engine in this thread, without a worker. */
   readonly inPage?: boolean;
+  /** What the engine reports waits for this. */
+  readonly after?: Promise<unknown>;
 }
 
 let reducedMotion: MediaQueryList | undefined;
@@ -23,7 +25,7 @@ export function prefersReducedMotion(): boolean {
  * A source whose engine runs in a worker or, where none can start, in this thread. The engine is loaded when it is
  * first needed, so a page that waits for a class or rejects a lesson does not pay for it.
  */
-export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {}): ClusterSource {
+export function createWorkerSource({ inPage = false, after }: WorkerSourceOptions = {}): ClusterSource {
   const listeners = new Set<(event: SourceEvent) => void>();
   const pending = new Map<number, (answer: never) => void>();
   /** Settings that were made before the engine was needed. */
@@ -44,10 +46,13 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
 
   const standIn = new StandIn((message) => line?.post(message), hear);
 
+  const hearEngine = (message: FromWorker): void =>
+    after === undefined ? standIn.hear(message) : void after.then(() => standIn.hear(message));
+
   const send = (message: ToWorker): void => {
     const fallback = (reason: string): void => emit({ type: 'fallback', reason });
     const missing = (reason: string): void => emit({ type: 'missing', reason });
-    line ??= openLine({ hear: (said) => standIn.hear(said), fallback, missing }, inPage);
+    line ??= openLine({ hear: hearEngine, fallback, missing }, inPage);
     for (const one of [message, ...settings.splice(0)]) standIn.post(one);
   };
 
@@ -69,6 +74,7 @@ export function createWorkerSource({ inPage = false }: WorkerSourceOptions = {})
     },
     isConnected: () => line !== undefined,
     create: (options, start) => send({ type: 'create', options, ...start }),
+    expect: (options, query) => send({ type: 'expect', options, query }),
     cancel: () => send({ type: 'cancel' }),
     inspect: (nodes) => configure({ type: 'inspect', nodes }),
     load: (run) => send({ type: 'load', run }),

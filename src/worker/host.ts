@@ -15,6 +15,7 @@ import { type Recorder, recordOf } from './recorder.ts';
 import { actsOf, runOf, wholeRunOf } from './run-of.ts';
 import { Loading } from './runs/loading.ts';
 import { SideBySide } from './side-by-side.ts';
+import { SpareCluster } from './spare-cluster.ts';
 
 /** Real time of one tick that counts at most: a machine that was asleep does not catch up. */
 const MAX_TICK_MS = 100;
@@ -46,6 +47,7 @@ export class Host {
   private comparison: SideBySide | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
   private making: { readonly job: Making; done(history: History): void } | undefined;
+  private readonly spare = new SpareCluster();
   private readonly waiting: ToWorker[] = [];
   private progressAt = Number.NEGATIVE_INFINITY;
   private inspected: readonly string[] = [];
@@ -99,6 +101,9 @@ export class Host {
           this.player.setSpeed(message.speed, undefined);
           this.begin(history);
         });
+        break;
+      case 'expect':
+        this.spare.make(message.options);
         break;
       case 'cancel':
         this.cancel();
@@ -197,7 +202,7 @@ export class Host {
     this.loading = undefined;
     if (workersOf(options) > MOST_WORKERS) throw new RangeError(`the page holds at most ${MOST_WORKERS} workers`);
     if (isLarge(options) || pods) this.making = { job: new Making(order, (cluster) => this.historyOf(cluster)), done };
-    else this.endMaking(() => done(this.historyOf(createCluster(options, choices))));
+    else this.endMaking(() => done(this.historyOf(this.spare.take(options, choices))));
   }
 
   private makeOn(making: NonNullable<Host['making']>): void {

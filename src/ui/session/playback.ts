@@ -44,7 +44,7 @@ export const INITIAL_PLAYBACK: PlaybackState = {
 export const KEPT_SKIPS = 300;
 
 /** Between frames the page guesses on; never further than this, lest dots run ahead of a busy engine. */
-export const MAX_EXTRAPOLATION_WALL_MS = 50;
+export const MAX_EXTRAPOLATION_WALL_MS = 90;
 
 /** Whether what is shown is not the newest moment. */
 export const isPast = ({ frameNow, newest }: PlaybackState): boolean => frameNow < newest;

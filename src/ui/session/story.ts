@@ -1,6 +1,6 @@
 import type { StoryEvent } from '../../model/source.ts';
 import type { Beat, Telling, Told } from '../../model/story.ts';
-import { beatText } from '../../words/index.ts';
+import { beatText } from '../../words/first-words.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import { perSession } from './per-session.ts';
 import { type Pace, preferences } from './preferences.ts';

@@ -58,17 +58,14 @@ function travel(element: HTMLElement | null | undefined, box: Box, way: readonly
   if (!element || way === undefined || prefersReducedMotion()) return;
   const half = box.height / 2;
   const { points, lengths, length } = pathOf([...way, { x: box.x + half, y: box.y + half }]);
-  const folded = `inset(-2px ${box.width - box.height}px -2px -2px round 10px)`;
   const frames: Keyframe[] = points.map(({ x, y }, i) => ({
     transform: `translate(${x - half}px, ${y - half}px)`,
     offset: (0.85 * (lengths[i] ?? 0)) / (length || 1),
-    clipPath: folded,
-    zIndex: 9,
   }));
-  // The transition that would take it there in a straight line has begun, and would win.
-  for (const running of element.getAnimations()) running.cancel();
-  element.animate([...frames, { ...frames.at(-1), offset: 1, clipPath: 'inset(-2px round 10px)' }], {
-    duration: travelMs({ length }),
-    easing: 'ease-in-out',
-  });
+  const timing = { duration: travelMs({ length }), easing: 'ease-in-out' };
+  // By itself a transform is animated off the page's thread. It replaces that of an earlier journey.
+  element.animate([...frames, { ...frames.at(-1), offset: 1 }], timing);
+  if (box.width <= box.height) return;
+  const folded = `inset(-2px ${box.width - box.height}px -2px -2px round 10px)`;
+  element.animate({ clipPath: [folded, folded, 'inset(-2px round 10px)'], offset: [0, 0.85, 1] }, timing);
 }

@@ -21,6 +21,9 @@ export interface FlowGraph {
 
 const DEPTHS: Readonly<Record<Layer | 'wire', number>> = { frame: 1, card: 2, wire: 3, item: 4, control: 5 };
 
+/** It passes above the other items, and does not glide to its place in a straight line. */
+const TRAVELLING = { zIndex: DEPTHS.control, style: { transition: 'none' } };
+
 /** Wires bring their own points, so where the handles are does not matter. */
 const HANDLES = (['source', 'target'] as const).map((type) => ({ type, position: Position.Top, x: 0, y: 0 }));
 
@@ -41,7 +44,8 @@ export function toFlow({ boxes, wires }: Scene, before: FlowGraph | undefined, i
       const way = isContinuous ? wayOf(old?.data.box, box) : undefined;
       const data = { box, hasWires: wired.has(id), way: way && travellers++ < MOST_TRAVELLERS ? way : undefined };
       const size = { width, height, measured: { width, height } };
-      return { id, type: 'box', position: { x, y }, ...size, zIndex: DEPTHS[layer], handles: HANDLES, data };
+      const look = data.way === undefined ? { zIndex: DEPTHS[layer] } : TRAVELLING;
+      return { id, type: 'box', position: { x, y }, ...size, ...look, handles: HANDLES, data };
     }),
   );
   const edges = wires.map((wire) =>

@@ -1,7 +1,7 @@
 /** What is being told: the current step of the story, or a lesson's own sentence. */
 import { componentOf } from '../../model/address.ts';
 import type { Beat } from '../../model/story.ts';
-import { beatText } from '../../words/index.ts';
+import { beatText } from '../../words/first-words.ts';
 import { componentName } from '../kit/hues.ts';
 import { TEXT } from './text.ts';
 

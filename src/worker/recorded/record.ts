@@ -1,7 +1,8 @@
 import type { Lesson } from '../../model/lessons/lesson.ts';
+import { withFewerFrames } from '../fewer-frames.ts';
 import { Host } from '../host.ts';
-import type { FromWorker } from '../protocol.ts';
-import { actText, type FrameMessage, RECORDED, type Recording } from './recording.ts';
+import type { FrameMessage, FromWorker } from '../protocol.ts';
+import { actText, RECORDED, type Recording } from './recording.ts';
 
 /** Half of a new cluster's objects, and none of them is drawn. */
 const NOT_DRAWN = /^(Event|(Cluster)?Role(Binding)?)\//;
@@ -13,10 +14,16 @@ export function record({ stops, files = {} }: Lesson): Recording {
   const said: [number, FromWorker][] = [];
   const timers: { readonly at: number; readonly call: () => void }[] = [];
   let now = 0;
-  const host = new Host((message) => said.push([now, message]), {
-    now: () => now,
-    after: (ms, call) => void timers.push({ at: now + ms, call }),
-  });
+  const host = new Host(
+    withFewerFrames(
+      (message) => said.push([now, message]),
+      () => now,
+    ),
+    {
+      now: () => now,
+      after: (ms, call) => void timers.push({ at: now + ms, call }),
+    },
+  );
   host.receive({ type: 'create', options: RECORDED, speed: 'story', playing: true });
   const first = said.splice(0).find(([, { type }]) => type === 'frame')?.[1] as FrameMessage | undefined;
   if (first === undefined) throw new Error('The worker shows no default cluster.');

@@ -1,8 +1,6 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
-import type { FromWorker } from '../protocol.ts';
-
-export type FrameMessage = Extract<FromWorker, { type: 'frame' }>;
+import type { FrameMessage, FromWorker } from '../protocol.ts';
 
 /** What the engine said during the build of how most visits begin: see docs/decisions/0005-recorded-first-frame.md. */
 export interface Recording {

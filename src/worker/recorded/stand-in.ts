@@ -1,5 +1,5 @@
-import type { FromWorker, ToWorker } from '../protocol.ts';
-import { actText, type FrameMessage, isRecorded, loadRecording, type Recording } from './recording.ts';
+import type { FrameMessage, FromWorker, ToWorker } from '../protocol.ts';
+import { actText, isRecorded, loadRecording, type Recording } from './recording.ts';
 
 /** While the recorded step is played, and until the engine has come to the end of the same step. */
 interface Handover {

@@ -2,7 +2,7 @@ import type { CloudView, Fault } from '../../../model/cluster.ts';
 import type { Selection } from '../../../model/selection.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { CloudFaultName } from '../../../words/cloud-facts.ts';
-import { faultWords } from '../../../words/index.ts';
+import { faultWords } from '../../../words/first-words.ts';
 import { CLOUD } from '../../session/cloud.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Mirror } from '../../session/mirror.ts';

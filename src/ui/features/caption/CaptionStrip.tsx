@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Caption } from '../../../model/cluster.ts';
-import { beatText, say } from '../../../words/index.ts';
+import { beatText, say } from '../../../words/first-words.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';

@@ -1,16 +1,16 @@
-import { useEffect, useState } from 'react';
+import { lazy, useEffect, useState } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
-import styles from './DropZone.module.css';
-import { TEXT } from './text.ts';
+
+const DropHint = lazy(() => import('./DropHint.tsx').then(({ DropHint }) => ({ default: DropHint })));
 
 /** Says, while files are held over the page, that it takes them. */
 export function DropZone() {
   const session = useSession();
   const [isOver, setOver] = useState(false);
   useEffect(() => listenToDrops(session, setOver), [session]);
-  if (!isOver) return null;
-  return <div className={styles.zone}>{TEXT.dropHere}</div>;
+  return <Boundary isFloating>{isOver && <DropHint />}</Boundary>;
 }
 
 /** Lets files and folders be dropped anywhere on the page. `show` says whether some are held over it. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { beatText } from '../../../words/index.ts';
+import { beatText } from '../../../words/first-words.ts';
 import { minuteText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { goToTold, type ToldBeat } from '../../session/story.ts';

@@ -1,21 +1,13 @@
-import { useEffect, useRef, useState } from 'react';
+import { lazy, useEffect, useRef, useState } from 'react';
 import type { HealthLine } from '../../../model/cluster.ts';
-import { healthTitle, say } from '../../../words/index.ts';
-import { Icon, type IconName } from '../../kit/icons.tsx';
-import { Explained, Label } from '../../kit/terms/Term.tsx';
-import { durationText } from '../../kit/time.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { useHealth, useNow } from '../../session/selectors.ts';
-import styles from './Health.module.css';
+import { useHealth } from '../../session/selectors.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
 import { newsOf, summaryOf } from './summary.ts';
 import { TEXT } from './text.ts';
 
-const ICONS: Readonly<Record<HealthLine['state'], IconName>> = {
-  works: 'check',
-  degraded: 'warning',
-  stopped: 'cross',
-};
+const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
 
 const TONES: Readonly<Record<HealthLine['state'], Tone>> = { works: 'good', degraded: 'warn', stopped: 'bad' };
 
@@ -28,37 +20,13 @@ export function Health() {
     <>
       <HealthButton tone={TONES[state]} text={text} title={TEXT.title}>
         {() => (
-          <>
-            <Lines lines={lines} />
-            <p className={styles.note}>{TEXT.note}</p>
-          </>
+          <Boundary>
+            <HealthLines lines={lines} />
+          </Boundary>
         )}
       </HealthButton>
       <News lines={lines} />
     </>
-  );
-}
-
-function Lines({ lines }: { readonly lines: readonly HealthLine[] }) {
-  const now = useNow(1000);
-  return (
-    <ul className={styles.list}>
-      {lines.map(({ id, state, fact, lastAt }) => (
-        <li key={id} className={styles.line}>
-          <span className={`${styles.mark} ${styles[state]}`}>
-            <Icon name={ICONS[state]} size={14} />
-            <span className="visually-hidden">{TEXT.states[state]}</span>
-          </span>
-          <b className={styles.name}>
-            <Label text={healthTitle(id)} />
-          </b>
-          <span>
-            <Explained text={say(fact)} />{' '}
-            {lastAt !== undefined && TEXT.last(durationText(Math.max(1000, now - lastAt)))}
-          </span>
-        </li>
-      ))}
-    </ul>
   );
 }
 

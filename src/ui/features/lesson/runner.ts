@@ -1,11 +1,13 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
 import { answersNow } from '../../../lessons/moved-answers.ts';
+import type { ClusterOptions } from '../../../model/cluster.ts';
 import { LessonError } from '../../../model/lessons/calls.ts';
 import { filled, type Lesson, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
+import '../../../words/index.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
@@ -101,7 +103,8 @@ export async function openLesson(
     return false;
   }
   const { lesson } = read;
-  const options = { ...lesson.cluster, seed: seed ?? lesson.cluster?.seed ?? (lesson.vary ? newSeed() : 1) };
+  const options = optionsOf(lesson, seed);
+  nextSeed = newSeed();
   const variables = lesson.vary && variablesOf(lesson, place ? undefined : options.seed);
   // A run that was saved before its lesson varied has the first value of each variable.
   const visits = place?.visits.map((visit) => ({ ...visit, names: { ...variables, ...visit.names } })) ?? [];
@@ -138,6 +141,18 @@ export async function openLesson(
 
 /** Each attempt at a lesson that varies is a different one. */
 const newSeed = (): number => 1 + Math.floor(Math.random() * 999_999);
+let nextSeed = newSeed();
+
+const optionsOf = ({ cluster, vary }: Lesson, seed: number | undefined): ClusterOptions => ({
+  ...cluster,
+  seed: seed ?? cluster?.seed ?? (vary ? nextSeed : 1),
+});
+
+/** Has the engine get ready for a lesson that will probably be opened next. */
+export function expectLesson(session: Session, lesson: Lesson, seed?: number): void {
+  const stopData = stopDataOf({ lesson, visits: [] }, 0);
+  session.source.expect?.(optionsOf(lesson, seed), { ask: 'lesson', call: 'enter', with: stopData });
+}
 
 /** Leaves the lesson; its cluster stays. */
 export function closeLesson(session: Session): void {

@@ -1,6 +1,4 @@
-import { fromPayload } from '../../../worker/payload.ts';
 import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
-import { readTextFile } from '../../kit/read-file.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import type { Moment } from './read.ts';
@@ -50,7 +48,7 @@ export function openRun(session: Session): void {
 }
 
 async function textOf(file: File): Promise<string> {
-  const read = await readTextFile(file);
+  const read = await (await import('../../kit/read-file.ts')).readTextFile(file);
   if ('problem' in read) throw new Error(read.problem);
   return read.text;
 }
@@ -67,7 +65,9 @@ export async function loadRunText(session: Session, text: string, name: string):
 export async function loadRunOfAddress(session: Session): Promise<void> {
   const { hash } = location;
   if (!hash.startsWith(FRAGMENT)) return;
-  await load(session, 'the link', () => fromPayload(hash.slice(FRAGMENT.length), 'run'));
+  await load(session, 'the link', async () =>
+    (await import('../../../worker/payload.ts')).fromPayload(hash.slice(FRAGMENT.length), 'run'),
+  );
 }
 
 async function load(session: Session, name: string, read: () => Promise<string>): Promise<void> {

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { glossary } from '../../../words/index.ts';
+import { glossary } from '../../../words/first-words.ts';
 import type { Glossary } from '../../../words/language.ts';
 import { type Finder, finderFor } from './find.ts';
 

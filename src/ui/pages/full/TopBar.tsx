@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import { brokenText } from '../../../words/index.ts';
+import { brokenText } from '../../../words/first-words.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
 import { actionById, runAction } from '../../features/actions/actions.ts';

@@ -1,4 +1,5 @@
-import { lazy, useState, useSyncExternalStore } from 'react';
+import { lazy, useEffect, useState, useSyncExternalStore } from 'react';
+import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -17,7 +18,27 @@ function onHash(changed: () => void): () => void {
   return () => removeEventListener('hashchange', changed);
 }
 
-/** Any page of Learn; the stage and the engine are loaded when a lesson is started. */
+/**
+ * Gets a lesson ready as soon as its reader does anything, until the returned function is called. A visitor who only
+ * looks, or who has asked to save data, loads no engine.
+ */
+function getReadyOnUse(lesson: Lesson): () => void {
+  const [listening, waiting] = [new AbortController(), new AbortController()];
+  const getReady = async (): Promise<void> => {
+    listening.abort();
+    const { getReadyFor } = await import('./Playing.tsx');
+    if (!waiting.signal.aborted) getReadyFor(lesson);
+  };
+  if (!(navigator as { connection?: { saveData?: boolean } }).connection?.saveData)
+    for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
+      addEventListener(type, getReady, { signal: listening.signal, passive: true });
+  return () => {
+    listening.abort();
+    waiting.abort();
+  };
+}
+
+/** Any page of Learn; the stage and the engine are loaded when a lesson is about to be started. */
 export function Learn({ data }: { readonly data: PageData }) {
   const hash = useSyncExternalStore(onHash, () => location.hash.replace(/^#\d+$/, '#stop'));
   const [text, setText] = useState<string>();
@@ -29,6 +50,7 @@ export function Learn({ data }: { readonly data: PageData }) {
       () => setText(opened),
     );
   const isPlayed = lesson ? hash === '#stop' : text !== undefined || namesLesson();
+  useEffect(() => (lesson && hash === '' ? getReadyOnUse(lesson) : undefined), [lesson, hash]);
   if (/^[?#]homework=/.test(hash || location.search))
     return (
       <Boundary fallback={<p className="starting">{TEXT.starting}</p>}>

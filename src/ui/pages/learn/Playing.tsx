@@ -3,7 +3,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
-import { closeLesson, goTo, openLesson } from '../../features/lesson/runner.ts';
+import { closeLesson, expectLesson, goTo, openLesson } from '../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../features/lesson/source.ts';
 import { isAtEnd, type LessonState, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
@@ -36,6 +36,9 @@ interface PlayingProps {
 
 /** A page of Learn has one cluster, which each lesson that it plays replaces. */
 const pageSession = createSession(createWorkerSource());
+
+/** Starts the engine and has it make the lesson's cluster, while the reader is still on the cover. */
+export const getReadyFor = (lesson: Lesson): void => expectLesson(pageSession, lesson, seedOfAddress());
 
 /** Plays a lesson as a page of its own; without a source, the one that the address names. */
 export function Playing(props: PlayingProps) {

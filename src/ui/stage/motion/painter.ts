@@ -5,7 +5,7 @@ import { markShapes } from '../../../scene/drawing/shapes.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
 import { beadMarks, flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
 import type { Scene } from '../../../scene/scene.ts';
-import { messageLabel } from '../../../words/index.ts';
+import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import { colour } from '../../kit/colours.ts';
 import { paintShapes } from '../../kit/paint-shapes.ts';
@@ -117,7 +117,8 @@ export class Painter {
     paintShapes(context, [...dots, ...beads.flatMap(beadMarks)].flatMap(markShapes), PALETTE);
     for (const stroke of labelled) {
       const { message, path, share = 0.5 } = stroke;
-      const text = message.fact === undefined || isEcho(message) ? message.label : messageLabel(message.fact);
+      const { fact, label } = message;
+      const text = fact === undefined || isEcho(message) || !hasFactWords() ? label : messageLabel(fact);
       drawLabel(
         context,
         text,

@@ -1,3 +1,4 @@
+import '../../../../words/index.ts';
 import fonts from '../../../kit/styles/fonts.css?url';
 import type { PlayerScope } from '../player-api.ts';
 import { openPlayer } from './open.tsx';

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { say } from '../../../../words/index.ts';
+import { say } from '../../../../words/first-words.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';

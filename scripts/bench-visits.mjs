@@ -1,0 +1,99 @@
+// The figures of scripts/bench-page.mjs that are about arriving on a page: how long a visitor waits, and what it costs.
+import { readFileSync } from 'node:fs';
+import { slowLine } from './slow-line.mjs';
+
+/** How much slower than this one the processor of a visitor is. */
+export const SLOWER = 4;
+
+const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+
+/** A page in a fresh profile. Only its own thread is slowed down: a browser slows no worker. */
+async function newVisitor(page) {
+  const context = await page.context().browser().newContext({ viewport: page.viewportSize() });
+  const visitor = await context.newPage();
+  await (await context.newCDPSession(visitor)).send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+  return visitor;
+}
+
+/**
+ * How long a first visitor with a slow line and a slow processor waits for the first step: from opening the page, over
+ * pressing "Deploy ..." as soon as that can be done, until the step's sentence is on the screen. The median of three visits.
+ */
+export async function firstStep(page, server) {
+  const line = await slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
+  const times = [];
+  for (let visit = 0; visit < 3; visit++) {
+    const visitor = await newVisitor(page);
+    // The page watches itself, because each question from outside would be work for it.
+    await visitor.addInitScript(() => {
+      let isPressed = false;
+      const look = () => {
+        const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
+        if (!isPressed && deploy?.disabled === false) {
+          isPressed = true;
+          setTimeout(() => deploy.click());
+        }
+        if (!document.body?.textContent.includes('You apply web with 3 replicas')) requestAnimationFrame(look);
+        else setTimeout(() => console.log(`told ${performance.now()}`));
+      };
+      look();
+    });
+    const told = visitor.waitForEvent('console', { predicate: (line) => /^told /.test(line.text()), timeout: 120_000 });
+    await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
+    times.push(Number((await told).text().slice('told '.length)));
+    await visitor.context().close();
+  }
+  line.close();
+  if (process.env.EACH) console.error(times);
+  return median(times);
+}
+
+/** A chapter, a path, a hands-on lesson and a troubleshooting exercise. */
+const LESSONS = ['scheduler', 'apply', 'first-pod', 'no-pods'];
+
+/** The longest wait from pressing Start until the first stop is on the screen, after a few seconds on the lesson's cover. */
+export async function lessonOpening(page, base) {
+  const times = [];
+  for (const lesson of process.env.LESSONS?.split(' ') ?? LESSONS) {
+    const visitor = await newVisitor(page);
+    await visitor.addInitScript(() => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message) {
+        if (message.type === 'query' && message.query.call === 'enter')
+          this.addEventListener('message', ({ data }) => {
+            globalThis.hasEntered ||= data.type === 'answer' && data.id === message.id;
+          });
+        postMessage.call(this, message);
+      };
+    });
+    await visitor.goto(new URL(`learn/${lesson}.html`, base).href);
+    await visitor.waitForTimeout(2_000);
+    await visitor.mouse.move(20, 200);
+    await visitor.waitForTimeout(6_000);
+    const open = async () => {
+      const began = performance.now();
+      document.querySelector('a[href="#1"]').click();
+      while (!globalThis.hasEntered || document.querySelector('.react-flow__node') === null)
+        await new Promise(requestAnimationFrame);
+      await new Promise((resolve) => setTimeout(resolve));
+      return performance.now() - began;
+    };
+    times.push(await visitor.evaluate(open));
+    await visitor.context().close();
+  }
+  if (process.env.EACH) console.error(times);
+  return Math.max(...times);
+}
+
+/** MB of the gallery's renderer (PSS, on Linux) while the third of three figures is being played. */
+export async function memoryOfGallery(page, base) {
+  await page.goto(new URL('figures/index.html', base).href);
+  for (const index of [0, 3, 6]) {
+    await page.locator('kube-orrery').nth(index).getByRole('button', { name: /^Play/ }).first().click();
+    await page.waitForTimeout(9_000);
+  }
+  const session = await page.context().browser().newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  const kB = ({ id }) => Number(/^Pss:\s*(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))[1]);
+  return Math.max(...processInfo.filter(({ type }) => type === 'renderer').map(kB)) / 1024;
+}
