@@ -157,6 +157,18 @@ async function usage(page, query) {
 
 /** How much more the page's thread works for the beats of a new version while users ask ten times a second, in percent. */
 async function costOfRequests(page) {
+  const costs = [];
+  for (const hasUsers of [false, true]) {
+    // In the same tab the second visit would resume the first.
+    const visitor = await page.context().browser().newPage({ viewport: page.viewportSize() });
+    costs.push(await costOfRollout(visitor, hasUsers));
+    await visitor.close();
+  }
+  if (process.env.EACH) console.error(costs);
+  return (costs[1] / costs[0] - 1) * 100;
+}
+
+async function costOfRollout(page, hasUsers) {
   const app = readFileSync('src/ui/features/examples/web.yaml', 'utf8');
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -168,24 +180,20 @@ async function costOfRequests(page) {
     for (const key of ['Control+Enter', 'Escape']) await page.keyboard.press(key);
     await page.getByRole('button', { name: 'YAML' }).click();
   };
-  const costs = [];
-  for (const hasUsers of [false, true]) {
-    await page.goto(new URL('index.html', base).href);
-    await shown(page, /API server, running/);
-    await apply(app);
-    await shown(page, /You apply web with 3 replicas/);
-    await page.keyboard.press('End');
-    await shown(page, /updates the packet filter/);
-    if (hasUsers) {
-      await page.getByRole('button', { name: 'Send requests' }).click();
-      await shown(page, /100% of the requests are answered/);
-    }
-    await apply(app.replace('nginx:1.27', 'nginx:1.28'));
-    const before = await used();
-    await shown(page, /is scaled down by 1 pod/);
-    costs.push((await used()) - before);
+  await page.goto(new URL('index.html', base).href);
+  await shown(page, /API server, running/);
+  await apply(app);
+  await shown(page, /You apply web with 3 replicas/);
+  await page.keyboard.press('End');
+  await shown(page, /updates the packet filter/);
+  if (hasUsers) {
+    await page.getByRole('button', { name: 'Send requests' }).click();
+    await shown(page, /100% of the requests are answered/);
   }
-  return (costs[1] / costs[0] - 1) * 100;
+  await apply(app.replace('nginx:1.27', 'nginx:1.28'));
+  const before = await used();
+  await shown(page, /is scaled down by 1 pod/);
+  return (await used()) - before;
 }
 
 /** MB that twenty embeds add to a page when three were played in turn: private memory of the browser's renderers, on Linux. */
