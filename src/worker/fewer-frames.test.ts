@@ -21,7 +21,7 @@ it('leaves out most frames of a step, and nothing that happened in it', () => {
   const [all, few] = [host.said, kept].map((said) => said.flatMap((one) => (one.type === 'frame' ? one.frame : [])));
   expect(few?.length).toBeLessThan((all?.length ?? 0) / 2);
   expect(few?.at(-1)).toBe(all?.at(-1));
-  for (const field of ['objects', 'components', 'happened', 'captions', 'marks'] as const)
+  for (const field of ['objects', 'machines', 'components', 'happened', 'captions', 'marks'] as const)
     expect(few?.flatMap((frame): readonly unknown[] => frame[field])).toEqual(
       all?.flatMap((frame): readonly unknown[] => frame[field]),
     );

@@ -20,7 +20,11 @@ export function withFewerFrames(say: (message: FromWorker) => void, now: () => n
 
 /** Whether a frame has anything that the next one will not repeat. */
 function hasNews({ frame }: FrameMessage): boolean {
-  const { now, full, machines, inFlight, faults, planned, settled, nextAt, etcdRevision, users = [], ...news } = frame;
+  const { now, full, gone, inFlight, faults, planned, settled, nextAt, etcdRevision, users = [], ...news } = frame;
   const isEmpty = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.length === 0);
-  return full || users.some(({ ended }) => ended.length > 0) || !Object.values(news).every(isEmpty);
+  return (
+    full ||
+    users.some(({ ended }) => ended.length > 0) ||
+    ![...Object.values(news), ...Object.values(gone ?? {})].every(isEmpty)
+  );
 }

@@ -57,6 +57,7 @@ async function visit() {
       const state = {
         now: all.at(-1)?.now,
         objects: Object.fromEntries(since.flatMap(({ objects }) => objects)),
+        machines: Object.fromEntries(since.flatMap(({ machines }) => machines.map((one) => [one.name, one]))),
         components: Object.fromEntries(since.flatMap(({ components }) => components.map((one) => [one.address, one]))),
         happened: all.flatMap(({ happened }) => happened),
         marks: all.flatMap(({ marks }) => marks),

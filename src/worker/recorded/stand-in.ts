@@ -116,8 +116,12 @@ export class StandIn {
 function wholeState(messages: readonly FrameMessage[], last: FrameMessage): FrameMessage {
   const frames = messages.map(({ frame }) => frame);
   const objects = [...new Map(frames.flatMap((frame) => frame.objects))];
+  const machines = [...new Map(frames.flatMap((frame) => frame.machines.map((one) => [one.name, one]))).values()];
   const components = frames.flatMap((frame) => frame.components);
   const health = frames.findLast((frame) => frame.health !== undefined)?.health;
   const nothingNew = { happened: [], captions: [], marks: [] };
-  return { ...last, frame: { ...last.frame, full: true, objects, components, health, ...nothingNew } };
+  return {
+    ...last,
+    frame: { ...last.frame, full: true, gone: undefined, objects, machines, components, health, ...nothingNew },
+  };
 }
