@@ -71,6 +71,19 @@ test('server-side apply takes no unknown field, even without strict validation',
   });
 });
 
+test('server-side apply can give up the last field that it owned in the metadata', () => {
+  const path = '/api/v1/namespaces/default/configmaps/b';
+  const headers = { 'content-type': 'application/apply-patch+yaml' };
+  const apply = (more: object) => {
+    const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'b', ...more }, data: { a: 'a' } };
+    return cluster.request({ method: 'PATCH', path, headers, query: { fieldManager: 'me' }, body });
+  };
+  apply({ labels: { a: 'a' } });
+  const { status, body } = apply({});
+  expect([status, body]).toMatchObject([200, { metadata: { name: 'b' } }]);
+  expect(body).not.toHaveProperty('metadata.labels');
+});
+
 test('a request with an unreadable timeout is rejected', () => {
   expect([get('/version', { timeout: 'soon' }), get('/version', { timeout: '1m30s' })]).toMatchObject([
     { code: 400 },

@@ -48,7 +48,8 @@ export function applyConfiguration(
 
   let merged = mergeStruct(base as JsonObject, configuration as unknown as JsonObject, type);
   if (own !== undefined) {
-    let owned = withAncestors(fields);
+    // The metadata stays when nobody owns a field of it, because the name and the server's own fields have no owner.
+    let owned = union(withAncestors(fields), { 'f:metadata': EMPTY_SET });
     for (const entry of others) owned = union(owned, withAncestors(entry.fieldsV1 as FieldSet));
     const dropped = difference(withAncestors(own.fieldsV1 as FieldSet), owned);
     if (!isEmptySet(dropped)) merged = (removeItems(merged, dropped, type) ?? {}) as JsonObject;
