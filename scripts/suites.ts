@@ -23,6 +23,7 @@ export const LONG: readonly string[] = [
   'src/engine/inputs/faults/faults.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/ha.test.ts',
+  'src/engine/testing/large-cluster.test.ts',
   'src/ui/features/examples/examples.test.ts',
   'src/ui/features/lesson/evidence.test.ts',
   'src/ui/features/lesson/of-run.test.ts',

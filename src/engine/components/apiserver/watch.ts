@@ -101,7 +101,7 @@ export function openWatch(
   else {
     const changes = changesAfter(state, prefix, Number(version));
     if (changes === undefined) return [send(from, tooOld(state, prefix, version, request.requestId))];
-    events = changes.flatMap((row) => eventFor(filter, row, new Map()) ?? []);
+    events = changes.flatMap((row) => eventFor(filter, row, {}) ?? []);
   }
   if (resource.custom?.conversionWebhook && fullApi.openWatch)
     return [...fullApi.openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known), ...closing];
@@ -151,7 +151,7 @@ export function fanOut(state: ApiServerState, prefix: string, row: Change, now: 
   const { watchers } = state;
   const effects: Effect[] = [];
   // Watches that see the same event share it.
-  const events: Events = new Map();
+  const events: Events = {};
   const tell = (topic: string): void => {
     for (const key of watchers.keysBy('topic', topic)) {
       const watcher = watchers.get(key) as Watcher;
@@ -176,7 +176,7 @@ export function fanOut(state: ApiServerState, prefix: string, row: Change, now: 
   return effects;
 }
 
-type Events = Map<WatchEvent['type'], readonly WatchEvent[]>;
+type Events = Partial<Record<WatchEvent['type'], readonly WatchEvent[]>>;
 
 /** What a change is to a watch: objects that begin or cease to match are ADDED or DELETED to it. */
 export function eventFor(filter: WatchFilter, row: Change, events: Events): readonly WatchEvent[] | undefined {
@@ -189,12 +189,12 @@ export function eventFor(filter: WatchFilter, row: Change, events: Events): read
   }
   if (!before && !after) return undefined;
   const type = !after ? 'DELETED' : before ? 'MODIFIED' : 'ADDED';
-  let event = events.get(type);
+  let event = events[type];
   if (event === undefined) {
     // One that ceases to match is shown as it was, with the revision of the change.
     const shown = type === 'DELETED' && !deleted ? asBefore(old as KubernetesObject, row.revision) : object;
     event = [{ type, object: shown }];
-    events.set(type, event);
+    events[type] = event;
   }
   return event;
 }

@@ -24,6 +24,7 @@ export class Context implements ControllerContext {
   private readonly own: ControllerState;
   private readonly env: Env;
   private readonly effects: Effect[];
+  private readonly withWork: Controller[];
   private readonly cause: Queued;
 
   constructor(
@@ -32,6 +33,7 @@ export class Context implements ControllerContext {
     own: ControllerState,
     env: Env,
     effects: Effect[],
+    withWork: Controller[],
     cause: Queued = { cause: env.messageId, periodic: env.periodic },
   ) {
     this.now = env.now;
@@ -41,6 +43,7 @@ export class Context implements ControllerContext {
     this.own = own;
     this.env = env;
     this.effects = effects;
+    this.withWork = withWork;
     this.cause = cause;
   }
 
@@ -62,6 +65,7 @@ export class Context implements ControllerContext {
 
   enqueue(key: string): void {
     add(this.own.queue, key, this.cause);
+    if (!this.withWork.includes(this.controller)) this.withWork.push(this.controller);
   }
 
   enqueueAfter(key: string, afterMs: number, options?: { periodic?: boolean }): void {

@@ -66,6 +66,8 @@ class Turn {
   private readonly state: ControllerManager;
   private readonly env: Env;
   private waking: Set<Controller> | undefined;
+  /** Those that may have got a key or a free worker. All others have taken what they could in an earlier turn. */
+  private readonly withWork: Controller[] = [];
 
   constructor(registry: ControllerRegistry, state: ControllerManager, env: Env, effects: Effect[]) {
     this.registry = registry;
@@ -88,6 +90,7 @@ class Turn {
     const controller = this.registry.named(name);
     const own = state.controllers[name];
     if (!controller || !own) return;
+    this.withWork.push(controller);
     if (kind === 'workqueue') add(own.queue, rest.join('/'), { cause: message.id, periodic: message.periodic });
     else controller.timer?.(own.own, rest.join('/'), this.context(controller, own));
     this.pump();
@@ -95,6 +98,7 @@ class Turn {
 
   run(): void {
     this.state.running = true;
+    this.withWork.push(...this.registry.controllers);
     for (const controller of this.registry.controllers) {
       const own = this.state.controllers[controller.name];
       if (own) controller.start?.(own.own, this.context(controller, own));
@@ -153,14 +157,15 @@ class Turn {
     if (answer.isCloud) own.queue.processing.set(tag.key, { cause: answer.cause, periodic: answer.periodic });
     if (round.waiting > 1) return;
     own.rounds.delete(tag.key);
+    this.withWork.push(controller);
     this.finishRound(controller, own, tag.key, { ...round, answers });
   }
 
   /** Lets every controller with free workers take keys from its queue. */
   pump(): void {
-    if (!this.state.running) return;
+    if (!this.state.running || this.withWork.length === 0) return;
     for (const controller of this.registry.controllers) {
-      const own = this.state.controllers[controller.name];
+      const own = this.withWork.includes(controller) && this.state.controllers[controller.name];
       if (!own) continue;
       while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {
         const next = take(own.queue);
@@ -219,7 +224,7 @@ class Turn {
   }
 
   private context(controller: Controller, own: ControllerState, cause?: Queued): Context {
-    return new Context(this.state, controller, own, this.env, this.effects, cause);
+    return new Context(this.state, controller, own, this.env, this.effects, this.withWork, cause);
   }
 }
 

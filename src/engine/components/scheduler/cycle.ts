@@ -211,6 +211,9 @@ function slotsNamed(cache: SchedulerCache, nodeNames: ReadonlySet<string>): Int3
   return Int32Array.from(slots);
 }
 
+/** Room for the scores of one cycle. Typed arrays of this size live outside the heap, and are slow to make. */
+let scratch = new Float64Array(0);
+
 /** The index of the chosen node among the feasible ones; fills `columns` when it is given. */
 function select(
   cycle: Cycle,
@@ -221,8 +224,9 @@ function select(
   settleTie: SettleTie | undefined,
 ): number {
   const { count, slots } = feasible;
-  const totals = new Float64Array(count);
-  const column = new Float64Array(count);
+  if (scratch.length < 2 * count) scratch = new Float64Array(2 * count);
+  const totals = scratch.fill(0, 0, 2 * count).subarray(0, count);
+  const column = scratch.subarray(count, 2 * count);
   for (const { plugin, weight } of scores) {
     if (plugin.preScore && preScores.has(plugin.name) && !plugin.preScore(cycle, feasible)) continue;
     const weighed = verdicts.weights.get(plugin.name);

@@ -13,7 +13,9 @@ export class NodeVerdicts {
   /** Raw scores by slot, one column per weighing plugin. */
   readonly weights = new Map<string, number[]>();
   private readonly generations: number[] = [];
-  private readonly placement: Placement;
+  private placement: Placement;
+  /** The slots that have a verdict. */
+  private readonly judged: number[] = [];
   private readonly checks: readonly Plugin[];
   private readonly weighers: readonly Plugin[];
 
@@ -30,6 +32,12 @@ export class NodeVerdicts {
     return this.statuses[slot];
   }
 
+  /** Forgets all verdicts, and is about another placement from now on. */
+  reset(placement: Placement): void {
+    this.placement = placement;
+    for (const slot of this.judged.splice(0)) this.generations[slot] = -1;
+  }
+
   private judge(cache: SchedulerCache, slot: number): void {
     const node = cache.nodes[slot]!;
     while (this.generations.length <= slot) {
@@ -37,6 +45,7 @@ export class NodeVerdicts {
       this.statuses.push(undefined);
       for (const column of this.weights.values()) column.push(0);
     }
+    if (this.generations[slot] === -1) this.judged.push(slot);
     this.generations[slot] = cache.generation[slot]!;
     this.statuses[slot] = undefined;
     for (const plugin of this.checks) {
@@ -55,6 +64,8 @@ export class PlacementVerdicts {
   readonly leading: readonly Plugin[];
   private readonly weighers: readonly Plugin[];
   private readonly byPlacement = new Map<string, NodeVerdicts>();
+  /** It is used again and again, because its columns are as long as the cluster. */
+  private transient: NodeVerdicts | undefined;
 
   constructor(filters: readonly Plugin[], scores: readonly Plugin[]) {
     const first = filters.findIndex(({ check, name }) => check === undefined && name !== 'NodeName');
@@ -66,14 +77,16 @@ export class PlacementVerdicts {
     let verdicts = this.byPlacement.get(placement.key);
     if (verdicts === undefined) {
       if (this.byPlacement.size >= PLACEMENTS_MAX) this.byPlacement.delete(this.byPlacement.keys().next().value!);
-      verdicts = this.passing(placement);
+      verdicts = new NodeVerdicts(placement, this.leading, this.weighers);
       this.byPlacement.set(placement.key, verdicts);
     }
     return verdicts;
   }
 
-  /** Verdicts that are not kept: for a pod that may go to a few named nodes only. */
+  /** Verdicts that hold until the next call: for a pod that may go to a few named nodes only, as a DaemonSet's does. */
   passing(placement: Placement): NodeVerdicts {
-    return new NodeVerdicts(placement, this.leading, this.weighers);
+    this.transient ??= new NodeVerdicts(placement, this.leading, this.weighers);
+    this.transient.reset(placement);
+    return this.transient;
   }
 }

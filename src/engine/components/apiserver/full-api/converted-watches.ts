@@ -78,8 +78,7 @@ export function deliverConverted(
     one.apiVersion === kind.apiVersion ? one : (converted[next++] as KubernetesObject);
   const events: WatchEvent[] = changes.flatMap(
     (row) =>
-      eventFor(watcher.filter, { ...row, object: served(row.object), old: row.old && served(row.old) }, new Map()) ??
-      [],
+      eventFor(watcher.filter, { ...row, object: served(row.object), old: row.old && served(row.old) }, {}) ?? [],
   );
   if (endsInitialAt !== undefined && !watcher.table) events.push(initialBookmark(kind, endsInitialAt));
   return [

@@ -51,6 +51,8 @@ interface Round {
   readonly homeless: Map<string, { family: AddressType; ports: readonly EndpointPort[]; endpoints: Endpoint[] }>;
   /** The endpoints that it has made. All others stay where they were. */
   readonly made: Set<Endpoint>;
+  /** Unless ports are named, all pods have the very same ones. */
+  lastGroup?: { readonly family: AddressType; readonly ports: readonly EndpointPort[]; readonly group: string };
   trigger: string;
   unplaced: boolean;
 }
@@ -127,7 +129,9 @@ function lookAt(
     // What was skipped has to be looked at again.
     if (node === undefined) state.dirty.set(`${round.service} ${podKey}`, { service: round.service, pod: podKey });
     ports = portsFor(pod);
-    group = groupOf(family, ports);
+    if (round.lastGroup?.ports !== ports || round.lastGroup.family !== family)
+      round.lastGroup = { family, ports, group: groupOf(family, ports) };
+    group = round.lastGroup.group;
   }
   const listed = member?.slice === undefined ? undefined : state.slices.get(member.slice);
   let slice = member?.slice;
