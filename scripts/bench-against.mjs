@@ -12,6 +12,10 @@ import { build } from 'vite';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const ROW_SCRIPT = 'scripts/bench-row.ts';
 const DEFAULT_ROWS = ['create', 'idle-ha', '10x1000x1', '200x4000x10', '1000x20000x20'];
+/** The largest cluster has to fit into 4 GB with all that Node needs besides its heap. An old commit may need more. */
+const CURRENT_HEAP_MB = 3_500;
+const OLD_HEAP_MB = 8_192;
+const heapOf = (megabytes) => `--max-old-space-size=${megabytes}`;
 const isRow = (row) => /^(create|idle|idle-ha|[1-9]\d*x[1-9]\d*x[1-9]\d*)$/.test(row);
 
 const { against, profile, rows } = readArguments();
@@ -21,8 +25,8 @@ try {
   const current = await bundle(root, profile ?? join(folder, 'current'));
   for (const row of rows) {
     const flags = profile ? ['--cpu-prof', `--cpu-prof-dir=${profile}`, `--cpu-prof-name=${row}.cpuprofile`] : [];
-    const now = measure(current, row, flags);
-    const before = old && measure(old, row, []);
+    const now = measure(current, row, [heapOf(CURRENT_HEAP_MB), ...flags]);
+    const before = old && measure(old, row, [heapOf(OLD_HEAP_MB)]);
     const timesFaster = before && now && rounded(before.seconds / now.seconds);
     console.log(JSON.stringify({ row, timesFaster, ...now, ...(before && { [against]: before }) }));
   }
@@ -80,7 +84,7 @@ async function bundle(tree, outDir) {
 
 /** CPU seconds with the collector's and the compiler's threads, delivered messages, and the peak of resident memory. */
 function measure(program, row, flags) {
-  const { status, stdout } = spawnSync(process.execPath, ['--max-old-space-size=8192', ...flags, program, row], {
+  const { status, stdout } = spawnSync(process.execPath, [...flags, program, row], {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
