@@ -46,7 +46,11 @@ export class ClusterClock extends ClusterQueries {
 
   constructor(kernel: Kernel, _layout: MachineLayout, inputs: InputState) {
     super(kernel, inputs);
-    this.calls = new Calls(kernel, (mark) => this.mark(mark));
+    this.calls = new Calls(
+      kernel,
+      (mark) => this.mark(mark),
+      (input) => this.recovery?.take(input) ?? input(),
+    );
     this.faultScheduler = new FaultScheduler(kernel, inputs, {
       mark: (mark) => this.mark(mark),
       tell: (fact, messageId) => this.tell(fact, messageId),

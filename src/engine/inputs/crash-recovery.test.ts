@@ -57,6 +57,28 @@ test('a component that fails is started again, and does its work', () => {
   expect(phaseOf(cluster, 'web')).toBe('Running');
 });
 
+test('the requests of real clients are repeated in a replay, and need no moment of their own', () => {
+  const { cluster, crashes } = mortal();
+  const statuses: number[] = [];
+  const create = (name: string): void => {
+    const request = { method: 'POST', path: '/api/v1/namespaces/default/pods', body: pod(name) };
+    cluster.calls.open(request, (piece) => piece.is === 'answer' && statuses.push(piece.response.status));
+  };
+  breakStep('scheduler', (message) => crashes.length === 0 && tellsOf('c', message));
+  cluster.advance(1);
+  const moments = vi.spyOn(cluster, 'moment');
+  for (const name of ['a', 'b']) {
+    create(name);
+    cluster.advance(137);
+  }
+  expect(moments).not.toHaveBeenCalled();
+  create('c');
+  cluster.advance(60_000);
+  expect(crashes).toMatchObject([{ address: 'scheduler@kind-control-plane' }]);
+  expect(statuses).toEqual([201, 201, 201]);
+  expect(['a', 'b', 'c'].map((name) => phaseOf(cluster, name))).toEqual(['Running', 'Running', 'Running']);
+});
+
 test('what was on its disk is as before the message at which it failed', () => {
   const { cluster, crashes } = mortal();
   apply(cluster, pod('old'));

@@ -37,6 +37,8 @@ export class CrashRecovery {
   private kept: { readonly moment: Moment; readonly delivered: number } | undefined;
   /** If the kernel's next id differs from this, an act has happened since, and the kept moment cannot be replayed. */
   private nextMessageId = -1;
+  /** What has come from outside since the kept moment, and is done again in a replay. */
+  private repeats: { readonly at: number; readonly after: number; readonly input: () => unknown }[] = [];
 
   constructor(cluster: Rewindable, tell: (crash: Crash) => void) {
     this.cluster = cluster;
@@ -48,6 +50,17 @@ export class CrashRecovery {
     const { kernel } = this.cluster;
     this.kept = { moment, delivered: kernel.delivered };
     this.nextMessageId = kernel.nextMessageId;
+    this.repeats = [];
+  }
+
+  /** Takes an input that can be repeated. The kept moment stays of use: a new one for each request costs too much. */
+  take<T>(input: () => T): T {
+    const { kernel } = this.cluster;
+    if (kernel.nextMessageId !== this.nextMessageId || kernel.current !== 0) return input();
+    this.repeats.push({ at: kernel.now, after: kernel.delivered, input });
+    const result = input();
+    this.nextMessageId = kernel.nextMessageId;
+    return result;
   }
 
   /** Like `EventLoop.advanceTo`, but it recovers from a component's error. */
@@ -86,6 +99,11 @@ export class CrashRecovery {
     const { kernel, loop } = this.cluster;
     const { id, dueAt, to } = message;
     this.cluster.replay(from, () => {
+      for (const { at, after, input } of this.repeats) {
+        if (kernel.delivered < after) loop.advanceTo(at, () => kernel.delivered >= after);
+        loop.arrive(at);
+        input();
+      }
       kernel.fatal = id;
       loop.advanceTo(dueAt, (again) => again.id === id);
     });

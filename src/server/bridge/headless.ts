@@ -33,9 +33,20 @@ export function createClusterToday(options: Parameters<typeof createCluster>[0])
   return cluster;
 }
 
+/** Node accepts one connection in each turn of its event loop, so a busy cluster leaves several turns to its clients. */
+const TURNS = 8;
+
+function afterTurns(turns: number, call: () => void): void {
+  if (turns === 0) call();
+  else setImmediate(afterTurns, turns - 1, call);
+}
+
 /** Runs a cluster behind the API without a page, so many times as fast as real time; what comes back stops it. */
 export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed: number): () => void {
-  const clock: Clock = { now: () => performance.now(), after: (ms, call) => void setTimeout(call, ms).unref() };
+  const clock: Clock = {
+    now: () => performance.now(),
+    after: (ms, call) => void setTimeout(afterTurns, ms, TURNS, call).unref(),
+  };
   const calls = new Map<number, number>();
   const waiting = new Set<number>();
   let isStopped = false;
@@ -59,7 +70,7 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
   };
   board.plug((visit: BridgeRequest): void => {
     const { id } = visit;
-    ticker.catchUp(BUDGET_MS * 2);
+    if (behindMs <= BUSY_MS) ticker.catchUp(BUDGET_MS * 2);
     ticker.wake(BUSY_MS);
     const call = calls.get(id);
     if (visit.do === 'open') {

@@ -43,7 +43,7 @@ export class Switchboard {
     this.listeners.set(id, (piece) => queueMicrotask(() => hear(piece)));
     const giveUp = (): void => {
       send({ do: 'close', id });
-      this.fail(id, new Refusal(504, 'the page does not answer: its tab may be asleep'));
+      this.fail(id, new Refusal(504, 'the cluster does not answer: if it runs in a page, its tab may be asleep'));
     };
     if (refusal === undefined) this.waiting.set(id, setTimeout(giveUp, SILENCE_MS).unref());
     else this.fail(id, refusal);

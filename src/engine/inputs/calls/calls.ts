@@ -35,9 +35,12 @@ interface Listener {
 export class Calls {
   private readonly kernel: Kernel;
   private readonly mark: (mark: Mark) => void;
+  private readonly take: (input: () => number) => number;
   private readonly listeners = new Map<number, Listener>();
 
-  constructor(kernel: Kernel, mark: (mark: Mark) => void) {
+  /** `take` runs each input, and may run it again in a replay. */
+  constructor(kernel: Kernel, mark: (mark: Mark) => void, take: (input: () => number) => number) {
+    this.take = take;
     this.kernel = kernel;
     this.mark = mark;
   }
@@ -135,7 +138,7 @@ export class Calls {
   }
 
   private relay(relay: RelayCommand['relay'], text: string): number {
-    return this.kernel.submit(KUBECTL, { type: 'raw', relay, text }).id;
+    return this.take(() => this.kernel.submit(KUBECTL, { type: 'raw', relay, text }).id);
   }
 }
 

@@ -137,14 +137,14 @@ describe("the API server's proxy", () => {
 });
 
 it("a Service reaches a pod on the host's network that declares its port", () => {
-  const containers = [{ name: 'main', image: IMAGE, args: ['netexec'], ports: [{ containerPort: 8080 }] }];
+  const containers = [{ name: 'main', image: IMAGE, args: ['serve-hostname'], ports: [{ containerPort: 9376 }] }];
   const spec = { hostNetwork: true, nodeName: 'kind-control-plane', containers };
   cluster.apply(
     JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'host', labels: { a: 'b' } }, spec }),
   );
   run('kubectl expose pod host');
   cluster.advance(20_000);
-  expect(inClient('curl -s host:8080/hostname')).toBe('kind-control-plane');
+  expect(inClient('curl -s host:9376')).toBe('kind-control-plane');
 });
 
 describe('ending', () => {
