@@ -1,5 +1,5 @@
 import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engine/cluster.ts';
-import type { Deployment } from '../model/api/generated/types.ts';
+import type { ContainerdState } from '../engine/components/runtime/state.ts';
 import type { SavedChoices } from '../model/choices.ts';
 import { workersOf } from '../model/sizes.ts';
 import type { History } from './history.ts';
@@ -12,7 +12,7 @@ kind: Service
 metadata: { name: web }
 spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
 `;
-/** Pods that are not ready after so long without any news will not become so. */
+/** When no further pod has started for so long, the cluster is shown as it is. */
 const PATIENCE_MS = 120_000;
 const LOOK_EVERY_MS = 1_000;
 
@@ -29,7 +29,8 @@ export class Making {
   private readonly historyOf: (cluster: SimulatedCluster) => History;
   private readonly boot: ReturnType<typeof bootCluster>;
   private history: History | undefined;
-  private ready = { pods: 0, since: 0 };
+  private running = { pods: 0, since: 0 };
+  private systemPods = 0;
 
   /** Throws an `OptionsError` for options that make no sense. */
   constructor(order: ClusterOrder, historyOf: (cluster: SimulatedCluster) => History) {
@@ -45,13 +46,14 @@ export class Making {
       const booted = this.boot(stop);
       if (typeof booted === 'number') return { of: 'nodes', all: workersOf(options), done: booted };
       this.history = this.historyOf(booted);
+      this.systemPods = runningPods(booted);
       if (pods > 0) this.history.input({ act: 'apply', text: exampleApps(pods), title: 'apps.yaml' }, () => {});
     }
     const { history } = this;
     const { cluster } = history;
     while (pods > 0 && !this.isDone(cluster, pods))
       if (!history.advanceTo((Math.floor(cluster.now / LOOK_EVERY_MS) + 1) * LOOK_EVERY_MS, stop))
-        return { of: 'pods', all: pods, done: this.ready.pods / pods };
+        return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods) };
     return history;
   }
 
@@ -59,11 +61,18 @@ export class Making {
   private isDone(cluster: SimulatedCluster, pods: number): boolean {
     const { now } = cluster;
     if (now % LOOK_EVERY_MS !== 0) return false;
-    const apps = cluster.list('Deployment', 'default') as Deployment[];
-    const ready = apps.reduce((sum, { status }) => sum + (status?.readyReplicas ?? 0), 0);
-    if (ready > this.ready.pods) this.ready = { pods: ready, since: now };
-    return (ready >= pods && cluster.settled) || now - this.ready.since >= PATIENCE_MS;
+    const running = runningPods(cluster) - this.systemPods;
+    if (running > this.running.pods) this.running = { pods: running, since: now };
+    return (running >= pods && cluster.settled) || now - this.running.since >= PATIENCE_MS;
   }
+}
+
+/** The runtimes are asked, because a ReplicaSet reports nothing for minutes while it creates thousands of pods. */
+function runningPods({ kernel }: SimulatedCluster): number {
+  let count = 0;
+  for (const name of kernel.machines.keys())
+    count += kernel.state<ContainerdState>(`containerd@${name}`)?.sandboxes.keysBy('ready', 'yes').size ?? 0;
+  return count;
 }
 
 function exampleApps(pods: number): string {

@@ -54,7 +54,9 @@ export function ViewSwitch(): ReactNode {
 
 export function OtherView({ className }: { readonly className?: string }): ReactNode {
   const session = useSession();
-  const other = useShown() === 'apps' ? 'machines' : 'apps';
+  const hasFleet = useHasFleet();
+  const isFleetOpen = useView(({ address }) => address === 'fleet');
+  const other = useShown() === 'apps' ? (hasFleet ? 'fleet' : 'machines') : hasFleet && isFleetOpen ? 'machines' : 'apps';
   return (
     <Button look="plain" className={className} onClick={() => openView(session, other)}>
       {TEXT.views[other]}
