@@ -11,9 +11,9 @@ export interface Start {
   readonly pods?: number | undefined;
 }
 
-/** How far a large cluster has been made: `done` goes from 0 to 1 for its nodes, and then again for its pods. */
+/** How far a large cluster has come, from 0 to 1: in starting its nodes, in starting its pods, or in going to another time. */
 export interface Progress {
-  readonly of: 'nodes' | 'pods';
+  readonly of: 'nodes' | 'pods' | 'time';
   readonly all: number;
   readonly done: number;
 }

@@ -104,7 +104,7 @@ export type EngineEvent =
   | { readonly type: 'scriptMissing' }
   | ({ readonly type: 'visited' } & BridgeResponse)
   | { readonly type: 'history'; readonly history: HistoryView }
-  /** Without `progress`, the cluster or the run has been cancelled. */
+  /** Without `progress`, the work has ended or was cancelled. */
   | { readonly type: 'making'; readonly progress?: Progress }
   /** How far a run is loaded (0 to 1), or what came of it. */
   | { readonly type: 'loading'; readonly done: number }

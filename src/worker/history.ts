@@ -24,6 +24,7 @@ const KEPT_EVERY_MESSAGES = 3_000;
 const WORK_PER_COST = 6;
 /** A cluster with more machines than this keeps its moments less often, because each is larger. */
 const MACHINES_PER_SHARE = 70;
+const MACHINES_PER_LIMIT = 350;
 /** Up to so much work, going to a moment counts as quick. */
 const QUICK_MS = 4 * KEPT_EVERY_MS;
 /** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
@@ -179,13 +180,33 @@ export class History {
 
   /** Shows another time of this branch, or of that one: the same cluster, built anew from the nearest kept moment. */
   seek(at: number, id = this.current.id): void {
+    this.seekInSteps(at, id)?.();
+  }
+
+  /**
+   * The same, a little at a time. Each call of the result replays until `stop` says true, and returns how much is done,
+   * from 0 to 1. Only the last call changes what is shown, and it returns undefined.
+   */
+  seekInSteps(at: number, id = this.current.id): ((stop?: () => boolean) => number | undefined) | undefined {
     const branch = this.branchOf(id);
-    if (branch === undefined) return;
+    if (branch === undefined) return undefined;
     if (!this.isPast) this.keep();
-    this.head = this.at(branch, at);
-    this.current = branch;
-    this.work = 0;
-    this.changes++;
+    const head = this.keptBefore(branch, at);
+    const [from, to] = [head.cluster.now, Math.min(at, branch.end.at)];
+    return (stop) => {
+      let isStopped = false;
+      const stops = (): boolean => {
+        isStopped = stop?.() === true;
+        return isStopped;
+      };
+      head.replayTo(branch, to, stops);
+      if (isStopped) return (head.cluster.now - from) / (to - from || 1);
+      this.head = head;
+      this.current = branch;
+      this.work = 0;
+      this.changes++;
+      return undefined;
+    };
   }
 
   /** A cluster at a time of any branch, apart from what is shown. */
@@ -223,11 +244,15 @@ export class History {
   }
 
   private at(branch: Branch, at: number): Playhead {
-    const isEarlier = (kept: Kept): boolean => kept.at <= at && !isBefore(branch.end, kept);
-    const from = branch.kept.findLast(isEarlier) ?? (branch.kept[0] as Kept);
-    const head = new Playhead(this.secured(continueFrom(from.moment)), from.entered, from.pending);
+    const head = this.keptBefore(branch, at);
     head.replayTo(branch, Math.min(at, branch.end.at));
     return head;
+  }
+
+  private keptBefore(branch: Branch, at: number): Playhead {
+    const isEarlier = (kept: Kept): boolean => kept.at <= at && !isBefore(branch.end, kept);
+    const from = branch.kept.findLast(isEarlier) ?? (branch.kept[0] as Kept);
+    return new Playhead(this.secured(continueFrom(from.moment)), from.entered, from.pending);
   }
 
   private markEnd(): void {
@@ -316,11 +341,16 @@ export class History {
       current: this.current.id,
       keptFrom: this.quickFrom(),
       bytes: this.bytes(),
-      limit: HISTORY_BYTES,
+      limit: this.limit,
     };
   }
 
   // --- kept moments ----------------------------------------------------------------------------------------------
+
+  /** One moment of the largest cluster takes half of what a small one has for all. */
+  private get limit(): number {
+    return HISTORY_BYTES * Math.ceil(this.cluster.kernel.machines.size / MACHINES_PER_LIMIT);
+  }
 
   private last({ kept }: Branch): Kept {
     return kept[kept.length - 1] as Kept;
@@ -348,7 +378,7 @@ export class History {
     kept.push({ at, after, moment, entered, pending, work: (before?.work ?? 0) + this.work, bytes });
     this.work = 0;
     this.cost = (3 * this.cost + this.now() - from) / 4;
-    while (this.bytes() > HISTORY_BYTES && this.thinOut());
+    while (this.bytes() > this.limit && this.thinOut());
     this.changes++;
   }
 

@@ -6,6 +6,7 @@ import { BridgeClients } from './bridge-clients.ts';
 import { Follower } from './follower.ts';
 import { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
+import { LongTasks } from './long-tasks.ts';
 import { type ClusterOrder, Making } from './making.ts';
 import { PageObjects } from './page-objects.ts';
 import { Player, TICK_MS } from './player.ts';
@@ -26,10 +27,6 @@ const CHECK_EVERY = 64;
 
 /** Any other message comes from the user, and ends the following of another page. */
 const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set(['follow', 'query', 'visible', 'inspect']);
-/** While a cluster is made, any other message waits for it. */
-const WHILE_MAKING: ReadonlySet<ToWorker['type']> = new Set(['create', 'load', 'cancel', 'visible']);
-/** Real time between two reports of progress. */
-const PROGRESS_MS = 200;
 
 type Post = (message: FromWorker) => void;
 
@@ -72,6 +69,7 @@ export class Host {
     this.post = send;
     this.clock = clock;
     this.outlives = outlives;
+    this.longTasks = new LongTasks(clock, send, (message) => this.receive(message));
     this.bridgeClients = new BridgeClients({
       clock,
       player: this.player,
@@ -92,7 +90,7 @@ export class Host {
   }
 
   private handle(message: ToWorker): void {
-    if (this.making !== undefined && !WHILE_MAKING.has(message.type)) return void this.waiting.push(message);
+    if (this.longTasks.holds(message)) return;
     if (!WHILE_LED.has(message.type)) this.follower = undefined;
     switch (message.type) {
       case 'create':
@@ -142,7 +140,8 @@ export class Host {
         this.visible = message.visible;
         break;
       case 'seek':
-        this.seek(message.at, message.branch);
+        if (this.pageObjects === undefined) this.seek(message.at, message.branch);
+        else this.seekSlowly(message.at, message.branch);
         break;
       case 'renameBranch':
         this.history?.rename(message.branch, message.name);
@@ -201,31 +200,16 @@ export class Host {
     const { options, choices, pods } = order;
     this.loading = undefined;
     if (workersOf(options) > MOST_WORKERS) throw new RangeError(`the page holds at most ${MOST_WORKERS} workers`);
-    if (isLarge(options) || pods) this.making = { job: new Making(order, (cluster) => this.historyOf(cluster)), done };
-    else this.endMaking(() => done(this.historyOf(this.spare.take(options, choices))));
+    if (isLarge(options) || pods) this.longTasks.start(new Making(order, (cluster) => this.historyOf(cluster), done));
+    else this.longTasks.end(() => done(this.historyOf(this.spare.take(options, choices))));
   }
 
-  private makeOn(making: NonNullable<Host['making']>): void {
-    const made = making.job.goOn(this.budget());
-    if (made instanceof History) this.endMaking(() => making.done(made));
-    else if (this.clock.now() - this.progressAt >= PROGRESS_MS) {
-      this.progressAt = this.clock.now();
-      this.post({ type: 'making', progress: made });
-    }
-  }
-
-  private endMaking(last: () => void): void {
-    this.making = undefined;
-    last();
-    for (const message of this.waiting.splice(0)) this.receive(message);
-  }
-
-  /** The cluster from before goes on. If there was none, the default one takes the place. */
+  /** What was shown before goes on. If there was nothing, the default cluster takes the place. */
   private cancel(): void {
-    if (this.making === undefined && this.loading === undefined) return;
+    if (!this.longTasks.isBusy && this.loading === undefined) return;
     this.loading = undefined;
     this.post({ type: 'making' });
-    this.endMaking(() => this.history ?? this.begin(this.historyOf(createCluster({ seed: 1 }))));
+    this.longTasks.end(() => (this.history ? this.show() : this.begin(this.historyOf(createCluster({ seed: 1 })))));
   }
 
   /** Shows another run in the place of this one. */
@@ -263,7 +247,7 @@ export class Host {
   // --- time ------------------------------------------------------------------------------------------------------
 
   private get moving(): boolean {
-    if (this.making !== undefined || this.loading !== undefined || this.comparison?.isBehind) return true;
+    if (this.longTasks.isBusy || this.loading !== undefined || this.comparison?.isBehind) return true;
     return this.history !== undefined && this.visible && (this.follower?.isBusy || this.player.isGoing(this.history));
   }
 
@@ -273,7 +257,8 @@ export class Host {
     this.lastTick = this.clock.now();
     const isAlone = this.loading === undefined && this.comparison === undefined && this.follower === undefined;
     const restMs = isAlone && this.history !== undefined ? this.player.tickMs(this.history) : TICK_MS;
-    this.clock.after(this.making !== undefined || this.loading !== undefined ? 0 : restMs, () => this.tick());
+    const hasNoRest = this.longTasks.isBusy || this.loading !== undefined || (this.pageObjects && this.isBehind);
+    this.clock.after(hasNoRest ? 0 : restMs, () => this.tick());
   }
 
   private tick(): void {
@@ -281,7 +266,7 @@ export class Host {
     if (!this.moving) return;
     const real = Math.min(this.clock.now() - this.lastTick, MAX_TICK_MS);
     this.work((stop) => {
-      if (this.making !== undefined) this.makeOn(this.making);
+      if (this.longTasks.isBusy) this.longTasks.goOn(stop);
       else if (this.loading !== undefined) this.loadOn();
       else if (this.comparison?.isBehind) this.comparison.follow(stop, this.player.playing);
       else (this.follower?.isBusy ? this.follower : this.player).advance(this.history as History, real, stop);
@@ -303,7 +288,12 @@ export class Host {
   private budget(): () => boolean {
     const deadline = this.clock.now() + BUDGET_MS;
     let count = 0;
-    return () => ++count % CHECK_EVERY === 0 && this.clock.now() > deadline;
+    this.isBehind = false;
+    return () => {
+      const isOver = ++count % CHECK_EVERY === 0 && this.clock.now() > deadline;
+      this.isBehind ||= isOver;
+      return isOver;
+    };
   }
 
   private step(component: string | undefined): void {
@@ -353,6 +343,17 @@ export class Host {
     if (history === undefined) return;
     history.seek(at, branch);
     this.show();
+  }
+
+  private seekSlowly(at: number, branch?: number): void {
+    const goOn = this.history?.seekInSteps(at, branch);
+    if (goOn === undefined) return;
+    this.longTasks.start({
+      goOn: (stop) => {
+        const done = goOn(stop);
+        return done === undefined ? () => this.show() : { of: 'time', all: 100, done };
+      },
+    });
   }
 
   /** Branches and kept moments, when there is something new to say of them. */
@@ -458,7 +459,7 @@ export class Host {
     this.post({ type: 'stopped', message: sentenceOf(error), run: runOf(this.history, this.options) });
     this.history?.close();
     this.history = undefined;
-    this.endMaking(() => {});
+    this.longTasks.end();
   }
 }
 

@@ -98,6 +98,13 @@ describe('a large cluster', () => {
     expect(page.frame.objects.filter(([key]) => key.startsWith('Pod/')).length).toBeLessThan(102);
   });
 
+  it('stays where it is when a jump in time is cancelled', () => {
+    const { now, epoch } = page.mirror;
+    page.send({ type: 'seek', at: 5_000 }, 0);
+    page.send({ type: 'cancel' });
+    expect([page.mirror.now, page.mirror.epoch]).toEqual([now, epoch + 1]);
+  });
+
   it('is saved as a run that replays exactly', () => {
     const other = new Page();
     other.send({ type: 'load', run: page.ask({ ask: 'run' }) as Run });
@@ -109,7 +116,7 @@ describe('a large cluster', () => {
     const { run, now } = page.mirror;
     page.send(create({ ...LARGE, workers: 300 }), 3);
     page.send({ type: 'cancel' });
-    expect(page.said.at(-1)).toEqual({ type: 'making' });
+    expect(page.said.findLast(({ type }) => type === 'making')).toEqual({ type: 'making' });
     page.pass(1_000);
     expect([page.mirror.run, page.mirror.now]).toEqual([run, now + 1_000]);
   });

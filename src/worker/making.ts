@@ -3,6 +3,7 @@ import type { ContainerdState } from '../engine/components/runtime/state.ts';
 import type { SavedChoices } from '../model/choices.ts';
 import { workersOf } from '../model/sizes.ts';
 import type { History } from './history.ts';
+import type { LongTask } from './long-tasks.ts';
 import type { Progress } from './protocol.ts';
 
 /** The example apps, and the share of the pods that each has. */
@@ -24,23 +25,28 @@ export interface ClusterOrder {
 }
 
 /** Makes a cluster a little at a time, so that the worker can report progress and hear that it is cancelled. */
-export class Making {
+export class Making implements LongTask {
   private readonly order: ClusterOrder;
   private readonly historyOf: (cluster: SimulatedCluster) => History;
+  private readonly done: (history: History) => void;
   private readonly boot: ReturnType<typeof bootCluster>;
   private history: History | undefined;
   private running = { pods: 0, since: 0 };
   private systemPods = 0;
 
   /** Throws an `OptionsError` for options that make no sense. */
-  constructor(order: ClusterOrder, historyOf: (cluster: SimulatedCluster) => History) {
+  constructor(
+    order: ClusterOrder,
+    historyOf: (cluster: SimulatedCluster) => History,
+    done: (history: History) => void,
+  ) {
+    this.done = done;
     this.order = order;
     this.historyOf = historyOf;
     this.boot = bootCluster(order.options, order.choices);
   }
 
-  /** Goes on until `stop` says true. Returns how far it has come, or the history of the finished cluster. */
-  goOn(stop: () => boolean): Progress | History {
+  goOn(stop: () => boolean): Progress | (() => void) {
     const { options, pods = 0 } = this.order;
     if (this.history === undefined) {
       const booted = this.boot(stop);
@@ -54,7 +60,7 @@ export class Making {
     while (pods > 0 && !this.isDone(cluster, pods))
       if (!history.advanceTo((Math.floor(cluster.now / LOOK_EVERY_MS) + 1) * LOOK_EVERY_MS, stop))
         return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods) };
-    return history;
+    return () => this.done(history);
   }
 
   /** It is decided only at whole seconds, so that the same order always gives the same run. */

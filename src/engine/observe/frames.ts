@@ -42,6 +42,7 @@ const OUTAGES: ReadonlySet<string> = new Set(['connectionRefused', 'connectionLo
 const MAX_SAID = 500;
 
 const MOST_DETAILED = 6;
+const AGENTS_EVERY = 12;
 /** A brief frame has a sample of its messages and captions: nobody can follow more. */
 const BRIEF_MESSAGES = 24;
 const BRIEF_CAPTIONS = 4;
@@ -75,6 +76,8 @@ export class FrameBuilder {
   private readonly inspected: Inspected | undefined;
   private readonly machines = new MachineViews();
   private wereDetailed = NONE;
+  private lateAgents = new Set<string>();
+  private briefFrames = 0;
 
   constructor(kernel: Kernel, store: () => Store | undefined, inspected?: Inspected) {
     this.inspected = inspected;
@@ -154,6 +157,7 @@ export class FrameBuilder {
     const full =
       this.revision < (store?.compactRevision ?? 0) || this.isBehind(this.revision) || this.isBrief !== wasBrief;
     const hasChangesOnly = !full && this.inspected !== undefined;
+    if (full) this.wereDetailed = NONE;
     const detailed = this.detailed(faults);
     const componentsOn = [...this.wereDetailed].filter((name) => !detailed.has(name));
     const objects = full ? this.allObjects() : this.changedObjects();
@@ -231,11 +235,11 @@ export class FrameBuilder {
     return this.inspected !== undefined && this.machines.workers > MOST_CARDS;
   }
 
-  /** The workers whose agents a brief frame reports: those that the reader looks at, and some that a fault names. */
+  /** The nodes whose agents a brief frame reports: those that the reader looks at, and some that a fault names. */
   private detailed(faults: Frame['faults']): ReadonlySet<string> {
     if (!this.isBrief) return NONE;
     const broken = faults.flatMap(({ fault }) => fault.target ?? []).map(hostOf);
-    const names = [...(this.inspected?.() ?? []), ...broken].filter((name) => this.machines.isWorker(name));
+    const names = [...(this.inspected?.() ?? []), ...broken].filter((name) => this.machines.isNode(name));
     return new Set(names.slice(0, MOST_DETAILED));
   }
 
@@ -248,10 +252,22 @@ export class FrameBuilder {
       const { ran } = this.kernel.machine(host);
       for (const agent of NODE_AGENTS) if (ran.has(agent)) addresses.add(`${agent}@${host}`);
     }
-    const isLeftOut = (address: string): boolean =>
-      isNodeAgent(address) && this.machines.isWorker(hostOf(address)) && !detailed.has(hostOf(address));
-    const reported = this.isBrief ? [...addresses].filter((address) => !isLeftOut(address)) : [...addresses];
+    const reported = this.isBrief ? this.briefly(addresses, detailed) : [...addresses];
     return reported.flatMap((address) => componentView(this.kernel, address) ?? []);
+  }
+
+  /** The agents of the detailed nodes are reported only now and then while time moves: their rules may be huge. */
+  private briefly(addresses: ReadonlySet<string>, detailed: ReadonlySet<string>): string[] {
+    const others: string[] = [];
+    for (const address of addresses) {
+      if (!isNodeAgent(address) || !this.machines.isNode(hostOf(address))) others.push(address);
+      else this.lateAgents.add(address);
+    }
+    const isNew = [...detailed].some((host) => !this.wereDetailed.has(host));
+    const isTime = isNew || this.kernel.now === this.takenAt || ++this.briefFrames % AGENTS_EVERY === 0;
+    const agents = [...this.lateAgents].filter((address) => detailed.has(hostOf(address)));
+    this.lateAgents = new Set(isTime ? [] : agents);
+    return isTime ? [...others, ...agents] : others;
   }
 
   /** Every process that shows something of itself, and where one has run and is down: that is a part of the cluster too. */

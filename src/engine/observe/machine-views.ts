@@ -14,8 +14,9 @@ export class MachineViews {
     return [...this.known.values()].map(({ view }) => view);
   }
 
-  isWorker(name: string): boolean {
-    return this.known.get(name)?.view.role === 'worker';
+  isNode(name: string): boolean {
+    const role = this.known.get(name)?.view.role;
+    return role === 'worker' || role === 'control-plane';
   }
 
   /** Looks again, and says what is different. */

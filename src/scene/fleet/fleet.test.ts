@@ -57,7 +57,9 @@ describe('a cluster of 54 workers in three zones', () => {
     ) as [Scene, Scene];
     expect(looksOf(after).filter((look, i) => look !== looksOf(before)[i])).toHaveLength(2);
     expect(boxOf(after, 'lens/inside')[0]?.action).toEqual({ do: 'open', view: 'node/kind-worker9' });
-    const pods = after.boxes.filter(({ id }) => id.startsWith('Pod/')).map(({ id }) => id);
+    const pods = after.boxes.flatMap(({ selects }) =>
+      selects?.type === 'object' && selects.key.startsWith('Pod/') ? selects.key : [],
+    );
     expect(pods.sort()).toEqual(state.podsOnNode('kind-worker9'));
   });
 

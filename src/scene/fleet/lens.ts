@@ -112,6 +112,10 @@ function podBoxes(context: Context, pods: readonly Pod[], room: Rect, node: stri
     );
     const { name } = one.metadata;
     const short = code(name.length > 6 ? `…${name.slice(-5)}` : name, { size: SMALL, colour: SOFT });
-    return podBox(context, one, area, row(1, area.width, 9, [pod(context.apps.styleOf(one), 14), short], [], 3));
+    // The boxes stay when the lens moves to another node, which is much less work for the stage than new ones.
+    return {
+      ...podBox(context, one, area, row(1, area.width, 9, [pod(context.apps.styleOf(one), 14), short], [], 3)),
+      id: `lens/pod/${i}`,
+    };
   });
 }

@@ -144,8 +144,16 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
     ],
     [width, height],
   );
+  const hasTiles = scene.boxes.some(({ tiles }) => tiles);
   return (
-    <div role="application" aria-label={TEXT.diagram} className={styles.flow} data-view={address} {...events}>
+    <div
+      role="application"
+      aria-label={TEXT.diagram}
+      className={styles.flow}
+      data-view={address}
+      data-tiles={hasTiles || undefined}
+      {...events}
+    >
       <ReactFlow
         id={id}
         nodes={nodes}
@@ -179,9 +187,7 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
         attributionPosition="bottom-right"
       >
         <ViewportPortal>
-          <Boundary isFloating>
-            {scene.boxes.some(({ tiles }) => tiles) && <TileLayer scene={scene} camera={camera} />}
-          </Boundary>
+          <Boundary isFloating>{hasTiles && <TileLayer scene={scene} camera={camera} />}</Boundary>
           <TrailLayer scene={scene} />
           {!isDrawing && <LookInside scene={scene} />}
           {hasControls && !isDrawing && <Scissors scene={scene} />}

@@ -33,7 +33,9 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const storyFocus = useStoryFocus();
   const narrow = useView((state) => state.narrow);
   const [answers, setAnswers] = useState<Answers>();
-  const focus = useMemo(() => ({ ...storyFocus, answers }), [storyFocus, answers]);
+  // The pointer may cross a tile at every frame, so the lens follows it in later tasks too.
+  const lens = useLens();
+  const focus = useMemo(() => ({ ...storyFocus, answers, lens }), [storyFocus, answers, lens]);
   const draw = (): Drawn => ({
     scene: view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, isNarrowed: narrow !== undefined }, size),
     position: mirror.store.getState(),
@@ -45,7 +47,10 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
     try {
       const drawn = draw();
       // React would otherwise render it together with the next frame.
-      setTimeout(() => flushSync(() => setLater({ after: first, drawn })));
+      const show = (): void => void setTimeout(() => flushSync(() => setLater({ after: first, drawn })));
+      // In a large cluster each of the two takes much of a frame's time, so they get a frame each.
+      if (mirror.isCrowded) requestAnimationFrame(show);
+      else show();
     } catch (error) {
       // So that it reaches the stage's boundary.
       setLater(() => {
@@ -76,6 +81,8 @@ export function useFocus(hasControls: boolean): Focus {
   return useMemo(() => ({ ...readerFocus, ...storyFocus }), [readerFocus, storyFocus]);
 }
 
+const useLens = (): string | undefined => useStore(pointingStore(useSession()), (state) => state.lens);
+
 function useReaderFocus(hasControls: boolean): Focus {
   const session = useSession();
   const selection = useView((state) => state.selection);
@@ -83,10 +90,9 @@ function useReaderFocus(hasControls: boolean): Focus {
   const preview = useView((state) => state.preview);
   const { only, points, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
-  const lens = useStore(pointingStore(session), (state) => state.lens);
   return useMemo(
-    () => ({ selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls }),
-    [selection, choices, preview, only, points, commandsFrom, labels, lens, hasControls],
+    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls }),
+    [selection, choices, preview, only, points, commandsFrom, labels, hasControls],
   );
 }
 

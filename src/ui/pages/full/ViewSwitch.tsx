@@ -56,7 +56,8 @@ export function OtherView({ className }: { readonly className?: string }): React
   const session = useSession();
   const hasFleet = useHasFleet();
   const isFleetOpen = useView(({ address }) => address === 'fleet');
-  const other = useShown() === 'apps' ? (hasFleet ? 'fleet' : 'machines') : hasFleet && isFleetOpen ? 'machines' : 'apps';
+  const other =
+    useShown() === 'apps' ? (hasFleet ? 'fleet' : 'machines') : hasFleet && isFleetOpen ? 'machines' : 'apps';
   return (
     <Button look="plain" className={className} onClick={() => openView(session, other)}>
       {TEXT.views[other]}

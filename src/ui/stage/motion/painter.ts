@@ -68,7 +68,7 @@ export class Painter {
     const known = messages.findLastIndex(({ id }) => id === this.#lastHeard?.id);
     this.#lastHeard = messages.at(-1);
     const { rate, playing } = playback.getState();
-    if (story.getState().told !== undefined || !playing) return;
+    if (story.getState().told !== undefined || !playing || this.#isBlur) return;
     for (const message of messages.slice(Math.max(known + 1, messages.length - MOST_DOTS))) {
       const isUnseen = message.dueAt - message.sentAt < UNSEEN_MS * rate;
       if (isUnseen && !message.periodic)
@@ -130,6 +130,12 @@ export class Painter {
     return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length + beads.length > 0);
   }
 
+  /** With thousands of pods at real time or faster, every wire is busy all the time, and dots would only flicker. */
+  get #isBlur(): boolean {
+    const { mirror, playback } = this.#session;
+    return mirror.isCrowded && playback.getState().rate >= 1;
+  }
+
   #stroke(message: MessageView, how: Pick<Stroke, 'share' | 'opacity'>): Stroke[] {
     const path = this.#pathBetween(message.from, message.to);
     return path === undefined ? [] : [{ message, path, ...how }];
@@ -142,7 +148,7 @@ export class Painter {
     const own = prefersReducedMotion() ? [] : flyingAt(beat?.messages ?? [], now);
     const { showPeriodic } = preferences.getState();
     const others = mirror.inFlight.filter(
-      (one) => isEcho(one) || (told === undefined && (showPeriodic || !one.periodic)),
+      (one) => isEcho(one) || (told === undefined && !this.#isBlur && (showPeriodic || !one.periodic)),
     );
     return [...own, ...others].flatMap((message) =>
       this.#stroke(message, prefersReducedMotion() ? {} : { share: shareOf(message, now, mirror.faults) }),

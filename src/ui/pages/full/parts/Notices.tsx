@@ -163,7 +163,7 @@ function Making() {
   return (
     <Notice icon="info" acts={acts}>
       {/* A screen reader would read out every new count. */}
-      <span className="visually-hidden">{TEXT.making}</span>
+      <span className="visually-hidden">{of === 'time' ? TEXT.progress.time(all, 0) : TEXT.making}</span>
       <span aria-hidden="true">{words}</span>
     </Notice>
   );
