@@ -43,10 +43,10 @@ export class Host {
   private history: History | undefined;
   private comparison: SideBySide | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
-  private making: { readonly job: Making; done(history: History): void } | undefined;
+  private readonly longTasks: LongTasks;
+  /** Whether the last tick has used all its processor time. */
+  private isBehind = false;
   private readonly spare = new SpareCluster();
-  private readonly waiting: ToWorker[] = [];
-  private progressAt = Number.NEGATIVE_INFINITY;
   private inspected: readonly string[] = [];
   /** Only for a large cluster. */
   private pageObjects: PageObjects | undefined;

@@ -48,8 +48,8 @@ export function reportInspected({ view, mirror, source }: Session): void {
   let told = '';
   const report = (): void => {
     if (mirror.machineNames().length <= MOST_CARDS) return;
-    const { address, selection, contextMenu } = view.getState();
-    const addresses = [address, insideOf(selection), insideOf(contextMenu?.target ?? null)];
+    const { address, selection } = view.getState();
+    const addresses = [address, insideOf(selection)];
     const nodes = addresses.flatMap((one) => nodeOfView(one ?? '', mirror) ?? []);
     if (nodes.join() !== told) source.inspect?.(nodes);
     told = nodes.join();

@@ -20,7 +20,7 @@ function pod(name: string, nodeName?: string, owner?: string): KubernetesObject 
             ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: owner, controller: true }],
           }),
     },
-    spec: nodeName === undefined ? {} : { nodeName },
+    spec: { containers: [], ...(nodeName !== undefined && { nodeName }) },
   } as KubernetesObject;
 }
 

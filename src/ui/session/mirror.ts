@@ -1,4 +1,3 @@
-import { isNodeAgent } from '../../model/address.ts';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type {
@@ -17,6 +16,7 @@ import { type PodGrouping, PodGroups } from '../../model/pod-groups.ts';
 import type { BranchView, Place, RunRecord } from '../../worker/protocol.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { KeyIndex } from './key-index.ts';
+import { MirrorMachines } from './mirror-machines.ts';
 import { PodCounter } from './pod-counter.ts';
 import { type BranchRecord, NO_RECORD, Records, upTo } from './records.ts';
 import { Topics } from './topics.ts';
@@ -63,13 +63,10 @@ export class Mirror implements ClusterState {
   readonly #podsByNode = new KeyIndex();
   readonly #slicesByService = new KeyIndex();
   readonly #byController = new KeyIndex();
-  readonly #machines = new Map<string, MachineView>();
-  readonly #components = new Map<string, ComponentView>();
+  readonly #machines = new MirrorMachines(this.#topics);
   #podGroups = newPodGroups();
   readonly #podCounter = new PodCounter();
   #written = new Set<string>();
-  #machineNames: readonly string[] = [];
-  #addresses: readonly string[] = [];
 
   /** The small state, which a frame changes through a draft. The objects and the lists are too large for one. */
   readonly store = createImmerStore(NO_POSITION);
@@ -183,26 +180,25 @@ export class Mirror implements ClusterState {
   }
 
   machine(name: string): MachineView | undefined {
-    return this.#machines.get(name);
+    return this.#machines.machines.get(name);
   }
 
   machineNames(): readonly string[] {
-    return this.#machineNames;
+    return this.#machines.names;
   }
 
   component(address: string): ComponentView | undefined {
-    return this.#components.get(address);
+    return this.#machines.components.get(address);
   }
 
   /** Addresses of all components that were ever seen running. */
   addresses(): readonly string[] {
-    return this.#addresses;
+    return this.#machines.addresses;
   }
 
   /** A frame of an older epoch came from before a seek: dropped. */
   apply(frame: Frame, epoch = this.epoch, place = placeOf(frame), record?: RunRecord): void {
     if (epoch < this.epoch) return;
-    if (frame.full) this.#forgetMachines();
     if (frame.full && !frame.keepsObjects) this.#forgetObjects();
     this.#bound = [];
     for (const [key, object] of frame.objects) this.#put(key, object);
@@ -212,8 +208,7 @@ export class Mirror implements ClusterState {
       this.bound = this.#bound;
       this.#topics.changed('bound');
     }
-    this.#putComponents(frame.components);
-    this.#putMachines(frame);
+    this.#machines.apply(frame);
     if (place.run !== this.run) this.#podCounter.cut(-Infinity);
     else if (place.branch !== this.branch) this.#podCounter.cut(frame.full ? -Infinity : this.now);
     this.#podCounter.sample(frame.now);
@@ -260,13 +255,6 @@ export class Mirror implements ClusterState {
     this.#podsByNode.clear();
     this.#slicesByService.clear();
     this.#byController.clear();
-  }
-
-  #forgetMachines(): void {
-    this.#machines.clear();
-    this.#components.clear();
-    this.#machineNames = [];
-    this.#addresses = [];
   }
 
   /** Learns of branches: a new one has its parent's past. */
@@ -334,55 +322,6 @@ export class Mirror implements ClusterState {
     }
   }
 
-  /** A frame without `gone` repeats all machines: only those that differ are taken. */
-  #putMachines({ machines, gone }: Frame): void {
-    let isNew = false;
-    const changed = new Set<string>();
-    for (const machine of machines) {
-      const old = this.#machines.get(machine.name);
-      if (old !== undefined && sameMachine(old, machine)) continue;
-      isNew ||= old === undefined;
-      this.#machines.set(machine.name, machine);
-      changed.add(machine.name);
-    }
-    const listed = gone === undefined ? new Set(machines.map(({ name }) => name)) : undefined;
-    const removed = gone?.machines ?? this.#machineNames.filter((name) => !listed?.has(name));
-    for (const name of removed) if (this.#machines.delete(name)) changed.add(name);
-    for (const name of changed) this.#topics.changed(`machine:${name}`);
-    this.#set('any-machine', changed.size > 0);
-    if (changed.size > 0 || gone?.componentsOn.length) this.#correctComponents(changed, gone?.componentsOn ?? []);
-    if (!isNew && removed.length === 0) return;
-    this.#machineNames = [...this.#machines.keys()];
-    this.#topics.changed('machines');
-  }
-
-  /** A process that died with its machine's power had no last word: the machine knows what runs on it. */
-  #correctComponents(changed: ReadonlySet<string>, unreported: readonly string[]): void {
-    for (const component of this.#components.values()) {
-      const { address, host, running } = component;
-      if (unreported.includes(host) && isNodeAgent(address)) this.#components.delete(address);
-      else if (running && changed.has(host) && !this.#machines.get(host)?.running.includes(component.component))
-        this.#components.set(address, { ...component, running: false });
-      else continue;
-      this.#topics.changed(`component:${address}`);
-    }
-    if (unreported.length === 0) return;
-    this.#addresses = [...this.#components.keys()];
-    this.#topics.changed('components');
-  }
-
-  #putComponents(components: readonly ComponentView[]): void {
-    let isNew = false;
-    for (const component of components) {
-      isNew ||= !this.#components.has(component.address);
-      this.#components.set(component.address, component);
-      this.#topics.changed(`component:${component.address}`);
-    }
-    if (!isNew) return;
-    this.#addresses = [...this.#components.keys()];
-    this.#topics.changed('components');
-  }
-
   #putHistory(frame: Frame, place: Place, loaded?: RunRecord): void {
     const record = this.#records.add(frame, place, loaded);
     this.#set('record', record !== this.record);
@@ -408,18 +347,6 @@ function controllerUid(object: KubernetesObject | null | undefined): string | un
 function serviceOf(slice: EndpointSlice | null | undefined): string | undefined {
   const name = slice?.metadata.labels?.['kubernetes.io/service-name'];
   return name === undefined ? undefined : `${slice?.metadata.namespace ?? ''}/${name}`;
-}
-
-function sameMachine(one: MachineView, other: MachineView): boolean {
-  return (
-    one.powered === other.powered &&
-    one.boots === other.boots &&
-    one.internalIP === other.internalIP &&
-    one.cpuMillis === other.cpuMillis &&
-    one.memoryBytes === other.memoryBytes &&
-    one.running.length === other.running.length &&
-    one.running.every((component) => other.running.includes(component))
-  );
 }
 
 function sameFaults(one: readonly ActiveFault[], other: readonly ActiveFault[]): boolean {

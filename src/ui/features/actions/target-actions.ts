@@ -259,8 +259,11 @@ function machineOf(target: Selection | null): string | undefined {
 const isPowered = (mirror: Mirror, name: string | undefined): boolean | undefined =>
   name === undefined ? undefined : mirror.machine(name)?.powered;
 
+/** In a large cluster the page knows most nodes' agents only from their machines. */
 const isRunning = (mirror: Mirror, address: string | undefined): boolean =>
-  address !== undefined && mirror.component(address)?.running === true;
+  address !== undefined &&
+  (mirror.component(address)?.running ?? mirror.machine(hostOf(address))?.running.includes(componentOf(address))) ===
+    true;
 
 /** The address of a node's agent: of that agent itself, or of the node that it is on. */
 function agentOf(target: Selection | null, agent: 'kubelet' | 'containerd' | 'kube-proxy'): string | undefined {
