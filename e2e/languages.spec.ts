@@ -18,3 +18,11 @@ test('an embed speaks its language before Play', async ({ page }) => {
   await page.goto('embed.html?scenario=deploy&lang=es');
   await expect(page.getByText(/Aplicas web con 3 réplicas/)).toBeVisible();
 });
+
+test("a lesson's phrases are loaded with that lesson", async ({ page }) => {
+  const scripts: string[] = [];
+  page.on('request', (request) => scripts.push(...(/languages\/(.*)\.js/.exec(request.url())?.slice(1) ?? [])));
+  await page.goto('index.html?lang=de&lesson=kubectl');
+  await expect(page.getByText('Du und der API-Server').first()).toBeVisible();
+  expect(scripts).toEqual(['de', 'de/kubectl']);
+});

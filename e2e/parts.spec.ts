@@ -1,0 +1,54 @@
+import { expect, type Page, test } from '@playwright/test';
+
+/** Opens the page and applies a text. The result lists the scripts of the engine that were asked for. */
+async function apply(page: Page, objects: readonly object[]): Promise<string[]> {
+  const scripts: string[] = [];
+  page.context().on('request', (request) => scripts.push(...(/([\w-]+)\.worker-/.exec(request.url())?.slice(1) ?? [])));
+  await page.goto('index.html?speed=1');
+  await page.getByRole('button', { name: 'YAML' }).click();
+  const editor = page.getByRole('textbox', { name: 'Manifest' });
+  await editor.fill(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
+  await editor.press('Control+Enter');
+  return scripts;
+}
+
+test("a container's script has the shell's tools without the terminal", async ({ page }) => {
+  // A program that the model does not know is assumed to succeed, and this pod would then end.
+  const command = ['sh', '-c', 'echo yes | grep -q no || sleep 3600'];
+  const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command }] };
+  const scripts = await apply(page, [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'script' }, spec }]);
+  await expect(page.getByRole('button', { name: /^Pod script\b.*Running/ })).toBeVisible();
+  expect(scripts).toContain('shell-tools');
+  expect(scripts).not.toContain('terminal');
+});
+
+test('the CEL rules of a custom resource work without the terminal', async ({ page }) => {
+  const openAPIV3Schema = {
+    type: 'object',
+    properties: { size: { type: 'integer' } },
+    'x-kubernetes-validations': [{ rule: 'self.colour == 1' }],
+  };
+  const scripts = await apply(page, [
+    {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'boxes.example.com' },
+      spec: {
+        ...{ group: 'example.com', scope: 'Namespaced', names: { kind: 'Box', plural: 'boxes' } },
+        versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }],
+      },
+    },
+  ]);
+  await expect(page.getByText(/undefined field 'colour'/).first()).toBeVisible();
+  expect(scripts).not.toContain('terminal');
+});
+
+test("a lesson's engine is loaded when its reader first does something, and not before", async ({ page }) => {
+  const scripts: string[] = [];
+  page.context().on('request', (request) => scripts.push(request.url()));
+  await page.goto('learn/scheduler.html', { waitUntil: 'networkidle' });
+  expect(scripts.filter((url) => /worker|react-flow/.test(url))).toEqual([]);
+  await Promise.all([page.context().waitForEvent('request', (one) => /terminal\.worker/.test(one.url())), page.mouse.move(9, 99)]);
+  await page.getByRole('link', { name: 'Start' }).click();
+  await expect(page.locator('.react-flow__node').first()).toBeVisible();
+});
