@@ -17,7 +17,10 @@ test("a container's script has the shell's tools without the terminal", async ({
   const command = ['sh', '-c', 'echo yes | grep -q no || sleep 3600'];
   const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command }] };
   const scripts = await apply(page, [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'script' }, spec }]);
-  await expect(page.getByRole('button', { name: /^Pod script\b.*Running/ })).toBeVisible();
+  const pod = page.getByRole('button', { name: /^Pod script, Running, 1 of 1/ });
+  await expect(pod).toBeVisible();
+  await page.waitForTimeout(4_000);
+  await expect(pod).toBeVisible();
   expect(scripts).toContain('shell-tools');
   expect(scripts).not.toContain('terminal');
 });
@@ -48,7 +51,10 @@ test("a lesson's engine is loaded when its reader first does something, and not 
   page.context().on('request', (request) => scripts.push(request.url()));
   await page.goto('learn/scheduler.html', { waitUntil: 'networkidle' });
   expect(scripts.filter((url) => /worker|react-flow/.test(url))).toEqual([]);
-  await Promise.all([page.context().waitForEvent('request', (one) => /terminal\.worker/.test(one.url())), page.mouse.move(9, 99)]);
+  await Promise.all([
+    page.context().waitForEvent('request', (one) => /terminal\.worker/.test(one.url())),
+    page.mouse.move(9, 99),
+  ]);
   await page.getByRole('link', { name: 'Start' }).click();
   await expect(page.locator('.react-flow__node').first()).toBeVisible();
 });

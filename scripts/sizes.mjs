@@ -1,7 +1,7 @@
 // Compares what a visitor downloads before anything is opened, gzipped, with the budgets; fails above one.
 // A page is its HTML and all scripts and styles that it loads before it can draw: what is loaded on demand, fonts
-// (compressed already, and swapped in later), the engine and the recorded first frame are not in it. What those cost is
-// measured as time: `npm run bench -- page-first-act`.
+// (compressed already, and swapped in later), the engine and the recording of its first step are not in it. What all of
+// them cost together is measured as time: `npm run bench -- page-first-act`.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib';
 
 const KB = 1000;
 /** What may not be exceeded. Of an embed it is all that comes before Play. */
-const BUDGETS = { 'index.html': 300 * KB, 'embed.html': 60 * KB, 'kube-orrery.js': 4 * KB };
+const BUDGETS = { 'index.html': 275 * KB, 'embed.html': 16 * KB, 'kube-orrery.js': 4 * KB };
 
 /** Comes beside the page, or after it. */
 const IS_LATER = /worker-|recorded-start-|fonts-|\.woff2$/;
@@ -21,11 +21,19 @@ if (!existsSync(join(dist, 'index.html'))) {
 }
 
 const rows = Object.entries(BUDGETS).map(([name, budget]) => ({ name, bytes: sum(filesOf(name)), budget }));
-// What the first use of the terminal loads: its programs for the engine, and its panel, which is mostly xterm.js.
-for (const part of ['terminal.worker', 'Terminal']) {
+/** Scripts that come after a page, by the start of their names. */
+const LATER_BUDGETS = {
+  // The rest of a first visit.
+  'recorded-start': 30 * KB,
+  'engine.worker': 580 * KB,
+  // The first use of the terminal: its programs for the engine, and its panel, which is mostly xterm.js.
+  'terminal.worker': 110 * KB,
+  Terminal: 110 * KB,
+};
+for (const [part, budget] of Object.entries(LATER_BUDGETS)) {
   const file = assets().find((name) => name.startsWith(`assets/${part}-`) && name.endsWith('.js'));
   if (!file) throw new Error(`${part} is no file of its own: something imports it that is loaded at the start.`);
-  rows.push({ name: file, bytes: gzipped(file), budget: 110 * KB });
+  rows.push({ name: file, bytes: gzipped(file), budget });
 }
 // Of a figure it is all that comes before Play: two scripts, and its element with the first frame. Here that is the
 // heaviest one of the gallery.
