@@ -5,7 +5,7 @@ import { claimNameOf, diskOf } from '../../api/volumes.ts';
 import { mountPointOf } from '../cri/disks.ts';
 import { matchesTerm } from './admission.ts';
 import { unmountIfUnused } from './disks.ts';
-import { hostPathProblem } from './host-paths.ts';
+import { hostPathProblem, localPathProblem } from './host-paths.ts';
 import { ask, type Kubelet } from './kubelet.ts';
 import { containersOf, initContainersOf } from './resources.ts';
 import { type ClaimLookup, newClaims, type PodWorker } from './state.ts';
@@ -72,7 +72,7 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
     return `${unable} error processing PVC ${pod.metadata.namespace}/${claimNameOf(pod, wanted)}: ${problem}`;
   }
   if (volume === undefined) return undefined;
-  const { nodeAffinity, csi, hostPath, volumeMode } = volume.spec;
+  const { nodeAffinity, csi, hostPath, local, volumeMode } = volume.spec;
   const wrongList = volumeMode === 'Block' ? 'volumeMounts' : 'volumeDevices';
   if ([...initContainersOf(pod), ...containersOf(pod)].some((one) => one[wrongList]?.some((use) => use.name === name)))
     return `${unable} volume ${name} has volumeMode ${volumeMode}, but is specified in ${wrongList}`;
@@ -80,6 +80,8 @@ export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume
   const node = client.informers.node?.objects.get(config.name) as Node | undefined;
   if (node && nodeAffinity?.required?.nodeSelectorTerms.every((term) => !matchesTerm(term, node)))
     return `MountVolume.NodeAffinity check ${failed} no matching NodeSelectorTerms`;
+  const unusable = local && localPathProblem(local.path, k.env);
+  if (unusable) return `MountVolume.NewMounter initialization ${failed} ${unusable}`;
   const missing = hostPath && hostPathProblem(hostPath, k.env);
   if (missing) return `MountVolume.SetUp ${failed} ${missing}`;
   if (csi === undefined || (diskOf(volume) && config.isInCloud)) return undefined;

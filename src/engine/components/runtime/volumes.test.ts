@@ -169,3 +169,15 @@ describe("a container reaches its node's files", () => {
     expect(run('kubectl get pod visitor -o name')).toBe('pod/visitor');
   });
 });
+
+it('a local volume is mounted only once its directory exists', () => {
+  cluster.apply(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: absent}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+  local: {path: /mnt/new}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/os, operator: Exists}]}]}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: absent}, spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`);
+  pod('early', AT_D, '{name: v, persistentVolumeClaim: {claimName: absent}}');
+  expect(run('sleep 20; kubectl events --for pod/early')).toContain(
+    'MountVolume.NewMounter initialization failed for volume "absent" : path "/mnt/new" does not exist',
+  );
+  expect(run('ssh kind-worker mkdir /mnt/new; sleep 130; kubectl get pod early')).toContain('Running');
+});

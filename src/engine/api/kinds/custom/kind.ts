@@ -14,7 +14,7 @@ import { customColumns } from './columns.ts';
 import { fieldTypeOfSchema } from './field-types.ts';
 import { conformed } from './prune.ts';
 import { compareVersions, resourceOfVersion, servedVersions } from './resources.ts';
-import { validateRules } from './rules.ts';
+import { skippedRules, validateRules } from './rules.ts';
 import { type Fields, type Schema, valueAt } from './schema.ts';
 import { validateValue } from './values.ts';
 
@@ -57,7 +57,7 @@ function customKind(definition: CustomResourceDefinition, version: Version): Kin
     prepareForCreate: (object) => withGeneration(hasStatus ? without(object, 'status') : object, 1),
     prepareForUpdate: (object, old, subresource) =>
       subresource === 'status' ? withNewStatus(object, old) : changed(object, old, hasStatus),
-    warnings: finalizerWarnings,
+    warnings: (value, old) => [...finalizerWarnings(value, old), ...skippedRules({ at: '', schema, value, old })],
     checks: { create: check, update: check, status: check },
     fields: selectable(...(version.selectableFields ?? []).map(({ jsonPath }) => jsonPath.slice(1))),
     columns: customColumns(version.additionalPrinterColumns),

@@ -75,3 +75,19 @@ test.each([
   const tank = { apiVersion: 'farm.test/v1', kind: 'Tank', metadata: { name: 'a' }, spec: { title: TITLE } };
   expect(cluster.apply([tank])[0]?.status?.message).toContain(message);
 });
+
+test.each([
+  [
+    'self.taps.sortBy(t, t.open).size() > 5',
+    [expect.stringMatching(/^Orrery has skipped the rule "self.taps.sortBy.*sortBy/)],
+  ],
+  ['isSemver(self.title)', [expect.stringContaining('isSemver')]],
+  ['self.tags.all(k, v, k != v)', [expect.stringContaining('Orrery has skipped')]],
+  ['self.taps.size() == 1', []],
+])('an object is warned only if the rule %s cannot be evaluated', (rule, warnings) => {
+  const cluster = clusterWith(definition(ruled(rule)));
+  cluster.settle();
+  const spec = { title: TITLE, taps: [{ open: true }], tags: { a: 'a' } };
+  const [result] = cluster.apply([{ apiVersion: 'farm.test/v1', kind: 'Tank', metadata: { name: 'a' }, spec }]);
+  expect([result?.verb, result?.warnings ?? []]).toEqual(['created', warnings]);
+});

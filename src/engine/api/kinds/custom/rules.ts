@@ -17,8 +17,15 @@ const NOT_CHECKED =
  * Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
  */
 export function validateRules(errors: Errors, root: Place): void {
-  if (!errors.some(({ type }) => BLOCKING.includes(type))) checkBelow(errors, root);
+  if (!errors.some(({ type }) => BLOCKING.includes(type))) checkBelow(errors, root, new Set());
   else if (hasRules(root.schema)) invalid(errors, ROOT, null, NOT_CHECKED);
+}
+
+/** A warning for each rule that the model cannot evaluate for this object, and that therefore does not reject it. */
+export function skippedRules(root: Place): string[] {
+  const warnings = new Set<string>();
+  if (hasRules(root.schema)) checkBelow([], root, warnings);
+  return [...warnings];
 }
 
 function hasRules(schema: Schema | undefined): boolean {
@@ -29,19 +36,24 @@ function hasRules(schema: Schema | undefined): boolean {
   );
 }
 
-function checkBelow(errors: Errors, place: Place): void {
+function checkBelow(errors: Errors, place: Place, warnings: Set<string>): void {
   if (place.value === null) return;
-  for (const rule of place.schema[RULES] ?? []) check(errors, rule, place);
+  for (const rule of place.schema[RULES] ?? []) check(errors, rule, place, warnings);
   // Unlike the errors of the schema, those of rules write the key of a map in brackets.
   const isMap = valuesOf(place.schema) !== undefined;
   for (const inner of placesIn(place))
-    checkBelow(errors, isMap ? { ...inner, at: `${place.at}[${inner.at.slice(place.at.length + 1)}]` } : inner);
+    checkBelow(
+      errors,
+      isMap ? { ...inner, at: `${place.at}[${inner.at.slice(place.at.length + 1)}]` } : inner,
+      warnings,
+    );
 }
 
 function check(
   errors: Errors,
   { rule, message, messageExpression, reason, fieldPath = '', optionalOldSelf }: ValidationRule,
   { at, schema, value, old }: Place,
+  warnings: Set<string>,
 ): void {
   // A rule about a change needs an earlier value; any other spares what has not changed.
   if (/\boldSelf\b/.test(rule) ? old === undefined && !optionalOldSelf : deepEqual(value, old)) return;
@@ -49,8 +61,12 @@ function check(
   const previous = old === undefined ? 'optional.none()' : 'optional.of(oldSelf)';
   const run = (text: string) =>
     evaluate(optionalOldSelf ? `cel.bind(oldSelf, ${previous}, ${text}\n)` : text, variables);
-  const { result, error } = run(rule);
+  const { result, error, failure } = run(rule);
   if (error) invalid(errors, at || ROOT, schema.type, `${error} evaluating rule: ${(message ?? rule).trim()}`);
+  else if (failure)
+    warnings.add(
+      `Orrery has skipped the rule "${rule.trim().replace(/\s+/g, ' ')}", which it cannot evaluate: ${failure}`,
+    );
   if (result !== false) return;
   const made = messageExpression && run(messageExpression).result;
   errors.push({

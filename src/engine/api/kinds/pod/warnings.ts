@@ -16,6 +16,7 @@ import { APP_ARMOR, appArmorOf, SECCOMP, SECCOMP_POD } from './annotations.ts';
 import { type ContainerWithPath, containersWithPaths } from './containers.ts';
 import { pathWarnings } from './path-warnings.ts';
 import { portWarnings } from './port-warnings.ts';
+import { unenforcedProfiles } from './unenforced-profiles.ts';
 
 const OLD_ANNOTATIONS: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod': 'non-functional in v1.16+; use the "priorityClassName" field instead',
@@ -98,6 +99,8 @@ function specWarnings(at: string, { annotations = {} }: Partial<ObjectMeta> = {}
     ...blindTerms(`${path}.affinity`, spec.affinity),
     ...(dnsConfig?.nameservers ?? []).flatMap((ip, i) => addressWarnings(`${path}.dnsConfig.nameservers[${i}]`, ip)),
     ...hostAliases.flatMap(({ ip }, i) => addressWarnings(`${path}.hostAliases[${i}].ip`, ip)),
+    ...unenforcedProfiles(path, context),
+    ...containers.flatMap((one) => unenforcedProfiles(one.path, one.container.securityContext)),
   ];
 }
 
