@@ -174,8 +174,11 @@ export class ClusterClock extends ClusterQueries {
     this.sharedWatches.delivered(message);
     followGroupChange(this.kernel, message);
     if (hasType(message, 'connect')) this.requestRunner().take(message);
-    if (message.body.type === 'machineRequest' && hasLaptop())
+    if (message.body.type === 'machineRequest' && hasLaptop()) {
+      // A script can change a node or etcd long after the act that started it.
+      this.kernel.heartbeats?.interrupt();
       laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
+    }
     if (hasType(message, 'machineNews') && message.body.replaced) this.forgetMachines(message.body.replaced);
     else administration.delivered?.(this.site, message);
     if (this.isReplaying) return;

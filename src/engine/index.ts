@@ -28,6 +28,7 @@ import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
 import { restartedParts } from './inputs/setup/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
+import { UnstoredObjects } from './observe/unstored-objects.ts';
 import { loadAllParts } from './parts/all.ts';
 import {
   type ActiveFault,
@@ -170,7 +171,8 @@ export class SimulatedCluster extends Wordless implements Cluster {
   }
 
   override observe(listener: (frame: Frame) => void): () => void {
-    return super.observe((seen) => listener(frame(seen)));
+    const unstored = new UnstoredObjects(this.kernel, this.reader);
+    return super.observe((seen) => listener(frame(unstored.addTo(seen))));
   }
 }
 

@@ -32,6 +32,8 @@ export function acceptRequest(
     return send(from, { type: 'connectionRefused', requestId, peer: env.self });
   if (agent === 'kube-probe' || agent === 'haproxy')
     return serving.refusesAnonymous ? answer(401, UNAUTHORIZED) : request;
+  if (env.heartbeats && expiresSoon([serving.certificate, serving.clientAuthorities, credentials?.certificate], env))
+    env.heartbeats.interrupt();
   const problem = handshakeProblem(state, serving, request, machine, env.wallNow);
   if (problem) return answer(TLS_FAILED, serviceUnavailable(`tls: failed to verify certificate: ${problem}`));
   const user = userOf(serving, request, env.wallNow);
@@ -47,6 +49,12 @@ export function acceptRequest(
       ? request
       : { ...request, user };
 }
+
+/** Longer than even the largest cluster skips a heartbeat. */
+const SOON_MS = 1_800_000;
+
+const expiresSoon = (texts: readonly (string | undefined)[], { wallNow }: Env): boolean =>
+  texts.some((text = '') => certificatesIn(text).some(({ until }) => until < wallNow + SOON_MS));
 
 /** A server that has not read its files has what they began with. A hosted one has a certificate for every name. */
 function firstServing(machine: MachineConfig): Serving {

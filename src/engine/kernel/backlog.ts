@@ -24,10 +24,10 @@ export interface BacklogDump {
  * that they are meant for, it outlives the processes that made them (docs/decisions/0007).
  */
 export class Backlog implements Deferring {
+  isWatched = false;
   private inARow = 0;
   private lastAt = 0;
   private sweptAt = 0;
-  private isWatched = false;
   private readonly writes = newWrites();
   private readonly kernel: Conditions;
 

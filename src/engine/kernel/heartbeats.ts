@@ -4,8 +4,8 @@ import type { HeartbeatSkipping } from './types.ts';
 /** Longer than a cluster needs to notice a failure: a node's grace period, or a master lease after an election. */
 export const QUIET_AFTER_MS = 60_000;
 /**
- * A heartbeat is sent all the same every five minutes, to find what changes without an event, such as a certificate's
- * expiry. Each further thousand machines add five minutes, so that these messages do not grow with the cluster.
+ * A heartbeat is sent all the same every five minutes, to find what changes without an event, such as a certificate
+ * that is about to expire. Each further thousand machines add five minutes, so that these messages do not grow with the cluster.
  */
 const sendEveryMs = (machines: number): number => 300_000 * Math.max(1, Math.floor(machines / 1000));
 
@@ -31,9 +31,9 @@ export interface HeartbeatsDump {
  * user has acted, no process has ended and nothing has been disturbed for a minute (docs/decisions/0004).
  */
 export class Heartbeats implements HeartbeatSkipping {
+  isWatched: boolean;
   /** Null if nothing has ever interrupted the quiet. */
   private interruptedAt: number | null;
-  private isWatched: boolean;
   private readonly byName = new Map<string, Heartbeat>();
   private readonly kernel: ClusterConditions;
 
@@ -52,7 +52,6 @@ export class Heartbeats implements HeartbeatSkipping {
     return { interruptedAt: this.interruptedAt, isWatched: this.isWatched, heartbeats };
   }
 
-  /** Something has happened that may make a heartbeat fail, so all are sent again for a while. */
   interrupt(): void {
     this.interruptedAt = this.kernel.now;
   }

@@ -135,6 +135,8 @@ export interface HeartbeatSkipping {
   skip(name: string, hasSucceeded: boolean): boolean;
   /** When the heartbeat was last skipped; minus infinity if never. */
   skippedAt(name: string): number;
+  /** Something may make a heartbeat fail, so all are sent again for a minute. */
+  interrupt(): void;
   /** Somebody watches what heartbeats write, so none is skipped any more. */
   watch(): void;
 }

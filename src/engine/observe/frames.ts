@@ -31,7 +31,7 @@ export function objectOf(kv: KeyValue): KubernetesObject {
   return object;
 }
 
-const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
+export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
   `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** The same fact is not repeated as a caption within this time. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
-import { podsIn, servers, service } from './workloads.ts';
+import { namesOf, podsIn, servers, service } from './workloads.ts';
 
 const EVENTS = '/api/v1/namespaces/default/events';
 const deployment = (name: string, replicas: number, template: object = servers(name)): object => ({
@@ -93,6 +93,33 @@ describe('a busy cluster that takes shortcuts', () => {
     cluster.apply(deployment('web', 215));
     cluster.advance(10_000);
     expect(started).toBe(215);
+  });
+
+  it('reports every Event to an observer, until it expires', () => {
+    const cluster = fast.fork();
+    const seen = new Set<string>();
+    cluster.observe(({ objects, full }) => {
+      if (full) seen.clear();
+      for (const [key, object] of objects)
+        if (key.startsWith('Event/default/')) seen[object ? 'add' : 'delete'](key.slice('Event/default/'.length));
+    });
+    const isComplete = (): void => expect([...seen].sort()).toEqual(namesOf(cluster, 'Event'));
+    cluster.publish();
+    isComplete();
+    cluster.apply(deployment('web', 215));
+    cluster.advance(10_000);
+    isComplete();
+    cluster.advance(3_700_000);
+    isComplete();
+  });
+
+  it('deletes deferred Events with their namespace', () => {
+    const cluster = fast.fork();
+    cluster.run('kubectl create ns gone; kubectl -n gone create deploy web --image=nginx:1.27 --replicas=60');
+    cluster.advance(8_000);
+    cluster.run('kubectl delete ns gone');
+    expect(cluster.get('Namespace', null, 'gone')).toBeUndefined();
+    expect(cluster.list('Event', 'gone').length).toBe(0);
   });
 
   it('reports a pod that does not start within seconds', () => {

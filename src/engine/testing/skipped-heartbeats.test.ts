@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Lease, Node } from '../../model/api/generated/types.ts';
+import { type Certificate, certificatePem, certificatesIn } from '../administration/certificates.ts';
 import { timeOf } from '../api/time.ts';
 import { createCluster as createForPage } from '../cluster.ts';
+import { startServer } from '../components/apiserver/full-api/test-webhooks.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
-import { createCluster, type Fault, restore, type SimulatedCluster } from '../index.ts';
+import { createCluster, type Fault, ReadOnlyCall, restore, type SimulatedCluster } from '../index.ts';
 import { servers, service } from './workloads.ts';
 
 const MINUTE = 60_000;
+const NODE_LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 const WEB = {
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -135,12 +138,39 @@ describe('a quiet cluster that skips heartbeats', () => {
   it('sends every renewal to a watch of Leases', () => {
     const cluster = fast.fork();
     let last: Lease | undefined;
-    const path = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
-    cluster.watch({ method: 'GET', path, query: { watch: 'true' } }, ({ type, object }) => {
+    cluster.watch({ method: 'GET', path: NODE_LEASES, query: { watch: 'true' } }, ({ type, object }) => {
       if (type === 'MODIFIED') last = object as Lease;
     });
     cluster.advance(2 * MINUTE);
     expect(cluster.now - (timeOf(last?.spec.renewTime) ?? 0)).toBeLessThan(10_000);
+  });
+
+  it('starts a watch of Leases with their last renewals', () => {
+    const cluster = fast.fork();
+    const added: object[] = [];
+    cluster.watch({ method: 'GET', path: NODE_LEASES }, ({ type, object }) => type === 'ADDED' && added.push(object));
+    cluster.advance(2_000);
+    expect(renewals(added)).toEqual(renewals(plain.list('Lease', 'kube-node-lease')));
+  });
+
+  it.each([
+    [NODE_LEASES, true],
+    ['/api/v1/events', true],
+    ['/api/v1/pods', false],
+  ])('has to be changed by a watch of %s: %s', (path, needsWrite) => {
+    expect(new ReadOnlyCall(fast, { method: 'GET', path, query: { watch: 'true' } }).needsWrite).toBe(needsWrite);
+  });
+
+  it('reports the renewals of Leases to an observer', () => {
+    const cluster = fast.fork();
+    const seen = new Map<string, object | null>();
+    cluster.observe(({ objects }) => {
+      for (const [key, object] of objects) seen.set(key, object);
+    });
+    cluster.publish();
+    cluster.advance(15_000);
+    for (const lease of cluster.list('Lease'))
+      expect(seen.get(`Lease/${lease.metadata.namespace}/${lease.metadata.name}`)).toEqual(lease);
   });
 
   it('continues from a snapshot, in steps of any length, like the original', () => {
@@ -148,6 +178,58 @@ describe('a quiet cluster that skips heartbeats', () => {
     original.advance(3 * MINUTE);
     for (let second = 0; second < 180; second++) restored.advance(1_000);
     expect(restored.digest()).toBe(original.digest());
+  });
+});
+
+describe('a failure that comes minutes after the last act', () => {
+  const booted = createCluster({ workers: 1 });
+  const leaseOf = (cluster: SimulatedCluster) =>
+    cluster.get('Lease', 'kube-node-lease', 'kind-worker') as Lease | undefined;
+  const silenceOf = (cluster: SimulatedCluster): number =>
+    cluster.now - (timeOf(leaseOf(cluster)?.spec.renewTime) ?? 0);
+
+  it('is noticed when a script deletes a Lease', () => {
+    const cluster = booted.fork();
+    cluster.run('sleep 100; kubectl delete lease -n kube-node-lease kind-worker');
+    cluster.advance(25_000);
+    expect(leaseOf(cluster)).toBeDefined();
+  });
+
+  it('is noticed when the webhook for Leases ends', () => {
+    const cluster = booted.fork();
+    const webhook = {
+      name: 'leases.example.com',
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+      rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['leases'] }],
+      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-node-lease' } },
+      clientConfig: startServer(cluster, 'webhook')('/always-allow-delay-5s'),
+    };
+    const kind = 'ValidatingWebhookConfiguration';
+    cluster.apply({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind,
+      metadata: { name: 'a' },
+      webhooks: [webhook],
+    });
+    cluster.run(`kubectl patch pod webhook -p '{"spec":{"activeDeadlineSeconds":150}}'`);
+    cluster.advance(110_000);
+    expect(silenceOf(cluster)).toBeLessThan(20_000);
+    cluster.advance(110_000);
+    expect(silenceOf(cluster)).toBeGreaterThan(40_000);
+  });
+
+  it("is noticed when the API server's certificate expires", () => {
+    const cluster = booted.fork();
+    const [node, path] = ['kind-control-plane', '/etc/kubernetes/pki/apiserver.crt'];
+    const [old] = certificatesIn(cluster.run(`ssh ${node} cat ${path}`).text);
+    cluster.submitFiles('1', { 'short.crt': certificatePem({ ...(old as Certificate), until: 200_000 }) });
+    cluster.run(`ssh ${node} 'cat > ${path}' < short.crt`);
+    cluster.inject({ kind: 'component-crash', target: `apiserver@${node}` });
+    cluster.advanceTo(195_000);
+    expect(silenceOf(cluster)).toBeLessThan(11_000);
+    cluster.advanceTo(230_000);
+    expect(silenceOf(cluster)).toBeGreaterThanOrEqual(30_000);
   });
 });
 

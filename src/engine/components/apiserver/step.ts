@@ -50,6 +50,7 @@ import { get, list, pastProblem } from './read.ts';
 import { beginRecord, enter, noteUser } from './record.ts';
 import { isResourceRequest, requestInfo } from './request-info.ts';
 import { respond } from './respond.ts';
+import { resumeHeartbeats } from './resume-heartbeats.ts';
 import { review } from './reviews.ts';
 import { CHARGED, type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
 import type { ApiServerProcess, ApiServerState, Progress, Waiting } from './state.ts';
@@ -200,6 +201,7 @@ function serve(
     return [respond(from, request, refuse(methodNotAllowed()), warnings)];
   }
   const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
+  resumeHeartbeats(handling);
   const deferred = attempt === 0 ? writeDeferredEvents(handling) : undefined;
   if (deferred) return [...deferred, ...watchDeadline(state)];
   const unread = unreadOf(state, resource);
@@ -213,7 +215,6 @@ function serve(
     resource.kind === 'Endpoints' ? firstEndpoints(state, user) : fullApi.impliedObjects?.(state, env, resource);
   if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
   if (verb === 'watch') {
-    if (resource.kind === 'Lease' && !request.agent.startsWith('kube-controller-manager')) env.heartbeats?.watch();
     const opened = openWatch(state, env, from, request, info);
     return Array.isArray(opened)
       ? [...opened, ...noteDormant(state, from, request)]

@@ -4,6 +4,7 @@ import { type ApiRequest, PROTOBUF, type WatchEvent } from '../../api/client/mes
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
+import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
 import { expired, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import { folderOf } from '../../api/storage-keys.ts';
 import { isFlagSet } from '../../api/strconv.ts';
@@ -95,7 +96,10 @@ export function openWatch(
       const object = tooLargeResourceVersion(Number(version), known);
       return [send(from, errorEvent(object, request.requestId))];
     }
-    events = existing(state, resource, filter).map((object) => ({ type: 'ADDED', object }));
+    events = existing(state, resource, filter).map((object) => ({
+      type: 'ADDED',
+      object: withSkippedRenewal(object, env.heartbeats),
+    }));
     if (watcher.bookmarks && wanted !== 'table') events.push(initialBookmark(resource, known));
   } else if (Number(version) === 0) events = [];
   else {

@@ -23,3 +23,13 @@ test.each([
   const { status } = cluster.get('Ingress', 'default', 'late') as Ingress;
   expect((status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname).join()).toBe(address);
 });
+
+test("the controller's Events can be read after the step that made them", () => {
+  const cluster = booted.fork();
+  cluster.apply(INSTALL);
+  cluster.run('kubectl create ingress late --class=nginx --rule=late.test/=web:80');
+  cluster.advance(30_000);
+  expect(cluster.eventsOf({ kind: 'Ingress', namespace: 'default', name: 'late' })).toContainEqual(
+    expect.objectContaining({ reason: 'Sync', source: { component: 'nginx-ingress-controller' } }),
+  );
+});

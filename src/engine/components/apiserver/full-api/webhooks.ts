@@ -123,6 +123,8 @@ function invocationOf(
       return undefined;
     }
   }
+  // A webhook can fail at any time, so the heartbeats that it is asked about are never skipped.
+  if (handling.env.periodic) handling.env.heartbeats?.interrupt();
   const uid = newUid(handling.env);
   const apiVersion = `admission.k8s.io/${hook.admissionReviewVersions.find((one) => /^v1(beta1)?$/.test(one))}`;
   const review = { kind: 'AdmissionReview', apiVersion, request: { uid, ...request } };
