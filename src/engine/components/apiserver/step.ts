@@ -1,63 +1,26 @@
-import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
-import type { Kind } from '../../api/kinds/kind.ts';
-import { REVIEWS } from '../../api/kinds/reviews.ts';
-import {
-  badRequest,
-  methodNotAllowed,
-  notAcceptable,
-  unknownResource,
-  unsupportedMediaType,
-  untypedError,
-} from '../../api/status.ts';
-import { type Address, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
+import { untypedError } from '../../api/status.ts';
+import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
 import { administration } from '../../programs/laptop/administration.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
-import { aggregatedKinds, passBack, passOn } from './aggregator.ts';
-import { userOf } from './authentication.ts';
-import { authorize, speakFor } from './authorization/index.ts';
-import { bindingsOf } from './authorization/rbac.ts';
+import { passBack } from './aggregator.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
-import { inStoredVersion } from './conversion.ts';
-import { create } from './create.ts';
-import { writeDeferredEvents } from './deferred-events.ts';
-import { remove, removeCollection } from './delete.ts';
-import { noteDormant, withInUse } from './dormant.ts';
-import { ask, askEtcd, bodyOf, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
-import {
-  etcdFailed,
-  etcdRefuses,
-  listAgain,
-  loseEtcd,
-  notReady,
-  watchCanceled,
-  watchDeadline,
-} from './etcd-trouble.ts';
-import { beginLease, takeLease, waitForLease } from './event-leases.ts';
-import { servedKinds } from './extensions/served.ts';
-import { withProvisioner } from './first-claim.ts';
-import { firstEndpoints } from './first-endpoints.ts';
+import { askEtcd, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
+import { etcdFailed, etcdRefuses, listAgain, loseEtcd, watchCanceled } from './etcd-trouble.ts';
+import { beginLease } from './event-leases.ts';
 import { fullApi, WEBHOOK_TIMER } from './full-api/entry-points.ts';
-import { checkHealth, etcdAnswered, isHealthPath } from './health.ts';
+import { etcdAnswered } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
 import { kubeletAnswer, passDown, passUp } from './kubelet-proxy.ts';
 import { takeMasterReply } from './master-leases.ts';
-import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
-import { answerOtherPath } from './other-paths.ts';
-import { patch } from './patch-request.ts';
-import { get, list, pastProblem } from './read.ts';
-import { beginRecord, enter, noteUser } from './record.ts';
-import { isResourceRequest, requestInfo } from './request-info.ts';
+import { pastProblem } from './read.ts';
 import { respond } from './respond.ts';
-import { resumeHeartbeats } from './resume-heartbeats.ts';
-import { review } from './reviews.ts';
-import { CHARGED, type Handling, keyOfRequest, noteWrite, optionsProblem, type Result, refuse } from './server.ts';
-import type { ApiServerProcess, ApiServerState, Progress, Waiting } from './state.ts';
-import { handleSubresource } from './subresources.ts';
-import { update } from './update.ts';
-import { closeWatch, closeWatchesOf, openWatch } from './watch.ts';
-import { applyEvents, fillCache, loadSeldom, sharedObject, stamped } from './watch-cache.ts';
+import { serve } from './serve-request.ts';
+import { CHARGED, refuse } from './server.ts';
+import type { ApiServerProcess, ApiServerState, Waiting } from './state.ts';
+import { closeWatch, closeWatchesOf } from './watch.ts';
+import { applyEvents, fillCache, sharedObject, stamped } from './watch-cache.ts';
 import type { Write } from './write.ts';
 
 declare module '../../programs/laptop/administration.ts' {
@@ -71,7 +34,6 @@ const NOTHING: Effect[] = [];
 const NO_FRESH: ReadonlyMap<string, KubernetesObject | null> = new Map();
 /** A write that loses against others this often is given up. */
 const MAX_ATTEMPTS = 10;
-const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
 /**
  * kube-apiserver: authentication, authorization, admission, validation, and a watch cache in front of etcd.
@@ -129,179 +91,6 @@ export function step({ server: state }: ApiServerProcess, message: Message, env:
     }
     default:
       return NOTHING;
-  }
-}
-
-/** Handles a request from the beginning; `fresh` is what etcd has said of some keys since it came in. */
-function serve(
-  state: ApiServerState,
-  env: Env,
-  from: Address,
-  request: ApiRequest,
-  attempt: number,
-  fresh: ReadonlyMap<string, KubernetesObject | null>,
-  since: number,
-  progress?: Progress,
-): Effect[] {
-  const info = requestInfo(state, request);
-  const warnings: string[] = [];
-  const timeout = request.query?.timeout;
-  if (timeout && !DURATION.test(timeout))
-    return [
-      respond(
-        from,
-        request,
-        refuse(badRequest(`invalid timeout specified in the request URL - time: invalid duration "${timeout}"`)),
-        warnings,
-      ),
-    ];
-  if (!isResourceRequest(info)) {
-    if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
-    return (
-      passOn(state, env, from, request) ?? [
-        respond(
-          from,
-          request,
-          answerOtherPath(request, info, [...servedKinds(state), ...aggregatedKinds(state)]),
-          warnings,
-        ),
-      ]
-    );
-  }
-  const record = env.periodic || env.isForgotten ? undefined : beginRecord(request, info, state.policyVersion);
-  const needsCache = info.verb === 'watch' || info.verb === 'list';
-  if (state.phase !== 'ready' || (state.staleSince !== null && needsCache)) {
-    return [respond(from, request, refuse(notReady(state, env)), warnings)];
-  }
-  const asker = userOf(request.user);
-  const user = request.impersonate === undefined ? asker : speakFor(state, asker, request.impersonate);
-  if (record) noteUser(record, asker, 'groups' in user ? user : asker);
-  if (!('groups' in user)) return [respond(from, request, refuse(user), warnings)];
-  const refused = authorize(state, user, info, request);
-  if (refused !== undefined) {
-    if (record) record.bindings = bindingsOf(state.objects, user);
-    return [respond(from, request, refuse(refused), warnings)];
-  }
-  enter(record, request.method === 'GET' ? 'storage' : 'decoding');
-  const { resource, verb } = info;
-  if (resource.deprecation) warnings.push(resource.deprecation);
-  if (info.subresource === '' && !isAcceptable(request.accept)) {
-    return [respond(from, request, refuse(notAcceptable(MEDIA_TYPES)), warnings)];
-  }
-  if (resource.namespaced && info.namespace === '' && verb !== 'list' && verb !== 'watch') {
-    // Over all namespaces there are only lists, and no object has a path there.
-    return [respond(from, request, refuse(info.name === '' ? methodNotAllowed() : unknownResource()), warnings)];
-  }
-  if (BODY_VERBS.has(verb) && !isReadable(request) && info.subresource !== 'proxy') {
-    return [respond(from, request, refuse(unsupportedMediaType(MEDIA_TYPES.slice(0, 2))), warnings)];
-  }
-  // Only a collection can be added to, and only one object changed.
-  const isMisplaced = verb === '' || (NEEDS_NAME.has(verb) && info.name === '');
-  if (isMisplaced || (info.subresource === '' && !resource.verbs.includes(verb))) {
-    return [respond(from, request, refuse(methodNotAllowed()), warnings)];
-  }
-  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
-  resumeHeartbeats(handling);
-  const deferred = attempt === 0 ? writeDeferredEvents(handling) : undefined;
-  if (deferred) return [...deferred, ...watchDeadline(state)];
-  const unread = unreadOf(state, resource);
-  if (unread.length > 0) {
-    // etcd answers in order: when it has told its revision, the objects are there.
-    const waiting = { wait: 'list', from, request, since } as const;
-    const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
-    return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
-  }
-  const first =
-    resource.kind === 'Endpoints' ? firstEndpoints(state, user) : fullApi.impliedObjects?.(state, env, resource);
-  if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
-  if (verb === 'watch') {
-    const opened = openWatch(state, env, from, request, info);
-    return Array.isArray(opened)
-      ? [...opened, ...noteDormant(state, from, request)]
-      : [respond(from, request, refuse(opened as Status), warnings)];
-  }
-  const result = withProvisioner(handling, fullApi.handle?.(handling, handle, progress) ?? handle(handling));
-  return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
-}
-
-/** What a request needs of what is read only when somebody asks for it. */
-function unreadOf({ caches }: ApiServerState, { isSeldom, storage, readsAlso = [] }: Kind): string[] {
-  return isSeldom ? [storage, ...readsAlso].filter((one) => !caches.has(one)) : [];
-}
-
-/**
- * A cache that lags, also behind another server's writes, may be older than the object: before a change of it is refused,
- * or found to change nothing, etcd is asked.
- * Source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go, origStateIsCurrent
- */
-function isPerhapsOld({ state, info, fresh }: Handling, result: Result): boolean {
-  if (state.broken.size === 0 && !state.config.isOneOfMany) return false;
-  if (result.type !== 'answer' || !DECIDED.has(result.code)) return false;
-  return info.name !== '' && info.verb !== 'get' && fresh.size === 0;
-}
-
-const DECIDED: ReadonlySet<number> = new Set([200, 404, 409]);
-const NEEDS_NAME: ReadonlySet<string> = new Set(['update', 'patch']);
-/** A patch says by its content type what kind of patch it is. */
-const BODY_VERBS: ReadonlySet<string> = new Set(['create', 'update', 'delete', 'deletecollection']);
-
-function handle(handling: Handling): Result {
-  const problem = handling.request.method === 'GET' ? undefined : optionsProblem(handling);
-  if (problem !== undefined) return refuse(problem);
-  if (REVIEWS.includes(handling.info.resource)) return review(handling);
-  if (handling.info.subresource !== '') return handleSubresource(handling);
-  switch (handling.info.verb) {
-    case 'get':
-      return get(handling);
-    case 'list':
-      return list(handling);
-    case 'create':
-      return create(handling);
-    case 'update':
-      return update(handling);
-    case 'patch':
-      return patch(handling);
-    case 'delete':
-      return remove(handling);
-    case 'deletecollection':
-      return removeCollection(handling);
-    default:
-      return refuse(unknownResource());
-  }
-}
-
-/** Turns a result into an answer, or into a question to etcd whose reply goes on with the request. */
-function carryOut(handling: Handling, result: Result): Effect[] {
-  const { state, from, request, attempt, since, warnings, fresh } = handling;
-  switch (result.type) {
-    case 'answer':
-      return [withInUse(state, request, respond(from, request, result, warnings))];
-    case 'write':
-      noteWrite(handling, result);
-      if (result.expires && !takeLease(state, handling.env))
-        return [...waitForLease(state, handling), ...watchDeadline(state)];
-      return [
-        ...writeToEtcd(state, handling, inStoredVersion(handling.info.resource, result), warnings),
-        ...watchDeadline(state),
-      ];
-    case 'read': {
-      const missing = result.keys.filter((key) => !fresh.has(key));
-      const waiting: Waiting = { wait: 'read', from, request, attempt, since, keys: missing, known: [...fresh] };
-      return [...readFromEtcd(state, waiting), ...watchDeadline(state)];
-    }
-    case 'held':
-      return result.effects;
-    case 'kubelet': {
-      const { to: kubelet, dial, question } = result;
-      const requestId = ask(state, { wait: 'kubelet', from, request, kubelet, dial, since: handling.env.now });
-      return [send(kubelet, { ...question, requestId } as never)];
-    }
-    case 'list': {
-      const { revision } = result;
-      const past = revision && { prefix: handling.info.resource.storage, revision };
-      const waiting = { wait: 'list', from, request, since, ...(past && { past }) } as const;
-      return [...askEtcd(state, waiting, bodyOf(state, waiting) as object), ...watchDeadline(state)];
-    }
   }
 }
 

@@ -31,7 +31,8 @@ export function hostPathProblem({ path, type = '' }: HostPathVolumeSource, env: 
 
 /** Why the path of a `local` volume cannot be mounted. Source: pkg/volume/local/local.go (getGlobalLocalPath) */
 export function localPathProblem(path: string, env: Env): string | undefined {
-  const is = (type: 'Directory' | 'BlockDevice' | 'File'): boolean => hostPathProblem({ path, type }, env) === undefined;
+  const is = (type: 'Directory' | 'BlockDevice' | 'File'): boolean =>
+    hostPathProblem({ path, type }, env) === undefined;
   if (is('Directory') || is('BlockDevice')) return undefined;
   return is('File') ? 'only directory and block device are supported' : `path "${path}" does not exist`;
 }
