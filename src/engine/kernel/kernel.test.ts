@@ -425,3 +425,13 @@ declare module './types.ts' {
     kernelKernelTest: Ball;
   }
 }
+
+it('thousands of machines that start at one instant are no endless loop', () => {
+  const kernel = new Kernel(definitions, 1, 0);
+  for (let i = 0; i < 12_000; i++) {
+    kernel.addMachine(`m${i}`, {});
+    kernel.powerOn(`m${i}`);
+  }
+  kernel.advanceTo(1);
+  expect(kernel.delivered).toBe(12_000);
+});

@@ -1,4 +1,4 @@
-import { MAX_MESSAGES_AT_ONCE } from './limits.ts';
+import { MAX_AT_ONCE_PER_PROCESS, MAX_MESSAGES_AT_ONCE } from './limits.ts';
 import { Machines } from './machines.ts';
 import { crash, runStep } from './run-step.ts';
 import {
@@ -90,7 +90,7 @@ export class Kernel extends Machines {
         crash(this, process, message);
         return;
       }
-      if (this.atOnce > MAX_MESSAGES_AT_ONCE)
+      if (this.atOnce > MAX_MESSAGES_AT_ONCE && this.atOnce > MAX_AT_ONCE_PER_PROCESS * this.processes.size)
         throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
       runStep(this, process, message);
     } catch (error) {

@@ -16,6 +16,8 @@ export const MAX_ACTS = 2_000;
  * as failed.
  */
 export const MAX_MESSAGES_AT_ONCE = 10_000;
+/** Thousands of machines that boot at one instant need more. */
+export const MAX_AT_ONCE_PER_PROCESS = 4;
 /** Connections whose host stops answering are given up after this: HTTP/2 ping after 30 s idle, 15 s to answer. */
 export const CONNECTION_LOST_AFTER_MS = 45_000;
 /** A request to a machine without power fails after this: Go's dialer as client-go sets it up. */
