@@ -28,7 +28,9 @@ export function choicesToSave(last: Choice | undefined, text: string, loaded: Sa
     isNode(choice)
       ? parts.has(choice.key.slice(-PART))
       : parts.has(choice.value.includes('.') ? choice.value : choice.value.slice(0, PART));
-  const visible = new Set(all.filter(({ key, at }) => at >= 0 && VISIBLE.test(key)).slice(0, UNMENTIONED_KEPT));
+  const visible = new Set<Choice>();
+  for (const choice of all)
+    if (visible.size < UNMENTIONED_KEPT && choice.at >= 0 && VISIBLE.test(choice.key)) visible.add(choice);
   // A saved value is reserved during the replay, so everything else that once had the same value is saved too.
   for (const choice of visible) if (!isNode(choice)) parts.add(choice.value);
   // The key of an address or a UID contains the name of its pod, and that name is a choice itself.
@@ -36,12 +38,15 @@ export function choicesToSave(last: Choice | undefined, text: string, loaded: Sa
     if (!key.startsWith('name ')) for (const part of key.split(' ').slice(1)) parts.add(part.slice(-PART));
 
   const saved: Record<string, Record<number, string>> = { ...loaded };
-  const counts = new Map<string, number>();
+  const wanted = new Set(all.filter((choice) => visible.has(choice) || isMentioned(choice)));
+  // A large cluster has made hundreds of thousands of choices, so only the keys that are saved are counted.
+  const counts = new Map([...wanted].map(({ key }) => [key, 0]));
   for (const choice of all) {
     const { key, value } = choice;
-    const index = counts.get(key) ?? 0;
+    const index = counts.get(key);
+    if (index === undefined) continue;
     counts.set(key, index + 1);
-    if (!visible.has(choice) && !isMentioned(choice)) continue;
+    if (!wanted.has(choice)) continue;
     if (saved[key] === undefined || saved[key] === loaded[key]) saved[key] = { ...loaded[key] };
     saved[key][index] = value;
   }

@@ -180,7 +180,7 @@ function Guess({ question, index }: { readonly question: Question; readonly inde
   );
 }
 
-function hide(session: Session): void {
+export function hide(session: Session): void {
   preferences.setState({ leftOpen: false, visited: true });
   session.view.setState({ sheet: null });
 }

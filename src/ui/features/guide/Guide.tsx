@@ -1,17 +1,24 @@
 import { lazy } from 'react';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { useSession } from '../../session/context.ts';
+import { useMirror } from '../../session/selectors.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { FirstVisit } from './FirstVisit.tsx';
 import styles from './Guide.module.css';
 
 const OpenLesson = lazy(() => import('./OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })));
 
+const FleetGuide = lazy(() => import('./FleetGuide.tsx').then(({ FleetGuide }) => ({ default: FleetGuide })));
+
 /** The left column: the lesson that was opened, or else the first visit. */
 export function Guide() {
   const isOpened = useLesson(({ lesson, problems }) => lesson !== undefined || problems.length > 0);
+  const { mirror } = useSession();
+  const isLarge = useMirror('machines', () => isFleet(mirror));
   return (
     <div className={styles.guide}>
-      <Boundary>{isOpened ? <OpenLesson /> : <FirstVisit />}</Boundary>
+      <Boundary>{isOpened ? <OpenLesson /> : isLarge ? <FleetGuide /> : <FirstVisit />}</Boundary>
     </div>
   );
 }

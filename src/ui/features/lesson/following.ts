@@ -6,6 +6,7 @@
 import { createStore } from 'zustand/vanilla';
 import { LessonError } from '../../../model/lessons/calls.ts';
 import type { Lesson, Names, Stop } from '../../../model/lessons/lesson.ts';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { isInPast } from '../../session/seek.ts';
@@ -79,7 +80,8 @@ export class Follower {
     this.work = this.work.then(async () => {
       this.isDue = false;
       try {
-        while (this.session.mirror.run > 0 && (await this.step()));
+        // Finding the moment at which a stop was reached would replay a large cluster many times.
+        while (this.session.mirror.run > 0 && !isFleet(this.session.mirror) && (await this.step()));
       } catch (error) {
         // What a name stands for may still come; a stopped engine says so itself.
         if (!(error instanceof LessonError)) throw error;

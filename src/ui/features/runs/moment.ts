@@ -1,5 +1,6 @@
 /** A moment is a run and how it was looked at: links, files, reloads and "Open in Orrery" carry the same. */
 
+import { clamp } from '../../../scene/geometry.ts';
 import { runToPayload } from '../../../worker/run-file.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { loadRun } from '../../session/load-run.ts';
@@ -65,27 +66,37 @@ function showWaitingQuestion(session: Session): void {
 
 /** A moment is taken no more often than that; a large one less often. */
 const EVERY_MS = 300;
+const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
 /** Hands over the moment shortly after it has changed, until the function that comes back is called. */
 export function followMoment(session: Session, take: (moment: Moment) => unknown): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waitMs = EVERY_MS;
+  let isTaking = false;
+  let isStale = false;
   const hand = async (): Promise<void> => {
     timer = undefined;
+    // In a large cluster the engine's share of the work counts too, and it must not be asked again before it has answered.
+    isTaking = session.mirror.isCrowded;
+    const asked = performance.now();
     const moment = await takeMoment(session, true);
-    const began = performance.now();
+    const began = isTaking ? asked : performance.now();
     await take(moment);
-    waitMs = Math.max(EVERY_MS, (performance.now() - began) / SHARE_OF_TIME);
+    waitMs = clamp((performance.now() - began) / SHARE_OF_TIME, EVERY_MS, LONGEST_MS);
+    isTaking = false;
+    if (isStale) changed();
   };
   const changed = (): void => {
-    if (session.mirror.run > 0) timer ??= setTimeout(hand, waitMs);
+    isStale = isTaking;
+    if (session.mirror.run > 0 && !isTaking) timer ??= setTimeout(hand, waitMs);
   };
   const stops = [session.playback, lessonStore(session), session.view, session.camera].map((store) =>
     store.subscribe(changed),
   );
   changed();
   return () => {
+    isStale = false;
     clearTimeout(timer);
     for (const stop of stops) stop();
   };
