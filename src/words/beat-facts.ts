@@ -166,8 +166,8 @@ export interface ClusterFacts {
     kinds: readonly string[];
     names: readonly string[];
   };
-  /** `isAgain`: on the same machines as before. */
-  'leaders-chosen': { who: readonly string[]; isAgain: boolean };
+  /** `isAgain`: on the same machines as before. `isFirst`: nobody has led before. */
+  'leaders-chosen': { who: readonly string[]; isAgain: boolean; isFirst?: boolean };
   'etcd-led': { node: string };
   /** `hasLostLease`: they led, and could not renew it. */
   'parts-ended': { who: readonly string[]; hasLostLease: boolean };

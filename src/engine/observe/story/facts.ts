@@ -192,7 +192,8 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const holderOf = (lease: KubernetesObject | undefined): string =>
       (lease as Lease | undefined)?.spec?.holderIdentity?.split('_')[0] ?? '';
     const isAgain = list.every(({ before, object }) => holderOf(before) === holderOf(object));
-    return { say: 'leaders-chosen', who: distinct(list, ({ by }) => by), isAgain };
+    const isFirst = list.every(({ before }) => before === undefined);
+    return { say: 'leaders-chosen', who: distinct(list, ({ by }) => by), isAgain, isFirst };
   },
   'etcd-led': ({ list }) => ({ say: 'etcd-led', node: list.at(-1)?.host ?? '' }),
   ended: ({ list }) => {
