@@ -81,7 +81,7 @@ stops:
               - port: 80
                 targetPort: 8080
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-    intro: A ConfigMap is the cluster's `--env-file`. It has `data` instead of a `spec`. A container takes all of its keys as variables with `envFrom`, a list whose entry is `- configMapRef:`. On the next line comes the ConfigMap's `name`, indented two spaces further than `configMapRef`.
+    intro: A ConfigMap is the cluster's `--env-file`. It has `data` instead of a `spec`. A container takes all of its keys as variables with `envFrom`, a list whose entry is `- configMapRef:`. The next line is `name:` with the ConfigMap's name, indented two spaces further than `configMapRef`.
     tasks:
       - text: Open the tab `config.yaml`, and apply it.
         until: { objects: ConfigMap/shop-config }
@@ -180,7 +180,7 @@ stops:
 
   - name: Replace the pods
     request: kubectl exec client -- curl -sS -m 3 shop
-    intro: '`kubectl rollout restart` replaces the pods of a Deployment a few at a time, just as a change of its template does. Like most verbs, it takes a type and a name.'
+    intro: 'The ConfigMap now says "Sale today", but the pods do not. `kubectl rollout restart` replaces the pods of a Deployment a few at a time, just as a change of its template does. Like most verbs, it takes a type and a name.'
     tasks:
       - text: Get the shop to say "Sale today".
         until: [{ pods: app=shop, are: old, count: 0 }, { reaches: 'http://shop', from: client, contains: Sale today }]
@@ -237,7 +237,7 @@ stops:
     say: Kubernetes keeps trying until the cluster matches what you asked for, so the order in a file rarely matters.
 
   - name: A whole app
-    objects: [Deployment/outlet, Service/outlet, ConfigMap/outlet]
+    objects: [Deployment/outlet, Service/outlet, ConfigMap/outlet, Deployment/shop]
     edit: outlet.yaml
     request: kubectl exec client -- curl -sS -m 3 outlet
     prepare:
@@ -250,7 +250,7 @@ stops:
           - when: { output: 'unknown field "spec"', latest: true }
             text: A ConfigMap has no `spec`. Its keys stand below `data`.
           - when: { objects: ConfigMap/outlet }
-            text: The ConfigMap exists, but it has no key `GREETING` in capital letters.
+            text: The ConfigMap exists, but it has no key `GREETING`. Below `data`, write `GREETING`, a colon and your greeting.
           - text: 'It has `apiVersion: v1`, `kind`, `metadata` and `data`.'
         solution:
           - write:

@@ -220,7 +220,7 @@ stops:
       - text: Write and apply a Deployment named `cache`, with two pods that run `redis:7`.
         until:
           objects: Deployment/cache
-          where: { status.readyReplicas: 2, spec.replicas: 2, spec.template.spec.containers.*.image: { contains: redis } }
+          where: { status.readyReplicas: 2, spec.replicas: 2, spec.template.spec.containers.*.image: { contains: 'redis:7' } }
         hints:
           - when: { objects: Deployment/cache, where: { spec.replicas: { not: 2 } } }
             text: The Deployment exists, but it does not ask for two pods. Set `replicas`.

@@ -215,7 +215,7 @@ stops:
     intro: Every manifest has `apiVersion`, `kind` and `metadata`, and most have a `spec`. You do not have to remember the rest, because Ctrl-Space lists what can stand at the cursor.
     tasks:
       - text: 'Write and apply a pod named `cache`, with one container that runs `redis:7`.'
-        until: { pods: cache, are: ready, where: { spec.containers.*.image: { contains: redis } } }
+        until: { pods: cache, are: ready, where: { spec.containers.*.image: { contains: 'redis:7' } } }
         hints:
           - when: { pods: cache, where: { spec.containers.0.image: { not: 'redis:7' } } }
             text: The pod exists, but its image is not `redis:7`. Correct it and apply again.

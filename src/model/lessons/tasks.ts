@@ -7,7 +7,9 @@ export const COMMON_MISTAKES = {
   kind: 'no matches for kind',
   list: 'cannot unmarshal array',
   map: 'cannot unmarshal object',
+  keys: 'of type v1.',
   type: 'cannot unmarshal',
+  immutable: 'field is immutable',
   field: 'unknown field',
 } as const;
 
@@ -17,7 +19,7 @@ export interface TaskMark {
   readonly isDone: boolean;
   /** The index of the first hint whose `when` holds now. */
   readonly hint?: number;
-  /** What the latest command got wrong, where no hint applies. */
+  /** What the latest command got wrong, where no hint is about its output. */
   readonly mistake?: CommonMistake;
 }
 

@@ -57,6 +57,8 @@ it('marks tasks however they were done, keeps them done, and picks the hint that
     'field',
   ]);
   expect(after('kubectl apply -f map.yaml')).toEqual([{ isDone: false, hint: 1 }, { isDone: false }]);
+  // The error counts for more than the hint about the object that was stored before.
+  expect(mistakeOf('s/ data/ dta/')).toBe('field');
   const blue = after(`kubectl patch configmap look -p '{"data":{"colour":"blue"}}'`);
   expect(scoreOf(tasks, blue)).toEqual({ earned: 3, possible: 4 });
   expect(after('kubectl delete configmap look', blue)).toEqual([{ isDone: true }, { isDone: true }]);

@@ -1,5 +1,5 @@
 import type { StopData } from '../../model/lessons/calls.ts';
-import { filled, type Task } from '../../model/lessons/lesson.ts';
+import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
 import { COMMON_MISTAKES, type CommonMistake, editedIn, type TaskMark } from '../../model/lessons/tasks.ts';
 import { APART_MS, groundOf, type LessonHost, PATIENCE_MS, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
@@ -16,9 +16,12 @@ export function markTasks(watch: Watch, tasks: readonly Task[], before: readonly
   for (const [i, { until, afterPrevious, hints = [] }] of tasks.entries()) {
     const isOpen = !afterPrevious || marks.at(-1)?.isDone !== false;
     const isDone = before[i]?.isDone === true || (isOpen && watch.holds(until));
-    const hint = isDone || !isOpen ? -1 : hints.findIndex(({ when }) => when !== undefined && watch.holds(when));
-    const mistake = !isDone && hint < 0 && marks.every((mark) => mark.isDone) && mistakeIn(watch);
-    marks.push({ isDone, ...(hint >= 0 && { hint }), ...(mistake && { mistake }) });
+    const mistake = !isDone && marks.every((mark) => mark.isDone) && mistakeIn(watch);
+    // After an error the cluster is not what the reader has written, so a hint about its state would mislead.
+    const applies = (when: Conditions | undefined): boolean =>
+      when !== undefined && (!mistake || [when].flat().some(({ output }) => output !== undefined)) && watch.holds(when);
+    const hint = isDone || !isOpen ? -1 : hints.findIndex(({ when }) => applies(when));
+    marks.push({ isDone, ...(hint >= 0 ? { hint } : mistake && { mistake }) });
   }
   return marks;
 }

@@ -60,10 +60,10 @@ export function Verdict({ question, choice, evidence }: VerdictProps) {
           <Icon name="close" /> <Prose text={wrong} />
         </b>
       )}{' '}
+      {why && <span>{why} </span>}
       <b>
         <Icon name="check" /> <Prose text={right} />
-      </b>{' '}
-      {why}
+      </b>
       {evidence && (
         <span className={styles.evidence}>
           {' '}
