@@ -62,6 +62,7 @@ export const LONG: readonly string[] = [
   'e2e/failures.spec.ts',
   'e2e/faults.spec.ts',
   'e2e/figures.spec.ts',
+  'e2e/fleet.spec.ts',
   'e2e/hands-on.spec.ts',
   'e2e/history.spec.ts',
   'e2e/hosts.spec.ts',

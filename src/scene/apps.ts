@@ -23,6 +23,8 @@ export interface App {
   readonly pods: readonly Pod[];
   /** The same, unless there are hundreds: then some of each revision and each state, which is enough to search. */
   readonly sample: readonly Pod[];
+  /** How many of a workload's pods are being deleted. */
+  readonly leaving: number;
   /** The newest first; empty unless a pod of an older revision still exists. */
   readonly revisions: readonly Revision[];
 }
@@ -83,8 +85,9 @@ export class Apps {
       const isSystem = isSystemKey(key);
       const colour = isSystem ? SYSTEM_COLOUR : colourFor(object.metadata.name, taken);
       const pods = joined(own);
+      const leaving = own.reduce((sum, group) => sum + countOf(group, 'terminating'), 0);
       const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
-      const app = { key, object, isSystem, colour, pods, sample, revisions: revisionsOf(state, object, own) };
+      const app = { key, object, isSystem, colour, pods, sample, leaving, revisions: revisionsOf(state, object, own) };
       this.#byKey.set(key, app);
       return app;
     });

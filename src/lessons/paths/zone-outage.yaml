@@ -137,6 +137,8 @@ stops:
     say: The six waiting pods of `spread` start in zone-b. `plain` stays in the other two zones, so the next outage may take half of it.
 
   - name: Most of a zone
+    prepare:
+      - wait: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 0 }
     intro: When at least 55 % of a zone’s nodes fail, but not all, the node controller suspects the network and slows down. Compare three outages.
     control:
       label: Nodes that fail
@@ -150,9 +152,9 @@ stops:
       seconds: 270
       figures: [timeline]
       readings:
-        - { label: 4 or more are NotReady, objects: Node, where: { status.conditions.Ready.status: Unknown }, count: 4.. }
-        - { label: 2 or more are tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 2.. }
-        - { label: 3 or more are tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3.. }
+        - { label: The nodes are NotReady, objects: Node, where: { status.conditions.Ready.status: Unknown }, count: 4.. }
+        - { label: A second node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 2.. }
+        - { label: A third node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3.. }
     question:
       ask: Four of the six nodes in a zone fail. How many have a NoExecute taint four minutes later?
       answers:
@@ -166,6 +168,6 @@ stops:
           misconception: A zone that is mostly down is given up as a whole.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
       evidence:
-        text: The outlined reading never holds. Only a node that fell silent before the others can have got a taint.
+        text: The outlined bar stays empty. Only a node that fell silent before the others can have got a taint.
         look: [reading/3]
     say: In a zone of up to 50 nodes tainting stops. In a larger one it slows to one node every 100 seconds. A zone that is down completely gets the normal rate.

@@ -12,9 +12,11 @@ export interface Counts {
   starting: number;
   unready: number;
   failing: number;
+  /** These are not a part of any total. */
+  leaving: number;
 }
 
-/** The pods of one version of one app on a node. Those that are over or being deleted do not count. */
+/** The pods of one version of one app on a node. Those that are over do not count. */
 export interface Share {
   /** The key of the app. */
   readonly app: string;
@@ -127,6 +129,7 @@ const COUNTED_AS: Readonly<Partial<Record<PodLook, keyof Counts>>> = {
   'not-ready': 'unready',
   unknown: 'unready',
   'crash-loop': 'failing',
+  terminating: 'leaving',
 };
 const known = new WeakMap<readonly Pod[], readonly Group[]>();
 
@@ -139,7 +142,7 @@ function groupsOf(pods: readonly Pod[]): readonly Group[] {
     if (what === undefined) continue;
     const owner = controllerOf(pod)?.uid ?? pod.metadata.uid;
     const id = `${owner} ${pod.metadata.labels?.['controller-revision-hash']}`;
-    const group = byId.get(id) ?? { id, pod, counts: { ready: 0, starting: 0, unready: 0, failing: 0 } };
+    const group = byId.get(id) ?? { id, pod, counts: { ready: 0, starting: 0, unready: 0, failing: 0, leaving: 0 } };
     group.counts[what]++;
     byId.set(id, group);
   }

@@ -21,8 +21,9 @@ export function chartBox({ state }: Context, area: Rect): Box[] {
   const xOf = (at: number): number => plot.x + (spanMs === 0 ? 0 : (plot.width * (at - first.at)) / spanMs);
   const curve = (room: Rect, read: (count: PodCount) => number, most: number): string => {
     const yOf = (count: PodCount): string => (bottom(room) - (room.height * read(count)) / (most || 1)).toFixed(1);
-    const points = counts.map((count) => `${xOf(count.at).toFixed(1)} ${yOf(count)}`);
-    return `M${room.x} ${bottom(room)}L${points.join('L')}H${right(room)}V${bottom(room)}z`;
+    // A count stays as it is until the next one is known.
+    const points = counts.map((count) => `H${xOf(count.at).toFixed(1)}V${yOf(count)}`);
+    return `M${room.x} ${bottom(room)}${points.join('')}H${right(room)}V${bottom(room)}z`;
   };
   const mostOf = (read: (count: PodCount) => number): number => Math.max(...counts.map(read));
   const lane = (what: 'starting' | 'pending', top: number, component: string): Mark[] => {

@@ -39,7 +39,9 @@ const cardRows = (width: number): number => (width >= TWO_CARDS ? 1 : 3);
 /** The height that the frame needs, for so many zones of which the largest has so many nodes. */
 export function leastHeight(zones: number, nodes: number, width: number): number {
   const { rows, inner } = zoneGrid(zones, width);
-  const pitch = nodes <= 12 ? 40 : nodes <= 100 ? 14 : SMALLEST_PITCH;
+  // A phone scrolls anyway, and a finger needs larger tiles.
+  const forFinger = cardRows(width) > 1 ? 2 : 1;
+  const pitch = nodes <= 12 ? 40 : forFinger * (nodes <= 100 ? 14 : SMALLEST_PITCH);
   const zone = ZONE_HEADING + tilesHeight(nodes, inner, pitch) + ZONE_PAD;
   return FRAME_HEADING + rows * (zone + GAP) + cardRows(width) * (LOWEST_CARDS + GAP);
 }

@@ -1,5 +1,6 @@
 /** What the tiles mean. It lists what can be seen in them now. */
-import { APP_COLOURS, BAD, INK, SOFT, WARN } from '../colours.ts';
+import { entryOf } from '../../model/requests.ts';
+import { APP_COLOURS, BAD, INK, pale, SOFT, WARN } from '../colours.ts';
 import { CARD, ground } from '../drawing/boxes.ts';
 import { optional, row, SMALL, text, title } from '../drawing/row.ts';
 import type { Rect } from '../geometry.ts';
@@ -7,7 +8,7 @@ import type { Context } from '../machines/context.ts';
 import type { Box, Mark } from '../scene.ts';
 import type { FleetNode, Zone } from './census.ts';
 import { WORDS } from './text.ts';
-import { type Look, OFF_PODS, oldColour, tileMarks, UNREADY_PODS } from './tile.ts';
+import { type Look, OFF_PODS, oldOutline, tileMarks, UNREADY_PODS } from './tile.ts';
 
 const SAMPLE = 18;
 
@@ -15,7 +16,7 @@ type Line = readonly [isSeen: boolean, Look, words: string];
 
 /** `scale`: the number of pods that fills a tile; undefined where each pod is drawn. */
 export function legendBox(
-  { app, apps, showsSystem }: Context,
+  { state, users, app, apps, showsSystem }: Context,
   zones: readonly Zone[],
   scale: number | undefined,
   area: Rect,
@@ -24,19 +25,23 @@ export function legendBox(
   const has = (what: 'starting' | 'unready' | 'failing'): boolean =>
     scale !== undefined && some(({ isOn, shares }) => isOn && shares.some(({ counts }) => counts[what] > 0));
   const colour = app?.colour ?? (APP_COLOURS[0] as string);
+  const entry = state.machine((users?.isAsking && entryOf(state, users)) || '');
   const { legend: words } = WORDS;
   const rolling = [app, ...apps.all].find((one) => one?.revisions.length && (showsSystem || !one.isSystem));
   const versions = (rolling?.revisions.slice(0, 3) ?? []).map(({ tag, isOld, pods, leaving }): Line => {
     const own = rolling?.colour ?? colour;
     const count = pods.length - leaving;
     const look: Look =
-      scale === undefined ? { pods: [{ colour: own, isOld }] } : { layers: [[isOld ? oldColour(own) : own, 1]] };
+      scale === undefined
+        ? { pods: [{ colour: own, isOld }] }
+        : { layers: [isOld ? [pale(own), 1, oldOutline(own)] : [own, 1]] };
     return [true, look, words.version(count, tag, isOld)];
   });
   const all: readonly Line[] = [
     scale === undefined
       ? [true, { pods: [{ colour }] }, words.pods]
       : [true, { layers: [[colour, 0.7]] }, words.filled(scale)],
+    [entry !== undefined, { isEntry: true }, words.entry(entry?.name ?? '', entry?.powered === true)],
     [some(({ isOn }) => !isOn), { isOff: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] }, words.off],
     [some(({ isTainted }) => isTainted), { isOff: true, isTainted: true }, words.tainted],
     ...versions,

@@ -76,7 +76,7 @@ export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] 
       : []),
   ];
   const card: Box = {
-    ...{ id, layer: 'card', ...area, marks, opens: id, label: nodeLabel(state, name) },
+    ...{ id, layer: 'card', ...area, marks, opens: hasControls ? undefined : id, label: nodeLabel(state, name) },
     handle: rect(0, 0, headEnd, 30),
     selects: { type: 'object', key: `Node//${name}` },
   };

@@ -1,7 +1,8 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
 import type { Pod } from '../../model/api/generated/types.ts';
+import { entryOf } from '../../model/requests.ts';
 import { type App, byAge } from '../apps.ts';
-import { BAD, hueOf, LINE, mix, ON_APP, ON_BRAND, SUNKEN, SYSTEM_COLOUR, TRACK, WARN, WIRE } from '../colours.ts';
+import { BAD, hueOf, LINE, mix, ON_APP, ON_BRAND, pale, SUNKEN, SYSTEM_COLOUR, TRACK, WARN, WIRE } from '../colours.ts';
 import type { PodStyle } from '../drawing/row.ts';
 import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
@@ -11,13 +12,15 @@ import type { FleetNode, Zone } from './census.ts';
 /** All that decides how a tile is drawn. */
 export interface Look {
   /** From the bottom: a colour, and its share of the tile's height. */
-  readonly layers?: readonly (readonly [colour: Colour, share: number])[];
+  readonly layers?: readonly (readonly [colour: Colour, share: number, outline?: Colour])[];
   readonly pods?: readonly PodStyle[];
   /** How many pods fit side by side. */
   readonly across?: number;
   readonly isOff?: boolean;
   readonly isStarting?: boolean;
   readonly isTainted?: boolean;
+  /** Users' requests enter the cluster at this node. */
+  readonly isEntry?: boolean;
   readonly outline?: Colour | undefined;
   readonly ring?: Colour | undefined;
 }
@@ -25,16 +28,24 @@ export interface Look {
 export const OFF_PODS = 'var(--pod-off)';
 const OFF = 'var(--tile-off)';
 export const UNREADY_PODS = WIRE;
-/** The light colours of apps would not show on a tile if they were paler still, so an old version is darker. */
-export const oldColour = (colour: Colour): Colour => mix(colour, 48, ON_APP);
+/** Pods of an old version are pale, as everywhere. On a tile that would not show without an outline. */
+export const oldOutline = (colour: Colour): Colour => mix(colour, 65, WIRE);
 
-const SCALES = [1, 2, 4, 9, 16, 25, 32, 48, 64, 80, 110];
+const SCALES = [1, 2, 4, 6, 9, 12, 16, 25, 32, 48, 64, 80, 110];
 const SMALLEST_POD = 11;
 
-/** The number of pods that fills a tile. All tiles have the same, so that they can be compared. */
+/**
+ * The number of pods that fills a tile. All tiles have the same, so that they can be compared. It has room for the
+ * pods of a zone that fails, so the others do not look emptier when they take them over.
+ */
 export function scaleOf(zones: readonly Zone[]): number {
   let most = 0;
   for (const { nodes } of zones) for (const { total } of nodes) most = Math.max(most, total);
+  const all = zones.flatMap(({ nodes }) => nodes);
+  const others = all.length - Math.max(...zones.map(({ nodes }) => nodes.length));
+  const pods = all.reduce((sum, { total }) => sum + total, 0);
+  // With two zones that would leave every tile half empty.
+  if (zones.length > 2 && pods > all.length) most = Math.max(most, Math.ceil((1.05 * pods) / others));
   return SCALES.find((scale) => scale >= most) ?? most;
 }
 
@@ -58,12 +69,14 @@ export function tileMaker(
   context: Context,
   { pitch, scale, across }: Readonly<Record<'pitch' | 'scale' | 'across', number>>,
 ): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
-  const { apps, focus } = context;
+  const { state, users, apps, focus } = context;
+  const entry = users?.isAsking ? entryOf(state, users) : undefined;
   const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
   const colourOf = (app: App): Colour => (selected === undefined || app === selected ? app.colour : SYSTEM_COLOUR);
   const colours = [...new Set(apps.all.map(colourOf))];
   const places = new Map(apps.all.map((app) => [app.key, 2 * colours.indexOf(colourOf(app))]));
-  const palette = [...colours.flatMap((colour) => [colour, oldColour(colour)]), UNREADY_PODS, BAD];
+  const palette = [...colours.flatMap((colour) => [colour, pale(colour)]), UNREADY_PODS, BAD];
+  const outlines = colours.flatMap((colour) => [undefined, oldOutline(colour)]);
   const cache = cacheFor(`${pitch} ${scale} ${across} ${colours} ${[...places]}`);
   const counts = new Uint16Array(palette.length);
   const add = (place: number, count: number): void => {
@@ -73,6 +86,7 @@ export function tileMaker(
     const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
     // That a whole zone is not ready is said once, on its frame.
     const outline = isOn && !isZoneDown && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
+    const isEntry = node.name === entry;
     let isStarting = false;
     counts.fill(0);
     for (const { app, isOld, counts: own } of shares) {
@@ -87,22 +101,22 @@ export function tileMaker(
         : shownPods(context, node)
             .slice(0, across ** 2)
             .map((pod) => apps.styleOf(pod));
-    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${outline}${ring}`;
+    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${+isEntry}${outline}${ring}`;
     let marks = cache.byLook.get(key);
     if (marks === undefined) {
       const all = counts.reduce((sum, count) => sum + count);
       const layers = isOn
-        ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale] as const)
+        ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale, outlines[i]] as const)
         : [[OFF_PODS, all / scale] as const];
       const content = pods ? { pods, across } : { layers, isStarting };
-      marks = tileMarks({ ...content, isOff: !isOn, isTainted, outline, ring }, pitch);
+      marks = tileMarks({ ...content, isOff: !isOn, isTainted, isEntry, outline, ring }, pitch);
       cache.byLook.set(key, marks);
     }
     return marks;
   };
   return (node, isZoneDown, ring) => {
     // A pod's own shape also depends on what its kubelet reports.
-    if (ring !== undefined || across > 0) return marksOf(node, isZoneDown, ring);
+    if (ring !== undefined || across > 0 || node.name === entry) return marksOf(node, isZoneDown, ring);
     const known = cache.byNode[isZoneDown ? 1 : 0];
     if (!known.has(node)) known.set(node, marksOf(node, isZoneDown));
     return known.get(node) ?? [];
@@ -133,7 +147,7 @@ const TAINT = hueOf('controller-manager');
 
 /** The marks of a tile in a cell of this size. */
 export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 }): Mark[] {
-  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, outline, ring } = look;
+  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, isEntry, outline, ring } = look;
   const margin = gapOf(pitch) / 2;
   const size = pitch - 2 * margin;
   const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
@@ -159,6 +173,15 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
     const d = `M${right(tile) - side - radius} ${tile.y}h${side}q${radius} 0 ${radius} ${radius}v${side}z`;
     marks.push({ type: 'path', d, fill: TAINT });
   }
+  if (isEntry) {
+    const side = Math.min(16, size * 0.6);
+    marks.push({
+      type: 'path',
+      d: `M${tile.x + size / 2} ${bottom(tile) - side}l${side * 0.7} ${side}h${-side * 1.4}z`,
+      fill: hueOf('kube-proxy'),
+      stroke: ON_BRAND,
+    });
+  }
   if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
   if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
   return marks;
@@ -167,10 +190,14 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
 /** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
 function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {
   let height = 0;
-  const marks = layers.flatMap(([fill, share]): Mark[] => {
+  const marks = layers.flatMap(([fill, share, stroke]): Mark[] => {
     if (share === 0) return [];
     height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
     const [low, high] = [Math.min(radius, height), Math.max(0, height + radius - tile.height)];
+    if (stroke !== undefined) {
+      const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), 0.5);
+      return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];
+    }
     const base = `M${tile.x} ${bottom(tile) - low}q0 ${low} ${low} ${low}H${right(tile) - low}q${low} 0 ${low} ${-low}`;
     const top = `V${bottom(tile) - height + high}q0 ${-high} ${-high} ${-high}H${tile.x + high}q${-high} 0 ${-high} ${high}z`;
     return [{ type: 'path', d: base + top, fill }];

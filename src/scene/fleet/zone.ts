@@ -47,7 +47,7 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
           ? acting(CARD, INK)
           : CARD;
   const hue = { size: SMALL, colour: hueOf('controller-manager'), isBold: true };
-  const [longest, ...shorter] = eviction.map((words) => text(words, hue));
+  const [longest, ...shorter] = eviction.slice(-2).map((words) => text(words, hue));
   const marks = [
     ground(area, 12, paint),
     ...row(
@@ -75,26 +75,32 @@ const MOST_APPS = 4;
 
 function podsOf({ apps }: Context, { nodes }: Zone): { readonly words: string; readonly items: readonly Item[] } {
   const byApp = new Map<string, number>();
-  let [ready, all] = [0, 0];
+  let [ready, all, leaving] = [0, 0, 0];
   for (const { shares, total } of nodes) {
     all += total;
     for (const { app, counts } of shares) {
       byApp.set(app, (byApp.get(app) ?? 0) + counts.ready);
       ready += counts.ready;
+      leaving += counts.leaving;
     }
   }
-  const words = ready === all ? TEXT.pods(all) : WORDS.zone.podsReady(ready, all);
+  const staying = ready === all ? TEXT.pods(all) : WORDS.zone.podsReady(ready, all);
+  const words =
+    leaving === 0 ? staying : all === 0 ? TEXT.terminating(leaving) : `${staying}, ${TEXT.terminating(leaving)}`;
   const each = apps.all
     .filter(({ key }) => byApp.has(key))
     .map(({ key, colour }) => group([pod({ colour }, 10), text(WORDS.count(byApp.get(key) ?? 0), { size: SMALL })]));
   const hasApps = each.length > 1 && each.length <= MOST_APPS && ready > 0;
   return {
     words,
-    items: [optional(1, text(words, { size: SMALL })), ...(hasApps ? [optional(4, group(each, 8))] : [])],
+    items: [
+      optional(3, text(words, { size: SMALL }), text(staying, { size: SMALL })),
+      ...(hasApps ? [optional(4, group(each, 8))] : []),
+    ],
   };
 }
 
-/** How fast the node controller taints the zone's nodes that are not ready, from the longest wording to the shortest. */
+/** How fast the node controller taints the zone's nodes that are not ready, as it is spoken and in two shorter wordings. */
 function evictionOf({ state }: Context, zone: Zone, notReady: number): readonly string[] {
   const manager = viewOf(foremost(replicasOf(state, 'controller-manager')), 'controller-manager');
   const labels = state.object<Node>(`Node//${zone.nodes[0]?.name}`)?.metadata.labels ?? {};

@@ -6,6 +6,7 @@ import type { IconName } from '../drawing/icons.ts';
 import {
   centred,
   code,
+  either,
   group,
   type Item,
   type Items,
@@ -292,8 +293,12 @@ function details(
     );
   }
   if (app === undefined || app !== context.app || app.object.kind === 'Pod') return [];
-  const shapes = (pods: App['pods'], rank: number): Item => {
-    const count = text(TEXT.pods(pods.length), { size: SMALL });
+  const shapes = ({ pods, leaving }: Pick<App, 'pods' | 'leaving'>, rank: number): Item => {
+    const isCounted = pods.length > MOST_SHAPES && leaving > 0;
+    const staying = text(TEXT.pods(pods.length - (isCounted ? leaving : 0)), { size: SMALL });
+    const count = isCounted
+      ? either(rank, text(`${pods.length - leaving} + ${TEXT.terminating(leaving)}`, { size: SMALL }), staying)
+      : staying;
     const at = (size: number): Item =>
       group(
         pods.map((one) => pod(apps.styleOf(one), size)),
@@ -304,19 +309,19 @@ function details(
   const height = Math.max(24, pitch - 2);
   const revisions = app.revisions
     .slice(0, 3)
-    .map(({ tag, isOld, pods }, i) =>
+    .map(({ tag, isOld, ...own }, i) =>
       plainLine(
         `revision/${i}`,
         height,
         23,
         [versionTag(tag, isOld), optional(2, text(isOld ? TEXT.lists.old : TEXT.lists.new))],
-        [shapes(pods, 1)],
+        [shapes(own, 1)],
       ),
     );
   if (revisions.length > 0) return revisions;
   const { replicas } = summary;
   const hasHandle = hasControls && replicas !== undefined;
-  const line = plainLine('replicas', height, 23, [shapes(app.pods, 1)], [hasHandle && space(76)]);
+  const line = plainLine('replicas', height, 23, [shapes(app, 1)], [hasHandle && space(76)]);
   const draw = (area: Rect): Box[] => {
     if (!hasHandle) return line.draw(area);
     const grip = rect(right(area) - 72, area.y, 72, 24);

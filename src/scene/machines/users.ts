@@ -52,12 +52,18 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
       3,
       text(failed > 0 && !isBad ? TEXT.users.failedEarlier(failed) : TEXT.users.failed(failed), { size: SMALL }),
     );
-    const whom = text(
-      TEXT.users.to(users.service === undefined ? (users.spec.host ?? users.spec.to) : splitKey(users.service).name),
-      {
-        size: SMALL,
-      },
-    );
+    const entry = entryOf(state, users);
+    const whom =
+      state.machine(entry ?? '')?.powered === false
+        ? text(TEXT.users.entryOff, { size: SMALL, colour: BAD })
+        : text(
+            TEXT.users.to(
+              users.service === undefined ? (users.spec.host ?? users.spec.to) : splitKey(users.service).name,
+            ),
+            {
+              size: SMALL,
+            },
+          );
     const minute = (width: number): Item => lastMinute(users, state.now, width);
     marks.push(
       ...(isStrip

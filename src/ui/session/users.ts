@@ -1,6 +1,7 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/requests.ts';
+import { isFleet } from '../../model/view-addresses.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';
 import type { Mirror } from './mirror.ts';
@@ -34,7 +35,11 @@ export function letUsersIn(
   how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND },
 ): void {
   const { from = senderFor(session.mirror, service), ...rest } = how;
-  void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
+  const { mirror } = session;
+  // In a fleet they enter in the first zone, so that the outage of any other shows how many of the pods are lost.
+  const isAtNode = from === 'outside' && isFleet(mirror) && mirror.object<Service>(service)?.spec?.type === 'NodePort';
+  const via = isAtNode ? { via: firstOf(mirror, 'worker') } : {};
+  void attempt(session, { act: 'ask', users: { to: service, ...via, ...rest, ...(from !== 'outside' && { from }) } });
   // Nobody can be answered while time stands still.
   session.source.play();
 }

@@ -1,4 +1,5 @@
 import type { Mark } from '../../../model/cluster.ts';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { say } from '../../../words/index.ts';
 import type { BranchView } from '../../../worker/protocol.ts';
 import { drawRequests } from './draw-requests.ts';
@@ -76,7 +77,10 @@ export class ScrubberPainter extends Strip {
     const { messages, marks } = this.session.mirror.record;
     if (!this.#held) {
       const end = Math.max(newest, ...others.map((branch) => branch.end));
-      const times = [...messages.map(({ dueAt }) => dueAt), ...marks.map(({ at }) => at)].sort((a, b) => a - b);
+      // A fleet's frames carry only some of its messages, so its time is drawn evenly.
+      const times = isFleet(this.session.mirror)
+        ? []
+        : [...messages.map(({ dueAt }) => dueAt), ...marks.map(({ at }) => at)].sort((a, b) => a - b);
       this.#scale = runScale(times, 0, end, this.width - END);
     }
     const { xOf } = this.#scale;

@@ -27,7 +27,11 @@ import styles from './TileLayer.module.css';
 
 export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
   const pointing = pointingStore(useSession());
-  useEffect(() => () => pointing.setState({ lens: undefined }), [pointing]);
+  const selected = useView(({ selection }) => selectedNode(selection));
+  // The lens keeps the node that was pointed at last, until another one is selected.
+  useEffect(() => {
+    if (selected !== undefined) pointing.setState({ lens: undefined });
+  }, [pointing, selected]);
   return scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />);
 }
 
@@ -105,8 +109,8 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       aria-activedescendant={`${id}${index}`}
       className={styles.grid}
       style={{ left: box.x + tiles.x, top: box.y + tiles.y, ...size }}
-      onPointerMove={(event) => pointAt(nodeAt(event))}
-      onPointerLeave={() => pointAt(undefined)}
+      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens)}
+      onPointerLeave={() => selected !== undefined && pointAt(undefined)}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAt(current)}
       onClick={onNode(choose)}
       onDoubleClick={onNode((node) => openView(session, `node/${node}`))}

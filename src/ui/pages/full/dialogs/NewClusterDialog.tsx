@@ -88,7 +88,7 @@ export function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boole
           onChoose={(at) => change({ ...SIZES[at] })}
         />
         <Field {...field('workers')} label={TEXT.workers} inputMode="numeric" hint={TEXT.workersHint(MOST_WORKERS)} />
-        <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" />
+        <Field {...field('zones')} label={TEXT.zones} placeholder="a, b, c" hint={TEXT.zonesHint} />
         <Field
           {...field('pods')}
           label={TEXT.pods}

@@ -40,10 +40,13 @@ const ZONE = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
 export function readForm(
   form: NewClusterForm,
 ): { readonly options: ClusterOptions; readonly pods?: number } | { readonly errors: FormErrors } {
-  const zones = form.zones
+  const named = form.zones
     .split(',')
     .map((zone) => zone.trim())
     .filter((zone) => zone !== '');
+  // A number alone says how many there are.
+  const isCount = /^\d+$/.test(form.zones.trim());
+  const zones = isCount ? zoneNames(Math.min(Number(form.zones), MOST_ZONES + 1)) : named;
   const errors: FormErrors = withoutUndefined({
     workers: wrongWhole(form.workers, 1, MOST_WORKERS),
     pods: wrongPods(form),
@@ -114,9 +117,9 @@ function wrongMemory(text: string): string | undefined {
 }
 
 function wrongZones(zones: readonly string[]): string | undefined {
+  if (zones.length > MOST_ZONES) return TEXT.wrong.atMost(MOST_ZONES);
   const bad = zones.find((zone) => !ZONE.test(zone) || zone.length > 63);
   if (bad !== undefined) return TEXT.wrong.label(bad);
-  if (zones.length > MOST_ZONES) return TEXT.wrong.atMost(MOST_ZONES);
   const twice = zones.find((zone, i) => zones.indexOf(zone) !== i);
   return twice === undefined ? undefined : TEXT.wrong.twice(twice);
 }
