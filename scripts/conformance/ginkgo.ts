@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { getPriority, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Options } from './options.ts';
@@ -95,13 +94,16 @@ export class TestProcess {
       `--kubectl-path=${options.kubectl}`,
       `--ginkgo.focus=${focus}`,
       '--ginkgo.timeout=24h',
+      // The dump after a failure waits minutes for the kubelets' metrics, which are not served.
+      '--dump-logs-on-failure=false',
       '--ginkgo.output-interceptor-mode=none',
       '--ginkgo.parallel.process=1',
       '--ginkgo.parallel.total=2',
       `--ginkgo.parallel.host=http://127.0.0.1:${(client.server.address() as AddressInfo).port}`,
     ];
     const env = { PATH: process.env.PATH, HOME: work, TMPDIR: work, KUBECONFIG: kubeconfig };
-    const child = spawn(options.binary, flags, {
+    // The one server must not wait for the processor behind its many clients, or its clock falls behind theirs.
+    const child = spawn('nice', ['-n', '19', options.binary, ...flags], {
       cwd: work,
       env: { ...env, GINKGO_PARALLEL_PROTOCOL: 'HTTP' },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -111,8 +113,6 @@ export class TestProcess {
       client.isUsable = false;
       client.hear();
     });
-    // The one server must not wait for the processor behind its many clients.
-    if (child.pid !== undefined) setPriority(child.pid, Math.min(19, getPriority() + 5));
     client.child = child;
     process.setMaxListeners(0).on('exit', client.stop);
     return client;

@@ -34,6 +34,8 @@ export interface Api {
  * close theirs after 90 seconds. If the server were first, a request could meet the closing and end with EOF.
  */
 const IDLE_MS = 120_000;
+/** The command of an exec is in the request's address. Source: staging/src/k8s.io/apiserver/pkg/server/secure_serving.go */
+const MAX_HEADER_BYTES = 1 << 20;
 
 /**
  * Node's HTTP parser reads straight from TLS unless somebody listens for data. If a request then arrives while a large
@@ -51,7 +53,7 @@ export async function openApi({ port = 0, kubeconfig }: ApiOptions = {}): Promis
   const { cert, key, token } = credentials;
   const board = new Switchboard();
   const server = createServer(
-    { cert, key, keepAliveTimeout: IDLE_MS, headersTimeout: IDLE_MS },
+    { cert, key, keepAliveTimeout: IDLE_MS, headersTimeout: IDLE_MS, maxHeaderSize: MAX_HEADER_BYTES },
     (incoming, out) => void answer(incoming, out, token, board),
   );
   server.on('secureConnection', readThroughStream);

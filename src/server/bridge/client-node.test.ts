@@ -107,6 +107,7 @@ describe.each(Object.entries(CLUSTERS))('@kubernetes/client-node, with the clust
 
   it.each([
     ['a command', ['sh', '-c', 'hostname; exit 3'], undefined, false, 'a\n', 'Failure'],
+    ['a long command', ['echo', 'a'.repeat(20_000)], undefined, false, 'aaa\n', 'Success'],
     ['a pipe', ['cat'], 'one\ntwo\n', false, 'one\ntwo\n', 'Success'],
     ['a terminal', ['sh'], 'x=4\recho $((x+9\x7f3))\rexit\r', true, '7\r\n', 'Success'],
   ])('executes %s', async (_what, command, input, tty, said, status) => {
