@@ -63,13 +63,16 @@ export function withoutCors(): Plugin {
   };
 }
 
-/** A page's modules are fetched at once, and started by src/boot.ts. */
+/** A page's modules are fetched at once, after the styles that its own text needs, and started by src/boot.ts. */
 function withBoot(html: string): string {
   const script = /<script type="module" src="([^"]+)"><\/script>/g;
   const imported = [...html.matchAll(/<link rel="modulepreload" href="([^"]+)">/g)];
   const main = [...imported, ...html.matchAll(script)].map(([, file]) => file).join(' ');
   const boot = `<script defer src="${main.split('assets/')[0]}boot.js" data-main="${main}"></script>`;
-  return html.replace('<script type="module"', `${boot}$&`).replace(script, '<link rel="modulepreload" href="$1">');
+  return html
+    .replace('<script type="module"', `${boot}$&`)
+    .replace(script, '<link rel="modulepreload" href="$1">')
+    .replaceAll('rel="modulepreload"', '$& fetchpriority="low"');
 }
 
 /** Pictures for previews of links, and what only an embed needs. */

@@ -1,7 +1,7 @@
 /** The stage: it draws a view's scene with React Flow, and tells the story in a band below it. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { lazy, type ReactNode, useEffect, useId, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Size } from '../../scene/geometry.ts';
@@ -39,6 +39,7 @@ const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ d
 
 const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
 
+const NOTHING: never[] = [];
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { wire: WireEdge };
 
@@ -128,6 +129,8 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
   const hasControls = !isEmbedded && session.source.isConnected();
   const { scene, position } = useScene(room, hasControls);
   const { nodes, edges } = useFlowGraph(scene, position.epoch);
+  // React Flow, the boxes and the wires each take long enough for a task of their own.
+  const tasks = useTasksSinceMount(2);
   const camera = useCamera(scene, scale);
   const events = useBoxEvents(scene, camera, perform);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
@@ -156,8 +159,8 @@ function Flow({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
     >
       <ReactFlow
         id={id}
-        nodes={nodes}
-        edges={edges}
+        nodes={tasks > 0 ? nodes : NOTHING}
+        edges={tasks > 1 ? edges : NOTHING}
         nodeTypes={NODE_TYPES}
         edgeTypes={EDGE_TYPES}
         zIndexMode="manual"
@@ -209,4 +212,14 @@ function useFlowGraph(scene: Scene, epoch: number): FlowGraph {
     shown.current = { graph, epoch };
   }, [graph, epoch]);
   return graph;
+}
+
+/** Counts up to `most`, with a render in a new task for each number. */
+function useTasksSinceMount(most: number): number {
+  const [count, setCount] = useState(0);
+  useEffect(() => {
+    const timer = count < most ? setTimeout(() => setCount(count + 1)) : undefined;
+    return () => clearTimeout(timer);
+  }, [count, most]);
+  return count;
 }
