@@ -63,16 +63,19 @@ export function withoutCors(): Plugin {
   };
 }
 
-/** A page's modules are fetched at once, after the styles that its own text needs, and started by src/boot.ts. */
+/**
+ * src/boot.ts fetches and starts a page's modules. The HTML asks only for the libraries, which keep a slow connection
+ * busy until then, so that the page's own text and styles do not have to share it with everything else.
+ */
 function withBoot(html: string): string {
   const script = /<script type="module" src="([^"]+)"><\/script>/g;
-  const imported = [...html.matchAll(/<link rel="modulepreload" href="([^"]+)">/g)];
-  const main = [...imported, ...html.matchAll(script)].map(([, file]) => file).join(' ');
+  const preload = /<link rel="modulepreload" href="([^"]+)">/g;
+  const main = [...html.matchAll(preload), ...html.matchAll(script)].map(([, file]) => file).join(' ');
   const boot = `<script defer src="${main.split('assets/')[0]}boot.js" data-main="${main}"></script>`;
   return html
     .replace('<script type="module"', `${boot}$&`)
-    .replace(script, '<link rel="modulepreload" href="$1">')
-    .replaceAll('rel="modulepreload"', '$& fetchpriority="low"');
+    .replace(script, '')
+    .replace(preload, (link) => (/\/(shell|react-flow)-/.test(link) ? link.replace('>', ' fetchpriority="low">') : ''));
 }
 
 /** Pictures for previews of links, and what only an embed needs. */

@@ -59,8 +59,8 @@ if (rows.some(({ bytes, budget }) => bytes > budget)) process.exitCode = 1;
 
 /** The page itself, and the scripts and styles that it names: what those import is named there too. */
 function filesOf(name) {
-  const named = readFileSync(join(dist, name), 'utf8').matchAll(/(?:src|href)="\.\/(assets\/[^"]+)"/g);
-  return [name, ...[...named].map(([, file]) => file).filter((file) => !IS_LATER.test(file))];
+  const named = name.endsWith('.html') ? readFileSync(join(dist, name), 'utf8').match(/(?<=\.\/)assets\/[^" ]+/g) : [];
+  return [name, ...new Set(named.filter((file) => !IS_LATER.test(file)))];
 }
 
 function assets() {

@@ -6,7 +6,18 @@ const { src, dataset } = document.currentScript as HTMLScriptElement;
 /** The lessons whose sentences are in the page itself. */
 const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ');
 
-void loadLanguage(wantedLanguage(), new URL('.', src).href, lessons).then(() => start(dataset.main?.split(' ') ?? []));
+const modules = dataset.main?.split(' ') ?? [];
+
+/** The page's own text is painted first. A hidden page paints nothing. */
+const painted = new Promise((resolve) => {
+  requestAnimationFrame(() => setTimeout(resolve));
+  setTimeout(resolve, 100);
+}).then(() => {
+  for (const href of modules)
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
+});
+
+void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons), painted]).then(() => start(modules));
 
 /** Runs the page's modules one after the other: each as soon as it has arrived, and in a task of its own. */
 function start([first, ...rest]: readonly string[]): void {
