@@ -144,6 +144,8 @@ async function shown(page, text) {
 async function usage(page, query) {
   await page.goto(new URL(`index.html${query}`, base).href);
   await page.getByRole('button', { name: /^API server, running/ }).waitFor();
+  // Until then the browser is busy keeping all files for offline use.
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   await page.waitForTimeout(OPENING_MS);
   const session = await page.context().browser().newBrowserCDPSession();
   const used = async () => {
