@@ -5,7 +5,7 @@ import { environmentOf } from '../../components/runtime/programs.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import type { ContainerWorld } from '../../components/runtime/world.ts';
 import { type Flag, Flags, readFlag, readWords } from '../kubectl/flags.ts';
-import { NotModelled } from '../shell/assumptions.ts';
+import { OWN_PREFIX } from '../shell/assumptions.ts';
 import { RAW } from '../shell/network.ts';
 import { print } from '../shell/tools/io.ts';
 import type { Io, Run } from '../shell/world.ts';
@@ -39,7 +39,11 @@ const subcommandNamed = (name = ''): Subcommand | undefined =>
 function* run(argv: readonly string[], io: Io<ContainerWorld>): Run {
   const [, name = 'help', topic = ''] = argv;
   if (['help', '--help', '-h'].includes(name)) return print(io, helpOf(topic));
-  if (NOT_MODELLED.includes(name)) throw new NotModelled(`agnhost ${name}`);
+  if (NOT_MODELLED.includes(name)) {
+    // Most of them check something and exit. Assuming that they succeed would report a check that nobody has made.
+    io.err(`${OWN_PREFIX}agnhost ${name} is not modelled`);
+    return 1;
+  }
   const subcommand = subcommandNamed(name);
   let flags: Flags;
   try {

@@ -147,6 +147,13 @@ it("a Service reaches a pod on the host's network that declares its port", () =>
   expect(inClient('curl -s host:9376')).toBe('kind-control-plane');
 });
 
+it('a subcommand that is not modelled fails, also as the program of a pod', () => {
+  run(`kubectl run check --image=${IMAGE} --restart=Never -- test-service-account-issuer-discovery`);
+  cluster.advance(10_000);
+  expect(run('kubectl get pod check -o jsonpath={.status.phase}')).toBe('Failed');
+  expect(run('kubectl logs check')).toContain('is not modelled');
+});
+
 describe('ending', () => {
   it('netexec exits when it is told to', () => {
     inClient('curl -s "other:8080/exit?code=7"');
