@@ -57,7 +57,8 @@ async function watch(page: Page, { question, typed, buttonAt, do: [command] = []
   const [skip, end] = [button(page, 'Skip'), button(page, /^(Continue|Finish)$/)];
   await expect(skip.or(end)).toBeVisible({ timeout: 90_000 });
   if (await skip.isVisible()) await page.keyboard.press('Shift+Tab');
-  if ((await skip.and(focused).count()) > 0) await page.keyboard.press('Enter');
+  // If the step ended just before a key arrived, that key would leave it.
+  await skip.and(focused).evaluateAll((buttons) => (buttons[0] as HTMLElement | undefined)?.click());
   await expect(end).toBeVisible({ timeout: 90_000 });
   if (question?.answers.some(({ right }) => right))
     await expect(page.getByRole('main')).toContainText('You were right');

@@ -57,10 +57,6 @@ export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined 
 
 type Files = Readonly<Record<string, string>>;
 
-/** Content of the service accounts' volumes, by namespace and name: many pods mount the same. */
-const accessFiles = new Map<string, Files>();
-const MAX_ACCESS_FILES = 1000;
-
 /**
  * Files that the kubelet writes into a volume, undefined for one that it leaves empty; a text says what is missing.
  * Source: pkg/volume/{configmap,secret,downwardapi,projected}
@@ -88,16 +84,9 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
   return files;
 }
 
-/** The volume that admission puts into each pod; the same for all pods of a service account. */
+/** The volume that admission puts into each pod. */
 function serviceAccountFiles(pod: Pod): Files {
-  const key = `${pod.metadata.namespace}/${pod.spec?.serviceAccountName}`;
-  let files = accessFiles.get(key);
-  if (files === undefined) {
-    if (accessFiles.size >= MAX_ACCESS_FILES) accessFiles.clear();
-    files = { token: token(pod), 'ca.crt': ROOT_CA_BUNDLE, namespace: pod.metadata.namespace ?? 'default' };
-    accessFiles.set(key, files);
-  }
-  return files;
+  return { token: token(pod), 'ca.crt': ROOT_CA_BUNDLE, namespace: pod.metadata.namespace ?? 'default' };
 }
 
 /** Stands for the token that the API server would issue: it names the service account and the pod, and never expires. */
