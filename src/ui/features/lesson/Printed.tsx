@@ -24,13 +24,19 @@ export function Printed({ lines, mark, label = TEXT.printed }: PrintedProps) {
   });
   return createElement(
     'section',
-    { className: styles.printed, 'aria-label': label, tabIndex: 0, key: lines.length, ref: toEnd },
+    { className: styles.printed, 'aria-label': label, tabIndex: 0, key: `${lines.length} ${mark}`, ref: toResult },
     ...rows,
   );
 }
 
-/** Where there is no room for all, the last lines are the result. */
-const toEnd = (element: HTMLElement | null): void => void element?.scrollTo(0, element.scrollHeight);
+/** Where there is no room for all, the last lines are the result, unless the marked line stands above them. */
+function toResult(element: HTMLElement | null): void {
+  if (element === null) return;
+  element.scrollTo(0, element.scrollHeight);
+  const marked = [...element.querySelectorAll('[data-marked=true]')].at(-1);
+  const above = marked ? marked.getBoundingClientRect().top - element.getBoundingClientRect().top : 0;
+  if (above < 0) element.scrollBy(0, above - 8);
+}
 
 const row = (kind: string, text: string, isMarked?: boolean) => (
   <samp data-kind={kind} data-marked={isMarked}>
