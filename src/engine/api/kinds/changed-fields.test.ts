@@ -61,6 +61,9 @@ function sayingOf(one: Case, { objects } = record, subresource = ''): string {
   }
 }
 
+/** The model also warns of the profiles that it does not enforce, which a real cluster has no reason to. */
+const isUpstreams = (warning: string): boolean => !warning.includes('Orrery neither loads nor enforces');
+
 function judged({ path, value, isUpdate }: Case, base: KubernetesObject, subresource: string): string {
   const stored = { ...base, metadata: { ...base.metadata, ...SERVER_SAYS, resourceVersion: '5' } };
   const old =
@@ -68,7 +71,10 @@ function judged({ path, value, isUpdate }: Case, base: KubernetesObject, subreso
   const sent = read(changed(isUpdate ? stored : base, path, value));
   const ready = old ? prepareForUpdate(sent, old, subresource) : prepareForCreate(sent);
   const errors: FieldError[] = old ? validateUpdate(ready, old, subresource) : validateCreate(ready);
-  if (errors.length === 0) return warningsOn(ready, old || undefined).join('\n');
+  if (errors.length === 0)
+    return warningsOn(ready, old || undefined)
+      .filter(isUpstreams)
+      .join('\n');
   return invalidStatus(ready.kind, groupOf(ready.apiVersion), ready.metadata.name ?? '', errors).message ?? '';
 }
 
