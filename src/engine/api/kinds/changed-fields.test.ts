@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { loadAllParts } from '../../parts/all.ts';
 import { type FieldError, invalidStatus } from '../status.ts';
 import { decode } from './decode.ts';
 import { applyDefaults } from './defaults.ts';
@@ -24,6 +25,7 @@ function recordOf(version: string): { objects: Record<string, KubernetesObject>;
   return JSON.parse(gunzipSync(readFileSync(file)).toString());
 }
 
+loadAllParts();
 const record = recordOf('v1.35');
 
 // biome-ignore lint/suspicious/noExplicitAny: walks any object of the record.
