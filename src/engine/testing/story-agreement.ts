@@ -97,7 +97,7 @@ function claimsOf({ fact, objects }: Beat, seen: Observer): readonly (readonly [
         [0, fact.obstacle.because === 'missing' ? seen.about(fact.obstacle.kind ?? '').length : 0],
       ];
     case 'apps-ready': {
-      const apps = ['Deployment', 'StatefulSet', 'DaemonSet'].flatMap((kind) => seen.about(kind));
+      const apps = ['Deployment', 'StatefulSet', 'DaemonSet', 'Gateway'].flatMap((kind) => seen.about(kind));
       const bare = pods.filter((pod) => controllerOf(pod) === undefined && pod.status?.phase !== 'Succeeded');
       return [[fact.ready, [...apps, ...bare].reduce((sum, { metadata }) => sum + seen.readyOf(metadata.name), 0)]];
     }

@@ -70,8 +70,8 @@ it('is short, in order and without gaps, whatever the seed', () => {
   );
 });
 
-it("counts the pod of a Gateway's proxy as the Gateway's", () => {
-  const cluster = begin(STORIES.gateway as StoryToTell);
+it.each([1, 96, 341])("counts the pod of a Gateway's proxy as the Gateway's, with seed %i", (seed) => {
+  const cluster = begin(STORIES.gateway as StoryToTell, seed);
   expect(disagreements(cluster, lookAhead(cluster, 'parts').beats)).toEqual([]);
 });
 
