@@ -52,6 +52,8 @@ export interface Missed {
 
 /** How a loaded run compares with the one that was saved. */
 export interface LoadReport {
+  /** The reader gave it up, and what was shown before stays. */
+  readonly isCancelled?: boolean;
   /** From then on the run went another way than the one that was saved. */
   readonly differsAt?: number;
   /** What fails now and did not fail then. */

@@ -14,6 +14,12 @@ export const MOST_CARDS = 50;
 export const workersOf = ({ machines, workers = 3 }: ClusterOptions): number =>
   machines?.filter(({ role }) => role === 'worker').length ?? workers;
 
+/** Why the page does not make a cluster with these options, if it is too large. */
+export const tooManyWorkers = (options: ClusterOptions): string | undefined =>
+  workersOf(options) > MOST_WORKERS
+    ? `the page holds at most ${MOST_WORKERS} workers, and this cluster has ${workersOf(options)}`
+    : undefined;
+
 export const isLarge = (options: ClusterOptions): boolean => workersOf(options) > MOST_CARDS;
 
 /**

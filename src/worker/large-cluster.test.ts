@@ -121,6 +121,14 @@ describe('a large cluster', () => {
     expect([page.mirror.run, page.mirror.now]).toEqual([run, now + 1_000]);
   });
 
+  it('tells whoever waits for a run that its loading was cancelled', () => {
+    const { run } = page.mirror;
+    page.send({ type: 'load', run: page.ask({ ask: 'run', isQuick: true }) as Run }, 3);
+    page.send({ type: 'cancel' });
+    expect(page.said.at(-1)).toEqual({ type: 'loaded', name: 'main', isCancelled: true });
+    expect(page.mirror.run).toBe(run);
+  });
+
   it('gives way to the default cluster when it is cancelled as the first', () => {
     const fresh = new Page();
     fresh.send(create(LARGE), 1);

@@ -1,3 +1,5 @@
+import { isLarge } from '../model/sizes.ts';
+import type { History } from './history.ts';
 import type { FromWorker, Progress, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
 
@@ -36,6 +38,22 @@ export class LongTasks {
   start(task: LongTask): void {
     this.task = task;
     this.reportedAt = this.clock.now();
+  }
+
+  /** Takes a history to another time, and then calls `show`. Only in a large cluster is that a long task. */
+  seek(history: History, at: number, branch: number | undefined, show: () => void): void {
+    const goOn = history.seekInSteps(at, branch);
+    if (goOn === undefined || !isLarge(history.cluster.options)) {
+      goOn?.();
+      show();
+      return;
+    }
+    this.start({
+      goOn: (stop) => {
+        const done = goOn(stop);
+        return done === undefined ? show : { of: 'time', all: 100, done };
+      },
+    });
   }
 
   /** Whether the message has to wait. It is then received when the task has ended. */

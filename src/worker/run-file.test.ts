@@ -45,7 +45,8 @@ describe('a saved run', () => {
     expect(refusal({ version: undefined })).toContain('of version unknown');
     expect(refusal({ options: [] })).toBe('options: not an object');
     expect(refusal({ options: { workers: 2.5 } })).toBe('options.workers: not a whole number');
-    expect(refusal({ options: { workers: 5_000 } })).toContain('more than 1014 machines');
+    expect(refusal({ options: { workers: 5_000 } })).toContain('at most 1000 workers, and this cluster has 5000');
+    expect(refusal({ options: { controlPlanes: 5_000 } })).toContain('more than 1014 machines');
     expect(refusal({ inputs: {} })).toBe('inputs: not a list');
     expect(refusal(entered(null))).toBe('inputs[0].input: not an object');
     expect(refusal(entered({ act: 'boil' }))).toBe('inputs[0].input.act: there is no act "boil"');

@@ -1,5 +1,5 @@
 import type { SavedChoices } from '../model/choices.ts';
-import { MOST_WORKERS } from '../model/sizes.ts';
+import { MOST_WORKERS, tooManyWorkers } from '../model/sizes.ts';
 import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 
@@ -79,6 +79,8 @@ function checkOptions(options: Record<string, unknown>): void {
     if (typeof name !== 'string' || typeof role !== 'string')
       throw new RunError(`options.machines[${i}]: no name or no role`);
   }
+  const refusal = tooManyWorkers(options);
+  if (refusal !== undefined) throw new RunError(refusal);
   const machines = Number(options.workers ?? 0) + ((options.machines as unknown[] | undefined)?.length ?? 0);
   const more = Number(options.controlPlanes ?? 0) + Number(options.etcdMembers ?? 0);
   if (machines + more > MAX_MACHINES) throw new RunError(`options: more than ${MAX_MACHINES} machines`);

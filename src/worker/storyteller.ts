@@ -4,12 +4,10 @@ import type { Beat, Telling, Told } from '../model/story.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
 import type { FromWorker } from './protocol.ts';
+import type { Stop } from './ticks.ts';
 
 /** What the page is told of a story; the host knows of which run it is. */
 export type StoryPart = Omit<Extract<FromWorker, { type: 'story' }>, 'type' | 'run'>;
-
-/** Says true when there has been enough processor time. */
-type Stop = () => boolean;
 
 /** A story of a branch, as far as it has been looked at. */
 interface Line {

@@ -30,7 +30,7 @@ export async function showWork(
     visit.stopRun !== undefined || index in answers || !(stop.do ?? stop.until ?? stop.question ?? stop.control);
   const phase = (visit.marks ? areAllDone(visit.marks) : isOver) ? 'reached' : 'before';
   const value = index in answers ? stop.control?.asked : undefined;
-  await loadRun(session, run);
+  if (!(await loadRun(session, run))) return;
   session.past.setState({ loaded: undefined });
   await openLesson(session, source ?? lesson, {
     ...opening,

@@ -44,7 +44,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   const { telling, lesson: saved } = moment.sight;
   const source = saved && (saved.text ?? (await lessonNamed(saved.id ?? '')));
   if (telling !== undefined) tell(session, telling);
-  await loadRun(session, moment);
+  if (!(await loadRun(session, moment))) return;
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   const { selection = null, lesson } = sight;

@@ -34,9 +34,9 @@ function untilRunning({ mirror }: Session): Promise<void> {
 
 async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {
   await loadRunText(session, moment, TEXT.beforeReload);
+  const { error, missed, failing, isCancelled } = session.past.getState().loaded ?? {};
   if (isOwn) markOwnFrom(session, session.mirror.run);
-  const { error, missed, failing } = session.past.getState().loaded ?? {};
-  if (error !== undefined || missed !== undefined || failing !== undefined) return;
+  if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;
   session.past.setState({ loaded: undefined });
   say(session, TEXT.backAfterReload);
 }

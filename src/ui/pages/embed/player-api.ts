@@ -21,6 +21,8 @@ export interface Opening {
   readonly options: EmbedOptions;
   readonly bookmark: Bookmark | undefined;
   tell(event: EmbedEvent): void;
+  /** Called only for a large cluster, with how far it has come, from 0 to 1. */
+  progress(done: number): void;
 }
 
 /** Resolves when the stage is set; rejects with a sentence when the story cannot be shown. */

@@ -23,7 +23,7 @@ export async function resume(session: Session, asked?: Asked): Promise<boolean> 
     const { text, place, id = asked?.id } = sight.lesson ?? {};
     const source = text ?? asked?.lesson ?? (await lessonNamed(id ?? ''));
     if (source === undefined || place === undefined || (asked && asked.index !== place.index)) return false;
-    await loadRun(session, run);
+    if (!(await loadRun(session, run))) return false;
     if (kept.isOwn) markOwnFrom(session, session.mirror.run);
     return await openLesson(session, source, { id, place, saysOnStage: false });
   } catch (error) {

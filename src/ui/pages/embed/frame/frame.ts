@@ -69,6 +69,7 @@ class Frame {
       link: linkOf(options),
       problems: options.problems,
       onPlay: () => this.#obey({ command: 'play' }),
+      onCancel: () => this.#obey({ command: 'rest' }),
     });
   }
 
@@ -121,7 +122,12 @@ class Frame {
       Promise.reject(new Error(this.#words.notLoaded)),
     );
     const { bookmark } = this.#first;
-    const player = await openPlayer({ options: this.#options, bookmark, tell: tellPage });
+    const player = await openPlayer({
+      options: this.#options,
+      bookmark,
+      tell: tellPage,
+      progress: this.#poster.progress,
+    });
     this.#poster.element.remove();
     this.#player = player;
     player.see(this.#isOnScreen);

@@ -94,10 +94,17 @@ export function Embed({ show, options }: EmbedProps) {
       <Boundary isFloating>
         <Explanation />
       </Boundary>
+      <Seeking />
       <Controls show={show} options={options} />
       {isInPage && <p className="visually-hidden">{TEXT.inPage}</p>}
     </main>
   );
+}
+
+/** Going to another time takes seconds in a large cluster. */
+function Seeking() {
+  const progress = usePlayback((state) => state.progress);
+  return progress && <progress className={styles.progress} value={progress.done} aria-label={TEXT.seeking} />;
 }
 
 /** The arrows go from beat to beat, where no part of the diagram and no slider has taken them. */

@@ -23,12 +23,14 @@ export const openPlayer: OpenPlayer = async (opening) => {
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
   session.view.setState({ address: options.view });
+  const stopReporting = reportProgress(session, opening.progress);
   const first = await Promise.race([openShow(session, opening), engineFails(session)]).catch((error) => {
     // The next press of Play starts another engine, so nothing may go on waiting for this one's scripts.
     session.close();
     retryScripts();
     throw error;
   });
+  stopReporting();
   const root = createRoot(document.getElementById('root') as HTMLElement);
   let show = first;
   const present = (next: Show): void => {
@@ -62,6 +64,19 @@ export const openPlayer: OpenPlayer = async (opening) => {
 async function openShow(session: Session, { options, bookmark }: Opening): Promise<Show> {
   if (options.run === undefined) return openLessonShow(session, options, bookmark);
   return openRunShow(session, await runFromPayload(options.run), options, bookmark);
+}
+
+/** About the share of the time that a large run needs to start its nodes. */
+const NODES_SHARE = 0.25;
+
+function reportProgress({ source }: Session, progress: Opening['progress']): () => void {
+  let isLarge = false;
+  return source.subscribe((event) => {
+    if (event.type === 'making' && event.progress?.of === 'nodes') {
+      isLarge = true;
+      progress(event.progress.done * NODES_SHARE);
+    } else if (event.type === 'loading' && isLarge) progress(NODES_SHARE + event.done * (1 - NODES_SHARE));
+  });
 }
 
 const engineFails = ({ source }: Session): Promise<never> =>

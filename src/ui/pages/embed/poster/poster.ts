@@ -13,17 +13,22 @@ interface PosterProps {
   /** What of the address was not understood. */
   readonly problems: readonly string[];
   onPlay(): void;
+  onCancel(): void;
 }
 
 export interface Poster {
   readonly element: HTMLElement;
   /** The player is on its way. */
   wait(): void;
+  /** How far a large cluster has come, from 0 to 1. The button then cancels it. */
+  progress(done: number): void;
   fail(sentence: string): void;
 }
 
 /** The still picture that stands until somebody presses Play: plain elements and the system's fonts. */
-export function posterOf({ picture, words, hasSentence, button, link, problems, onPlay }: PosterProps): Poster {
+export function posterOf(props: PosterProps): Poster {
+  const { picture, words, hasSentence, button, link, problems, onPlay, onCancel } = props;
+  const meter = Object.assign(make('progress'), { ariaLabel: words.starting });
   const play = Object.assign(make('button', styles.play, button), { type: 'button', onclick: onPlay });
   const open = Object.assign(make('a', styles.open, words.open), { href: link, target: '_blank', rel: 'noopener' });
   const notes = Object.assign(make('p', styles.notes, problems.join(' ')), { role: 'status', tabIndex: 0 });
@@ -34,8 +39,18 @@ export function posterOf({ picture, words, hasSentence, button, link, problems, 
     wait() {
       play.textContent = words.starting;
     },
+    progress(done) {
+      meter.value = done;
+      if (meter.isConnected) return;
+      sentence.replaceChildren(`${words.starting} `, meter);
+      Object.assign(play, {
+        textContent: words.cancel,
+        className: `${styles.play} ${styles.cancel}`,
+        onclick: onCancel,
+      });
+    },
     fail(why) {
-      play.textContent = button;
+      Object.assign(play, { textContent: button, className: styles.play, onclick: onPlay });
       sentence.replaceChildren(Object.assign(make('span', styles.failure, why), { role: 'alert' }));
     },
   };

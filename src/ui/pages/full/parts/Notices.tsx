@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
@@ -127,7 +128,7 @@ function Loading() {
         {TEXT.loadingRun(Math.floor(loading * 100))}
       </Notice>
     );
-  if (loaded === undefined) return null;
+  if (loaded === undefined || loaded.isCancelled) return null;
   const { name, error, missed, failing, differsAt } = loaded;
   const close = (): void => session.past.setState({ loaded: undefined });
   if (error !== undefined || missed !== undefined || failing !== undefined) {
@@ -150,6 +151,8 @@ function Loading() {
 function Making() {
   const isMaking = usePlayback((state) => state.making);
   const progress = usePlayback((state) => state.progress);
+  // A lesson cannot go on without its cluster, which takes a few seconds at most.
+  const isForLesson = useLesson(({ lesson, visits }) => lesson !== undefined && visits.length === 0);
   if (!isMaking) return null;
   if (progress === undefined) return <Notice icon="info">{TEXT.making}</Notice>;
   const { of, all, done } = progress;
@@ -157,7 +160,7 @@ function Making() {
   const acts = (
     <>
       <progress value={done} aria-label={words} />
-      <Cancel />
+      {!isForLesson && <Cancel />}
     </>
   );
   return (

@@ -1,0 +1,130 @@
+import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
+import type { Start } from '../model/playback.ts';
+import { isLarge, speedFor, tooManyWorkers } from '../model/sizes.ts';
+import { History } from './history.ts';
+import type { LongTasks } from './long-tasks.ts';
+import { type ClusterOrder, Making } from './making.ts';
+import type { FromWorker, Run, RunRecord, Speed } from './protocol.ts';
+import type { Clock } from './real-time.ts';
+import { type Recorder, recordOf } from './recorder.ts';
+import { Loading } from './runs/loading.ts';
+import { SpareCluster } from './spare-cluster.ts';
+import type { Stop } from './ticks.ts';
+
+/** What opening a run needs of the host. */
+interface Opener {
+  readonly clock: Clock;
+  readonly longTasks: LongTasks;
+  /** Whether a component that fails is started again. */
+  readonly outlives: boolean;
+  post(message: FromWorker): void;
+  speed(): Speed;
+  /** Shows the run in the place of the one before. */
+  begin(history: History, start: Start, record?: RunRecord): void;
+}
+
+/** Makes a new cluster or loads a saved run. Until that has succeeded, the run that was shown before stays. */
+export class Opening {
+  readonly spare = new SpareCluster();
+  private readonly host: Opener;
+  /** Crashes that the page knows of: in a replay they happen again. */
+  private readonly knownCrashes = new Set<string>();
+  /** The saved run that was asked for, and its replay once its cluster is made. */
+  private run: Run | undefined;
+  private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
+
+  constructor(host: Opener) {
+    this.host = host;
+  }
+
+  get isLoading(): boolean {
+    return this.loading !== undefined;
+  }
+
+  /** Throws for options that make no sense. */
+  create(order: ClusterOrder & Start): void {
+    this.cancelLoading();
+    this.make(order, (history) => this.host.begin(history, order));
+  }
+
+  load(run: Run): void {
+    try {
+      this.make({ options: run.options, choices: run.choices }, (history) => {
+        this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
+      });
+      this.run = run;
+    } catch (error) {
+      this.endLoading(run, { error: `the cluster of this run cannot be made: ${sentenceOf(error)}` });
+    }
+  }
+
+  /** Some of the way through the run that is being loaded. */
+  loadOn(stop: Stop): void {
+    const { loading, host } = this;
+    if (loading === undefined) return;
+    const { replay, record } = loading;
+    const { run, history } = replay;
+    try {
+      const done = replay.goOn(stop);
+      if (done !== undefined) {
+        host.post({ type: 'loading', done });
+        return;
+      }
+    } catch (error) {
+      this.endLoading(run, { error: sentenceOf(error) });
+      return;
+    }
+    this.loading = undefined;
+    const report = replay.report();
+    history.rename(history.branch, run.name);
+    const show = (): void => {
+      host.begin(history, { playing: false, speed: speedFor(run.options, host.speed()) }, record.take());
+      this.endLoading(run, report);
+    };
+    if (run.shown === undefined) show();
+    else host.longTasks.seek(history, run.shown, undefined, show);
+  }
+
+  /** Whoever waits for the run is told that it will not come. */
+  cancelLoading(): void {
+    if (this.run !== undefined) this.endLoading(this.run, { isCancelled: true });
+  }
+
+  /** What is shown when the first cluster was cancelled. */
+  openDefault(): void {
+    this.host.begin(this.historyOf(createCluster({ seed: 1 })), { playing: true, speed: 'story' });
+  }
+
+  historyOf(cluster: SimulatedCluster): History {
+    const { clock, outlives } = this.host;
+    this.knownCrashes.clear();
+    return new History(cluster, () => clock.now(), outlives ? (crash) => this.crashed(crash) : undefined);
+  }
+
+  /** A small cluster is made at once, and a large one between ticks. */
+  private make(order: ClusterOrder, done: (history: History) => void): void {
+    const { options, choices, pods } = order;
+    const { longTasks } = this.host;
+    this.loading = undefined;
+    const refusal = tooManyWorkers(options);
+    if (refusal !== undefined) throw new RangeError(refusal);
+    if (isLarge(options) || pods) longTasks.start(new Making(order, (cluster) => this.historyOf(cluster), done));
+    else longTasks.end(() => done(this.historyOf(this.spare.take(options, choices))));
+  }
+
+  private endLoading({ name }: Run, outcome: Omit<Extract<FromWorker, { type: 'loaded' }>, 'type' | 'name'>): void {
+    this.run = undefined;
+    this.loading = undefined;
+    this.host.post({ type: 'loaded', name, ...outcome });
+  }
+
+  private crashed({ address, at, error }: Crash): void {
+    const key = `${address} ${at}`;
+    if (this.knownCrashes.has(key)) return;
+    this.knownCrashes.add(key);
+    this.host.post({ type: 'crashed', fact: { say: 'model-failed', who: address }, error });
+  }
+}
+
+export const sentenceOf = (error: unknown): string =>
+  error instanceof Error ? `${error.name}: ${error.message}` : String(error);

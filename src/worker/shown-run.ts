@@ -1,0 +1,98 @@
+import type { Frame } from '../engine/cluster.ts';
+import { isLarge } from '../model/sizes.ts';
+import type { History } from './history.ts';
+import { PageObjects } from './page-objects.ts';
+import type { FromWorker, Playback, RunRecord } from './protocol.ts';
+
+/** What a shown run needs of the host. */
+interface Sender {
+  post(message: FromWorker): void;
+  playback(history: History): Playback;
+  /** Adds what is drawn but is no part of the run. */
+  decorate(frame: Frame): Frame;
+}
+
+/** The run that the page shows. It sends the page the frames of its cluster, and the changes to its branches. */
+export class ShownRun {
+  history: History | undefined;
+  /** How often a cluster was made or loaded. */
+  number = 0;
+  private readonly sender: Sender;
+  private inspected: readonly string[] = [];
+  /** Only for a large cluster. */
+  private pageObjects: PageObjects | undefined;
+  /** What of the history's changes the page knows. */
+  private told = -1;
+  private epoch = 0;
+  private unobserve: (() => void) | undefined;
+
+  constructor(sender: Sender) {
+    this.sender = sender;
+  }
+
+  get isLarge(): boolean {
+    return this.pageObjects !== undefined;
+  }
+
+  /** Another run takes the place of this one. Call `show` next. */
+  replace(history: History): void {
+    this.history = history;
+    this.pageObjects = isLarge(history.cluster.options) ? new PageObjects() : undefined;
+    this.number++;
+    this.told = -1;
+  }
+
+  /** The page drops frames with a lower number than the newest that it has seen. */
+  nextEpoch(): number {
+    return ++this.epoch;
+  }
+
+  inspect(nodes: readonly string[]): void {
+    this.inspected = nodes;
+    if (this.isLarge) this.publish();
+  }
+
+  publish(): void {
+    this.history?.cluster.publish();
+  }
+
+  /** From now on frames are of the cluster that the history has come to, beginning with all there is. */
+  show(record?: RunRecord): void {
+    const { history, sender } = this;
+    if (history === undefined) return;
+    this.unobserve?.();
+    const epoch = this.nextEpoch();
+    const { cluster } = history;
+    let first = record;
+    this.unobserve = cluster.observe(
+      (frame) => {
+        const newest = Math.max(history.newest, frame.now);
+        sender.post({
+          type: 'frame',
+          epoch,
+          frame: sender.decorate(this.pageObjects?.reduce(frame) ?? frame),
+          playback: { ...sender.playback(history), ...(cluster.isFull && { isFull: true }) },
+          place: { run: this.number, branch: history.branch, newest, fresh: !history.isReplaying },
+          ...(first && { record: first }),
+        });
+        first = undefined;
+      },
+      () => this.inspected,
+    );
+    cluster.publish();
+    this.tellHistory();
+  }
+
+  /** Branches and kept moments, when there is something new to say of them. */
+  tellHistory(begun?: number): void {
+    const { history } = this;
+    if (history === undefined || (this.told === history.changes && begun === undefined)) return;
+    this.told = history.changes;
+    this.sender.post({ type: 'history', history: { ...history.view(), ...(begun !== undefined && { begun }) } });
+  }
+
+  close(): void {
+    this.history?.close();
+    this.history = undefined;
+  }
+}
