@@ -31,7 +31,7 @@ stops:
     view: apps
     show: [kubectl, apiserver, etcd, controller-manager]
     until: { pods: app=web, count: 3 }
-    say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. So far they are only objects in etcd.
+    say: Controllers turned the Deployment into a ReplicaSet, and that into three pods. At first a pod is only an object in etcd.
 
   - name: Pods are scheduled
     view: machines
