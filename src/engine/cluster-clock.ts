@@ -11,7 +11,7 @@ import type { InputState } from './inputs/setup/parts.ts';
 import { SharedWatches } from './inputs/shared-watches/groups.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
-import { hasType, type Message as KernelMessage } from './kernel/types.ts';
+import type { Message as KernelMessage, MessageOf } from './kernel/types.ts';
 import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
 import { administration } from './programs/laptop/administration.ts';
@@ -171,18 +171,20 @@ export class ClusterClock extends ClusterQueries {
   }
 
   private delivered(message: KernelMessage): void {
+    const { body } = message;
+    const { type } = body;
     this.sharedWatches.delivered(message);
     followGroupChange(this.kernel, message);
-    if (hasType(message, 'connect')) this.requestRunner().take(message);
-    if (message.body.type === 'machineRequest' && hasLaptop()) {
+    if (type === 'connect') this.requestRunner().take(message as MessageOf<'connect'>);
+    if (type === 'machineRequest' && hasLaptop()) {
       // A script can change a node or etcd long after the act that started it.
       this.kernel.heartbeats?.interrupt();
       laptopPart().answerMachineRequest(this.site, message, this.kubectl().laptop);
     }
-    if (hasType(message, 'machineNews') && message.body.replaced) this.forgetMachines(message.body.replaced);
+    if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else administration.delivered?.(this.site, message);
     if (this.isReplaying) return;
-    for (const { builder } of this.observers) builder.delivered(message);
+    if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);
   }
 

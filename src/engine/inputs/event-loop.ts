@@ -58,7 +58,8 @@ export class EventLoop {
     // A script's connection schedules a new event and a new cluster ends all, so the next event has to be looked up again.
     const pauses = (message: Message): boolean => {
       isStopped = stop?.(message) === true;
-      return isStopped || message.body.type === 'connect' || message.body.type === 'machineNews';
+      const { type } = message.body;
+      return isStopped || type === 'connect' || type === 'machineNews';
     };
     for (;;) {
       const event = this.next();

@@ -45,7 +45,15 @@ export class DueQueue<T extends Due & { readonly periodic: boolean }> {
 
 /** Binary heap by (due time, id). */
 export class DueHeap<T extends Due> {
-  readonly items: T[] = [];
+  readonly items: T[];
+  /** Each item's due time. These lie side by side in memory, and the items do not. */
+  private readonly times: number[];
+
+  /** The items must be in heap order. */
+  constructor(items: readonly T[] = []) {
+    this.items = [...items];
+    this.times = items.map(({ dueAt }) => dueAt);
+  }
 
   get size(): number {
     return this.items.length;
@@ -56,56 +64,66 @@ export class DueHeap<T extends Due> {
   }
 
   push(item: T): void {
-    const items = this.items;
+    const { items, times } = this;
+    const { dueAt } = item;
     let i = items.length;
-    items.push(item);
     while (i > 0) {
       const parent = (i - 1) >> 1;
-      const above = items[parent] as T;
-      if (!before(item, above)) break;
-      items[i] = above;
+      if (!this.isBefore(dueAt, item, parent)) break;
+      items[i] = items[parent] as T;
+      times[i] = times[parent] as number;
       i = parent;
     }
     items[i] = item;
+    times[i] = dueAt;
   }
 
   pop(): T | undefined {
-    const items = this.items;
+    const { items, times } = this;
     const first = items[0];
     const last = items.pop();
-    if (first === undefined || last === undefined || items.length === 0) return first;
-    this.sink(0, last);
+    const dueAt = times.pop() as number;
+    if (last !== undefined && items.length > 0) this.sink(0, dueAt, last);
     return first;
   }
 
   /** Takes out what passes the test, in no order; what stays is made a heap again from the leaves up. */
   takeOut(test: (item: T) => boolean): T[] {
-    const { items } = this;
+    const { items, times } = this;
     const out: T[] = [];
     let kept = 0;
     for (const item of items) {
       if (test(item)) out.push(item);
-      else items[kept++] = item;
+      else {
+        times[kept] = item.dueAt;
+        items[kept++] = item;
+      }
     }
     if (out.length === 0) return out;
     items.length = kept;
-    for (let i = (kept >> 1) - 1; i >= 0; i--) this.sink(i, items[i] as T);
+    times.length = kept;
+    for (let i = (kept >> 1) - 1; i >= 0; i--) this.sink(i, times[i] as number, items[i] as T);
     return out;
   }
 
   /** Puts an item where both heaps below `i` stay heaps. */
-  private sink(i: number, item: T): void {
-    const { items } = this;
-    const half = items.length >> 1;
-    while (i < half) {
-      let child = 2 * i + 1;
-      const right = items[child + 1];
-      if (right !== undefined && before(right, items[child] as T)) child++;
-      const below = items[child] as T;
-      if (!before(below, item)) break;
-      items[i] = below;
+  private sink(i: number, dueAt: number, item: T): void {
+    const { items, times } = this;
+    const { length } = items;
+    for (let child = 2 * i + 1; child < length; child = 2 * i + 1) {
+      if (child + 1 < length && this.isBefore(times[child + 1] as number, items[child + 1] as T, child)) child++;
+      if (this.isBefore(dueAt, item, child)) break;
+      items[i] = items[child] as T;
+      times[i] = times[child] as number;
       i = child;
     }
     items[i] = item;
+    times[i] = dueAt;
+  }
+
+  /** Whether an item comes before the one at this place. */
+  private isBefore(dueAt: number, item: T, place: number): boolean {
+    const other = this.times[place] as number;
+    return dueAt < other || (dueAt === other && item.id < (this.items[place] as T).id);
   }
 }

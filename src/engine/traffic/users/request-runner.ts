@@ -45,13 +45,13 @@ export class RequestRunner {
   private readonly kernel: Kernel;
   readonly usersState: UsersState;
   private readonly site: Site;
-  private readonly queue = new DueHeap<Due>();
+  private readonly queue: DueHeap<Due>;
 
   constructor(usersState: UsersState, site: Site) {
     this.kernel = site.kernel;
     this.usersState = usersState;
     this.site = site;
-    this.queue.items.push(...usersState.queue);
+    this.queue = new DueHeap(usersState.queue);
     usersState.queue = this.queue.items;
   }
 
