@@ -99,5 +99,14 @@ export function sharingEqual<Value>(): (key: string, value: Value) => Value {
 
 const MAX_SHARED = 256;
 
+/** Makes a pure function of up to two values return its last result when it is given the same ones again. */
+export function lastResultOf<A, B, Result>(compute: (a: A, b: B) => Result): (a: A, b: B) => Result {
+  let last: { a: A; b: B; result: Result } | undefined;
+  return (a, b) => {
+    if (last === undefined || last.a !== a || last.b !== b) last = { a, b, result: compute(a, b) };
+    return last.result;
+  };
+}
+
 /** Joins the parts of a text that is kept for long. `+` and templates make a tree of them, which is several times as large. */
 export const joined = (...parts: string[]): string => parts.join('');

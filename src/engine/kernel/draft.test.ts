@@ -43,6 +43,7 @@ it('only the components that docs/decisions/0003 names change their state in pla
   const names = Object.values(definitions).flatMap(({ component, inPlace }) => (inPlace ? [component] : []));
   expect(names.sort()).toEqual([
     'apiserver',
+    'cni',
     'containerd',
     'controller-manager',
     'etcd',

@@ -30,12 +30,11 @@ export const step: Step<CniState, CniMessage> = (state, message, env) => {
 const NOTHING: Effect[] = [];
 
 function add(state: CniState, { requestId, containerId, namespace, pod, subnet }: CniAdd, env: Env): CniResult {
-  const [base = '', bits = '24'] = subnet.split('/');
-  const size = 2 ** (32 - Number(bits));
+  const { base, size } = rangeOf(subnet);
   const key = `podIP ${namespace}/${pod}`;
   const isFree = (ip: string): boolean => state.addresses.keysBy('ip', ip).size === 0;
   const isUsable = (ip: string): boolean => {
-    const n = numberOf(ip) - numberOf(base);
+    const n = numberOf(ip) - base;
     return n >= 2 && n < size - 1 && ip === numbered(base, n) && isFree(ip);
   };
   // The last number is the broadcast address.
@@ -54,8 +53,13 @@ function add(state: CniState, { requestId, containerId, namespace, pod, subnet }
 
 const numberOf = (ip: string): number => ip.split('.').reduce((value, part) => value * 256 + Number(part), 0);
 
-function numbered(base: string, n: number): string {
-  const value = numberOf(base) + n;
+function rangeOf(subnet: string): { base: number; size: number } {
+  const [address = '', bits = '24'] = subnet.split('/');
+  return { base: numberOf(address), size: 2 ** (32 - Number(bits)) };
+}
+
+function numbered(base: number, n: number): string {
+  const value = base + n;
   return `${value >>> 24}.${(value >>> 16) & 255}.${(value >>> 8) & 255}.${value & 255}`;
 }
 

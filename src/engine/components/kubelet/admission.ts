@@ -133,8 +133,8 @@ function conflicts(a: ContainerPort, b: ContainerPort): boolean {
 }
 
 function hasPortConflict({ state }: Kubelet, pod: Pod): boolean {
+  if (!containersOf(pod).some(({ ports }) => ports?.some(({ hostPort }) => hostPort))) return false;
   const wanted = hostPorts(pod);
-  if (wanted.length === 0) return false;
   for (const other of state.pods.values()) {
     if (other.uid === pod.metadata.uid || other.stage === 'terminated') continue;
     if (hostPorts(other.pod).some((port) => wanted.some((one) => conflicts(one, port)))) return true;

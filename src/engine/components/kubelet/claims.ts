@@ -65,7 +65,9 @@ function learn({ claim: known }: ClaimLookup, answer: Answer): Partial<ClaimLook
 export function claimProblem(k: Kubelet, { uid, pod }: PodWorker, wanted: Volume): string | undefined {
   const { claims, client, config } = k.state;
   const { name } = wanted;
-  const { problem, volume } = claims?.get(`${uid}/${name}`) ?? {};
+  const lookup = claims?.get(`${uid}/${name}`);
+  if (lookup === undefined) return undefined;
+  const { problem, volume } = lookup;
   const unable = `Unable to attach or mount volumes: unmounted volumes=[${name}], unattached volumes=[], failed to process volumes=[${name}]:`;
   if (problem) {
     claims?.delete(`${uid}/${name}`);

@@ -6,7 +6,8 @@ type Partial = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
 type Phase = PodStatus['phase'];
 
 /**
- * The conditions that the kubelet owns, in its order; those that did not change are the old objects.
+ * The conditions that the kubelet owns, in its order; those that did not change are the old objects. `since` is the time of
+ * the pod's first sync if this is its first status, and otherwise `now`.
  * Source: pkg/kubelet/status/generate.go
  */
 export function podConditions(
@@ -17,6 +18,7 @@ export function podConditions(
   regular: readonly ContainerStatus[],
   sandboxHasNetwork: boolean,
   now: string,
+  since: string,
 ): PodCondition[] {
   const ready = containersReady(pod, phase, init, regular);
   const wanted: Partial[] = [
@@ -27,7 +29,10 @@ export function podConditions(
     { type: 'PodScheduled', status: 'True' },
   ];
   const { generation } = pod.metadata;
-  return wanted.map((condition) => keepOrMake(condition, old, generation, now));
+  return wanted.map((condition) => {
+    const isAsAtFirst = condition.status === 'False' || (condition.type === 'Initialized' && init.length === 0);
+    return keepOrMake(condition, old, generation, isAsAtFirst ? since : now);
+  });
 }
 
 /** The condition of a type. */

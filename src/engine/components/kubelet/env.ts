@@ -101,7 +101,7 @@ function fromReference(k: Kubelet, worker: PodWorker, container: Container, { va
 export function podField({ state }: Kubelet, worker: PodWorker, path: string): string {
   const { metadata, spec } = worker.pod;
   const { internalIP } = state.config;
-  const podIP = worker.sandbox?.hostNetwork ? internalIP : (worker.sandbox?.ip ?? '');
+  const podIP = spec.hostNetwork ? internalIP : (worker.sandbox?.ip ?? '');
   const key = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path);
   if (key) return metadata[key[1] as 'labels' | 'annotations']?.[key[2] as string] ?? '';
   switch (path) {
@@ -177,15 +177,28 @@ function serviceEnvironment({ state }: Kubelet, pod: Pod): readonly EnvVariable[
   if (services === undefined) return NO_VARIABLES;
   const list: EnvVariable[] = [];
   const api = services.get('default/kubernetes') as Service | undefined;
-  if (api) addService(list, api);
+  if (api) list.push(...variablesOf(api));
   if (links) {
     for (const service of services.by('namespace', namespace) as unknown as Service[]) {
-      if (service !== api) addService(list, service);
+      if (service !== api) list.push(...variablesOf(service));
     }
   }
   variables = list;
   state.serviceEnv.set(key, variables);
   return variables;
+}
+
+const variablesByService = new WeakMap<Service, EnvVariable[]>();
+
+/** All kubelets have the same Services, and so share their variables. */
+function variablesOf(service: Service): readonly EnvVariable[] {
+  let list = variablesByService.get(service);
+  if (list === undefined) {
+    list = [];
+    addService(list, service);
+    variablesByService.set(service, list);
+  }
+  return list;
 }
 
 function addService(list: EnvVariable[], { metadata, spec }: Service): void {

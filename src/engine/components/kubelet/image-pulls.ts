@@ -1,4 +1,4 @@
-import type { Container } from '../../../model/api/generated/types.ts';
+import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -34,8 +34,13 @@ function withTag(image: string): string {
   return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : `${image}:latest`;
 }
 
-function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
+export function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
   return imagePullPolicy ?? (withTag(image).endsWith(':latest') ? 'Always' : 'IfNotPresent');
+}
+
+export function reportPresent(k: Kubelet, pod: Pod, { name, image = '' }: Container): void {
+  const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
+  podEvent(k, pod, 'Normal', 'Pulled', text, name);
 }
 
 export function imageInspected(k: Kubelet, worker: PodWorker, container: Container, answer: ImageStatusResponse): void {
@@ -52,8 +57,7 @@ export function imageInspected(k: Kubelet, worker: PodWorker, container: Contain
   }
   const policy = pullPolicy(container);
   if (answer.image && policy !== 'Always') {
-    const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
-    podEvent(k, pod, 'Normal', 'Pulled', text, name);
+    reportPresent(k, pod, container);
     createContainer(k, worker, container, answer.image);
     return;
   }

@@ -1,6 +1,6 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import { type Call, call, type Involved, involvedOf, recordEvent, reserve } from '../../api/client/index.ts';
-import { extended, sharingEqual } from '../../api/share.ts';
+import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import type { CriRequest, CriResponse } from '../cri/messages.ts';
 import type { KubeletState, PodWorker } from './state.ts';
@@ -30,6 +30,8 @@ export interface Tag {
   /** The version that the kubelet knew when it asked. */
   readonly version?: number;
 }
+
+export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 export const PATCH_TYPE = 'application/strategic-merge-patch+json';
 
@@ -68,6 +70,7 @@ export function update(k: Kubelet, worker: PodWorker, change: Partial<PodWorker>
     baseVersion: worker.baseVersion,
     publishing: worker.publishing,
     deleting: worker.deleting,
+    firstSyncAt: worker.firstSyncAt,
   };
   for (const name in change) {
     const value = change[name as keyof PodWorker];
@@ -95,12 +98,14 @@ export function callRuntime<Request extends CriRequest>(
   body: Omit<Request, 'requestId'>,
   pod: { uid: string; container?: string; detail?: string },
   periodic = false,
+  delayMs?: number,
 ): number {
   const requestId = ++k.state.lastCall;
   const { uid, container = '', detail = '' } = pod;
   k.state.calls.set(String(requestId), { op: body.type as string, uid, container, detail });
   const request = extended(body, { requestId }) as unknown as Body;
-  k.out.push(send(`containerd@${k.env.host}`, request, { periodic, cause: k.cause }));
+  k.state.runtime ??= `containerd@${k.env.host}`;
+  k.out.push(send(k.state.runtime, request, { delayMs, periodic, cause: k.cause }));
   return requestId;
 }
 
@@ -111,13 +116,14 @@ export function after(k: Kubelet, key: string, afterMs: number, periodic = false
 type EventType = 'Normal' | 'Warning';
 
 export function podEvent(k: Kubelet, pod: Pod, type: EventType, reason: string, message: string, container = ''): void {
-  const list = LISTS.find((one) => pod.spec[one]?.some(({ name }) => name === container)) ?? 'containers';
-  const path = container === '' ? undefined : `spec.${list}{${container}}`;
-  event(k, sharedSubject(pod.metadata.name, involvedOf(pod, path)), type, reason, message);
+  event(k, subjectOf(pod, container), type, reason, message);
 }
 
 /** A container's start is told in three Events. */
-const sharedSubject = sharingEqual<Involved>();
+const subjectOf = lastResultOf((pod: Pod, container: string): Involved => {
+  const list = LISTS.find((one) => pod.spec[one]?.some(({ name }) => name === container)) ?? 'containers';
+  return involvedOf(pod, container === '' ? undefined : `spec.${list}{${container}}`);
+});
 
 const LISTS = ['initContainers', 'ephemeralContainers'] as const;
 

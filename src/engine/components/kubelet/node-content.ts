@@ -1,6 +1,6 @@
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
 import { bytes, subtractQuantities } from '../../../model/api/quantity.ts';
-import { sharingEqual } from '../../api/share.ts';
+import { lastResultOf, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { goDuration } from './backoff.ts';
@@ -20,10 +20,10 @@ const RUNTIME_HANDLERS = ['', 'runc'].map((name) => ({
 }));
 
 /** What pods may use of a node's memory. */
-export const allocatableMemory = (memory: string): string => {
+export const allocatableMemory = lastResultOf<string, void, string>((memory) => {
   const left = subtractQuantities(memory, MEMORY_THRESHOLD);
   return bytes(left) > 0 ? left : memory;
-};
+});
 
 /** The Node that a kubelet registers. */
 export function initialNode(k: Kubelet): Node {

@@ -26,9 +26,10 @@ function specOf(container: Container | undefined, type: ProbeType): Probe | unde
  * Source: pkg/kubelet/prober/{prober_manager,worker}.go
  */
 export function startProbes(k: Kubelet, worker: PodWorker): boolean {
-  const sidecars = initContainersOf(worker.pod).filter(isSidecar);
   let isNews = false;
-  for (const container of [...containersOf(worker.pod), ...sidecars]) isNews = startFor(k, worker, container) || isNews;
+  for (const container of containersOf(worker.pod)) isNews = startFor(k, worker, container) || isNews;
+  for (const container of initContainersOf(worker.pod))
+    if (isSidecar(container)) isNews = startFor(k, worker, container) || isNews;
   return isNews;
 }
 

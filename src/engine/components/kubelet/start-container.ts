@@ -13,7 +13,7 @@ import type {
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
 import { descriptionOf, portsOf } from './image-hints.ts';
-import { after, callRuntime, type Kubelet, podEvent, podRef, update } from './kubelet.ts';
+import { after, callRuntime, type Kubelet, podEvent, podRef, update, type Writable } from './kubelet.ts';
 import { networkTarget } from './probes.ts';
 import { cgroupOf } from './resize.ts';
 import { initContainersOf, isSidecar, isTask, oomScoreAdj, securityOf } from './resources.ts';
@@ -50,7 +50,7 @@ function withoutReason(reasons: Readonly<Record<string, WaitingReason>>, name: s
 
 export function createContainer(k: Kubelet, worker: PodWorker, container: Container, image: RuntimeImage): void {
   const { name } = container;
-  const config = rootProblem(worker, container, image) ?? containerConfig(k, worker, container);
+  const config = rootProblem(worker, container, image.user) ?? containerConfig(k, worker, container);
   if (typeof config === 'string') {
     podEvent(k, worker.pod, 'Warning', 'Failed', `Error: ${config}`, name);
     containerFailed(k, worker, container, 'CreateContainerConfigError', config);
@@ -66,9 +66,9 @@ export function createContainer(k: Kubelet, worker: PodWorker, container: Contai
  * Why `runAsNonRoot` forbids a container.
  * Source: pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot)
  */
-function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, { user = '0' }: RuntimeImage) {
-  const { runAsNonRoot, runAsUser } = { ...pod.spec?.securityContext, ...securityContext };
-  if (!runAsNonRoot) return undefined;
+export function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, user = '0'): string | undefined {
+  if (!(securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot)) return undefined;
+  const runAsUser = securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser;
   const about = `(pod: "${podRef(pod)}", container: ${name})`;
   if (runAsUser !== undefined)
     return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
@@ -80,7 +80,7 @@ function rootProblem({ pod }: PodWorker, { name, securityContext }: Container, {
 const NO_WORDS: readonly string[] = [];
 
 /** The container as the runtime is to make it; a text says what stands in the way. */
-function containerConfig(k: Kubelet, worker: PodWorker, container: Container): ContainerConfig | string {
+export function containerConfig(k: Kubelet, worker: PodWorker, container: Container): ContainerConfig | string {
   const environment = environmentOf(k, worker, container);
   if (typeof environment === 'string') return environment;
   const { envs, value } = environment;
@@ -93,11 +93,10 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   const envFiles = envFilesOf(worker, container);
   const security = securityOf(pod, container);
   const run = worker.runs[container.name];
-  return {
+  const config: Writable<ContainerConfig> = {
     name: container.name,
     attempt: run ? run.attempt + 1 : 0,
     image: container.image ?? '',
-    ...descriptionOf(pod, container.name),
     command: command ? command.map((word) => expand(word, value)) : NO_WORDS,
     args: args ? args.map((word) => expand(word, value)) : NO_WORDS,
     workingDir: container.workingDir ?? '',
@@ -108,17 +107,20 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
     terminationMessagePath: container.terminationMessagePath ?? '/dev/termination-log',
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
     hash: hashOf(container),
-    ...(stdin && { stdin: stdinOnce ? 'once' : 'open', ...(!container.tty && { isPipe: true }) }),
-    ...(isTask(pod, container) && { isTask: true, ...(initContainersOf(pod).includes(container) && { isInit: true }) }),
-    ...(storageBytes !== undefined && { storageBytes }),
-    ...(seesProcessesOf && { seesProcessesOf }),
-    ...(envFiles?.length && { envFiles }),
-    ...(security && { security }),
-    linux: {
-      ...cgroupOf(container, pod),
-      oomScoreAdj: oomScoreAdj(worker.pod, container, bytes(k.state.config.memory)),
-    },
+    linux: Object.assign(cgroupOf(container, pod), {
+      oomScoreAdj: oomScoreAdj(pod, container, bytes(k.state.config.memory)),
+    }),
   };
+  if (pod.metadata.annotations) Object.assign(config, descriptionOf(pod, container.name));
+  if (stdin) config.stdin = stdinOnce ? 'once' : 'open';
+  if (stdin && !container.tty) config.isPipe = true;
+  if (isTask(pod, container)) config.isTask = true;
+  if (config.isTask && initContainersOf(pod).includes(container)) config.isInit = true;
+  if (storageBytes !== undefined) config.storageBytes = storageBytes;
+  if (seesProcessesOf) config.seesProcessesOf = seesProcessesOf;
+  if (envFiles?.length) config.envFiles = envFiles;
+  if (security) config.security = security;
+  return config;
 }
 
 export function containerCreated(
@@ -142,9 +144,27 @@ export function containerCreated(
   podEvent(k, worker.pod, 'Normal', 'Created', 'Container created', name);
   const image = worker.task && 'image' in worker.task ? worker.task.image : null;
   const old = worker.runs[name];
-  const run: Run = {
+  const run = createdRun(k, worker, worker.sandbox?.id ?? '', container, containerId, image);
+  const before = old ? { ...worker.before, [name]: old } : worker.before;
+  const task = { at: 'start' as const, container: name, containerId, image };
+  update(k, worker, { runs: { ...worker.runs, [name]: run }, before, task });
+  callRuntime<StartContainer>(k, { type: 'startContainer', containerId }, { uid: worker.uid, container: name });
+}
+
+/** A container that has just been created, as the runtime would describe it. */
+export function createdRun(
+  k: Kubelet,
+  worker: PodWorker,
+  podSandboxId: string,
+  container: Container,
+  containerId: string,
+  image: RuntimeImage | null,
+): Writable<Run> {
+  const { name } = container;
+  const old = worker.runs[name];
+  return {
     id: containerId,
-    podSandboxId: worker.sandbox?.id ?? '',
+    podSandboxId,
     podUid: worker.uid,
     name,
     attempt: old ? old.attempt + 1 : 0,
@@ -159,10 +179,6 @@ export function containerCreated(
     imageRef: image?.repoDigests[0] ?? image?.id ?? '',
     hash: hashOf(container),
   };
-  const before = old ? { ...worker.before, [name]: old } : worker.before;
-  const task = { at: 'start' as const, container: name, containerId, image };
-  update(k, worker, { runs: { ...worker.runs, [name]: run }, before, task });
-  callRuntime<StartContainer>(k, { type: 'startContainer', containerId }, { uid: worker.uid, container: name });
 }
 
 export function containerStarted(

@@ -73,7 +73,9 @@ export type Task =
     }
   | { readonly at: 'stopping-sandbox' }
   | { readonly at: 'objects' }
-  | { readonly at: 'sandbox' | 'sandbox-status' }
+  /** With `pod`, the call also starts containers, as that version of the pod has them. */
+  | { readonly at: 'sandbox'; readonly pod?: Pod }
+  | { readonly at: 'sandbox-status' }
   | {
       readonly at: 'image' | 'pull' | 'create' | 'start' | 'post-start';
       readonly container: string;
@@ -159,6 +161,8 @@ export interface PodWorker {
   readonly baseVersion: number;
   readonly publishing: boolean;
   readonly deleting: boolean;
+  /** By the node's clock, if that sync computed no status: the first status then says what held since. */
+  readonly firstSyncAt?: number;
   /** While its resources change. Then `pod` has those that the node has granted. */
   readonly resize?: Resize | null;
 }
@@ -307,6 +311,8 @@ export interface KubeletState {
   readonly reserved: Table<true>;
   /** Requests of the admitted pods (`node`). */
   readonly sums: Table<Sum>;
+  /** The runtime's address, made once: a new string for each call would be hashed anew. */
+  runtime?: Address;
   /** Number of the last call to the runtime. */
   lastCall: number;
 }

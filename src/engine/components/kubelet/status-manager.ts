@@ -1,4 +1,4 @@
-import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
+import type { ContainerStatus, Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { extended } from '../../api/share.ts';
 import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, type Tag, update } from './kubelet.ts';
@@ -8,7 +8,7 @@ import { finalStatus, podStatus, statusPatch } from './status.ts';
 
 /** What could not be sent is tried again with the full batch. Source: pkg/kubelet/status/status_manager.go */
 const BATCH_MS = 10_000;
-const FIRST_STATUS_MS = 3_000;
+const FIRST_STATUS_MS = 5_000;
 
 /** Computes the pod's status and has it published. */
 export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
@@ -33,8 +33,8 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
   if (target === undefined || worker.base === null) return worker;
-  if (isAboutToRun(k, worker, worker.base)) {
-    if (k.state.unpublished.size === 0) after(k, 'status-batch', FIRST_STATUS_MS);
+  if (isAboutToRun(k, worker)) {
+    if (k.state.unpublished.size === 0) after(k, 'status-batch', worker.observedAt + FIRST_STATUS_MS - k.env.now);
     k.state.unpublished.set(worker.uid, true);
     return worker;
   }
@@ -60,12 +60,16 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
 }
 
 /** In a busy cluster a new pod's first status waits a moment. Most pods run by then, and one write says so. */
-const isAboutToRun = ({ env }: Kubelet, { stage, status, observedAt }: PodWorker, base: PodStatus): boolean =>
+export const isAboutToRun = ({ env }: Kubelet, { stage, status, base, observedAt }: PodWorker): boolean =>
+  base !== null &&
   base.startTime === undefined &&
   stage === 'sync' &&
-  status.phase === 'Pending' &&
+  (status.phase === 'Pending' || (status.phase === 'Running' && status.containerStatuses?.some(isStarting) === true)) &&
   env.now - observedAt < FIRST_STATUS_MS &&
   env.backlog?.isBusy === true;
+
+/** It runs, and its readiness probe has not succeeded yet. */
+const isStarting = ({ ready, state }: ContainerStatus): boolean => !ready && state?.running !== undefined;
 
 /** That one write has nothing to merge with if the pod has only been scheduled, so the status replaces the stored one. */
 const canReplace = ({ env }: Kubelet, { stage, status, isStatic, pod }: PodWorker, base: PodStatus): boolean =>

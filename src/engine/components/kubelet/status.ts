@@ -48,7 +48,8 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   if (old.phase === 'Failed' || old.phase === 'Succeeded') phase = old.phase;
   else if (verdict) phase = 'Failed';
   const networked = sandbox?.ready === true && (sandbox.hostNetwork || sandbox.ip !== '');
-  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, toRFC3339(now));
+  const since = toRFC3339(old.startTime === undefined ? (worker.firstSyncAt ?? now) : now);
+  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, toRFC3339(now), since);
   const disruption = disruptionCondition(worker, old.conditions, now);
   if (disruption) conditions.push(disruption);
   if (worker.resize) conditions.unshift(...resizeConditions(worker, toRFC3339(now)));
@@ -58,7 +59,7 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
     hostIP,
     hostIPs: old.hostIP === hostIP && old.hostIPs ? old.hostIPs : [{ ip: hostIP }],
     qosClass: old.qosClass ?? qosClass(pod),
-    startTime: old.startTime ?? toRFC3339(now),
+    startTime: old.startTime ?? since,
     containerStatuses: sameList(old.containerStatuses, regular),
   };
   if (pod.metadata.generation !== undefined) status.observedGeneration = pod.metadata.generation;

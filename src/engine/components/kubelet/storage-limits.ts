@@ -8,11 +8,14 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 
 /** The lowest limit for anything that a pod writes; undefined if it has none. */
 export function lowestStorageLimit(pod: Pod): number | undefined {
-  const ofVolumes = (pod.spec.volumes ?? []).map(({ emptyDir }) => emptyDir?.sizeLimit);
-  const limits = [...ofVolumes, ...initContainersOf(pod).map(limitOf), ...containersOf(pod).map(limitOf)].filter(
-    Boolean,
-  );
-  return limits.length > 0 ? Math.min(...limits.map((limit) => bytes(limit))) : undefined;
+  let lowest: number | undefined;
+  const take = (limit: string | undefined): void => {
+    if (limit) lowest = Math.min(lowest ?? Number.POSITIVE_INFINITY, bytes(limit));
+  };
+  for (const { emptyDir } of pod.spec.volumes ?? []) take(emptyDir?.sizeLimit);
+  for (const container of initContainersOf(pod)) take(limitOf(container));
+  for (const container of containersOf(pod)) take(limitOf(container));
+  return lowest;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
+import { CREATE_MS, PAUSE_MS, START_MS } from '../cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -11,16 +12,17 @@ import { claimsAreKnown } from './claims.ts';
 import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';
 import { disksAreMounted } from './disks.ts';
 import { hashOf } from './hash.ts';
-import { after, callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
+import { after, callRuntime, grpcError, type Kubelet, podEvent, update, type Writable } from './kubelet.ts';
 import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
 import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
-import type { PodWorker } from './state.ts';
+import { containersForSandbox, withStarted } from './start-together.ts';
+import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
-import { refreshStatus } from './status-manager.ts';
+import { isAboutToRun, refreshStatus } from './status-manager.ts';
 import { beginTermination, killContainers } from './termination.ts';
 import { mountProblem } from './volumes.ts';
 import { endSync, fail, NO_PLAN } from './work.ts';
@@ -37,7 +39,18 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
   const { state, env } = k;
   // A kubelet that finds containers running looks at their probes before it says anything about them.
   if (synced.syncedAt === 0 && synced.sandbox !== null) startProbes(k, synced);
-  let worker = refreshStatus(k, update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN }));
+  // A status that would only be held back is not computed while the pod gets on with its start.
+  const isStarting = synced.status.startTime === undefined && synced.sandbox === null && isAboutToRun(k, synced);
+  const firstSyncAt = isStarting ? (synced.firstSyncAt ?? env.wallNow) : undefined;
+  const worker = update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN, firstSyncAt });
+  reconcile(k, isStarting ? worker : refreshStatus(k, worker));
+  const left = isStarting ? state.pods.get(worker.uid) : undefined;
+  if (left?.task === null) refreshStatus(k, left);
+}
+
+function reconcile(k: Kubelet, synced: PodWorker): void {
+  const { state, env } = k;
+  let worker = synced;
   const { pod, status } = worker;
   if (status.phase === 'Failed' || status.phase === 'Succeeded') {
     beginTermination(k, worker, undefined);
@@ -74,7 +87,8 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
   const actions = computePodActions(observedOf(k, worker));
   const { createSandbox, attempt, start } = actions;
   const running = start.filter((name) => worker.runs[name]?.state === 'RUNNING');
-  worker = update(k, worker, { plan: { ...NO_PLAN, createSandbox, attempt, start, running } });
+  const plan = { createSandbox, attempt, start, failed: false, backOffUntil: 0, started: false, running };
+  if (createSandbox || attempt > 0 || start.length > 0) worker = update(k, worker, { plan });
   carryOut(k, actuate(k, worker), actions);
 }
 
@@ -111,12 +125,12 @@ export function goOn(k: Kubelet, worker: PodWorker): void {
     runSandbox(k, worker);
     return;
   }
-  const [next, ...rest] = plan.start;
+  const next = plan.start[0];
   if (next === undefined) {
     endSync(k, worker);
     return;
   }
-  beginContainer(k, update(k, worker, { plan: { ...plan, start: rest } }), next);
+  beginContainer(k, update(k, worker, { plan: { ...plan, start: plan.start.slice(1) } }), next);
 }
 
 function runSandbox(k: Kubelet, worker: PodWorker): void {
@@ -126,12 +140,14 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
     failSandbox(k, worker, `runtimeclass.node.k8s.io "${runtimeClassName}" not found`);
     return;
   }
-  update(k, worker, { task: { at: 'sandbox' } });
-  const { clusterDNS } = k.state.config;
-  const usual = sandboxConfig(worker, k.env.host);
-  const config = clusterDNS ? { ...usual, clusterDNS } : usual;
-  const request = { type: 'runPodSandbox', config, ...(runtimeHandler !== '' && { runtimeHandler }) } as const;
-  callRuntime<RunPodSandbox>(k, request, { uid: worker.uid });
+  const config = sandboxConfig(worker, k.state.config);
+  const request: Writable<Omit<RunPodSandbox, 'requestId'>> = { type: 'runPodSandbox', config };
+  if (runtimeHandler !== '') request.runtimeHandler = runtimeHandler;
+  const containers = containersForSandbox(k, worker);
+  if (containers) request.containers = containers;
+  update(k, worker, { task: containers ? { at: 'sandbox', pod: worker.pod } : { at: 'sandbox' } });
+  const workMs = containers && PAUSE_MS + containers.length * (CREATE_MS + START_MS);
+  callRuntime<RunPodSandbox>(k, request, { uid: worker.uid }, false, workMs);
 }
 
 function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
@@ -139,7 +155,7 @@ function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
   endSync(k, fail(k, worker));
 }
 
-function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxConfig {
+function sandboxConfig({ pod, uid, plan }: PodWorker, { name: node, clusterDNS }: KubeletConfig): PodSandboxConfig {
   const { metadata, spec } = pod;
   const { hostNetwork = false, hostAliases, subdomain, dnsPolicy, dnsConfig } = spec;
   const sysctls = spec.securityContext?.sysctls;
@@ -153,7 +169,7 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
       if (hostPort) portMappings.push({ protocol, containerPort, hostPort, hostIP });
     }
   }
-  return {
+  const config: Writable<PodSandboxConfig> = {
     name: metadata.name,
     namespace,
     uid,
@@ -163,17 +179,18 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, node: string): PodSandboxC
     labels: metadata.labels ?? {},
     annotations: metadata.annotations ?? {},
     portMappings,
-    ...(domain && !isFull && !spec.hostnameOverride && { domain }),
-    ...(hostAliases && { hosts: hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames].join('\t')) }),
-    ...((dnsPolicy === 'None' || dnsPolicy === 'Default') && { dnsPolicy }),
-    ...(dnsPolicy === 'ClusterFirstWithHostNet' && { dnsPolicy: 'ClusterFirst' }),
-    ...(dnsConfig && { dns: ownDns(dnsConfig) }),
-    ...(sysctls && {
-      sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value])),
-    }),
-    ...(spec.hostPID && { hostPID: true }),
-    ...(spec.resources && { resources: cgroupOf(spec, pod) }),
   };
+  if (domain && !isFull && !spec.hostnameOverride) config.domain = domain;
+  if (hostAliases) config.hosts = hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames].join('\t'));
+  if (dnsPolicy === 'None' || dnsPolicy === 'Default') config.dnsPolicy = dnsPolicy;
+  if (dnsPolicy === 'ClusterFirstWithHostNet') config.dnsPolicy = 'ClusterFirst';
+  if (dnsConfig) config.dns = ownDns(dnsConfig);
+  if (sysctls)
+    config.sysctls = Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value]));
+  if (spec.hostPID) config.hostPID = true;
+  if (spec.resources) config.resources = cgroupOf(spec, pod);
+  if (clusterDNS) config.clusterDNS = clusterDNS;
+  return config;
 }
 
 function ownDns({ nameservers = [], searches = [], options = [] }: PodDNSConfig): DnsConfig {
@@ -181,7 +198,11 @@ function ownDns({ nameservers = [], searches = [], options = [] }: PodDNSConfig)
   return { servers: nameservers, searches, options: written };
 }
 
-export function sandboxCreated(k: Kubelet, worker: PodWorker, answer: RunPodSandboxResponse): void {
+export function sandboxCreated(k: Kubelet, asked: PodWorker, answer: RunPodSandboxResponse): void {
+  const { ip = '', started } = answer;
+  // The start takes longer than this one call, so the status that the sync has left out is needed after all.
+  const isLate = asked.status.startTime === undefined && started?.length !== asked.plan?.start.length;
+  const worker = isLate ? refreshStatus(k, asked) : asked;
   if (answer.error !== undefined) {
     failSandbox(k, worker, grpcError(answer));
     return;
@@ -189,12 +210,16 @@ export function sandboxCreated(k: Kubelet, worker: PodWorker, answer: RunPodSand
   const plan = worker.plan ?? NO_PLAN;
   const sandbox = {
     id: answer.podSandboxId,
-    ip: '',
+    ip,
     ready: true,
     attempt: plan.attempt,
     hostNetwork: worker.pod.spec?.hostNetwork === true,
   };
   const oldSandboxes = worker.sandbox ? [...worker.oldSandboxes, worker.sandbox.id] : worker.oldSandboxes;
+  if (started) {
+    goOn(k, withStarted(k, worker, sandbox, started));
+    return;
+  }
   update(k, worker, { sandbox, oldSandboxes, task: { at: 'sandbox-status' } });
   callRuntime<PodSandboxStatusRequest>(k, { type: 'podSandboxStatus', podSandboxId: sandbox.id }, { uid: worker.uid });
 }

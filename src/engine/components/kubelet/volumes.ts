@@ -7,14 +7,14 @@ import type {
   VolumeProjection,
 } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
-import { extended, joined } from '../../api/share.ts';
-import { ROOT_CA_BUNDLE, TOKEN_ISSUER, tokenOf } from '../../api/tokens.ts';
+import { joined } from '../../api/share.ts';
 import { send } from '../../kernel/types.ts';
 import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
+import { podToken, serviceAccountFiles } from '../cri/service-account.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
 import { hostPathProblem } from './host-paths.ts';
-import { after, type Kubelet } from './kubelet.ts';
+import { after, type Kubelet, type Writable } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
 import { containerOf, containersOf, initContainersOf } from './resources.ts';
 import type { PodWorker } from './state.ts';
@@ -46,6 +46,7 @@ export function refreshVolumes(k: Kubelet, worker: PodWorker): void {
 export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined {
   const { spec } = worker.pod;
   for (const volume of spec?.volumes ?? []) {
+    if (isAccountVolume(volume)) continue;
     const { name } = volume;
     const unclaimed = claimProblem(k, worker, volume);
     if (unclaimed) return unclaimed;
@@ -62,8 +63,9 @@ type Files = Readonly<Record<string, string>>;
  * Source: pkg/volume/{configmap,secret,downwardapi,projected}
  */
 function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string | undefined {
-  const { configMap, secret, downwardAPI, projected, name } = volume;
-  if (name.startsWith('kube-api-access-') && projected) return serviceAccountFiles(worker.pod);
+  const { configMap, secret, downwardAPI, projected } = volume;
+  const { metadata, spec } = worker.pod;
+  if (isAccountVolume(volume)) return serviceAccountFiles(metadata, spec.serviceAccountName);
   if (configMap) return keysOf(k, worker, 'configmaps', configMap.name, configMap.items, configMap.optional);
   if (secret) return keysOf(k, worker, 'secrets', secret.secretName, secret.items, secret.optional);
   if (downwardAPI) return downward(k, worker, downwardAPI.items ?? []);
@@ -76,8 +78,10 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
     } else if (source.secret) {
       part = keysOf(k, worker, 'secrets', source.secret.name, source.secret.items, source.secret.optional);
     } else if (source.downwardAPI) part = downward(k, worker, source.downwardAPI.items ?? []);
-    else if (source.serviceAccountToken)
-      part = { [source.serviceAccountToken.path]: token(worker.pod, source.serviceAccountToken.audience) };
+    else if (source.serviceAccountToken) {
+      const { path, audience } = source.serviceAccountToken;
+      part = { [path]: podToken(metadata, spec.serviceAccountName, audience) };
+    }
     if (typeof part === 'string') return part;
     Object.assign(files, part);
   }
@@ -85,17 +89,8 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
 }
 
 /** The volume that admission puts into each pod. */
-function serviceAccountFiles(pod: Pod): Files {
-  return { token: token(pod), 'ca.crt': ROOT_CA_BUNDLE, namespace: pod.metadata.namespace ?? 'default' };
-}
-
-/** Stands for the token that the API server would issue: it names the service account and the pod, and never expires. */
-function token({ metadata: { namespace, name: pod, uid }, spec }: Pod, audience = TOKEN_ISSUER): string {
-  const name = spec?.serviceAccountName ?? 'default';
-  const about = { namespace, pod: { name: pod, uid }, serviceaccount: { name } };
-  const sub = `system:serviceaccount:${namespace}:${name}`;
-  return tokenOf({ aud: [audience], iss: TOKEN_ISSUER, 'kubernetes.io': about, sub }, 'not signed');
-}
+const isAccountVolume = ({ name, projected }: Volume): boolean =>
+  projected !== undefined && name.startsWith('kube-api-access-');
 
 function keysOf(
   k: Kubelet,
@@ -138,12 +133,11 @@ const PLUGINS: readonly (readonly [keyof Volume, string])[] = [
   ['configMap', 'configmap'],
   ['secret', 'secret'],
   ['downwardAPI', 'downward-api'],
-  ['projected', 'projected'],
 ];
 
 function hostPathOf({ uid }: PodWorker, volume: Volume): string {
   if (volume.hostPath) return volume.hostPath.path;
-  const plugin = PLUGINS.find(([field]) => volume[field] !== undefined)?.[1] ?? 'csi';
+  const plugin = volume.projected ? 'projected' : (PLUGINS.find(([field]) => volume[field])?.[1] ?? 'csi');
   return joined('/var/lib/kubelet/pods/', uid, '/volumes/kubernetes.io~', plugin, '/', volume.name);
 }
 
@@ -157,6 +151,7 @@ export function envFilesOf(worker: PodWorker, { env }: Container): ContainerConf
 }
 
 const USUAL_MODE = 0o644;
+const NO_FILES: Files = {};
 const NO_MOUNTS: readonly Mount[] = [];
 
 /** Why a `subPathExpr` gives no usable path. Source: pkg/kubelet/kubelet_pods.go (makeMounts) */
@@ -164,7 +159,8 @@ export function subPathProblem(
   { volumeMounts = [] }: Container,
   value: (name: string) => string | undefined,
 ): string | undefined {
-  for (const { subPathExpr = '' } of volumeMounts) {
+  for (const { subPathExpr } of volumeMounts) {
+    if (!subPathExpr) continue;
     const missing = new Set<string>();
     const path = expand(subPathExpr, (name) => {
       if (!value(name)) missing.add(name);
@@ -192,22 +188,24 @@ export function mountsOf(
     if (volume === undefined) continue;
     const below = subPath ?? (subPathExpr && expand(subPathExpr, value));
     const path = claimPathOf(k, worker, volume) ?? hostPathOf(worker, volume);
-    const files = filesOf(k, worker, volume);
-    const mount = {
+    const isMadeOnReading = !below && isAccountVolume(volume);
+    const files = isMadeOnReading ? NO_FILES : filesOf(k, worker, volume);
+    const mount: Writable<Mount> = {
       containerPath: mountPath,
       hostPath: below ? `${path}/${below}` : path,
       readonly: readOnly || volume.persistentVolumeClaim?.readOnly === true,
     };
-    if (volume.hostPath && !below && !/^(Directory|$)/.test(volume.hostPath.type ?? ''))
-      Object.assign(mount, { isFile: true });
+    if (volume.hostPath && !below && !/^(Directory|$)/.test(volume.hostPath.type ?? '')) mount.isFile = true;
     if (volume.emptyDir?.medium === 'Memory')
-      Object.assign(mount, { memoryBytes: bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory) });
-    if (below) Object.assign(mount, { subPath: below });
-    if (k.state.claims?.get(`${worker.uid}/${name}`)?.volume?.spec.local) Object.assign(mount, { isLocal: true });
-    if (typeof files === 'object') Object.assign(mount, permissionsOf(worker.pod, volume, below));
-    mounts.push(
-      files === undefined || typeof files === 'string' ? mount : extended(mount, { files: part(files, below) }),
-    );
+      mount.memoryBytes = bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory);
+    if (below) mount.subPath = below;
+    if (k.state.claims?.get(`${worker.uid}/${name}`)?.volume?.spec.local) mount.isLocal = true;
+    if (typeof files === 'object') {
+      setPermissions(mount, worker.pod, volume);
+      mount.files = part(files, below);
+    }
+    if (isMadeOnReading) mount.serviceAccount = worker.pod.spec.serviceAccountName ?? 'default';
+    mounts.push(mount);
   }
   return mounts.slice();
 }
@@ -224,11 +222,7 @@ function part<T>(files: Readonly<Record<string, T>>, below: string | undefined):
 }
 
 /** The permissions of a volume's files, where they are not the usual ones. Source: pkg/volume/projected/projected.go */
-function permissionsOf(
-  pod: Pod,
-  volume: Volume,
-  below: string | undefined,
-): Pick<Mount, 'defaultMode' | 'modes' | 'owners'> {
+function setPermissions(mount: Writable<Mount>, pod: Pod, volume: Volume): void {
   const { configMap, secret, downwardAPI, projected } = volume;
   const { defaultMode = USUAL_MODE } = configMap ?? secret ?? downwardAPI ?? projected ?? {};
   const modes: Record<string, number> = {};
@@ -243,10 +237,10 @@ function permissionsOf(
     if (user !== undefined) owners[path] = user;
     if (user !== undefined || pod.spec.securityContext?.fsGroup !== undefined) modes[path] = 0o600;
   }
-  return {
-    ...(defaultMode !== USUAL_MODE && { defaultMode }),
-    ...(Object.keys(modes).length > 0 && { modes: part(modes, below), owners: part(owners, below) }),
-  };
+  if (defaultMode !== USUAL_MODE) mount.defaultMode = defaultMode;
+  if (Object.keys(modes).length === 0) return;
+  mount.modes = part(modes, mount.subPath);
+  mount.owners = part(owners, mount.subPath);
 }
 
 /** Source: pkg/volume/util/util.go (FsUserFrom) */

@@ -25,6 +25,7 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
   const known = state.found.delete(uid);
   const namesake = isStatic && (state.mirrors.get(`${pod.metadata.namespace}/${pod.metadata.name}`) as Pod | undefined);
   const mirror = isStatic ? (namesake && isMirrorOf(namesake, pod) ? namesake : undefined) : pod;
+  const { sandbox, oldSandboxes, runs, before } = known ?? NOTHING_FOUND;
   const worker: PodWorker = {
     uid,
     key: `${pod.metadata.namespace}/${pod.metadata.name}`,
@@ -42,7 +43,10 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     observedAt: env.now,
     syncedAt: 0,
     endedAt: -1,
-    ...(known ?? NOTHING_FOUND),
+    sandbox,
+    oldSandboxes,
+    runs,
+    before,
     reasons: {},
     mountFailures: 0,
     graceSeconds: -1,
@@ -52,8 +56,9 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     baseVersion: Number(mirror?.metadata.resourceVersion ?? 0),
     publishing: false,
     deleting: false,
-    ...(resize && { resize }),
+    firstSyncAt: undefined,
   };
+  if (resize) Object.assign(worker, { resize });
   state.pods.set(uid, worker);
   const { phase } = worker.status;
   if (phase === 'Failed' || phase === 'Succeeded') {

@@ -6,12 +6,16 @@ import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
 import { isQuestion } from '../../programs/shell/network.ts';
 import { startShell } from '../../programs/shell/state.ts';
 import type { Answer } from '../../programs/shell/world.ts';
+import { CREATE_MS, START_MS } from '../cri/durations.ts';
 import type {
+  ContainerConfig,
   ContainerEvent,
   ContainerStatus,
   CreateContainer,
   RemoveContainer,
+  RuntimeImage,
   StartContainer,
+  StartedContainer,
   StopContainer,
 } from '../cri/messages.ts';
 import { addOnConfigOf, isAddOn } from './add-ons.ts';
@@ -22,13 +26,14 @@ import { withEnvFiles } from './env-files.ts';
 import { filesOf, reportedUser } from './files.ts';
 import { chosenId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
-import { canonicalName, parseImageReference } from './image-reference.ts';
+import { parseImageReference } from './image-reference.ts';
+import { programOf } from './known-programs.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
 import { account, leak, leakLater, outOfMemory } from './memory.ts';
 import { askNetwork } from './network.ts';
 import { layerOf } from './node-files.ts';
 import { memoryOf } from './processes.ts';
-import { environmentOf, programOf } from './programs.ts';
+import { environmentOf } from './programs.ts';
 import { hasInstaller, startInstaller } from './run-installers.ts';
 import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
@@ -37,9 +42,6 @@ import type { Container, ContainerdState, Sandbox } from './state.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
 import type { Signal } from './world.ts';
 
-/** Work of the runtime itself, in ms. */
-const CREATE_MS = 15;
-const START_MS = 25;
 /** First instructions of a script after the start of its process. */
 const SCRIPT_START_MS = 10;
 const KILLED = 137;
@@ -59,17 +61,33 @@ export function createContainer(
   const sandbox = state.sandboxes.get(podSandboxId);
   if (sandbox?.state !== 'READY')
     return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
-  const mounted = withSubPaths(state, request.config);
+  const row = newContainer(state, sandbox, request.config, env);
+  if ('error' in row) return answer(row);
+  state.containers.set(row.id, row);
+  return answer({ containerId: row.id });
+}
+
+/** A container with its mounts prepared, or why it cannot be created. */
+function newContainer(
+  state: ContainerdState,
+  sandbox: Sandbox,
+  asked: ContainerConfig,
+  env: Env,
+): Container | { code: string; error: string } {
+  const mounted = withSubPaths(state, asked);
   const config = typeof mounted === 'string' ? mounted : withEnvFiles(state, mounted);
-  if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
+  if (typeof config === 'string') return { code: 'InvalidArgument', error: config };
   const parsed = parseImageReference(config.image);
-  const image = parsed.ok ? canonicalName(parsed.reference) : config.image;
-  const stored = state.images.get(image);
-  if (!parsed.ok || !stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
-  const id = chosenId(env, sandbox.config, config.name);
-  state.containers.set(id, {
-    id,
-    podSandboxId,
+  const stored = parsed.ok && state.images.get(parsed.name);
+  if (!stored) return { code: 'NotFound', error: `image "${config.image}": not found` };
+  prepareMounts(state, config, env.wallNow, (path) =>
+    state.containers
+      .by('sandbox', sandbox.id)
+      .every((one) => !one.config.mounts.some(({ hostPath }) => hostPath === path)),
+  );
+  return {
+    id: chosenId(env, sandbox.config, config.name),
+    podSandboxId: sandbox.id,
     podUid: sandbox.config.uid,
     config,
     state: 'CREATED',
@@ -80,17 +98,32 @@ export function createContainer(
     exitCode: 0,
     reason: '',
     message: '',
-    image,
-    imageRef: stored.repoDigests[0] ?? image,
+    image: parsed.name,
+    imageRef: stored.repoDigests[0] ?? parsed.name,
     program: NOT_STARTED,
     waits: 0,
-  });
-  prepareMounts(state, config, env.wallNow, (path) =>
-    state.containers
-      .by('sandbox', podSandboxId)
-      .every((one) => one.id === id || !one.config.mounts.some(({ hostPath }) => hostPath === path)),
-  );
-  return answer({ containerId: id });
+  };
+}
+
+/** Creates and starts containers in one go. It leaves off at the first that fails: the kubelet then asks in the usual way. */
+export function runContainers(
+  state: ContainerdState,
+  sandbox: Sandbox,
+  configs: readonly ContainerConfig[],
+  env: Env,
+  effects: Effect[],
+): StartedContainer[] {
+  const started: StartedContainer[] = [];
+  for (const config of configs) {
+    const row = newContainer(state, sandbox, config, env);
+    if ('error' in row) break;
+    const program = programOf(state, row);
+    if (typeof program === 'string') break;
+    effects.push(...run(state, row, program, env));
+    const image = state.images.get(row.image) as RuntimeImage;
+    started.push({ containerId: row.id, image, startedAt: env.wallNow, runsAs: reportedUser(row)?.runsAs });
+  }
+  return started;
 }
 
 // Images of the cluster's components in somebody's own pod are just programs.
@@ -132,16 +165,18 @@ export function startContainer(state: ContainerdState, request: StartContainer, 
     state.containers.set(containerId, failed);
     return [answer({ error })];
   }
+  return [answer({ startedAt: env.wallNow, ...reportedUser(row) }), ...run(state, row, found, env)];
+}
+
+function run(state: ContainerdState, row: Container, found: Behaviour, env: Env): Effect[] {
   const program = withoutForeignComponent(state, throttled(found, row), state.sandboxes.get(row.podSandboxId));
   const usual: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
   const read = isAdministered(state.config, state.files) ? administration.launch?.(state, usual, env) : undefined;
   const started = read ? { ...usual, program: read.program } : usual;
-  const effects = [
-    answer({ startedAt: env.wallNow, ...reportedUser(started) }),
-    ...(read?.effects ?? []),
-    ...startProcess(state, started, read?.config),
-  ];
-  return [...effects, ...account(state, memoryOf(started))];
+  const effects = startProcess(state, started, read?.config);
+  if (read?.effects) effects.unshift(...read.effects);
+  effects.push(...account(state, memoryOf(started)));
+  return effects;
 }
 
 /** What a part of the cluster does once it has read its flags and files. */

@@ -28,24 +28,37 @@ export function userOf({ config }: Container): User {
 
 /** For the container's status, where its image has a say in who its user is. */
 export function reportedUser(container: Container): Pick<ContainerStatus, 'runsAs'> | undefined {
+  if (!container.config.security && imageFor(container.config).user === undefined) return undefined;
   const { uid, gid, groups, isAssumed } = userOf(container);
   if (uid === 0 || isAssumed) return undefined;
   return { runsAs: { gid, supplementalGroups: [...new Set([gid, ...groups])], uid } };
 }
 
 /** The files as a process in a container sees them: its image, what was written over that, and its mounts. */
-export function filesOf(state: ContainerdState, container: Container, now = 0): FileSystem {
+export function filesOf(
+  state: ContainerdState,
+  container: Container,
+  now = 0,
+  looksAt?: (path: string) => void,
+): FileSystem {
   const { security } = container.config;
   return fileSystem({
     disk: state.files,
     user: userOf(container),
     isRestricted: Boolean(security?.uid),
     now,
-    place: (path) => placeOf(state, container, resolved(path)),
+    place: (path) => {
+      looksAt?.(path);
+      return placeOf(state, container, resolved(path));
+    },
     mayHave: (path) => mayHave(state, container, resolved(path)),
     makesDirectory: (path) => imageFor(container.config).system === undefined && !mountAt(container, resolved(path)),
   });
 }
+
+/** Whether a path leads into the image, and not to what the kubelet, the kernel or the node has put there. */
+export const isFromImage = (container: Container, path: string): boolean =>
+  !/^\/(proc|sys|etc\/(host|resolv))/.test(resolved(path)) && mountAt(container, resolved(path)) === undefined;
 
 /** The mount with the longest fitting path, and what is left of the path below it. */
 function mountAt({ config, podUid }: Container, path: string): { mount: Mount; rest: string } | undefined {

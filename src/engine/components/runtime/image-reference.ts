@@ -10,8 +10,9 @@ export interface ImageReference {
   readonly digest: string;
 }
 
+/** `name` is the reference's `canonicalName`. */
 export type ParsedImageReference =
-  | { readonly ok: true; readonly reference: ImageReference }
+  | { readonly ok: true; readonly reference: ImageReference; readonly name: string }
   | { readonly ok: false; readonly error: string };
 
 const PATH_COMPONENT = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*$/;
@@ -71,7 +72,8 @@ function parse(text: string): ParsedImageReference {
     (at < 0 || DIGEST.test(digest));
   if (!wellFormed) return refuse('invalid reference format');
   if (domain.length + path.length + 1 > NAME_MAX) return refuse('repository name must not be more than 255 characters');
-  return { ok: true, reference: { domain, path, tag: tag === '' && digest === '' ? 'latest' : tag, digest } };
+  const reference = { domain, path, tag: tag === '' && digest === '' ? 'latest' : tag, digest };
+  return { ok: true, reference, name: canonicalName(reference) };
 }
 
 function refuse(error: string): ParsedImageReference {

@@ -1,7 +1,7 @@
 import { sharingEqual } from '../../api/share.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { RuntimeImage } from '../cri/messages.ts';
-import { canonicalName, parseImageReference } from './image-reference.ts';
+import { parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
 
 /** All nodes have much the same images. */
@@ -11,8 +11,7 @@ const shared = sharingEqual<RuntimeImage>();
 export function storeImage(images: Table<RuntimeImage>, name: string, description?: string): RuntimeImage | undefined {
   const parsed = parseImageReference(name);
   if (!parsed.ok) return undefined;
-  const { reference } = parsed;
-  const full = canonicalName(reference);
+  const { reference, name: full } = parsed;
   const known = images.get(full);
   if (known && description === undefined) return known;
   const digest = imageDigest(reference);

@@ -64,7 +64,9 @@ export function neighboursOf(state: ContainerdState, container: Container): Cont
 
 /** Bytes that the container's processes use. */
 export const memoryOf = (container: Container): number =>
-  programsOf(container).reduce((sum, { program }) => sum + program.memoryBytes, 0);
+  container.processes
+    ? programsOf(container).reduce((sum, { program }) => sum + program.memoryBytes, 0)
+    : container.program.memoryBytes;
 
 /** Thousandths of a core that its processes would use without a limit. */
 export function cpuOf(container: Container): number {

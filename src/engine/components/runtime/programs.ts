@@ -8,7 +8,6 @@ import { filesOf } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { imagePrograms } from './image-programs.ts';
 import { imageFor, versionOf } from './images.ts';
-import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import {
   type Behaviour,
@@ -44,11 +43,14 @@ export function environmentOf(state: ContainerdState, { config, podSandboxId }: 
   return all;
 }
 
+export const variableOf = ({ envs }: Container['config'], name: string): string | undefined =>
+  envs.findLast(({ key }) => key === name)?.value;
+
 /** The start of the container's own process, with the image's defaults for what the pod leaves out. */
-export function launchOf(state: ContainerdState, container: Container): Launch {
-  const { command, args, envs, workingDir, isTask, linux, security } = container.config;
+export function launchOf(state: ContainerdState, container: Container, files = filesOf(state, container)): Launch {
+  const { command, args, workingDir, isTask, linux, security } = container.config;
   const image = imageFor(container.config);
-  const { readFile: read, list, refusal, mayHave } = filesOf(state, container);
+  const { readFile: read, list, refusal, mayHave } = files;
   return {
     image,
     argv: command.length === 0 ? [...image.entrypoint, ...(args.length > 0 ? args : image.cmd)] : [...command, ...args],
@@ -57,8 +59,8 @@ export function launchOf(state: ContainerdState, container: Container): Launch {
     taskMs: isTask ? TASK_MS : undefined,
     memoryLimit: linux.memoryLimitBytes,
     security,
-    chance: Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,
-    env: (name) => envs.findLast(({ key }) => key === name)?.value,
+    chance: () => Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,
+    env: (name) => variableOf(container.config, name),
     read,
     list: (path) => (list(path) ?? []).filter((name) => !name.startsWith('..')),
     refusal,
@@ -92,40 +94,12 @@ export function startProblem(files: FileSystem, launch: Launch): string | undefi
 }
 
 /** What the container's own process does; a string says why it cannot be started. */
-export function programOf(state: ContainerdState, container: Container): Behaviour | string {
-  const { image, description, ports, command, args, mounts, envs, security, workingDir, isTask, linux } =
-    container.config;
-  // An image that runs as it comes does the same each time: a thousand replicas read its configuration once.
-  const isAsItComes =
-    command.length + args.length === 0 &&
-    mounts.every(({ containerPath }) => containerPath.startsWith('/var/run/secrets/')) &&
-    freeDiskBytes(state) > 0 &&
-    neighboursOf(state, container).length === 0;
-  if (!isAsItComes) return findProgram(state, container);
-  const given = [image, description, ports, numberOf(envs), security, workingDir, isTask, linux.memoryLimitBytes];
-  return remembered(given, () => findProgram(state, container));
-}
-
-const numbersByList = new WeakMap<object, number>();
-const numbersByText = new Map<string, number>();
-let lastNumber = 0;
-
-/** Equal environments get one number. The variables of a namespace's Services are many, and a node's pods share the list. */
-function numberOf(envs: Container['config']['envs']): number {
-  let number = numbersByList.get(envs);
-  if (number === undefined) {
-    const text = JSON.stringify(envs);
-    number = numbersByText.get(text) ?? ++lastNumber;
-    if (numbersByText.size >= PROGRAMS_MAX) numbersByText.clear();
-    numbersByText.set(text, number);
-    numbersByList.set(envs, number);
-  }
-  return number;
-}
-
-function findProgram(state: ContainerdState, container: Container): Behaviour | string {
-  const files = filesOf(state, container);
-  const given = launchOf(state, container);
+export function findProgram(
+  state: ContainerdState,
+  container: Container,
+  files: FileSystem,
+  given: Launch,
+): Behaviour | string {
   const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
   if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;
   // Arguments are for an entry point that nobody knows, unless they are plainly a command.
@@ -181,15 +155,13 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
 }
 
-const programs = new Map<string, Behaviour | string>();
+const programs = new Map<string, Behaviour>();
 const PROGRAMS_MAX = 500;
 
 /** Replicas run the same: one object for all of them. */
-const shared = (program: Behaviour): Behaviour | string => remembered(program, () => program);
-
-function remembered(by: object, find: () => Behaviour | string): Behaviour | string {
-  const key = JSON.stringify(by);
-  const found = programs.get(key) ?? find();
+function shared(program: Behaviour): Behaviour {
+  const key = JSON.stringify(program);
+  const found = programs.get(key) ?? program;
   if (programs.size >= PROGRAMS_MAX) programs.clear();
   programs.set(key, found);
   return found;

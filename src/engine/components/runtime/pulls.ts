@@ -1,6 +1,6 @@
 import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../cri/messages.ts';
-import { canonicalName, parseImageReference } from './image-reference.ts';
+import { parseImageReference } from './image-reference.ts';
 import { storeImage } from './image-store.ts';
 import { imageFor, pullError, registryDown } from './images.ts';
 import type { ContainerdState, Pull } from './state.ts';
@@ -17,7 +17,7 @@ export function imageStatus(
   message: Message,
 ): Effect[] {
   const parsed = parseImageReference(image);
-  const found = parsed.ok ? state.images.get(canonicalName(parsed.reference)) : undefined;
+  const found = parsed.ok ? state.images.get(parsed.name) : undefined;
   const wrong = parsed.ok ? undefined : `couldn't parse image name "${image}": ${parsed.error}`;
   const body = {
     type: 'imageStatusResponse',
@@ -48,8 +48,7 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
     const error = `failed to parse image reference "${pull.image}": ${parsed.error}`;
     return end(state, key, pull, { code: 'InvalidArgument', error });
   }
-  const { reference } = parsed;
-  const full = canonicalName(reference);
+  const { reference, name: full } = parsed;
   if (pull.quarter < 0) {
     const down = state.registryFaults.some((fault) => fault === '*' || fault === full);
     const refused = down ? registryDown(reference) : pull.description === undefined && pullError(reference);

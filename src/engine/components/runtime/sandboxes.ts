@@ -1,6 +1,7 @@
-import { extended, sharingEqual } from '../../api/share.ts';
+import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
 import type { CniAdd, CniDel, CniResult } from '../cri/cni.ts';
+import { PAUSE_MS } from '../cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -10,21 +11,19 @@ import type {
   RunPodSandbox,
   StopPodSandbox,
 } from '../cri/messages.ts';
-import { finish, forget } from './containers.ts';
+import { finish, forget, runContainers } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
 import type { Asked, ContainerdState, Sandbox } from './state.ts';
 import { NODE_DNS } from './system-files.ts';
 
-/** Network namespace and pause container, in ms. */
-const PAUSE_MS = 80;
 const KILLED = 137;
 /** What the nodes of `kind` are set up for; the second is there for tests. */
 const HANDLERS: ReadonlySet<string> = new Set(['runc', 'test-handler']);
 
 /** Source: containerd internal/cri/server/sandbox_run.go (RunPodSandbox). */
 export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, message: Message, env: Env): Effect[] {
-  const { requestId, runtimeHandler = 'runc' } = request;
+  const { requestId, containers, runtimeHandler = 'runc' } = request;
   if (!HANDLERS.has(runtimeHandler))
     return [
       refuse(
@@ -36,12 +35,12 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   const config = withDns(state, request.config);
   const id = chosenId(env, config);
   const sandbox: Sandbox = { id, config, state: 'NOTREADY', createdAt: env.wallNow, ip: '' };
-  if (config.hostNetwork) return ready(state, sandbox, message.from, requestId);
+  if (config.hostNetwork) return ready(state, sandbox, '', message.from, request, env);
   if (state.podSubnet === '')
     return [refuse(message.from, requestId, withoutNetwork(id, 'cni plugin not initialized'))];
   state.sandboxes.set(id, sandbox);
   const asked = state.nextId++;
-  state.asked.set(String(asked), { for: 'sandbox', id, from: message.from, requestId });
+  state.asked.set(String(asked), { for: 'sandbox', id, from: message.from, requestId, containers });
   const body: CniAdd = {
     type: 'cniAdd',
     requestId: asked,
@@ -54,22 +53,13 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   return [send(`cni@${env.host}`, body)];
 }
 
-const sharedDns = sharingEqual<DnsConfig>();
-
 /** Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig). */
 function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxConfig {
   const { dns: more, hostNetwork, dnsPolicy = hostNetwork ? 'Default' : 'ClusterFirst', namespace } = config;
   if (dnsPolicy === 'None') return config;
-  const [a, b, c] = state.config.serviceSubnet.split('.');
-  const base: DnsConfig =
-    dnsPolicy === 'Default'
-      ? NODE_DNS
-      : {
-          servers: config.clusterDNS ?? [`${a}.${b}.${c}.10`],
-          searches: [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'],
-          options: ['ndots:5'],
-        };
-  if (more === undefined) return extended(config, { dns: sharedDns(namespace, base) });
+  const usual = dnsPolicy === 'Default' ? NODE_DNS : clusterDns(state.config.serviceSubnet, namespace);
+  const base = usual !== NODE_DNS && config.clusterDNS ? { ...usual, servers: config.clusterDNS } : usual;
+  if (more === undefined) return extended(config, { dns: base });
   const nameOf = (option: string): string => option.split(':')[0] as string;
   const own = new Set(more.options.map(nameOf));
   const dns = {
@@ -80,16 +70,25 @@ function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxCo
   return extended(config, { dns });
 }
 
+const clusterDns = lastResultOf(
+  (serviceSubnet: string, namespace: string): DnsConfig => ({
+    servers: [`${serviceSubnet.split('.', 3).join('.')}.10`],
+    searches: [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'],
+    options: ['ndots:5'],
+  }),
+);
+
 export function cniResult(
   state: ContainerdState,
   asked: Asked,
   { ip, error }: Pick<CniResult, 'ip' | 'error'>,
+  env: Env,
 ): Effect[] {
   if (asked.for === 'teardown') return [stopped(asked.from, asked.requestId)];
   if (asked.for !== 'sandbox') return [];
   const sandbox = state.sandboxes.get(asked.id);
   if (!sandbox) return [];
-  if (ip !== undefined) return ready(state, { ...sandbox, ip }, asked.from, asked.requestId);
+  if (ip !== undefined) return ready(state, sandbox, ip, asked.from, asked, env);
   state.sandboxes.delete(asked.id);
   return [refuse(asked.from, asked.requestId, withoutNetwork(asked.id, error ?? 'the plugin did not answer'))];
 }
@@ -107,10 +106,23 @@ export function abandonSandboxes(state: ContainerdState, peer: string, env: Env)
   return effects;
 }
 
-function ready(state: ContainerdState, sandbox: Sandbox, to: string, requestId: number): Effect[] {
-  state.sandboxes.set(sandbox.id, { ...sandbox, state: 'READY' });
-  const body = { type: 'runPodSandboxResponse', reply: true, requestId, podSandboxId: sandbox.id } as Body;
-  return [send(to, body, { delayMs: PAUSE_MS })];
+function ready(
+  state: ContainerdState,
+  { id, config, createdAt }: Sandbox,
+  ip: string,
+  to: string,
+  { requestId, containers }: Pick<RunPodSandbox, 'requestId' | 'containers'>,
+  env: Env,
+): Effect[] {
+  const sandbox: Sandbox = { id, config, state: 'READY', createdAt, ip };
+  state.sandboxes.set(id, sandbox);
+  const type = 'runPodSandboxResponse';
+  if (!containers) return [send(to, { type, reply: true, requestId, podSandboxId: id }, { delayMs: PAUSE_MS })];
+  // The time for all this has passed before the request came, so no exit of a container can overtake the answer.
+  const effects: Effect[] = [];
+  const started = runContainers(state, sandbox, containers, env, effects);
+  effects.unshift(send(to, { type, reply: true, requestId, podSandboxId: id, ip, started }));
+  return effects;
 }
 
 const withoutNetwork = (id: string, why: string): string => `failed to setup network for sandbox "${id}": ${why}`;

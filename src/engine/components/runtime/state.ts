@@ -14,6 +14,7 @@ import type {
   ContainerStatus,
   CriRequest,
   PodSandboxConfig,
+  RunPodSandbox,
   RuntimeImage,
   WriteVolume,
 } from '../cri/messages.ts';
@@ -222,7 +223,10 @@ export interface ProbeFault {
 
 export type Asked =
   | { readonly for: 'installer'; readonly id: string; readonly from: Address; readonly requestId: number }
-  | { readonly for: 'sandbox'; readonly id: string; readonly from: Address; readonly requestId: number }
+  | ({ readonly for: 'sandbox'; readonly id: string; readonly from: Address } & Pick<
+      RunPodSandbox,
+      'requestId' | 'containers'
+    >)
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
 
@@ -283,7 +287,9 @@ const newSandboxes = defineTable<Sandbox>('containerd/sandboxes', {
   ip: ({ ip, state }) => (state === 'READY' && ip !== '' ? ip : undefined),
   ready: ({ state }) => (state === 'READY' ? 'yes' : undefined),
   hostPort: ({ config, state }) =>
-    state === 'READY' ? config.portMappings.map(({ hostPort }) => String(hostPort)) : undefined,
+    state === 'READY' && config.portMappings.length > 0
+      ? config.portMappings.map(({ hostPort }) => String(hostPort))
+      : undefined,
 });
 const newContainers = defineTable<Container>('containerd/containers', {
   sandbox: ({ podSandboxId }) => podSandboxId,

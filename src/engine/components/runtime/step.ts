@@ -28,7 +28,7 @@ import { reloadLater } from './corefile-reload.ts';
 import { flushDisks, takeDiskMessage } from './disks.ts';
 import { etcdctlDone, execEtcdctl } from './etcdctl.ts';
 import { execSync, execTimeout, resumeExec } from './exec.ts';
-import { canonicalName, parseImageReference } from './image-reference.ts';
+import { parseImageReference } from './image-reference.ts';
 import { answerKubelet } from './kubelet-requests.ts';
 import { leakLater, listPodStats } from './memory.ts';
 import { apiAnswered, type NetworkStep, networkAnswered } from './network.ts';
@@ -129,7 +129,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return [];
     case 'cniResult': {
       const asked = state.asked.delete(String(body.requestId));
-      return asked ? cniResult(state, asked, body) : [];
+      return asked ? cniResult(state, asked, body, env) : [];
     }
     case 'connectAnswer':
       return network(state, networkAnswered(state, body.requestId, body), env);
@@ -144,7 +144,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return asked?.for === 'probe' ? probeAnswered(asked, body.status, body.body) : [];
     }
     case 'connectionRefused':
-      return refused(state, body.requestId);
+      return refused(state, body.requestId, env);
     case 'connectionLost':
       return [
         ...endProbes(state, body.peer as string),
@@ -213,11 +213,11 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
   return row?.state === 'RUNNING' ? [...effects, ...advance(state, row, env, answer)] : effects;
 }
 
-function refused(state: ContainerdState, requestId: number): Effect[] {
+function refused(state: ContainerdState, requestId: number, env: Env): Effect[] {
   const asked = state.asked.delete(String(requestId));
   if (asked?.for === 'probe') return probeAnswered(asked, undefined, '');
   if (asked && asked.for !== 'installer')
-    return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' });
+    return cniResult(state, asked, { error: 'plugin type="ptp" failed: no such file or directory' }, env);
   return [];
 }
 
@@ -270,7 +270,7 @@ function fault(state: ContainerdState, body: RuntimeFault, env: Env): Effect[] {
 
 function fullName(image: string): string {
   const parsed = parseImageReference(image);
-  return parsed.ok ? canonicalName(parsed.reference) : image;
+  return parsed.ok ? parsed.name : image;
 }
 
 /** What the inspector shows. */

@@ -7,6 +7,7 @@ import { bytesBelow, HAS_LINKS, putFile } from '../../programs/shell/disk.ts';
 import { OutOfMemory } from '../../programs/shell/failure.ts';
 import type { Place, Stat } from '../../programs/shell/file-system.ts';
 import type { ContainerConfig, Mount } from '../cri/messages.ts';
+import { serviceAccountFiles } from '../cri/service-account.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */
@@ -65,8 +66,8 @@ export function prepareMounts(
   now: number,
   isFirst: (hostPath: string) => boolean,
 ): void {
-  for (const { hostPath, files, isFile, subPath } of mounts) {
-    if (files) writeVolume(state, hostPath, files, now);
+  for (const { hostPath, files, isFile, subPath, serviceAccount } of mounts) {
+    if (files && serviceAccount === undefined) writeVolume(state, hostPath, files, now);
     if (files || (hostPath.startsWith(KUBELET) && !subPath)) continue;
     if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
     const { key, given } = placeOnNode(state, resolved(hostPath));
@@ -132,12 +133,14 @@ export function placeInVolume(state: ContainerdState, container: Container, moun
 function writtenByKubelet(
   state: ContainerdState,
   { podSandboxId }: Container,
-  { hostPath, modes, owners, defaultMode = 0o644 }: Mount,
+  { hostPath, modes, owners, defaultMode = 0o644, serviceAccount }: Mount,
   rest: string,
   top: Omit<Stat, 'uid'>,
 ): Pick<Place, 'given' | 'link' | 'usual'> {
-  const { [UPDATED]: updated, ...files } = state.volumes.get(hostPath) ?? {};
-  const at = Number(updated ?? state.sandboxes.get(podSandboxId)?.createdAt ?? 0);
+  const sandbox = state.sandboxes.get(podSandboxId);
+  const made = sandbox && serviceAccount !== undefined && serviceAccountFiles(sandbox.config, serviceAccount);
+  const { [UPDATED]: updated, ...files } = made || state.volumes.get(hostPath) || {};
+  const at = Number(updated ?? sandbox?.createdAt ?? 0);
   const stamp = (): string => `..${formatDate(at, '%Y_%m_%d_%H_%M_%S')}.${hash32(hostPath + at) >>> 0}`;
   const isWhole = /~[^/]+\/[^/]+$/.test(hostPath);
   const [first = ''] = rest.split('/', 1);

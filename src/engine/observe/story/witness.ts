@@ -66,6 +66,10 @@ export class Witness {
       case 'startContainer':
         yield { ...onNode, ...this.started(to, body.containerId) };
         return;
+      case 'runPodSandboxResponse':
+        for (const { containerId } of body.started ?? [])
+          yield { ...onNode, by: to, ...this.started(from, containerId) };
+        return;
       case 'iptablesRestore':
         yield* this.rules({ ...onNode, sharers: sharersOf(this.kernel, from).length }, body.rules);
         return;

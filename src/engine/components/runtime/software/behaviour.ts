@@ -67,7 +67,7 @@ export interface Launch {
   readonly memoryLimit: number;
   readonly security: ContainerConfig['security'];
   /** In [0, 1), another for each container. */
-  readonly chance: number;
+  chance(): number;
   env(name: string): string | undefined;
   read(path: string): string | undefined;
   list(path: string): readonly string[];

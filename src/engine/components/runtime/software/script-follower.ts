@@ -234,21 +234,21 @@ class Follower {
 }
 
 /** An expression with the outcome of each throw of the dice in its place. */
-const drawn = (text: string, chance: number): string =>
+const drawn = (text: string, chance: () => number): string =>
   text
     .replace(/random\.randint\((\d+), *(\d+)\)/g, (_all, low, high) =>
-      String(Number(low) + Math.floor(chance * (high - low + 1))),
+      String(Number(low) + Math.floor(chance() * (high - low + 1))),
     )
     .replace(
       /random\.choice\(\[([\d, ]+)\]\)/g,
       (_all, list: string) =>
         list
           .split(',')
-          .at(chance * list.split(',').length)
+          .at(chance() * list.split(',').length)
           ?.trim() ?? '',
     )
     .replace(/random\.random\(\) *([<>])=? *([\d.]+)/g, (_all, sign, bound) =>
-      chance < Number(bound) === (sign === '<') ? '1' : '0',
+      chance() < Number(bound) === (sign === '<') ? '1' : '0',
     );
 
 function valueIn(text: string, names: ReadonlyMap<string, string>): string {
