@@ -3,7 +3,7 @@ import type { Body } from '../../kernel/types.ts';
 import { type Address, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { CLOUD, type CloudOperation } from './cloud-api.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
-import { handleInformerMessage, loseWatches, newInformer } from './informer.ts';
+import { type HoldsBack, handleInformerMessage, loseWatches, newInformer } from './informer.ts';
 import { type Limiter, reserve } from './limiter.ts';
 import type { Answer, Call, Credentials } from './messages.ts';
 import type { ClientState, InformerSpec, InformerState, Pending, Received } from './state.ts';
@@ -54,18 +54,12 @@ export interface CallOptions {
 /** Sends one call. `tag` (plain JSON) comes back with the answer and says what to do with it. */
 export function call(client: ClientState, env: Env, what: Call, tag: unknown, options: CallOptions = {}): Effect[] {
   const requestId = newRequestId(client, env);
-  const delayMs = (options.delayMs ?? 0) + (options.limiter ? reserve(options.limiter, env.now) : 0);
+  const delayMs = (options.delayMs ?? 0) + (options.limiter ? waitFor(options.limiter, env) : 0);
   const { isCloud } = what;
   const expiresAfterMs = delayMs + (options.timeoutMs ?? (isCloud ? CLOUD_TIMEOUT_MS : REQUEST_TIMEOUT_MS));
   const deadline = env.now + expiresAfterMs;
   const isNext = client.pending.size === 0 || deadline < client.expiresAt;
-  const { ifMissing } = options;
-  client.pending.set(String(requestId), {
-    tag,
-    deadline,
-    ...(ifMissing && { ifMissing }),
-    ...(isCloud && { isCloud }),
-  });
+  client.pending.set(String(requestId), { tag, deadline, ifMissing: options.ifMissing, isCloud });
   const user = options.user ?? client.user;
   const body: Body = isCloud
     ? { type: 'cloudRequest', requestId, user, ...(what.body as CloudOperation) }
@@ -74,7 +68,7 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
     delayMs,
     periodic: options.periodic,
     cause: options.cause,
-    ...(options.also && { also: options.also }),
+    also: options.also,
   });
   if (!isNext) return [request];
   // One timer for all calls, set to the least deadline: not always that of the oldest, which may have to wait for its turn.
@@ -82,17 +76,22 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
   return [request, timer(TIMEOUTS, expiresAfterMs, { periodic: true })];
 }
 
+/** In a busy cluster, the calls that a rate limit spreads over a second leave together at its start (docs/decisions/0007). */
+function waitFor(limiter: Limiter, { now, backlog }: Env): number {
+  const waitMs = reserve(limiter, now);
+  return waitMs > 0 && backlog?.isBusy ? Math.max(0, waitMs - ((now + waitMs) % 1000)) : waitMs;
+}
+
 /**
  * Takes every message that belongs to the client (answers, watch events, lost connections, its own timers) and gives
  * back what it means for the component; undefined for all others.
  */
-export function receive(client: ClientState, message: Message, env: Env): Received | undefined {
+export function receive(client: ClientState, message: Message, env: Env, holds?: HoldsBack): Received | undefined {
   const { body } = message;
   switch (body.type) {
     case 'apiResponse': {
       const { requestId, status, body: content, warnings } = body;
-      const key = String(requestId);
-      const pending = client.pending.delete(key);
+      const pending = client.pending.delete(String(requestId));
       if (pending === undefined) return handleInformerMessage(client, message, env);
       if (status === 404 && pending.ifMissing !== undefined) {
         const { periodic } = message;
@@ -135,7 +134,7 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
     }
     case 'watchEvents':
     case 'watchClosed':
-      return handleInformerMessage(client, message, env);
+      return handleInformerMessage(client, message, env, holds);
     default:
       return undefined;
   }

@@ -6,8 +6,22 @@ import type { ClientState } from './state.ts';
 /** A request as it goes out. What is delayed opens a connection only if nothing else has by then. */
 export function requestOf(client: ClientState, requestId: number, user: string, what: Call, delayMs = 0): ApiRequest {
   const { agent, credentials } = client;
-  const plain: ApiRequest = { type: 'apiRequest', requestId, user, agent, ...what };
-  const body = credentials ? extended(plain, { credentials }) : plain;
+  // Requests have the same fields whatever the call, which lets the API server read them several times faster.
+  const fields = {
+    type: 'apiRequest',
+    requestId,
+    user,
+    agent,
+    method: '',
+    path: '',
+    query: undefined,
+    contentType: undefined,
+    accept: undefined,
+    body: undefined,
+    credentials,
+  };
+  const body = Object.assign(fields, what) as ApiRequest;
+  if (credentials) fields.credentials = credentials;
   if (client.close) return extended(body, { close: true });
   if (client.dialled) return body;
   if (delayMs === 0) client.dialled = requestId;

@@ -1,24 +1,15 @@
-import type { Event } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { withoutDrafts } from '../../kernel/draft.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
-import { joined } from '../share.ts';
 import { toRFC3339 } from '../time.ts';
 import { type CallOptions, call } from './client.ts';
+import { eventName, eventOf, type Involved, namespaceOfEvent, type Occurrence } from './event-objects.ts';
+import { namespacedKey } from './informer.ts';
 import type { Call } from './messages.ts';
 import type { ClientState } from './state.ts';
 
-/** What an event is about. */
-export interface Involved {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly namespace?: string;
-  readonly name: string;
-  readonly uid?: string;
-  readonly resourceVersion?: string;
-  readonly fieldPath?: string;
-}
+export type { Involved };
 
 /** An Event that was sent, and is counted up when it happens again. */
 interface Seen {
@@ -47,18 +38,25 @@ interface History {
   readonly at: number;
 }
 
+/** Most objects have a few events that all differ. Those are only listed, newest first, until a history is needed. */
+interface FirstEvents {
+  readonly occurrence: Occurrence;
+  readonly at: number;
+  readonly previous: FirstEvents | undefined;
+}
+
 /**
  * Sends Events and counts repeated ones up, as client-go's recorder with its correlator.
  * Source: staging/src/k8s.io/client-go/tools/record/events_cache.go
  */
 export interface Recorder {
-  readonly source: { readonly component: string; readonly host?: string };
+  readonly source: Occurrence['source'];
   /** By the object's uid, for each type of event. */
-  readonly histories: { Normal?: Table<History>; Warning?: Table<History> };
+  readonly histories: { Normal?: Table<History | FirstEvents>; Warning?: Table<History | FirstEvents> };
   made: number;
 }
 
-const newHistories = defineTable<History>('events/histories');
+const newHistories = defineTable<History | FirstEvents>('events/histories');
 
 /** The size of upstream's caches; the objects that were told of longest ago go first. */
 const MAX_OBJECTS = 4096;
@@ -80,12 +78,6 @@ export function involvedOf(object: KubernetesObject, fieldPath?: string): Involv
   return { kind, namespace, name, uid, apiVersion, resourceVersion };
 }
 
-/** Upstream appends the time in nanoseconds, in hex; the count of Events stands for the digits below a microsecond. */
-export function eventName(about: string, wallNow: number, made: number): string {
-  const micros = (0x18000000000000 + Math.round(wallNow * 1000)).toString(16);
-  return joined(about, '.', micros, (made & 0xfff).toString(16).padStart(3, '0'));
-}
-
 /** Tag of the answers to event writes: nobody acts on them. */
 export const EVENT_TAG = 'event';
 
@@ -99,80 +91,111 @@ export function recordEvent(
   text: string,
   options?: CallOptions,
 ): Effect[] {
-  const { now } = env;
+  const { now, wallNow } = env;
+  const { made } = recorder;
   recorder.histories[type] ??= newHistories();
   const histories = recorder.histories[type];
   const key = about.uid ?? `${about.namespace ?? ''}/${about.kind}/${about.name}`;
-  const before = histories.delete(key) ?? { seen: [], similar: [], tokens: SPAM_BURST, at: now };
+  const known = histories.delete(key);
+  if (histories.size >= MAX_OBJECTS) histories.delete(histories.firstKey() as string);
+  const source = withoutDrafts(recorder.source);
+  const occurrence: Occurrence = {
+    about,
+    type,
+    reason,
+    message: text,
+    source,
+    wallNow,
+    made,
+    action: undefined,
+    related: undefined,
+  };
+  if (known === undefined || ('occurrence' in known && isAnotherFirst(known, occurrence))) {
+    recorder.made++;
+    histories.set(key, { occurrence, at: now, previous: known });
+    return create(client, env, occurrence, options);
+  }
+  const before = 'occurrence' in known ? historyOf(known) : known;
   const { similar, isFolded } = withMessage(before.similar, reason, text, now);
-  const message = isFolded ? `(combined from similar events): ${text}` : text;
   const fieldPath = isFolded ? '' : (about.fieldPath ?? '');
   const told = isFolded ? null : text;
   const seen = before.seen.find((one) => one.reason === reason && one.text === told && one.fieldPath === fieldPath);
-  const tokens = Math.min(SPAM_BURST, before.tokens + (now - before.at) / SPAM_REFILL_MS);
+  const tokens = tokensAt(before, now);
   const isSpam = tokens < 1;
-  const remember = (all: readonly Seen[]): void => {
-    histories.set(key, {
-      seen: all,
-      similar,
-      tokens: isSpam ? before.tokens : tokens - 1,
-      at: isSpam ? before.at : now,
-    });
-    if (histories.size > MAX_OBJECTS) histories.delete(histories.firstKey() as string);
-  };
-  if (isSpam && seen === undefined) {
-    remember(before.seen);
-    return [];
-  }
-  // Events of cluster-scoped objects live in the default namespace.
-  const namespace = about.namespace ?? 'default';
-  const events = `/api/v1/namespaces/${namespace}/events`;
-  const at = toRFC3339(env.wallNow);
-  const count = (seen?.count ?? 0) + 1;
-  const name = seen?.name ?? eventName(about.name, env.wallNow, recorder.made++);
-  const firstTimestamp = seen?.firstTimestamp ?? at;
-  const newest = { reason, fieldPath, text: told, name, count, firstTimestamp };
-  remember(replaced(before.seen, seen, newest).slice(-MAX_SEEN_OF_OBJECT));
+  let all = before.seen;
+  if (seen !== undefined) all = replaced(all, seen, { ...seen, count: seen.count + 1 });
+  else if (!isSpam) all = all.concat(seenOnce(occurrence, fieldPath, told)).slice(-MAX_SEEN_OF_OBJECT);
+  histories.set(key, { seen: all, similar, tokens: isSpam ? before.tokens : tokens - 1, at: isSpam ? before.at : now });
   if (isSpam) return [];
-  const body = {
-    apiVersion: 'v1',
-    kind: 'Event',
-    metadata: { name, namespace },
-    involvedObject: about,
-    reason,
-    message,
-    source: withoutDrafts(recorder.source),
-    firstTimestamp,
-    lastTimestamp: at,
-    count,
-    type,
-    eventTime: null,
-    reportingComponent: recorder.source.component,
-    reportingInstance: recorder.source.host ?? '',
-  };
-  const create: Call = { method: 'POST', path: events, body };
-  if (seen === undefined) return isDeferred(client, env, create) ? [] : call(client, env, create, EVENT_TAG, options);
+  const sent = isFolded ? { ...occurrence, message: `(combined from similar events): ${text}` } : occurrence;
+  if (seen === undefined) {
+    recorder.made++;
+    return create(client, env, sent, options);
+  }
+  const count = seen.count + 1;
   const patch: Call = {
     method: 'PATCH',
-    path: `${events}/${name}`,
+    path: `${pathOfEvents(about)}/${seen.name}`,
     contentType: 'application/strategic-merge-patch+json',
-    body: { count, lastTimestamp: at, ...(isFolded && { message }) },
+    body: { count, lastTimestamp: toRFC3339(wallNow), ...(isFolded && { message: sent.message }) },
   };
   // It may have expired, or never have come: then it is made anew.
-  return call(client, env, patch, EVENT_TAG, { ...options, ifMissing: create });
+  const ifMissing = creatingEvent(sent, seen.name, count, seen.firstTimestamp);
+  return call(client, env, patch, EVENT_TAG, { ...options, ifMissing });
+}
+
+function create(client: ClientState, env: Env, occurrence: Occurrence, options?: CallOptions): Effect[] {
+  return isDeferred(client, env, occurrence) ? [] : call(client, env, creatingEvent(occurrence), EVENT_TAG, options);
+}
+
+export const pathOfEvents = (about: Involved): string => `/api/v1/namespaces/${namespaceOfEvent(about)}/events`;
+
+/** The call that creates an Event. */
+export function creatingEvent(...parts: Parameters<typeof eventOf>): Call {
+  return { method: 'POST', path: pathOfEvents(parts[0].about), body: eventOf(...parts) };
 }
 
 /** What the backlog files the Events of an object under. Objects of different kinds may share it. */
-export const eventSubject = (namespace: string, name: string): string => `${namespace}/${name}`;
+export const eventSubject = (namespace: string, name: string): string => namespacedKey(namespace, name);
 
 /** Whether the backlog of a busy cluster has taken a new Event. It takes the normal ones about pods and nodes. */
-export function isDeferred(client: ClientState, { backlog }: Env, { method, body }: Call): boolean {
-  if (backlog === undefined || method !== 'POST' || !client.dialled) return false;
-  const event = body as Event;
-  const { kind, name = '' } = event.involvedObject;
-  if (event.type !== 'Normal' || (kind !== 'Pod' && kind !== 'Node')) return false;
-  return backlog.defer(eventSubject(event.metadata.namespace as string, name), client.agent, event);
+export function isDeferred(client: ClientState, { backlog }: Env, occurrence: Occurrence): boolean {
+  const { about, type } = occurrence;
+  if (backlog === undefined || !client.dialled) return false;
+  if (type !== 'Normal' || (about.kind !== 'Pod' && about.kind !== 'Node')) return false;
+  return backlog.defer(eventSubject(namespaceOfEvent(about), about.name), client.agent, occurrence);
 }
+
+/** Whether an occurrence repeats none of the listed ones, and they are too few to be folded or to count as spam. */
+function isAnotherFirst(first: FirstEvents, { about, reason, message }: Occurrence): boolean {
+  let count = 1;
+  for (let one: FirstEvents | undefined = first; one !== undefined; one = one.previous, count++) {
+    const other = one.occurrence;
+    const isAlike = other.reason === reason && (other.about.fieldPath ?? '') === (about.fieldPath ?? '');
+    if (isAlike && other.message === message) return false;
+  }
+  return count < MAX_SIMILAR;
+}
+
+function historyOf({ occurrence, at, previous }: FirstEvents): History {
+  const { about, reason, message } = occurrence;
+  const before = previous ? historyOf(previous) : { seen: [], similar: [], tokens: SPAM_BURST, at };
+  const seen = [...before.seen, seenOnce(occurrence, about.fieldPath ?? '', message)];
+  return {
+    seen,
+    similar: withMessage(before.similar, reason, message, at).similar,
+    tokens: tokensAt(before, at) - 1,
+    at,
+  };
+}
+
+function seenOnce(occurrence: Occurrence, fieldPath: string, text: string | null): Seen {
+  const { reason, wallNow } = occurrence;
+  return { reason, fieldPath, text, name: eventName(occurrence), count: 1, firstTimestamp: toRFC3339(wallNow) };
+}
+
+const tokensAt = ({ tokens, at }: History, now: number): number =>
+  Math.min(SPAM_BURST, tokens + (now - at) / SPAM_REFILL_MS);
 
 /** The tenth different message of a reason is folded, and every one after it. */
 function withMessage(all: readonly Similar[], reason: string, message: string, now: number) {

@@ -3,7 +3,7 @@ import { type Effect, type Env, type Message, send, timer } from '../../kernel/t
 import { extended } from '../share.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { failedToList } from './log-lines.ts';
-import { type Answer, type ApiRequest, PROTOBUF } from './messages.ts';
+import { type Answer, type ApiRequest, PROTOBUF, type WatchEvent } from './messages.ts';
 import type { ClientState, Delta, InformerSpec, InformerState, Received } from './state.ts';
 
 /** Reflector back-off: 800 ms, doubling to 30 s (staging/src/k8s.io/client-go/tools/cache/reflector.go), no jitter. */
@@ -29,7 +29,11 @@ const MAX_RECENT_KEYS = 1024;
 
 export function objectKey(object: KubernetesObject): string {
   const { namespace, name } = object.metadata;
-  if (!namespace) return name ?? '';
+  return namespace ? namespacedKey(namespace, name) : (name ?? '');
+}
+
+/** `namespace/name`. */
+export function namespacedKey(namespace: string, name: string): string {
   const recent = recentKeys.get(name);
   if (recent?.namespace === namespace) return recent.key;
   if (recentKeys.size >= MAX_RECENT_KEYS) recentKeys.clear();
@@ -99,12 +103,20 @@ function listInUse(client: ClientState, env: Env, paths: readonly string[]): Eff
   return woken.map((informer) => list(client, informer, env));
 }
 
-export function handleInformerMessage(client: ClientState, message: Message, env: Env): Received | undefined {
+/** Whether the component takes an event itself, and stores the object later. It may add deltas that have to come first. */
+export type HoldsBack = (informer: string, event: WatchEvent, deltas: Delta[]) => boolean;
+
+export function handleInformerMessage(
+  client: ClientState,
+  message: Message,
+  env: Env,
+  holds?: HoldsBack,
+): Received | undefined {
   const { body } = message;
   switch (body.type) {
     case 'watchEvents': {
       const { watchId, events } = body;
-      const found = byRequest(client, watchId);
+      const found = byRequest(client, watchId, events[0]?.object.kind);
       if (found === undefined) return undefined;
       const [name, informer] = found;
       if (informer.phase === 'dormant') informer.phase = 'watching';
@@ -113,8 +125,8 @@ export function handleInformerMessage(client: ClientState, message: Message, env
         if (event.type === 'ERROR') return { answers: NONE, deltas, effects: retry(name, informer, true) };
         const version = event.object.metadata.resourceVersion;
         if (version !== undefined) informer.resourceVersion = version;
-        if (event.type === 'BOOKMARK') continue;
-        const delta = apply(name, informer, event.type === 'DELETED', event.object);
+        if (event.type === 'BOOKMARK' || holds?.(name, event, deltas)) continue;
+        const delta = applyChange(name, informer, event.type === 'DELETED', event.object);
         if (delta) deltas.push(delta);
       }
       informer.failures = 0;
@@ -180,13 +192,18 @@ export function loseWatches(client: ClientState): Effect[] {
   return effects;
 }
 
-function byRequest(client: ClientState, requestId: number): [string, InformerState] | undefined {
-  // Most events are about pods, and a controller manager has forty informers.
-  const { pods } = client.informers;
-  if (pods?.requestId === requestId) return ['pods', pods];
-  for (const name in client.informers) {
-    const informer = client.informers[name] as InformerState;
-    if (informer.requestId === requestId) return [name, informer];
+/** Only a hint: the informer that the last event of each kind was for. A controller manager has forty. */
+const likelyInformers = new Map<string | undefined, string>();
+
+function byRequest({ informers }: ClientState, requestId: number, kind?: string): [string, InformerState] | undefined {
+  const likely = likelyInformers.get(kind) ?? '';
+  const guessed = informers[likely];
+  if (guessed?.requestId === requestId) return [likely, guessed];
+  for (const name in informers) {
+    const informer = informers[name] as InformerState;
+    if (informer.requestId !== requestId) continue;
+    likelyInformers.set(kind, name);
+    return [name, informer];
   }
   return undefined;
 }
@@ -200,7 +217,13 @@ function retry(name: string, informer: InformerState, fromScratch: boolean): Eff
   return [timer(`informer/${name}`, afterMs, { periodic: true })];
 }
 
-function apply(name: string, informer: InformerState, gone: boolean, object: KubernetesObject): Delta | undefined {
+/** Puts a change into an informer's store. */
+export function applyChange(
+  name: string,
+  informer: InformerState,
+  gone: boolean,
+  object: KubernetesObject,
+): Delta | undefined {
   const key = objectKey(object);
   if (gone) {
     const old = informer.objects.delete(key);
@@ -220,12 +243,12 @@ function replace(client: ClientState, name: string, informer: InformerState, con
     gone.delete(key);
     // By revision, not by identity: what is the same object is not the same reference after a snapshot.
     if (isSameVersion(informer.objects.get(key), object)) continue;
-    const delta = apply(name, informer, false, object);
+    const delta = applyChange(name, informer, false, object);
     if (delta) deltas.push(delta);
   }
   for (const key of gone) {
     const old = informer.objects.get(key) as KubernetesObject;
-    const delta = apply(name, informer, true, old);
+    const delta = applyChange(name, informer, true, old);
     if (delta) deltas.push(delta);
   }
   informer.resourceVersion = listed.metadata.resourceVersion;

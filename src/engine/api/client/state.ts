@@ -29,8 +29,8 @@ export interface ClientState {
 export interface Pending {
   readonly tag: unknown;
   readonly deadline: number;
-  readonly ifMissing?: Call;
-  readonly isCloud?: true;
+  readonly ifMissing?: Call | undefined;
+  readonly isCloud?: true | undefined;
 }
 
 /** What an informer lists and watches, and the table that it keeps (rows by `namespace/name`, or by name). */

@@ -1,5 +1,6 @@
 /** Events that a busy cluster has put into its backlog are written to etcd when a request could see them. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { eventOf, type Occurrence } from '../../api/client/event-objects.ts';
 import { eventSubject } from '../../api/client/events.ts';
 import { decode } from '../../api/kinds/decode.ts';
 import { kinds } from '../../api/kinds/index.ts';
@@ -55,7 +56,9 @@ const stored = new WeakMap<object, KubernetesObject>();
 export function storedEvent({ at, by, value }: Deferred): KubernetesObject {
   let event = stored.get(value);
   if (event === undefined) {
-    const { object } = decode(kinds.events, value) as { object: KubernetesObject };
+    // The backlog of an older snapshot holds whole Events.
+    const sent = 'involvedObject' in value ? value : eventOf(value as Occurrence);
+    const { object } = decode(kinds.events, sent) as { object: KubernetesObject };
     const time = toRFC3339(at);
     const writer = { manager: by, operation: 'Update', time, reset: NO_RESET } as const;
     const managedFields = [...entriesForCreate(object, fieldTypeOf(kinds.events.kind), writer)];

@@ -1,7 +1,7 @@
 import type { LabelSelector, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, controllerReference, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
-import { objectKey } from '../../api/client/informer.ts';
+import { namespacedKey, objectKey } from '../../api/client/informer.ts';
 import type { Call } from '../../api/client/messages.ts';
 import type { Delta } from '../../api/client/state.ts';
 import { deepEqual } from '../../api/share.ts';
@@ -83,7 +83,7 @@ export function observePod(claims: Claims, delta: Delta): readonly string[] {
   if (delta.type === 'delete') return NOBODY;
   if (controller !== undefined) {
     if (controller.kind !== claims.kind) return NOBODY;
-    const name = `${namespace}/${controller.name}`;
+    const name = namespacedKey(namespace ?? '', controller.name);
     const owner = claims.owners.get(name);
     if (owner?.uid !== controller.uid || selects(owner.selector, labels)) return NOBODY;
     addCandidate(claims, name, key);

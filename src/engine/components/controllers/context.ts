@@ -105,9 +105,17 @@ export class Context implements ControllerContext {
   send(what: Call, tag: Tag, periodic: boolean, delayMs = 0): void {
     const { state, controller, own, env } = this;
     const { cause, also } = this.cause;
-    const account = `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`;
-    const user = state.config.account ?? (controller.asksAsManager ? state.client.user : account);
+    const user = state.config.account ?? (controller.asksAsManager ? state.client.user : accountOf(controller));
     const options = { limiter: own.limiter, periodic, cause, also, delayMs, user };
     this.effects.push(...call(state.client, env, what, tag, options));
   }
+}
+
+/** Every request gets the very same string, which the API server then hashes only once. */
+const accounts = new WeakMap<Controller, string>();
+
+function accountOf(controller: Controller): string {
+  if (!accounts.has(controller))
+    accounts.set(controller, `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`);
+  return accounts.get(controller) as string;
 }

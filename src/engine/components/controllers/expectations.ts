@@ -43,7 +43,8 @@ export function expectPods(
 export function creationObserved(expectations: Expectations, owner: string, count = 1): void {
   const expected = expectations.byOwner.get(owner);
   if (expected === undefined || expected.creations <= 0) return;
-  expectations.byOwner.set(owner, { ...expected, creations: expected.creations - count });
+  const { creations, deletions, at } = expected;
+  expectations.byOwner.set(owner, { creations: creations - count, deletions, at });
 }
 
 /** The pod was seen gone or going, or its deletion failed. */

@@ -16,7 +16,7 @@ const byOrphanNamespace: IndexOf<KubernetesObject> = (object) =>
 /** Labels seldom change: versions that share them share their index values, which a table then leaves alone. */
 const pairsOf = new WeakMap<object, { readonly namespace: string; readonly pairs: readonly string[] }>();
 /** `namespace/key=value` of every label: the base of selecting without a walk over all. */
-const byLabel: IndexOf<KubernetesObject> = (object) => {
+export const byLabel = (object: KubernetesObject): readonly string[] | undefined => {
   const { labels, namespace = '' } = object.metadata;
   if (labels === undefined) return undefined;
   let known = pairsOf.get(labels);

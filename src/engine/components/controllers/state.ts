@@ -9,6 +9,7 @@ import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
 import type { ControllerRegistry } from './registry.ts';
+import { newStartingPods, type StartingPod } from './starting-pods.ts';
 
 /** A sync whose calls are under way. */
 export interface Round {
@@ -38,6 +39,7 @@ export class ControllerManager {
   readonly client: ClientState;
   readonly election: ElectionState;
   readonly controllers: Record<string, ControllerState>;
+  readonly starting: Table<StartingPod>;
   running: boolean;
 
   constructor(known: ManagerDump) {
@@ -45,16 +47,24 @@ export class ControllerManager {
     this.client = known.client;
     this.election = known.election;
     this.controllers = known.controllers;
+    this.starting = known.starting;
     this.running = known.running;
   }
 }
 
-type ManagerDump = Pick<ControllerManager, 'config' | 'client' | 'election' | 'controllers' | 'running'>;
+type ManagerDump = Pick<ControllerManager, 'config' | 'client' | 'election' | 'controllers' | 'starting' | 'running'>;
 
 defineSnapshotClass<ControllerManager, ManagerDump>(
   'controllers/manager',
   ControllerManager,
-  ({ config, client, election, controllers, running }) => ({ config, client, election, controllers, running }),
+  ({ config, client, election, controllers, starting, running }) => ({
+    config,
+    client,
+    election,
+    controllers,
+    starting,
+    running,
+  }),
   (dump) => new ControllerManager(dump),
 );
 
@@ -83,6 +93,7 @@ export function createControllerManager(
     client: newClient(config.server, config.account ?? `system:${name}`, name, registry.informers, config.credentials),
     election: newElection(name, config.identity),
     controllers: states,
+    starting: newStartingPods(),
     running: false,
   });
   return { manager };

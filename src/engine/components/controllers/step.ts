@@ -20,11 +20,12 @@ import {
   type Queued,
   take,
 } from '../../api/client/workqueue.ts';
-import type { Body, Effect, Env, Message, Step } from '../../kernel/types.ts';
+import { type Body, type Effect, type Env, type Message, type Step, timer } from '../../kernel/types.ts';
 import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import { followDefinition, isCustomInformer } from './custom-informers.ts';
 import type { ControllerRegistry } from './registry.ts';
+import { holdBack, keepsWaiting, needsAllPods, release, STARTING_PERIOD_MS, STARTING_TIMER } from './starting-pods.ts';
 import {
   type ControllerManager,
   type ControllerManagerState,
@@ -42,11 +43,21 @@ export function stepOf(registry: ControllerRegistry): Step<ControllerManagerStat
       return startInformers(state.client, env);
     }
     if (body.type === 'start') return startElection(state.election, state.client, env);
-    const received = receive(state.client, message, env);
+    const wasHolding = state.starting.size > 0;
+    const received = receive(
+      state.client,
+      message,
+      env,
+      (informer, event, deltas) => informer === 'pods' && holdBack(state, event, env, deltas),
+    );
     if (received) {
       const turn = new Turn(registry, state, env, received.effects);
       for (const delta of received.deltas) turn.observe(delta);
       turn.wake();
+      if (state.starting.size > 0) {
+        if (state.client.informers.pods?.phase !== 'watching' || received.deltas.some(needsAllPods)) turn.release(true);
+        else if (!wasHolding) turn.effects.push(startingTimer());
+      }
       for (const answer of received.answers) turn.takeAnswer(answer);
       if (!state.running && state.election.leading && hasSynced(state.client)) turn.run();
       turn.pump();
@@ -58,6 +69,8 @@ export function stepOf(registry: ControllerRegistry): Step<ControllerManagerStat
     return turn.effects;
   };
 }
+
+const startingTimer = (): Effect => timer(STARTING_TIMER, STARTING_PERIOD_MS, { periodic: false });
 
 /** The work that one message brings. */
 class Turn {
@@ -86,6 +99,12 @@ class Turn {
         effects.push(klog('Error', 'controllermanager.go:398', 'leaderelection lost'), { effect: 'exit', exitCode: 1 });
       return;
     }
+    if (key === STARTING_TIMER) {
+      this.release(false);
+      if (state.starting.size > 0) effects.push(startingTimer());
+      this.pump();
+      return;
+    }
     const [kind, name = '', ...rest] = key.split('/');
     const controller = this.registry.named(name);
     const own = state.controllers[name];
@@ -105,14 +124,24 @@ class Turn {
     }
   }
 
-  observe(delta: Delta): void {
+  /** Tells the controllers of the pods that were held back: of all, or of those that may not wait any longer. */
+  release(isAll: boolean): void {
+    const { state, env } = this;
+    for (const held of state.starting.values()) {
+      if (!isAll && keepsWaiting(state, held, env)) continue;
+      this.observe(release(state, held), { cause: held.cause, periodic: false });
+      this.wake();
+    }
+  }
+
+  observe(delta: Delta, cause: Queued = { cause: this.env.messageId, periodic: this.env.periodic }): void {
     if (delta.informer === 'customresourcedefinitions')
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
     // Who watches definitions watches their objects too.
     const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
     for (const controller of this.registry.observersOf(watched)) {
       const own = this.state.controllers[controller.name];
-      if (own) controller.observe(own.own, delta, this.context(controller, own));
+      if (own) controller.observe(own.own, delta, this.context(controller, own, cause));
       else if (controller.wakesOn?.(delta)) this.waking = (this.waking ?? new Set<Controller>()).add(controller);
     }
   }
@@ -130,6 +159,7 @@ class Turn {
           controller.observe(own.own, { informer, type: 'add', object }, context);
       if (this.state.running) controller.start?.(own.own, context);
     }
+    this.waking = undefined;
   }
 
   takeAnswer(answer: Answer): void {
@@ -150,15 +180,18 @@ class Turn {
     }
     const round = own.rounds.get(tag.key);
     if (round === undefined) return;
-    const answers = [...round.answers];
+    const answers = round.answers.slice();
     answers[tag.i] = answer;
-    own.rounds.set(tag.key, { ...round, answers, waiting: round.waiting - 1 });
+    const next = { waiting: round.waiting - 1, answers, methods: round.methods, progress: round.progress };
     // What a controller does after the cloud has answered, it does because of that answer.
     if (answer.isCloud) own.queue.processing.set(tag.key, { cause: answer.cause, periodic: answer.periodic });
-    if (round.waiting > 1) return;
+    if (next.waiting > 0) {
+      own.rounds.set(tag.key, next);
+      return;
+    }
     own.rounds.delete(tag.key);
     this.withWork.push(controller);
-    this.finishRound(controller, own, tag.key, { ...round, answers });
+    this.finishRound(controller, own, tag.key, next);
   }
 
   /** Lets every controller with free workers take keys from its queue. */

@@ -30,7 +30,8 @@ const CLAIMS_TIMEOUT_MS = 600_000;
 export function bind(turn: Turn, item: QueuedPod, nodeName: string): void {
   const { cache, bindings } = turn.state.core;
   const { pod, key, cause } = item;
-  const plans = planClaims(cache.storage, pod, cache.nodes[cache.slotOf(nodeName)!]!);
+  const { hasClaims } = cache.shapes.of(pod);
+  const plans = hasClaims ? planClaims(cache.storage, pod, cache.nodes[cache.slotOf(nodeName)!]!) : [];
   cache.nominations.delete(key);
   cache.assume(pod, nodeName);
   const binding = { item, nodeName };

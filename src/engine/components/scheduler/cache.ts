@@ -46,6 +46,8 @@ export class SchedulerCache {
   nodes: (Node | undefined)[] = [];
   /** Changes whenever labels, taints or `unschedulable` of the node in this slot do. */
   generation = new Int32Array(FIRST_CAPACITY);
+  /** Changes whenever the resources of the node in this slot do, or what is requested of them. */
+  usageGeneration = new Int32Array(FIRST_CAPACITY);
   allocatableCpu = new Float64Array(FIRST_CAPACITY);
   allocatableMemory = new Float64Array(FIRST_CAPACITY);
   allocatableEphemeral = new Float64Array(FIRST_CAPACITY);
@@ -60,8 +62,8 @@ export class SchedulerCache {
   requestedScalars: (Map<string, number> | undefined)[] = [];
   /** `protocol/port` to addresses in use, each as often as it is used. */
   hostPorts: (Map<string, string[]> | undefined)[] = [];
-  /** Sizes by slot of each image that some node has. */
-  readonly images = new Map<string, Map<number, number>>();
+  /** Of each image that some node has: how many have it, and its size by slot. */
+  readonly images = new Map<string, { nodes: number; readonly sizes: (number | undefined)[] }>();
   readonly shapes = new PodShapes();
   readonly workloads = new Workloads();
   readonly storage = new StorageCache();
@@ -240,6 +242,7 @@ export class SchedulerCache {
 
   private setAllocatable(slot: number, node: Node): void {
     const { cpu, memory, ephemeralStorage, pods, scalars } = nodeAllocatable(node.status?.allocatable);
+    this.usageGeneration[slot] = ++this.generations;
     this.allocatableCpu[slot] = cpu;
     this.allocatableMemory[slot] = memory;
     this.allocatableEphemeral[slot] = ephemeralStorage;
@@ -255,17 +258,18 @@ export class SchedulerCache {
     for (const { names } of before ?? []) {
       for (const name of names ?? []) {
         const normalized = normalizedImageName(name);
-        const sizes = this.images.get(normalized);
-        sizes?.delete(slot);
-        if (sizes?.size === 0) this.images.delete(normalized);
+        const image = this.images.get(normalized);
+        if (image?.sizes[slot] === undefined) continue;
+        image.sizes[slot] = undefined;
+        if (--image.nodes === 0) this.images.delete(normalized);
       }
     }
     for (const { names, sizeBytes } of after ?? []) {
       for (const name of names ?? []) {
         const normalized = normalizedImageName(name);
-        const sizes = this.images.get(normalized);
-        if (sizes) sizes.set(slot, sizeBytes ?? 0);
-        else this.images.set(normalized, new Map([[slot, sizeBytes ?? 0]]));
+        const image = this.images.get(normalized) ?? { nodes: 0, sizes: [] };
+        if (image.sizes[slot] === undefined && image.nodes++ === 0) this.images.set(normalized, image);
+        image.sizes[slot] = sizeBytes ?? 0;
       }
     }
   }
@@ -303,18 +307,19 @@ export class SchedulerCache {
     placed.slot = slot;
     this.account(placed.shape, slot, 1);
     this.groups.add(placed);
-    this.storage.countUser(placed.pod, 1);
+    if (placed.shape.hasClaims) this.storage.countUser(placed.pod, 1);
   }
 
   detach(placed: PlacedPod): void {
     this.groups.remove(placed);
-    this.storage.countUser(placed.pod, -1);
+    if (placed.shape.hasClaims) this.storage.countUser(placed.pod, -1);
     this.account(placed.shape, placed.slot, -1);
     placed.slot = NO_SLOT;
   }
 
   private account(shape: PodShape, slot: number, sign: 1 | -1): void {
     const { actual, nonZeroCpu, nonZeroMemory } = shape.requests;
+    this.usageGeneration[slot] = ++this.generations;
     this.podCount[slot]! += sign;
     this.requestedCpu[slot]! += sign * actual.cpu;
     this.requestedMemory[slot]! += sign * actual.memory;
@@ -357,6 +362,7 @@ export class SchedulerCache {
     };
     this.capacity = capacity;
     this.generation = ints(this.generation);
+    this.usageGeneration = ints(this.usageGeneration);
     this.podCount = ints(this.podCount);
     this.allocatableCpu = floats(this.allocatableCpu);
     this.allocatableMemory = floats(this.allocatableMemory);

@@ -15,6 +15,7 @@ import { taintToleration } from './plugins/taint-toleration.ts';
 import { volumeBinding } from './plugins/volume-binding.ts';
 import { volumeRestrictions } from './plugins/volume-restrictions.ts';
 import { volumeZone } from './plugins/volume-zone.ts';
+import { UsageScores } from './usage-scores.ts';
 
 /** KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), the fields that are modelled. */
 export interface SchedulerConfiguration {
@@ -52,7 +53,11 @@ export interface Profile {
   readonly preFilters: readonly Plugin[];
   readonly filters: readonly Plugin[];
   readonly preScores: ReadonlySet<string>;
-  readonly scores: readonly { readonly plugin: Plugin; readonly weight: number }[];
+  readonly scores: readonly {
+    readonly plugin: Plugin;
+    readonly weight: number;
+    readonly usage: UsageScores | undefined;
+  }[];
   readonly hasGates: boolean;
   readonly preempts: boolean;
   readonly byName: ReadonlyMap<string, Plugin>;
@@ -121,7 +126,11 @@ function makeProfile(profile: ProfileConfiguration, percentage: number): Profile
     preFilters: at(plugins.preFilter, ({ preFilter }) => !!preFilter).map(({ plugin }) => plugin),
     filters,
     preScores: new Set(at(plugins.preScore, ({ preScore }) => !!preScore).map(({ plugin }) => plugin.name)),
-    scores,
+    scores: scores.map(({ plugin, weight }) => ({
+      plugin,
+      weight,
+      usage: plugin.scoresUsage && new UsageScores(plugin),
+    })),
     hasGates: merged(enabled, plugins.preEnqueue).some(({ name }) => name === 'SchedulingGates'),
     preempts: merged(enabled, plugins.postFilter).some(({ name }) => name === 'DefaultPreemption'),
     byName,

@@ -94,18 +94,18 @@ interface PreFilterOutcome {
   /** The only nodes that may be looked at. */
   readonly nodeNames?: ReadonlySet<string>;
   readonly absentStatus?: FilterStatus;
-  readonly skipped: ReadonlySet<string>;
+  readonly skipped: readonly Plugin[];
 }
 
 function runPreFilters(cycle: Cycle, { preFilters }: Profile): PreFilterOutcome {
-  const skipped = new Set<string>();
+  const skipped: Plugin[] = [];
   const limiting: string[] = [];
   let nodeNames: ReadonlySet<string> | undefined;
   for (const plugin of preFilters) {
     const result = plugin.preFilter!(cycle);
     if (result === undefined) continue;
     if (result === 'skip') {
-      skipped.add(plugin.name);
+      skipped.push(plugin);
       continue;
     }
     if ('status' in result) return { status: result.status, skipped };
@@ -139,6 +139,11 @@ interface Found {
   readonly verdicts: NodeVerdicts;
 }
 
+/** Room for the nodes and the scores of one cycle. Typed arrays of this size live outside the heap, and are slow to make. */
+let foundSlots = new Int32Array(0);
+let totalScores = new Float64Array(0);
+let pluginScores = new Float64Array(0);
+
 function findFeasible(
   cycle: Cycle,
   profile: Profile,
@@ -148,9 +153,7 @@ function findFeasible(
 ): Found {
   const { cache, pod, shape } = cycle;
   const { verdicts: known, scores, percentageOfNodesToScore } = profile;
-  const filters = profile.filters.filter(
-    (plugin) => !known.leading.includes(plugin) && !preFilter.skipped.has(plugin.name),
-  );
+  const filters = known.trailing.filter((plugin) => !preFilter.skipped.includes(plugin));
   const verdicts = preFilter.nodeNames ? known.passing(shape.placement) : known.for(shape.placement);
   const refusedSlots: number[] = [];
   const refusals: FilterStatus[] = [];
@@ -168,7 +171,8 @@ function findFeasible(
   const order = preFilter.nodeNames ? slotsNamed(cache, preFilter.nodeNames) : cache.slotsInOrder();
   const total = order.length;
   const wanted = scores.length === 0 ? 1 : numFeasibleNodesToFind(total, percentageOfNodesToScore);
-  const slots = new Int32Array(Math.min(wanted, total));
+  if (foundSlots.length < total) foundSlots = new Int32Array(cache.capacity);
+  const slots = foundSlots;
   let count = 0;
   let position = total > 0 ? startIndex % total : 0;
   for (let i = 0; i < total && count < wanted; i++) {
@@ -211,9 +215,6 @@ function slotsNamed(cache: SchedulerCache, nodeNames: ReadonlySet<string>): Int3
   return Int32Array.from(slots);
 }
 
-/** Room for the scores of one cycle. Typed arrays of this size live outside the heap, and are slow to make. */
-let scratch = new Float64Array(0);
-
 /** The index of the chosen node among the feasible ones; fills `columns` when it is given. */
 function select(
   cycle: Cycle,
@@ -224,33 +225,43 @@ function select(
   settleTie: SettleTie | undefined,
 ): number {
   const { count, slots } = feasible;
-  if (scratch.length < 2 * count) scratch = new Float64Array(2 * count);
-  const totals = scratch.fill(0, 0, 2 * count).subarray(0, count);
-  const column = scratch.subarray(count, 2 * count);
-  for (const { plugin, weight } of scores) {
+  if (totalScores.length < count) {
+    totalScores = new Float64Array(cycle.cache.capacity);
+    pluginScores = new Float64Array(cycle.cache.capacity);
+  }
+  const totals = totalScores.fill(0, 0, count);
+  const column = pluginScores;
+  for (const { plugin, weight, usage } of scores) {
+    // Without a table, a score that is the same for all nodes does not matter.
+    if (!columns && (plugin.weigh ? !verdicts.weighing.has(plugin) : plugin.isEqual?.(cycle))) continue;
     if (plugin.preScore && preScores.has(plugin.name) && !plugin.preScore(cycle, feasible)) continue;
+    if (usage && !columns) {
+      const bySlot = usage.of(cycle, feasible, column);
+      for (let i = 0; i < count; i++) totals[i]! += bySlot[slots[i]!]! * weight;
+      continue;
+    }
     const weighed = verdicts.weights.get(plugin.name);
     if (weighed) for (let i = 0; i < count; i++) column[i] = weighed[slots[i]!]!;
     else plugin.score!(cycle, feasible, column);
-    const raw = columns && listOf(column);
+    const raw = columns && listOf(column, count);
     plugin.normalize?.(cycle, feasible, column);
     for (let i = 0; i < count; i++) totals[i]! += column[i]! * weight;
-    const normalized = plugin.normalize && columns && listOf(column);
-    if (raw) columns.push({ plugin: plugin.name, weight, raw, ...(normalized && { normalized }) });
+    const normalized = plugin.normalize && columns && listOf(column, count);
+    if (raw) columns.push({ plugin: plugin.name, weight, raw, normalized });
   }
-  const drawn = indexOfBest(totals, random);
+  const drawn = indexOfBest(totals, count, random);
   if (settleTie === undefined) return drawn;
   const nameAt = (index: number): string => cycle.cache.nameOf(slots[index]!);
   const indexOf = (node: string): number =>
-    totals.findIndex((total, i) => total === totals[drawn] && nameAt(i) === node);
+    totals.findIndex((total, i) => i < count && total === totals[drawn] && nameAt(i) === node);
   const node = settleTie(nameAt(drawn), (other) => indexOf(other) >= 0);
   return node === nameAt(drawn) ? drawn : indexOf(node);
 }
 
 /** `Array.from` takes thirty times as long. */
-function listOf(column: Float64Array): number[] {
-  const list = new Array<number>(column.length);
-  for (let i = 0; i < column.length; i++) list[i] = column[i]!;
+function listOf(column: Float64Array, count: number): number[] {
+  const list = new Array<number>(count);
+  for (let i = 0; i < count; i++) list[i] = column[i]!;
   return list;
 }
 
@@ -258,10 +269,10 @@ function listOf(column: Float64Array): number[] {
  * The index of the largest total, by lot among equals. Which of them v1.35 takes depends on how its sixteen filter
  * workers were interleaved, so a seeded lot is the honest model.
  */
-function indexOfBest(totals: Float64Array, random: () => number): number {
+function indexOfBest(totals: Float64Array, count: number, random: () => number): number {
   let best = 0;
   let ties = 1;
-  for (let i = 1; i < totals.length; i++) {
+  for (let i = 1; i < count; i++) {
     if (totals[i]! > totals[best]!) {
       best = i;
       ties = 1;

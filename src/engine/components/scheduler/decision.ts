@@ -73,6 +73,8 @@ export class DecisionLog {
   private readonly byPod = new Map<string, RecordedDecision>();
   /** Pods with a table, oldest first. */
   private readonly rows = new Map<string, number>();
+  /** An iterator stays valid while its map changes, whereas a new one would pass all the deleted entries again. */
+  private oldest: Iterator<string, undefined> | undefined;
   private rowCount = 0;
   private newest: RecordedDecision | undefined;
 
@@ -95,7 +97,9 @@ export class DecisionLog {
       this.rowCount += rows;
       while (this.rowCount > ROWS_MAX && this.rows.size > 1) this.dropTable(this.rows.keys().next().value!);
     }
-    if (this.byPod.size > DECISIONS_MAX) this.delete(this.byPod.keys().next().value!);
+    if (this.byPod.size <= DECISIONS_MAX) return;
+    this.oldest ??= this.byPod.keys();
+    this.delete(this.oldest.next().value!);
   }
 
   delete(pod: string): void {

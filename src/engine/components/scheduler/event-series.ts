@@ -1,5 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { eventName, involvedOf } from '../../api/client/events.ts';
+import { eventName, type Occurrence } from '../../api/client/event-objects.ts';
+import { creatingEvent, involvedOf, pathOfEvents } from '../../api/client/events.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
@@ -14,8 +15,7 @@ interface Series {
 }
 
 export interface EventRecorder {
-  readonly controller: string;
-  readonly instance: string;
+  readonly source: Occurrence['source'];
   readonly series: Table<Series>;
   made: number;
 }
@@ -37,10 +37,10 @@ const SERIES_MAX = 4096;
 /** A series that goes on is told so often, so that its Event does not expire. */
 const REFRESH_MS = 1_800_000;
 const NOTE_MAX = 1024;
-const NO_SOURCE = {};
 
 export function newEventRecorder(controller: string, host: string): EventRecorder {
-  return { controller, instance: `${controller}-${host}`, series: newSeriesTable(), made: 0 };
+  const source = Object.freeze({ component: controller, host: `${controller}-${host}` });
+  return { source, series: newSeriesTable(), made: 0 };
 }
 
 /**
@@ -48,47 +48,43 @@ export function newEventRecorder(controller: string, host: string): EventRecorde
  * ones are only counted, and told every half an hour. The note is not compared: a series keeps the note of its first event.
  * Source: staging/src/k8s.io/client-go/tools/events/event_broadcaster.go
  */
-export function eventCall(recorder: EventRecorder, event: PodEvent, now: number): Call | undefined {
+export function eventCall(
+  recorder: EventRecorder,
+  event: PodEvent,
+  now: number,
+  isDeferred?: (occurrence: Occurrence) => boolean,
+): Call | undefined {
   const { pod, type, reason, action } = event;
-  const { namespace = 'default', name: podName, uid = '', resourceVersion } = pod.metadata;
-  const events = `/api/v1/namespaces/${namespace}/events`;
-  const key = `${namespace}/${podName}/${uid}/${type}/${reason}/${action}`;
+  const { namespace = 'default', name, uid = '', resourceVersion } = pod.metadata;
+  const about = { kind: 'Pod', namespace, name, uid, apiVersion: 'v1', resourceVersion };
+  const message = truncated(event.note);
+  const related = event.related && involvedOf(event.related);
+  const { source, made } = recorder;
+  const occurrence = { about, type, reason, message, source, wallNow: now, made, action, related };
+  // A pod is bound only once, so nothing has to be remembered if the backlog takes that event.
+  const isBinding = reason === 'Scheduled';
+  if (isBinding && isDeferred?.(occurrence)) {
+    recorder.made++;
+    return undefined;
+  }
+  const key = `${namespace}/${name}/${uid}/${type}/${reason}/${action}`;
   const known = recorder.series.delete(key);
-  const at = toRFC3339Micro(now);
   if (known !== undefined && now - known.lastAt < SERIES_IDLE_MS) {
     const count = known.count + 1;
     const isTold = known.count === 1 || now - known.toldAt >= REFRESH_MS;
     recorder.series.set(key, { ...known, count, lastAt: now, toldAt: isTold ? now : known.toldAt });
     if (!isTold) return undefined;
-    const body = { series: { count, lastObservedTime: at } };
     return {
       method: 'PATCH',
-      path: `${events}/${known.name}`,
+      path: `${pathOfEvents(about)}/${known.name}`,
       contentType: 'application/strategic-merge-patch+json',
-      body,
+      body: { series: { count, lastObservedTime: toRFC3339Micro(now) } },
     };
   }
-  const name = eventName(podName, now, recorder.made++);
-  recorder.series.set(key, { name, count: 1, lastAt: now, toldAt: now });
+  recorder.made++;
+  recorder.series.set(key, { name: eventName(occurrence), count: 1, lastAt: now, toldAt: now });
   if (recorder.series.size > SERIES_MAX) recorder.series.delete(recorder.series.firstKey()!);
-  const body = {
-    apiVersion: 'v1',
-    kind: 'Event',
-    metadata: { name, namespace },
-    involvedObject: { kind: 'Pod', namespace, name: podName, uid, apiVersion: 'v1', resourceVersion },
-    ...(event.related && { related: involvedOf(event.related) }),
-    reason,
-    message: truncated(event.note),
-    source: NO_SOURCE,
-    firstTimestamp: null,
-    lastTimestamp: null,
-    type,
-    eventTime: at,
-    action,
-    reportingComponent: recorder.controller,
-    reportingInstance: recorder.instance,
-  };
-  return { method: 'POST', path: events, body };
+  return !isBinding && isDeferred?.(occurrence) ? undefined : creatingEvent(occurrence);
 }
 
 function truncated(note: string): string {

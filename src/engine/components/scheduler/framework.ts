@@ -47,6 +47,10 @@ export interface Plugin {
   preScore?(cycle: Cycle, feasible: Feasible): boolean;
   /** A raw score that depends on nothing but the Node object; kept like `check`. */
   weigh?(placement: Placement, node: Node): number;
+  /** Its score depends only on the pod's requests and on the resources of that one node, and is not normalised. */
+  readonly scoresUsage?: true;
+  /** Whether all nodes would get the same score, which then decides nothing. */
+  isEqual?(cycle: Cycle): boolean;
   score?(cycle: Cycle, feasible: Feasible, out: Float64Array): void;
   normalize?(cycle: Cycle, feasible: Feasible, scores: Float64Array): void;
   /** Whether the event may help a pod that this plugin refused (queueing hint). */

@@ -118,6 +118,7 @@ export class LabelGroups {
 
   /** Terms of placed pods that match a pod of this shape. */
   termsMatching(shape: PodShape): readonly TermGroup[] {
+    if (this.terms.size === 0) return [];
     const known = this.matched.get(shape);
     if (known?.version === this.termVersion) return known.terms;
     const terms = [...this.terms.values()].filter(({ term }) => this.termMatches(term, shape.namespace, shape.labels));
@@ -148,7 +149,7 @@ export class LabelGroups {
   }
 
   private groupOf(shape: PodShape): LabelGroup {
-    const key = `${shape.namespace}/${shape.labelsKey}`;
+    const key = shape.labelsKey;
     let group = this.groups.get(key);
     if (group === undefined) {
       const { namespace, labels } = shape;
@@ -177,6 +178,8 @@ export class LabelGroups {
   }
 
   private heldTerms(shape: PodShape): readonly Omit<TermGroup, 'holders' | 'size'>[] {
+    if (shape.requiredAffinity.length + shape.requiredAntiAffinity.length + shape.preferredAffinity.length === 0)
+      return [];
     let held = this.termsOfShape.get(shape);
     if (held === undefined) {
       const make = (kind: TermKind, term: AffinityTerm, weight: number) => ({

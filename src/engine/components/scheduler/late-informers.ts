@@ -31,6 +31,7 @@ export function beginWatching(
   { state: { client, core }, env, effects }: Turn,
   names: readonly LateInformer[],
 ): boolean {
+  if (names.length === 0) return false;
   const missing = names.filter((name) => client.informers[name] === undefined);
   if (missing.length === 0) return false;
   for (const name of missing) client.informers[name] = newInformer({ path: PATHS[name], table: newObjects });

@@ -12,6 +12,8 @@ export class NodeVerdicts {
   readonly statuses: (FilterStatus | undefined)[] = [];
   /** Raw scores by slot, one column per weighing plugin. */
   readonly weights = new Map<string, number[]>();
+  /** The plugins that have given some node a score. */
+  readonly weighing = new Set<Plugin>();
   private readonly generations: number[] = [];
   private placement: Placement;
   /** The slots that have a verdict. */
@@ -54,7 +56,11 @@ export class NodeVerdicts {
       this.statuses[slot] = status;
       return;
     }
-    for (const plugin of this.weighers) this.weights.get(plugin.name)![slot] = plugin.weigh!(this.placement, node);
+    for (const plugin of this.weighers) {
+      const weight = plugin.weigh!(this.placement, node);
+      this.weights.get(plugin.name)![slot] = weight;
+      if (weight !== 0) this.weighing.add(plugin);
+    }
   }
 }
 
@@ -62,6 +68,8 @@ export class NodeVerdicts {
 export class PlacementVerdicts {
   /** Filters that `NodeVerdicts` stands for: the ones before the first that looks at more than the Node object. */
   readonly leading: readonly Plugin[];
+  /** The other filters. */
+  readonly trailing: readonly Plugin[];
   private readonly weighers: readonly Plugin[];
   private readonly byPlacement = new Map<string, NodeVerdicts>();
   /** It is used again and again, because its columns are as long as the cluster. */
@@ -70,6 +78,7 @@ export class PlacementVerdicts {
   constructor(filters: readonly Plugin[], scores: readonly Plugin[]) {
     const first = filters.findIndex(({ check, name }) => check === undefined && name !== 'NodeName');
     this.leading = filters.slice(0, first < 0 ? filters.length : first).filter(({ check }) => check !== undefined);
+    this.trailing = filters.filter((plugin) => !this.leading.includes(plugin));
     this.weighers = scores.filter(({ weigh }) => weigh !== undefined);
   }
 

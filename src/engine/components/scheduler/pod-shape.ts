@@ -6,6 +6,8 @@ import type {
   TopologySpreadConstraint,
 } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { deepEqual } from '../../api/share.ts';
+import { claimKeysOf } from '../../api/volume-matching.ts';
 import { keyOfTolerations, type Placement, placementOf } from './placement.ts';
 import { type PodRequests, podRequests } from './requests.ts';
 import {
@@ -53,13 +55,16 @@ export interface WeightedTerm {
 export interface PodShape {
   readonly namespace: string;
   readonly labels: Labels;
+  /** The namespace and the labels. */
   readonly labelsKey: string;
   readonly controller: { readonly kind: string; readonly name: string; readonly uid: string } | undefined;
   readonly requests: PodRequests;
+  readonly requestsKey: string;
   readonly placement: Placement;
   readonly hostPorts: readonly HostPort[];
   readonly images: readonly string[];
   readonly containerCount: number;
+  readonly hasClaims: boolean;
   readonly spread: readonly SpreadConstraint[];
   readonly requiredAffinity: readonly AffinityTerm[];
   readonly requiredAntiAffinity: readonly AffinityTerm[];
@@ -71,12 +76,21 @@ const SHAPES_MAX = 8192;
 /** Shapes by signature, so that the work of reading a pod template is done once; a cache, never part of the state. */
 export class PodShapes {
   private readonly bySignature = new Map<string, PodShape>();
-  /** A cycle asks for the same pod several times. */
-  private last: { readonly pod: Pod; readonly shape: PodShape } | undefined;
+  /** The last pod of each controller: the next one is nearly always its replica. */
+  private readonly last = new Map<string | undefined, { readonly pod: Pod; readonly shape: PodShape }>();
 
   of(pod: Pod): PodShape {
-    if (this.last?.pod === pod) return this.last.shape;
-    const labelsKey = keyOfLabels(pod.metadata.labels);
+    const owner = controllerOf(pod)?.uid;
+    const last = this.last.get(owner);
+    if (last?.pod === pod) return last.shape;
+    const shape = (last && shapeOfReplica(pod, last.pod, last.shape)) ?? this.find(pod);
+    if (this.last.size >= SHAPES_MAX) this.last.clear();
+    this.last.set(owner, { pod, shape });
+    return shape;
+  }
+
+  private find(pod: Pod): PodShape {
+    const labelsKey = `${pod.metadata.namespace ?? ''}/${keyOfRecord(pod.metadata.labels)}`;
     const signature = signatureOf(pod, labelsKey);
     let shape = this.bySignature.get(signature);
     if (shape === undefined) {
@@ -84,9 +98,44 @@ export class PodShapes {
       shape = makeShape(pod, labelsKey);
       this.bySignature.set(signature, shape);
     }
-    this.last = { pod, shape };
     return shape;
   }
+}
+
+/** The shape of a pod that differs from another of its controller at most in its node affinity, as a DaemonSet's do. */
+function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): PodShape | undefined {
+  const a = pod.spec;
+  const isAlike =
+    pod.metadata.namespace === metadata.namespace &&
+    deepEqual(pod.metadata.labels, metadata.labels) &&
+    haveSameNeeds(a.containers, b.containers) &&
+    haveSameNeeds(a.initContainers, b.initContainers) &&
+    deepEqual(a.tolerations, b.tolerations) &&
+    deepEqual(a.nodeSelector, b.nodeSelector) &&
+    deepEqual(a.topologySpreadConstraints, b.topologySpreadConstraints) &&
+    deepEqual(a.overhead, b.overhead) &&
+    deepEqual(a.resources, b.resources) &&
+    deepEqual(a.affinity?.podAffinity, b.affinity?.podAffinity) &&
+    deepEqual(a.affinity?.podAntiAffinity, b.affinity?.podAntiAffinity) &&
+    claimKeysOf(pod).length > 0 === shape.hasClaims;
+  if (!isAlike) return undefined;
+  return deepEqual(a.affinity?.nodeAffinity, b.affinity?.nodeAffinity)
+    ? shape
+    : { ...shape, placement: placementOf(a) };
+}
+
+function haveSameNeeds(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {
+  if (a === b) return true;
+  if (a === undefined || a.length !== b?.length) return false;
+  return a.every((one, i) => {
+    const { image, restartPolicy, resources, ports } = b[i]!;
+    return (
+      one.image === image &&
+      one.restartPolicy === restartPolicy &&
+      deepEqual(one.resources, resources) &&
+      deepEqual(one.ports, ports)
+    );
+  });
 }
 
 /** Whether two versions of a pod share all the parts that `signatureOf` reads, as they do after a binding. */
@@ -104,7 +153,6 @@ export function sharesShape({ metadata, spec: a }: Pod, { metadata: other, spec:
   );
 }
 
-/** Written by hand rather than with JSON.stringify: it is made for every pod event. */
 function signatureOf(pod: Pod, labelsKey: string): string {
   const { spec } = pod;
   let text = labelsKey;
@@ -118,9 +166,10 @@ function signatureOf(pod: Pod, labelsKey: string): string {
   if (spec.nodeSelector) text += `|n${keyOfRecord(spec.nodeSelector)}`;
   if (spec.affinity) text += `|a${JSON.stringify(spec.affinity)}`;
   if (spec.topologySpreadConstraints) text += `|s${JSON.stringify(spec.topologySpreadConstraints)}`;
+  if (claimKeysOf(pod).length > 0) text += '|p';
   if (spec.overhead) text += `|v${keyOfRecord(spec.overhead)}`;
   if (spec.resources?.requests) text += `|r${keyOfRecord(spec.resources.requests)}`;
-  return `${pod.metadata.namespace ?? ''}/${text}`;
+  return text;
 }
 
 function keyOfContainer(container: Container): string {
@@ -132,14 +181,10 @@ function keyOfContainer(container: Container): string {
   return text;
 }
 
-function keyOfRecord(record: Readonly<Record<string, string>>): string {
+function keyOfRecord(record: Readonly<Record<string, string>> | undefined): string {
   let text = '';
   for (const key in record) text += `${key}=${record[key]},`;
   return text;
-}
-
-function keyOfLabels(labels: Labels | undefined): string {
-  return labels === undefined ? '' : keyOfRecord(labels);
 }
 
 function makeShape(pod: Pod, labelsKey: string): PodShape {
@@ -150,17 +195,20 @@ function makeShape(pod: Pod, labelsKey: string): PodShape {
   const affinity = spec.affinity?.podAffinity;
   const antiAffinity = spec.affinity?.podAntiAffinity;
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
+  const requests = podRequests(spec);
   const termsOf = (terms: readonly PodAffinityTerm[] | undefined) => (terms ?? []).map((t) => termOf(t, namespace));
   return {
     namespace,
     labels,
     labelsKey,
     controller: controller && { kind: controller.kind, name: controller.name, uid: controller.uid },
-    requests: podRequests(spec),
+    requests,
+    requestsKey: JSON.stringify([requests, ...(requests.actual.scalars ?? [])]),
     placement: placementOf(spec),
     hostPorts: hostPortsOf(spec),
     images: containers.map(({ image }) => normalizedImageName(image ?? '')),
     containerCount: containers.length,
+    hasClaims: claimKeysOf(pod).length > 0,
     spread: (spec.topologySpreadConstraints ?? []).map((constraint) => spreadOf(constraint, labels)),
     requiredAffinity: termsOf(affinity?.requiredDuringSchedulingIgnoredDuringExecution),
     requiredAntiAffinity: termsOf(antiAffinity?.requiredDuringSchedulingIgnoredDuringExecution),

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { extended } from '../../api/share.ts';
+import { without } from '../../api/share.ts';
 import { podKeyOf } from './cache.ts';
 import type { ClusterEvent } from './events.ts';
 import { PriorityHeap } from './priority-heap.ts';
@@ -113,8 +113,20 @@ export class SchedulingQueue {
     const key = podKeyOf(pod);
     const priority = pod.spec.priority ?? 0;
     const order = this.nextOrder++;
-    const item = { key, pod, priority, timestamp: now, cause, order, attempts: 0, refusals: 0, errors: 0 };
-    this.activate(extended(item, { refusedBy: [], place: 'active' as const }));
+    const item: QueuedPod = {
+      key,
+      pod,
+      priority,
+      timestamp: now,
+      cause,
+      order,
+      attempts: 0,
+      refusals: 0,
+      errors: 0,
+      refusedBy: [],
+      place: 'active',
+    };
+    this.activate(item);
   }
 
   /** The pod changed while it waits. */
@@ -182,6 +194,7 @@ export class SchedulingQueue {
 
   /** Something happened in the cluster: moves the pods that it may help. */
   move(event: ClusterEvent, now: number, cause: number): void {
+    if (!this.waiting.get('')?.size) return;
     const keys = new Set<string>();
     for (const plugin of PLUGINS_BY_EVENT[event.type] ?? this.waiting.keys()) {
       if (plugin !== '') for (const key of this.waiting.get(plugin) ?? []) keys.add(key);
@@ -247,9 +260,9 @@ export class SchedulingQueue {
   }
 
   private activate(item: QueuedPod): void {
-    const { gate: _, ...free } = item;
     const gate = this.options.gateOf(item.pod);
-    this.put(gate === undefined ? { ...free, place: 'active' } : { ...item, gate, place: 'unschedulable' });
+    if (gate !== undefined) this.put({ ...item, gate, place: 'unschedulable' });
+    else this.put(item.place === 'active' ? item : { ...without(item, 'gate'), place: 'active' });
   }
 
   /** Puts a pod at the place that it names. */

@@ -28,6 +28,8 @@ import type { Workload } from './workloads.ts';
 
 /** What one cycle takes; real ones take from a fraction of a millisecond to a few. */
 const CYCLE_MS = 1;
+/** A busy cluster places so many new pods in one step (docs/decisions/0007). */
+const BUSY_CYCLES = 50;
 const FLUSH_MS = 1000;
 const LEFTOVER_MS = 30_000;
 /** In a larger cluster, tables of all scores are made only as fast as somebody could look at them. */
@@ -78,7 +80,11 @@ function fire(turn: Turn, key: string): void {
       effects.push(klog('Error', 'server.go:329', 'Leaderelection lost'), { effect: 'exit', exitCode: 1 });
   } else if (key === 'cycle') {
     timers.cycle = false;
-    if (state.election.leading) runCycle(turn);
+    const most = env.backlog?.isBusy ? BUSY_CYCLES : 1;
+    for (let i = 0; i < most && state.election.leading && core.queue.hasReady(); i++) {
+      runCycle(turn);
+      if (!core.head.isSynced || core.queue.peek()?.attempts !== 0) break;
+    }
   } else if (key === 'flush') {
     timers.flush = false;
     core.queue.flushBackoff(env.now);
@@ -139,7 +145,8 @@ function runCycle(turn: Turn): void {
   }
   const { node, message, table, preemption = decisions.get(key)?.preemption } = attempt;
   head.nextStartIndex = attempt.nextStartIndex;
-  decisions.record({ pod: key, attemptedAt: env.now, node, message, table, ...(preemption && { preemption }) });
+  const decision = { pod: key, attemptedAt: env.now, node, message, table };
+  decisions.record(preemption ? { ...decision, preemption } : decision);
   if (node === undefined) putBack(turn, item, attempt);
   else bind(turn, item, node);
 }

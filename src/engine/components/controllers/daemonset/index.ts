@@ -1,6 +1,6 @@
 import type { DaemonSet, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
-import { objectKey } from '../../../api/client/informer.ts';
+import { namespacedKey, objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { observeOwner, observePod } from '../claims.ts';
 import type { Controller, ControllerContext } from '../controller.ts';
@@ -52,6 +52,7 @@ function takePod(state: DaemonSetState, delta: Delta, context: ControllerContext
   for (const key of observePod(state.claims, delta)) context.enqueue(key);
   const isGoing = delta.type === 'delete' || isBeingDeleted(pod);
   if (isGoing) deletionObserved(state.expectations, objectKey(pod));
+  if (controllerOf(pod)?.kind !== 'DaemonSet' && (!delta.old || controllerOf(delta.old)?.kind !== 'DaemonSet')) return;
   trackPod(state, delta);
   const owner = wake(pod, context);
   if (owner !== undefined && delta.type === 'add' && !isGoing) creationObserved(state.expectations, owner);
@@ -62,7 +63,7 @@ function takePod(state: DaemonSetState, delta: Delta, context: ControllerContext
 function wake(object: KubernetesObject, context: ControllerContext): string | undefined {
   const owner = controllerOf(object);
   if (owner?.kind !== 'DaemonSet') return undefined;
-  const key = `${object.metadata.namespace}/${owner.name}`;
+  const key = namespacedKey(object.metadata.namespace ?? '', owner.name);
   if (context.store<DaemonSet>('daemonsets').get(key)?.metadata.uid !== owner.uid) return undefined;
   context.enqueue(key);
   return key;

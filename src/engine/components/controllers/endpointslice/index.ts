@@ -4,6 +4,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
+import { byLabel } from '../informers.ts';
 import { endpointsDiffer, groupOf, zoneOf } from './endpoint.ts';
 import { adoptEndpoints, CONTROLLER, MANAGED_BY, reconcile, SERVICE_NAME } from './reconcile.ts';
 import { createState, type EndpointSliceState, forgetService } from './state.ts';
@@ -194,9 +195,9 @@ function sameEntries(a: Record<string, string> | undefined, b: Record<string, st
 
 /** Finds the Services that select a pod and has them look at it. */
 function visitServices(state: EndpointSliceState, pod: Pod, key: string, context: ControllerContext | null): void {
-  const { labels, namespace } = pod.metadata;
-  for (const name in labels) {
-    for (const service of state.services.keysBy('pair', `${namespace}/${name}=${labels[name]}`)) {
+  const { labels } = pod.metadata;
+  for (const pair of byLabel(pod) ?? []) {
+    for (const service of state.services.keysBy('pair', pair)) {
       if (!matchesAll(state.services.get(service)?.selector ?? {}, labels)) continue;
       markDirty(state, service, key);
       context?.enqueue(service);

@@ -354,15 +354,21 @@ function pathOf(key: string): string {
   return `/apis/discovery.k8s.io/v1/namespaces/${key.slice(0, slash)}/endpointslices/${key.slice(slash + 1)}`;
 }
 
+const knownLabels = new WeakMap<Service, Record<string, string>>();
+
 /** The Service's own labels and those by which slices are found. */
 function labelsOf(service: Service): Record<string, string> {
-  const isHeadless = service.spec.clusterIP === 'None';
-  return {
-    ...service.metadata.labels,
-    [MANAGED_BY]: CONTROLLER,
-    [SERVICE_NAME]: service.metadata.name,
-    ...(isHeadless && { [HEADLESS]: '' }),
-  };
+  let labels = knownLabels.get(service);
+  if (labels === undefined) {
+    labels = {
+      ...service.metadata.labels,
+      [MANAGED_BY]: CONTROLLER,
+      [SERVICE_NAME]: service.metadata.name,
+      ...(service.spec.clusterIP === 'None' && { [HEADLESS]: '' }),
+    };
+    knownLabels.set(service, labels);
+  }
+  return labels;
 }
 
 function sameLabels(a: Record<string, string> | undefined, b: Record<string, string>): boolean {

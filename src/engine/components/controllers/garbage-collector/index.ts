@@ -1,14 +1,16 @@
 import type { OwnerReference } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { objectKey } from '../../../api/client/informer.ts';
+import { namespacedKey, objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
+import { kindOf } from '../../../api/kinds/index.ts';
 import type { Controller, ControllerContext } from '../controller.ts';
-import { COLLECTED } from '../informers.ts';
+import { COLLECTED, type InformerName } from '../informers.ts';
 import { afterOrphaning, attemptToDelete, attemptToOrphan, takeVerified } from './collect.ts';
 import {
   ALSO_KNOWN,
   createState,
   type GarbageCollectorState,
+  KNOWN,
   noteGone,
   ORPHAN,
   objectAt,
@@ -87,6 +89,10 @@ function ownerIn(
   namespace: string | undefined,
   context: ControllerContext,
 ): KubernetesObject | undefined {
+  // Most owners are built-in workloads, which are found without building their place.
+  const kind = kindOf(owner);
+  if (kind?.namespaced && namespace !== undefined && KNOWN.has(kind.plural))
+    return context.store(kind.plural as InformerName)?.get(namespacedKey(namespace, owner.name));
   const id = placeOf(owner, namespace, context)?.id;
   return id === undefined ? undefined : objectAt(id, context);
 }

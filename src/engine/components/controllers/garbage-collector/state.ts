@@ -23,10 +23,13 @@ export interface GarbageCollectorState {
   readonly gone: Table<true>;
 }
 
+const uidsOf = (owners: readonly OwnerReference[]): string | string[] | undefined =>
+  owners.length > 1 ? owners.map((owner) => owner.uid) : owners[0]?.uid;
+
 const newDependents = defineTable<Dependent>('garbage-collector/dependents', {
-  owner: ({ owners }) => owners.map((owner) => owner.uid),
+  owner: ({ owners }) => uidsOf(owners),
   // Owners that may not go in the foreground before this object.
-  blocks: ({ owners }) => owners.filter((owner) => owner.blockOwnerDeletion).map((owner) => owner.uid),
+  blocks: ({ owners }) => uidsOf(owners.filter((owner) => owner.blockOwnerDeletion)),
 });
 const newGone = defineTable<true>('garbage-collector/gone');
 const MAX_GONE = 500;
@@ -49,7 +52,7 @@ export function waitsForDependents(object: KubernetesObject | undefined): boolea
 
 /** Owners that others keep a copy of. */
 export const ALSO_KNOWN = ['namespaces', 'leases'] as const satisfies readonly InformerName[];
-const KNOWN: ReadonlySet<string> = new Set([...COLLECTED, ...ALSO_KNOWN]);
+export const KNOWN: ReadonlySet<string> = new Set([...COLLECTED, ...ALSO_KNOWN]);
 
 /** Where the owner of an object in a namespace is: its key in the graph if an informer knows its kind, and its path. */
 export interface Place {

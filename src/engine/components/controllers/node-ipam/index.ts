@@ -29,11 +29,13 @@ export const nodeIpamController: Controller<NodeIpamState> = {
   watches: ['nodes'],
   workers: 30,
   create: () => ({ used: newUsed(), blocks: newNumbers(), clock: newNumbers() }),
-  observe(state, { object, type }, context) {
-    const range = clusterRange(context);
-    if (range === undefined) return;
+  observe(state, { object, old, type }, context) {
     const { name } = object.metadata;
     const cidr = (object as Node).spec.podCIDR;
+    if (type === 'update' && cidr !== undefined && cidr === (old as Node).spec.podCIDR && state.blocks.has(name))
+      return;
+    const range = clusterRange(context);
+    if (range === undefined) return;
     if (type === 'delete') release(state, name);
     else if (cidr !== undefined) occupy(state, range, name, cidr);
     else context.enqueue(name);
@@ -80,9 +82,11 @@ function report(node: Node, reason: string, context: ControllerContext): void {
   );
 }
 
-function clusterRange(context: ControllerContext): Range | undefined {
-  const { clusterCIDR } = context.config;
-  return clusterCIDR === undefined ? undefined : parseRange(clusterCIDR);
+let parsed: { readonly text?: string | undefined; readonly range?: Range | undefined } = {};
+
+function clusterRange({ config: { clusterCIDR: text } }: ControllerContext): Range | undefined {
+  if (parsed.text !== text) parsed = { text, range: text === undefined ? undefined : parseRange(text) };
+  return parsed.range;
 }
 
 /** The next free block after the last one, from the start again at the end; undefined when there is none. */

@@ -3,6 +3,7 @@ import type { Involved } from '../../../api/client/events.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
+import { deepEqual } from '../../../api/share.ts';
 import { leaseHeartbeat } from '../../../api/skipped-renewals.ts';
 import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
@@ -129,9 +130,7 @@ function observeNode(state: NodeLifecycleState, delta: Delta, context: Controlle
   }
   const health = healthOf(node);
   const old = state.nodes.get(name);
-  if (old === undefined || Object.keys(health).some((key) => old[key as 'zone'] !== health[key as 'zone'])) {
-    state.nodes.set(name, health);
-  }
+  if (!deepEqual(old, health)) state.nodes.set(name, health);
   if (old === undefined) state.arrived.set(name, node.metadata.uid ?? '');
   // Its turn would change nothing; upstream lets it wait until the next pass.
   if (health.ready === 'True') stopWaiting(state, name, context);

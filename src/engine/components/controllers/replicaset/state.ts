@@ -1,7 +1,7 @@
 import type { Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { matchesAll, selects } from '../../../../model/api/selectors.ts';
-import { objectKey } from '../../../api/client/informer.ts';
+import { namespacedKey, objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
@@ -43,7 +43,7 @@ export function setsOf(state: ReplicaSetState, context: ControllerContext): Tabl
 /** Key of the ReplicaSet that controls the object, by name; its uid must still be compared. */
 export function ownerKeyOf({ claims }: ReplicaSetState, object: KubernetesObject): string | undefined {
   const controller = controllerOf(object);
-  return controller?.kind === claims.kind ? `${object.metadata.namespace}/${controller.name}` : undefined;
+  return controller?.kind === claims.kind ? namespacedKey(object.metadata.namespace ?? '', controller.name) : undefined;
 }
 
 /** Pods that the ReplicaSet controls and selects. */

@@ -10,21 +10,17 @@ const MAX_BYTES_PER_CONTAINER = 1000 * MIB;
  */
 export const imageLocality = (): Plugin => ({
   name: 'ImageLocality',
+  isEqual: ({ shape, cache }) => !shape.images.some((name) => cache.images.has(name)),
   score({ shape, cache }, { slots, count }, out) {
     out.fill(0, 0, count);
     const maxBytes = MAX_BYTES_PER_CONTAINER * shape.containerCount;
-    let isPresent = false;
-    for (const image of shape.images) {
-      const sizes = cache.images.get(image);
-      if (sizes === undefined) continue;
-      isPresent = true;
-      const spread = sizes.size / cache.nodeCount;
-      for (let i = 0; i < count; i++) {
-        const size = sizes.get(slots[i]!);
-        if (size !== undefined) out[i]! += Math.trunc(size * spread);
-      }
+    for (const name of shape.images) {
+      const image = cache.images.get(name);
+      if (image === undefined) continue;
+      const { sizes } = image;
+      const spread = image.nodes / cache.nodeCount;
+      for (let i = 0; i < count; i++) out[i]! += Math.trunc((sizes[slots[i]!] ?? 0) * spread);
     }
-    if (!isPresent) return;
     for (let i = 0; i < count; i++) {
       const bytes = Math.min(Math.max(out[i]!, MIN_BYTES), maxBytes);
       out[i] = Math.trunc((MAX_NODE_SCORE * (bytes - MIN_BYTES)) / (maxBytes - MIN_BYTES));

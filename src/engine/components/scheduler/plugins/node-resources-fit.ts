@@ -50,6 +50,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs = {}): Plugin {
 
   return {
     name: NAME,
+    scoresUsage: true,
     filter({ cache, shape }, slot) {
       const { actual, isZero } = shape.requests;
       const hasRoom =

@@ -13,7 +13,8 @@ const FULL: FilterStatus = {
 /** A machine takes only so many of the cloud's disks. Source: pkg/scheduler/framework/plugins/nodevolumelimits/csi.go */
 export const nodeVolumeLimits = (): Plugin => ({
   name: FULL.plugin,
-  preFilter: ({ cache, pod }) => (claimsOfDisks(cache.storage, pod).length === 0 ? 'skip' : undefined),
+  preFilter: ({ cache, pod, shape }) =>
+    shape.hasClaims && claimsOfDisks(cache.storage, pod).length > 0 ? undefined : 'skip',
   filter({ cache, pod }, slot) {
     const here = [...cache.placedPodsOn(cache.nameOf(slot))].filter((placed) => placed.slot === slot);
     const disks = new Set([{ pod }, ...here].flatMap((one) => claimsOfDisks(cache.storage, one.pod)));

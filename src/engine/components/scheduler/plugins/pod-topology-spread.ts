@@ -29,6 +29,13 @@ export interface PodTopologySpreadArgs {
   readonly defaultingType?: 'System' | 'List';
 }
 
+/** The constraints of a shape, and the selector of its workload if they are the defaults. */
+interface Constraints {
+  readonly selector: Selector | undefined;
+  readonly hard: readonly SpreadConstraint[];
+  readonly soft: readonly SpreadConstraint[];
+}
+
 interface HardConstraint {
   readonly topology: TopologyIndex;
   readonly table: DomainTable;
@@ -52,10 +59,19 @@ interface SoftConstraint {
 export function podTopologySpread(args: PodTopologySpreadArgs = {}): Plugin {
   const isSystem = (args.defaultingType ?? 'System') === 'System';
   const defaults = isSystem ? SYSTEM_DEFAULTS : (args.defaultConstraints ?? []);
-  const constraintsOf = ({ cache, shape }: Pick<Cycle, 'cache' | 'shape'>, isHard: boolean) =>
-    shape.spread.length > 0
-      ? shape.spread.filter((constraint) => constraint.isHard === isHard)
-      : defaultConstraints(defaults, cache, shape, isHard);
+  const known = new WeakMap<PodShape, Constraints>();
+  const constraintsOf = ({ cache, shape }: Pick<Cycle, 'cache' | 'shape'>, isHard: boolean) => {
+    const isOwn = shape.spread.length > 0;
+    if (!isOwn && isHard && isSystem) return [];
+    const selector = isOwn ? undefined : cache.workloads.selectorFor(shape);
+    let found = known.get(shape);
+    if (found === undefined || found.selector !== selector) {
+      const all = selector ? defaultConstraints(defaults, selector, shape) : shape.spread;
+      found = { selector, hard: all.filter((one) => one.isHard), soft: all.filter((one) => !one.isHard) };
+      known.set(shape, found);
+    }
+    return isHard ? found.hard : found.soft;
+  };
   let hard: HardConstraint[] = [];
   let soft: SoftConstraint[] = [];
   let ignored: Uint8Array | undefined;
@@ -84,7 +100,11 @@ export function podTopologySpread(args: PodTopologySpreadArgs = {}): Plugin {
       const keys = requiresAll ? constraints.map(({ topologyKey }) => topologyKey) : [];
       const required = keys.map((key) => cycle.cache.topology(key));
       ignored = requiresAll ? lacking(feasible, required) : undefined;
-      soft = constraints.map((constraint) => softConstraint(cycle, feasible, constraint, keys, ignored));
+      soft = [];
+      // A key that no node has adds to no score.
+      for (const constraint of constraints)
+        if (cycle.cache.topology(constraint.topologyKey).size > 1)
+          soft.push(softConstraint(cycle, feasible, constraint, keys, ignored));
       return true;
     },
     score(_cycle, { slots, count }, out) {
@@ -153,16 +173,12 @@ function counts(selector: Selector | undefined, namespace: string, { metadata }:
 /** Default constraints need a workload to count; a bare pod without a Service has none. */
 function defaultConstraints(
   defaults: readonly TopologySpreadConstraint[],
-  cache: SchedulerCache,
+  selector: Selector,
   shape: PodShape,
-  isHard: boolean,
 ): SpreadConstraint[] {
-  const wanted = defaults.filter(({ whenUnsatisfiable }) => (whenUnsatisfiable === 'DoNotSchedule') === isHard);
-  if (wanted.length === 0) return [];
-  const selector = cache.workloads.selectorFor(shape);
   if (selector.requirements.length === 0) return [];
   const matchesSelf = selectorMatches(selector, shape.labels);
-  return wanted.map((constraint) => ({ ...spreadOf(constraint, shape.labels), selector, matchesSelf }));
+  return defaults.map((constraint) => ({ ...spreadOf(constraint, shape.labels), selector, matchesSelf }));
 }
 
 function hardConstraint(cycle: Cycle, constraint: SpreadConstraint, keys: readonly string[]): HardConstraint {

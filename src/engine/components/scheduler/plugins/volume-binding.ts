@@ -40,8 +40,8 @@ export function volumeBinding(): Plugin {
   let open: OpenClaim[] = [];
   return {
     name: NAME,
-    preFilter({ pod, cache: { storage } }) {
-      if (claimKeysOf(pod).length === 0) return 'skip';
+    preFilter({ pod, shape, cache: { storage } }) {
+      if (!shape.hasClaims) return 'skip';
       const problem = claimProblem(storage, pod);
       if (problem !== undefined) return { status: refusal([problem]) };
       bound = claimsOf(storage, pod)

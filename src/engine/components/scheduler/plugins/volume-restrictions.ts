@@ -18,7 +18,8 @@ export function volumeRestrictions(): Plugin {
   let isTaken = false;
   return {
     name: NAME,
-    preFilter({ pod, cache: { storage } }) {
+    preFilter({ pod, shape, cache: { storage } }) {
+      if (!shape.hasClaims) return 'skip';
       isTaken = false;
       for (const { persistentVolumeClaim: wanted } of pod.spec.volumes ?? []) {
         if (wanted === undefined) continue;

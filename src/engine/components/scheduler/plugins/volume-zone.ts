@@ -18,7 +18,8 @@ export function volumeZone(): Plugin {
   let wanted: { label: string; values: string[] }[] = [];
   return {
     name: NAME,
-    preFilter({ pod, cache: { storage } }) {
+    preFilter({ pod, shape, cache: { storage } }) {
+      if (!shape.hasClaims) return 'skip';
       wanted = claimKeysOf(pod).flatMap((key) => {
         const labels = storage.volumes.get(storage.claims.get(key)?.spec.volumeName ?? '')?.metadata.labels;
         return LABELS.flatMap((label) => (labels?.[label] ? { label, values: labels[label].split('__') } : []));
