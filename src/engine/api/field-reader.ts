@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { goPath, goType } from './go-types.ts';
 import { DecodeError, describe, isIntOrString, isRecord, readBase64, readQuantity, readTime } from './scalars.ts';
-import { type FieldSchema, type StructSchema, schemaOf, type TypeSchema } from './schema.ts';
+import { type FieldSchema, schemaOf, type TypeSchema } from './schema.ts';
 import { extended, without } from './share.ts';
 
 const NOTHING: Record<string, unknown> = {};
@@ -22,21 +22,22 @@ export class FieldReader {
     prior: KubernetesObject | undefined,
   ): KubernetesObject {
     this.kind = kind;
-    const read = this.readStruct(schemaOf(kind), body, prior as Record<string, unknown> | undefined);
+    const read = this.readStruct(layoutOf(kind), body, prior as Record<string, unknown> | undefined);
     const object = read as unknown as KubernetesObject;
     if (object.apiVersion === apiVersion && object.kind === kind) return object;
     return { ...object, apiVersion, kind };
   }
 
   private readStruct(
-    schema: StructSchema,
+    layout: Layout,
     value: Record<string, unknown>,
     prior: Record<string, unknown> | undefined,
   ): Record<string, unknown> {
-    const { fields, always, isRemembered } = layoutOf(schema);
-    if (isRemembered && inStoredForm.get(value) === schema.name) return value;
+    const { fields, always, isRemembered } = layout;
+    if (isRemembered && inStoredForm.get(value) === layout) return value;
     const unknownBefore = this.unknown.length;
     let out: Record<string, unknown> | undefined;
+    let present = 0;
     for (const name in value) {
       const sent = value[name];
       if (prior !== undefined && sent === prior[name]) continue;
@@ -48,29 +49,40 @@ export class FieldReader {
         out = without(out ?? value, name);
         continue;
       }
-      // What most fields are.
-      if (typeof sent === 'string' && sent !== '' && field.type.kind === 'string') continue;
-      this.path.push(name);
-      this.struct = schema.name;
-      const read = sent === null || sent === undefined ? undefined : this.readValue(field.type, sent, prior?.[name]);
-      this.path.pop();
-      const kept = isEmptyValue(field, read) ? emptyOf(field) : read;
+      if (field.isAlways) present++;
+      if (sent === field.lastStored || (field.isText && typeof sent === 'string' && sent !== '')) continue;
+      const kept = this.readField(layout, field, sent, prior?.[name]);
       if (kept === undefined) out = without(out ?? value, name);
       else if (kept !== sent) {
         out ??= extended(value, NOTHING);
         out[name] = kept;
       }
     }
-    for (const field of always) {
-      if (value[field.name] !== undefined && value[field.name] !== null) continue;
-      const empty = emptyOf(field);
-      if (value[field.name] === empty) continue;
-      out ??= extended(value, NOTHING);
-      out[field.name] = empty;
+    if (present < always.length) {
+      for (const { name, schema } of always) {
+        if (value[name] !== undefined && value[name] !== null) continue;
+        const empty = emptyOf(schema);
+        if (value[name] === empty) continue;
+        out ??= extended(value, NOTHING);
+        out[name] = empty;
+      }
     }
     if (isRemembered && out === undefined && this.unknown.length === unknownBefore && this.firstError === undefined)
-      inStoredForm.set(value, schema.name);
+      inStoredForm.set(value, layout);
     return out ?? value;
+  }
+
+  /** What a stored object shows of a field; undefined: nothing. */
+  private readField(layout: Layout, field: Field, sent: unknown, prior: unknown): unknown {
+    const { schema } = field;
+    this.path.push(field.name);
+    this.struct = layout.name;
+    const read = sent === null || sent === undefined ? undefined : this.readValue(schema.type, sent, prior);
+    this.path.pop();
+    const kept = isEmptyValue(schema, read) ? emptyOf(schema) : read;
+    const isCertain = typeof sent !== 'object' || prior === undefined || sent === null;
+    if (kept === sent && kept !== undefined && isCertain && this.firstError === undefined) field.lastStored = sent;
+    return kept;
   }
 
   /** The value as it is stored, or undefined where it could not be read. */
@@ -85,7 +97,7 @@ export class FieldReader {
         return this.readInteger(type, value);
       case 'struct':
         if (!isRecord(value)) return this.wrongType(type, value);
-        return this.readStruct(schemaOf(type.struct), value, isRecord(prior) ? prior : undefined);
+        return this.readStruct(layoutOf(type.struct), value, isRecord(prior) ? prior : undefined);
       case 'list':
         return this.readList(type.item, value, prior);
       case 'map':
@@ -177,27 +189,41 @@ export class FieldReader {
  * Structs that were found to need no change, by reference: every Pod of a ReplicaSet brings the same containers
  * and volumes. Safe because nothing in an API object is ever changed in place.
  */
-const inStoredForm = new WeakMap<object, string>();
+const inStoredForm = new WeakMap<object, Layout>();
 const REMEMBERED: ReadonlySet<string> = new Set(['Affinity', 'Container', 'PodSpec', 'PodTemplateSpec', 'Volume']);
 
 interface Layout {
+  readonly name: string;
   readonly isRemembered: boolean;
-  readonly fields: ReadonlyMap<string, FieldSchema>;
+  readonly fields: ReadonlyMap<string, Field>;
   /** Fields that a stored object shows even if they were not sent. */
-  readonly always: readonly FieldSchema[];
+  readonly always: readonly Field[];
 }
 
-const layouts = new Map<StructSchema, Layout>();
+interface Field {
+  readonly name: string;
+  readonly schema: FieldSchema;
+  readonly isText: boolean;
+  readonly isAlways: boolean;
+  /** The last value that needed no change. The next object often has the same: a time, a number, a shared list. */
+  lastStored: unknown;
+}
 
-function layoutOf(schema: StructSchema): Layout {
-  let layout = layouts.get(schema);
-  if (layout === undefined) {
-    const always = [...schema.fields.values()].filter(
-      (field) => field.presence === 'always' || field.presence === 'null',
-    );
-    layout = { isRemembered: REMEMBERED.has(schema.name), fields: schema.fields, always };
-    layouts.set(schema, layout);
+const layouts = new Map<string, Layout>();
+
+function layoutOf(struct: string): Layout {
+  return layouts.get(struct) ?? newLayout(struct);
+}
+
+function newLayout(struct: string): Layout {
+  const fields = new Map<string, Field>();
+  for (const [name, schema] of schemaOf(struct).fields) {
+    const isAlways = schema.presence === 'always' || schema.presence === 'null';
+    fields.set(name, { name, schema, isText: schema.type.kind === 'string', isAlways, lastStored: NOTHING });
   }
+  const always = [...fields.values()].filter(({ isAlways }) => isAlways);
+  const layout = { name: struct, isRemembered: REMEMBERED.has(struct), fields, always };
+  layouts.set(struct, layout);
   return layout;
 }
 
@@ -242,7 +268,7 @@ function emptyValue(type: TypeSchema): unknown {
   let empty = emptyStructs.get(type.struct);
   if (empty === undefined) {
     empty = {};
-    for (const field of layoutOf(schemaOf(type.struct)).always) empty[field.name] = emptyOf(field);
+    for (const field of layoutOf(type.struct).always) empty[field.name] = emptyOf(field.schema);
     emptyStructs.set(type.struct, Object.freeze(empty));
   }
   return empty;

@@ -15,10 +15,13 @@ interface Network {
 export const NOT_AN_IP = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 export const NOT_A_CIDR = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 
-/** IPv4 or IPv6 as older fields take it: leading zeros are no fault. Source: k8s.io/utils/net (ParseIPSloppy) */
-export const isIP = (text: string): boolean => parseAddress(text) !== undefined;
+/** What nearly every address is. */
+const PLAIN_V4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 
-export const isIPv4 = (text: string): boolean => parseAddress(text)?.isV6 === false;
+/** IPv4 or IPv6 as older fields take it: leading zeros are no fault. Source: k8s.io/utils/net (ParseIPSloppy) */
+export const isIP = (text: string): boolean => PLAIN_V4.test(text) || parseAddress(text) !== undefined;
+
+export const isIPv4 = (text: string): boolean => PLAIN_V4.test(text) || parseAddress(text)?.isV6 === false;
 
 /** Whether a text is a network such as 10.244.1.0/24. */
 export const isCIDR = (text: string): boolean => parseNetwork(text) !== undefined;
@@ -81,6 +84,7 @@ const SPECIAL = [
 
 /** What keeps an address from being anybody's. Source: pkg/apis/core/validation/validation.go (ValidateEndpointIP) */
 export function specialUse(text: string): string[] {
+  if (text.startsWith('10.') && PLAIN_V4.test(text)) return [];
   const address = parseAddress(text);
   if (address === undefined) return ['must be a valid IP address'];
   if (address.bits === 0n) return [`may not be unspecified (${text})`];

@@ -11,16 +11,14 @@ export function readQuantity(value: unknown): string {
   return quantity.stored;
 }
 
-/** The last whole second that was read: most times of a busy cluster are now. */
-let lastSecond = '';
+/** A time in its stored form, on a day that every month has. */
+const USUAL_TIME = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{6})?Z$/;
 
 export function readTime(value: string, micro: boolean): string | null {
-  if (value === lastSecond && !micro) return lastSecond;
+  const hasStoredLength = value.length === (micro ? 27 : 20);
+  if (hasStoredLength && USUAL_TIME.test(value)) return value;
   const ms = fromRFC3339(value);
-  if (value.length === (micro ? 27 : 20) && value.endsWith('Z') && !Number.isNaN(ms)) {
-    if (!micro) lastSecond = value;
-    return value;
-  }
+  if (hasStoredLength && value.endsWith('Z') && !Number.isNaN(ms)) return value;
   if (!Number.isNaN(ms)) return micro ? toRFC3339Micro(ms) : toRFC3339(ms);
   const layout = micro ? '2006-01-02T15:04:05.000000Z07:00' : '2006-01-02T15:04:05Z07:00';
   throw new DecodeError(`parsing time "${value}" as "${layout}": cannot parse "${value}" as "2006"`);

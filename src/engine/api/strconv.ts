@@ -1,5 +1,6 @@
 /** Why Go does not read a text as a whole number of 64 bits; undefined if it does. Source: strconv.ParseInt, ParseUint */
 export function integerProblem(text: string, signed = true): string | undefined {
+  if (/^\d{1,18}$/.test(text)) return undefined;
   const digits = (signed ? /^[+-]?0*(\d+)$/ : /^0*(\d+)$/).exec(text)?.[1];
   let why = 'invalid syntax';
   if (digits !== undefined) {

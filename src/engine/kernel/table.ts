@@ -178,7 +178,8 @@ export class Table<V> {
 
   /** Rows whose value in the index is this one, as a fresh array. */
   by(index: string, value: string): V[] {
-    const keys = this.indexed[this.indexNumber(index)]?.get(value) ?? NO_KEYS;
+    const keys = this.indexed[this.indexNumber(index)]?.get(value);
+    if (keys === undefined) return [];
     if (typeof keys === 'string') return [this.rows.get(keys) as V];
     const found: V[] = [];
     for (const key of keys) found.push(this.rows.get(key) as V);

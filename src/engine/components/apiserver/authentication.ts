@@ -4,6 +4,8 @@ export interface User {
   readonly id: string;
   readonly name: string;
   readonly groups: readonly string[];
+  /** The node whose kubelet it is. */
+  readonly node?: string | undefined;
 }
 
 const NODE = 'system:node:';
@@ -23,7 +25,8 @@ export function userOf(name: string): User {
   if (user === undefined) {
     // The organisations of a certificate follow its name, a line each.
     const [own = '', ...organisations] = name.split('\n');
-    user = { id: name, name: own || 'system:anonymous', groups: [...organisations, ...groupsOf(own)] };
+    const node = own.startsWith(NODE) ? own.slice(NODE.length) : undefined;
+    user = { id: name, name: own || 'system:anonymous', groups: [...organisations, ...groupsOf(own)], node };
     if (known.size >= MAX_KNOWN) known.clear();
     known.set(name, user);
   }
@@ -35,12 +38,7 @@ export function impersonated(name: string, groups: readonly string[] | undefined
   const user = userOf(name);
   if (groups === undefined || groups.length === 0) return user;
   const all = [...new Set([...groups, 'system:authenticated'])];
-  return { id: `${name}\n${all.join('\n')}`, name: user.name, groups: all };
-}
-
-/** The node whose kubelet asks; undefined for everybody else. */
-export function nodeOf(user: User): string | undefined {
-  return user.name.startsWith(NODE) ? user.name.slice(NODE.length) : undefined;
+  return { id: `${name}\n${all.join('\n')}`, name: user.name, groups: all, node: user.node };
 }
 
 function groupsOf(name: string): string[] {

@@ -1,28 +1,18 @@
 import type { Binding, Pod, PodCondition } from '../../../model/api/generated/types.ts';
 import { decode } from '../../api/kinds/decode.ts';
-import { extended, without } from '../../api/share.ts';
+import { extended, put, without } from '../../api/share.ts';
 import { badRequest, conflict, invalidStatus, notFound, success } from '../../api/status.ts';
-import { storageKey } from '../../api/storage-keys.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { validatePodBinding } from '../../api/validation/requests.ts';
-import {
-  answer,
-  asStored,
-  current,
-  type Handling,
-  isDryRun,
-  keyOfRequest,
-  type Result,
-  refuse,
-  unchanged,
-} from './server.ts';
+import { answer, current, type Handling, isDryRun, keyOfRequest, type Result, refuse, unchanged } from './server.ts';
 
 const BINDING = { group: '', version: 'v1', kind: 'Binding' };
+const BOUND = success(201);
 
 /** Gives a pod its node. Source: pkg/registry/core/pod/storage/storage.go (BindingREST) */
 export function bind(handling: Handling): Result {
   const { info, request, env } = handling;
-  const { namespace, name } = info;
+  const { name } = info;
   const key = keyOfRequest(handling);
   const decoded = decode(BINDING, request.body ?? '');
   if ('status' in decoded) return refuse(decoded.status);
@@ -60,22 +50,25 @@ export function bind(handling: Handling): Result {
     lastTransitionTime: toRFC3339(env.wallNow),
   };
   const conditions = withCondition(pod.status?.conditions ?? [], scheduled);
+  const { status = {} } = pod;
   const bound = extended(pod, {
+    metadata: without(pod.metadata, 'resourceVersion'),
     spec: extended(pod.spec, { nodeName: node }),
-    status: extended(without(pod.status ?? {}, 'nominatedNodeName'), { conditions }),
+    status: extended(put(status, 'nominatedNodeName', undefined), { conditions }),
   });
-  if (isDryRun(handling)) return answer(201, success(201));
+  if (isDryRun(handling)) return answer(201, BOUND);
   return {
     type: 'write',
     code: 201,
-    compare: [unchanged(storageKey(info.resource, namespace, name), pod)],
-    operations: [{ op: 'put', key, value: asStored(bound) }],
-    body: success(201),
+    compare: [unchanged(key, pod)],
+    operations: [{ op: 'put', key, value: bound }],
+    body: BOUND,
   };
 }
 
 /** The conditions with this one in its place; it keeps its time if its status is the same. */
 export function withCondition(conditions: readonly PodCondition[], next: PodCondition): PodCondition[] {
+  if (conditions.length === 0) return [next];
   const at = conditions.findIndex((condition) => condition.type === next.type);
   if (at < 0) return [...conditions, next];
   const before = conditions[at] as PodCondition;

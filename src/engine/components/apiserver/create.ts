@@ -3,7 +3,8 @@ import { groupOf, type KubernetesObject, type ObjectMeta } from '../../../model/
 import { decode, type FieldValidation } from '../../api/kinds/decode.ts';
 import { applyDefaults } from '../../api/kinds/defaults.ts';
 import { prepareForCreate } from '../../api/kinds/strategy.ts';
-import { isObject } from '../../api/patch/json.ts';
+import { validateCreate } from '../../api/kinds/validation.ts';
+import { warningsOn } from '../../api/kinds/warnings.ts';
 import { extended, without } from '../../api/share.ts';
 import {
   alreadyExists,
@@ -17,7 +18,6 @@ import { storageKey } from '../../api/storage-keys.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import type { Env } from '../../kernel/types.ts';
-import type { Compare, Operation } from '../etcd/messages.ts';
 import { admit, review } from './admission/index.ts';
 import type { Admission } from './admission/plugin.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
@@ -27,14 +27,14 @@ import { refusalWhenFull } from './capacity.ts';
 import { newUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
-import { checkNew } from './replicas.ts';
+import { keepAsOriginal, originalFor, replicaOf } from './replicas.ts';
 import {
   answer,
-  asStored,
   current,
   fieldsOfKind,
   type Handling,
   isDryRun,
+  putting,
   type Result,
   refuse,
   writerOf,
@@ -44,31 +44,16 @@ import {
 export function create(handling: Handling): Result {
   const { info } = handling;
   if (info.name !== '') return refuse(methodNotAllowed());
-  const read = readNew(handling);
-  if ('status' in read) return refuse(read.status);
-  const mismatch = namespaceMismatch(handling, read.object);
-  if (mismatch !== undefined) return refuse(mismatch);
-  return createObject(handling, read.object, true);
-}
-
-/** A controller creates hundreds of pods with one body, which is read once. */
-const readBodies = new WeakMap<object, { path: string; sent: KubernetesObject; object: KubernetesObject }>();
-
-/** The body of a creation, decoded and with its defaults. */
-function readNew(handling: Handling): { object: KubernetesObject } | { status: Status } {
-  const { request, record, warnings } = handling;
-  const { body, path, query } = request;
-  const isOfController = query === undefined && isObject(body);
-  const known = isOfController ? readBodies.get(body) : undefined;
-  if (known?.path === path) {
-    if (record) record.sent = known.sent;
-    return known;
+  const original = originalFor(handling);
+  if (original !== undefined && refusalWhenFull(handling, original.pod) === undefined) {
+    return tentatively(handling, () => store(handling, withTimes(replicaOf(handling, original), handling.env), true));
   }
-  const decoded = decodeBody(handling, body);
-  if ('status' in decoded) return decoded;
-  const read = { path, sent: decoded.object, object: applyDefaults(decoded.object) };
-  if (isOfController && read.object.metadata.generateName && warnings.length === 0) readBodies.set(body, read);
-  return read;
+  const decoded = decodeBody(handling, handling.request.body);
+  if ('status' in decoded) return refuse(decoded.status);
+  const object = applyDefaults(decoded.object);
+  const mismatch = namespaceMismatch(handling, object);
+  if (mismatch !== undefined) return refuse(mismatch);
+  return createObject(handling, object, true);
 }
 
 /** Reads a body as the resource's kind; warnings of unknown fields go to the answer. */
@@ -80,10 +65,7 @@ export function decodeBody(
   const fieldValidation = request.query?.fieldValidation as FieldValidation | undefined;
   const read = typeof body === 'string' && request.contentType?.includes('yaml') ? fromYaml(body) : { value: body };
   if ('status' in read) return read;
-  const decoded = decode(info.resource, read.value ?? '', {
-    ...(fieldValidation && { fieldValidation }),
-    ...(prior && { prior }),
-  });
+  const decoded = decode(info.resource, read.value ?? '', { fieldValidation, prior });
   if ('status' in decoded) return decoded;
   warnings.push(...decoded.warnings);
   const { object } = decoded;
@@ -119,9 +101,14 @@ export function createObject(handling: Handling, sent: KubernetesObject, track: 
     enter(handling.record, 'storage');
     return refuse(full);
   }
-  const make = (): Result => tryToCreate(handling, sent, track);
-  return handling.env.choices?.tentatively(make, ({ type }) => type === 'write') ?? make();
+  return tentatively(handling, () => tryToCreate(handling, sent, track));
 }
+
+const isWrite = ({ type }: Result): boolean => type === 'write';
+
+/** Names and UIDs are chosen only for what is stored. */
+const tentatively = ({ env }: Handling, make: () => Result): Result =>
+  env.choices?.tentatively(make, isWrite) ?? make();
 
 function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean): Result {
   const { info, env, record } = handling;
@@ -147,7 +134,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
   noteChange(record, 'validation', admission.object, object);
-  const { errors, warnings } = checkNew(object, resource);
+  const errors = validateCreate(object, resource);
   const { name } = object.metadata;
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), name ?? '', errors));
@@ -155,39 +142,34 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if (sentVersion && info.verb === 'create') {
     return refuse(untypedError('resourceVersion should not be set on objects to be created'));
   }
-  handling.warnings.push(...warnings);
+  handling.warnings.push(...warningsOn(object, undefined, resource));
   const refused = review(handling, 'create', object, undefined);
   if (refused !== undefined) return refuse(refused);
+  keepAsOriginal(handling, object);
+  return store(handling, object, !sent.metadata.name && sent.metadata.generateName !== undefined);
+}
+
+/** Charges the quotas for an object that has passed all other checks, and writes it. */
+function store(handling: Handling, object: KubernetesObject, hasGeneratedName: boolean): Result {
+  const { info, record, attempt } = handling;
+  const { resource } = info;
   const quota = chargeQuota(handling, object);
   if ('status' in quota) return refuse(quota.status);
   enter(record, 'storage');
-  const key = storageKey(resource, object.metadata.namespace, name);
+  const key = storageKey(resource, object.metadata.namespace, object.metadata.name);
   if (isDryRun(handling)) {
     const there = current(handling, key);
     return there === undefined ? answer(201, object) : refuse(exists(handling, there));
   }
   const there = handling.fresh.get(key);
   // The comparison failed because of this key, not of a quota's: the name is taken.
-  if (there !== undefined && there !== null && !canRename(handling, sent)) return refuse(exists(handling, there));
-  const stored = asStored(object);
-  const put: Operation = { op: 'put', key, value: stored };
-  const compare: Compare[] = [{ key, modRevision: 0 }, ...quota.compare];
-  return {
-    type: 'write',
-    code: 201,
-    compare,
-    operations: [put, ...quota.operations],
-    object: stored,
-    ...(resource.isTransient && { expires: true }),
-  };
+  if (there !== undefined && there !== null && !(hasGeneratedName && attempt < MAX_NAME_ATTEMPTS))
+    return refuse(exists(handling, there));
+  return putting(handling, 201, key, undefined, object, quota);
 }
 
 /** Retries of a create whose generated name was taken. */
 const MAX_NAME_ATTEMPTS = 8;
-
-function canRename({ attempt }: Handling, sent: KubernetesObject): boolean {
-  return !sent.metadata.name && sent.metadata.generateName !== undefined && attempt < MAX_NAME_ATTEMPTS;
-}
 
 function exists({ info }: Handling, there: KubernetesObject): Status {
   const status = alreadyExists(info.resource, there.metadata.name);

@@ -1,5 +1,6 @@
 import { extended } from '../../api/share.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
+import type { TxnRequest } from '../etcd/messages.ts';
 import type { ApiServerState, Waiting } from './state.ts';
 import type { Write } from './write.ts';
 
@@ -41,18 +42,20 @@ export function writeToEtcd(
 ): Effect[] {
   const read = write.compare.map(({ key }) => key);
   const { from, request, attempt, since } = about;
-  const row = {
-    wait: 'txn',
-    from,
-    request,
-    attempt,
-    since,
-    write,
-    read,
-    warnings,
-    ...(deleting && { deleting }),
-  } as const;
-  return askEtcd(state, row, bodyOf(state, row) as object);
+  const row = { wait: 'txn', from, request, attempt, since, write, read, warnings, deleting } as const;
+  const requestId = ask(state, row);
+  return state.etcdLost ? [] : [send(etcdOf(state), txnOf(state, row, requestId))];
+}
+
+function txnOf(
+  { eventLease: lease }: ApiServerState,
+  { write, read }: Waiting & { wait: 'txn' },
+  requestId: number,
+): TxnRequest {
+  const success = write.expires
+    ? write.operations.map((operation) => (operation.op === 'put' ? extended(operation, { lease }) : operation))
+    : write.operations;
+  return { type: 'txn', compare: write.compare, success, failure: read, requestId };
 }
 
 /** What is asked of etcd for something that waits; undefined for what is not asked twice. */
@@ -71,15 +74,9 @@ export function bodyOf(state: ApiServerState, waiting: Waiting): object | undefi
       return { type: 'range', key: '/registry/health' };
     case 'eventLease':
       return { type: 'leaseGrant', ttlSeconds: EVENT_LEASE_SECONDS };
-    case 'txn': {
-      const { write, read } = waiting;
-      const lease = write.expires ? state.eventLease : undefined;
-      const success =
-        lease === undefined
-          ? write.operations
-          : write.operations.map((operation) => (operation.op === 'put' ? extended(operation, { lease }) : operation));
-      return { type: 'txn', compare: write.compare, success, failure: read };
-    }
+    case 'txn':
+      // Whoever sends it again gives it its id.
+      return txnOf(state, waiting, 0);
     default:
       return undefined;
   }

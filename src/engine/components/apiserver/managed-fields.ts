@@ -3,7 +3,8 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { FieldType } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { extended } from '../../api/share.ts';
-import { compareObjects, fieldsOfNew, type Reset, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
+import { compareObjects, fieldsOfNew, type Reset, setsAField, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
+import { deferredEntry, depthOf } from './patch/deferred-entry.ts';
 import { difference, EMPTY_SET, type FieldSet, isEmptySet, union, without } from './patch/field-set.ts';
 import { readFieldSet } from './patch/read-field-set.ts';
 
@@ -33,6 +34,8 @@ export function trackUpdate<T extends KubernetesObject>(
   type: FieldType,
   writer: Writer,
 ): T {
+  const deferred = live && writer.subresource === 'status' ? withDeferredStatus(live, next, type, writer) : undefined;
+  if (deferred !== undefined) return withEntries(next, deferred);
   const sent = next.metadata.managedFields;
   const wantsReset = sent !== undefined && sent.length === 1 && Object.keys(sent[0] as object).length === 0;
   const before = wantsReset ? [] : entriesBefore(live?.metadata.managedFields ?? [], sent ?? []);
@@ -41,6 +44,48 @@ export function trackUpdate<T extends KubernetesObject>(
   const entries = wantsReset ? [] : withChanges(before, changed, removed, next.apiVersion, writer);
   return withEntries(next, entries);
 }
+
+/** Writes of a status whose fields are still to be worked out; each keeps two statuses in memory. */
+const MAX_DEFERRED = 4;
+
+/**
+ * The entries after a write that changes only a status of which nobody else owns anything. No other entry changes then,
+ * and the writer's fields are worked out when somebody reads them. Undefined for all other writes.
+ */
+function withDeferredStatus(
+  live: KubernetesObject,
+  next: KubernetesObject,
+  type: FieldType,
+  writer: Writer,
+): ManagedFieldsEntry[] | undefined {
+  const [old, now] = [live as unknown as JsonObject, next as unknown as JsonObject];
+  for (const name in now) if (now[name] !== old[name] && name !== 'status') return undefined;
+  for (const name in old) if (now[name] === undefined) return undefined;
+  const [before, after] = [old.status, now.status];
+  if (!setsAField(before, after, type.field?.('status')?.type)) return undefined;
+  const entries: ManagedFieldsEntry[] = [];
+  let own: ManagedFieldsEntry | undefined;
+  for (const entry of live.metadata.managedFields ?? []) {
+    if (own === undefined && isOf(entry, writer, next.apiVersion)) own = entry;
+    else if (entry.subresource || isEmptySet(entry.fieldsV1 as FieldSet) || 'f:status' in (entry.fieldsV1 as FieldSet))
+      return undefined;
+    else entries.push(entry);
+  }
+  const depth = own === undefined ? 1 : depthOf(own) + 1;
+  if (depth > MAX_DEFERRED) return undefined;
+  const { reset } = writer;
+  const fields = (): FieldSet => {
+    const { changed, removed } = compareObjects({ status: before }, { status: after }, type, reset);
+    return own === undefined ? changed : union(difference(own.fieldsV1 as FieldSet, removed), changed);
+  };
+  return arranged(entries.concat(deferredEntry(writer, next.apiVersion, fields, depth)));
+}
+
+const isOf = (entry: ManagedFieldsEntry, writer: Writer, apiVersion: string): boolean =>
+  entry.operation === writer.operation &&
+  entry.manager === writer.manager &&
+  entry.subresource === writer.subresource &&
+  entry.apiVersion === apiVersion;
 
 /**
  * What a client sent of the books, or those of the live object where nothing of it can be read.
@@ -61,9 +106,6 @@ function entriesBefore(
   return entries;
 }
 
-/** An object that has no name yet may be sent again and again. */
-const fieldsOfGenerated = new WeakMap<KubernetesObject, FieldSet>();
-
 /** The entries of a new object: its writer owns all that it sent. */
 export function entriesForCreate(
   object: KubernetesObject,
@@ -73,8 +115,7 @@ export function entriesForCreate(
   if (object.metadata.managedFields !== undefined) {
     return trackUpdate(undefined, object, type, writer).metadata.managedFields ?? [];
   }
-  const changed = fieldsOfGenerated.get(object) ?? fieldsOfNew(object as unknown as JsonObject, type, writer.reset);
-  if (!object.metadata.name) fieldsOfGenerated.set(object, changed);
+  const changed = fieldsOfNew(object as unknown as JsonObject, type, writer.reset);
   return isEmptySet(changed) ? [] : [newEntry(writer, object.apiVersion, changed)];
 }
 
@@ -83,7 +124,7 @@ export function withEntries<T extends KubernetesObject>(object: T, entries: read
   const metadata = object.metadata;
   if (entries === metadata.managedFields) return object;
   if (entries.length > 0) {
-    return { ...object, metadata: { ...metadata, managedFields: entries as ManagedFieldsEntry[] } };
+    return extended(object, { metadata: extended(metadata, { managedFields: entries as ManagedFieldsEntry[] }) });
   }
   if (metadata.managedFields === undefined) return object;
   const { managedFields: _none, ...rest } = metadata;
@@ -113,16 +154,12 @@ function withChanges(
   const result: ManagedFieldsEntry[] = [];
   let own: ManagedFieldsEntry | undefined;
   for (const entry of entries) {
-    const isOwn =
-      entry.operation === writer.operation &&
-      entry.manager === writer.manager &&
-      entry.subresource === writer.subresource &&
-      entry.apiVersion === apiVersion;
+    const isOwn = isOf(entry, writer, apiVersion);
     let fields = difference(entry.fieldsV1 as FieldSet, removed);
     if (!nothingChanged) fields = isOwn ? union(fields, changed) : difference(fields, changed);
     if (isEmptySet(fields)) continue;
     if (isOwn && !nothingChanged) {
-      own = { ...entry, time: writer.time, fieldsV1: fields };
+      own = newEntry(writer, apiVersion, fields);
       result.push(own);
     } else result.push(fields === entry.fieldsV1 ? entry : { ...entry, fieldsV1: fields });
   }
@@ -145,7 +182,9 @@ export function newEntry(writer: Writer, apiVersion: string, fields: FieldSet): 
 /** Entries in the order in which the API shows them, the oldest updates joined if there are too many. */
 export function arranged(entries: ManagedFieldsEntry[]): ManagedFieldsEntry[] {
   if (entries.length < 2) return entries;
-  entries.sort(compareEntries);
+  if (entries.length > 2 || compareEntries(entries[0] as ManagedFieldsEntry, entries[1] as ManagedFieldsEntry) > 0)
+    entries.sort(compareEntries);
+  if (entries.length <= MAX_UPDATE_MANAGERS) return entries;
   let surplus = -MAX_UPDATE_MANAGERS;
   for (const entry of entries) if (entry.operation === 'Update') surplus++;
   return surplus <= 0 ? entries : joinOldest(entries, surplus);

@@ -15,7 +15,19 @@ export interface Recording extends RequestRecord {
 
 const records = new WeakMap<ApiRequest, Recording>();
 
-export const recordOf = (request: ApiRequest): Recording | undefined => records.get(request);
+const unfinished = new WeakMap<RequestRecord, () => void>();
+
+export function recordOf(request: ApiRequest): Recording | undefined {
+  const record = records.get(request);
+  if (record === undefined) return undefined;
+  unfinished.get(record)?.();
+  unfinished.delete(record);
+  return record;
+}
+
+/** Leaves a part of a record until somebody reads it. */
+export const completeLater = (record: RequestRecord, complete: () => void): void =>
+  void unfinished.set(record, complete);
 
 /** A request that is handled again, because another write was faster, gets a new record. */
 export function beginRecord(request: ApiRequest, info: RequestInfo, policyVersion: number): Recording {

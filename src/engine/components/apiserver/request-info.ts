@@ -40,14 +40,16 @@ export function isResourceRequest(info: RequestInfo | OtherPath): info is Reques
 /** Reads a request's path. Source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go */
 export function requestInfo(state: ApiServerState, request: ApiRequest): RequestInfo | OtherPath {
   const { path } = request;
-  let target = known.get(path);
-  if (target === undefined) {
-    const found = targetOf(state, path);
-    if ('path' in found) return found;
-    target = found;
-    if (known.size >= MAX_KNOWN) known.clear();
-    if (!target.resource.custom) known.set(path, target);
+  const parts = USUAL_PATH.exec(path);
+  const collection = parts && collectionAt(state, parts[1] as string);
+  if (collection) {
+    const name = parts[2] ?? '';
+    const { resource, namespace } = collection;
+    const subresource = parts[3] ?? '';
+    if (subresource !== 'proxy') return { verb: verbOf(request, name), resource, namespace, name, subresource };
   }
+  const target = targetOf(state, path);
+  if ('path' in target) return target;
   const { resource, namespace, name, subresource } = target;
   // A proxy also passes on HEAD and OPTIONS.
   return {
@@ -60,9 +62,22 @@ export function requestInfo(state: ApiServerState, request: ApiRequest): Request
 }
 
 type Target = Omit<RequestInfo, 'verb'>;
-/** Paths that were asked for lately: events, leases and statuses come again and again. */
+
+/** A collection, then perhaps a name without escapes, and a subresource. */
+const USUAL_PATH = /^(\/(?:api|apis\/[^/]+)\/[^/]+\/(?:namespaces\/[^/]+\/)?[^/]+)(?:\/([^/%]+)(?:\/([^/]+))?)?$/;
+/** The collections of built-in kinds that were asked for lately. */
 const known = new Map<string, Target>();
 const MAX_KNOWN = 1000;
+
+function collectionAt(state: ApiServerState, path: string): Target | undefined {
+  const found = known.get(path);
+  if (found !== undefined) return found;
+  const target = targetOf(state, path);
+  if ('path' in target || target.name !== '') return undefined;
+  if (known.size >= MAX_KNOWN) known.clear();
+  if (!target.resource.custom) known.set(path, target);
+  return target;
+}
 
 function targetOf(state: ApiServerState, path: string): Target | OtherPath {
   const parts = path.split('/');

@@ -118,8 +118,8 @@ export function serve(
   resumeHeartbeats(handling);
   const deferred = attempt === 0 ? writeDeferredEvents(handling) : undefined;
   if (deferred) return [...deferred, ...watchDeadline(state)];
-  const unread = unreadOf(state, resource);
-  if (unread.length > 0) {
+  const unread = resource.isSeldom ? unreadOf(state, resource) : undefined;
+  if (unread?.length) {
     // etcd answers in order: when it has told its revision, the objects are there.
     const waiting = { wait: 'list', from, request, since } as const;
     const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
@@ -139,8 +139,8 @@ export function serve(
 }
 
 /** What a request needs of what is read only when somebody asks for it. */
-function unreadOf({ caches }: ApiServerState, { isSeldom, storage, readsAlso = [] }: Kind): string[] {
-  return isSeldom ? [storage, ...readsAlso].filter((one) => !caches.has(one)) : [];
+function unreadOf({ caches }: ApiServerState, { storage, readsAlso = [] }: Kind): string[] {
+  return [storage, ...readsAlso].filter((one) => !caches.has(one));
 }
 
 /**
@@ -190,14 +190,14 @@ function carryOut(handling: Handling, result: Result): Effect[] {
   switch (result.type) {
     case 'answer':
       return [withInUse(state, request, respond(from, request, result, warnings))];
-    case 'write':
+    case 'write': {
       noteWrite(handling, result);
-      if (result.expires && !takeLease(state, handling.env))
-        return [...waitForLease(state, handling), ...watchDeadline(state)];
-      return [
-        ...writeToEtcd(state, handling, inStoredVersion(handling.info.resource, result), warnings),
-        ...watchDeadline(state),
-      ];
+      const effects =
+        result.expires && !takeLease(state, handling.env)
+          ? waitForLease(state, handling)
+          : writeToEtcd(state, handling, inStoredVersion(handling.info.resource, result), warnings);
+      return state.hasDeadline ? effects : [...effects, ...watchDeadline(state)];
+    }
     case 'read': {
       const missing = result.keys.filter((key) => !fresh.has(key));
       const waiting: Waiting = { wait: 'read', from, request, attempt, since, keys: missing, known: [...fresh] };

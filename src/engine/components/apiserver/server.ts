@@ -12,7 +12,7 @@ import { storageKey } from '../../api/storage-keys.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { type Errors, forbidden, tooLong, unsupported } from '../../api/validation/field.ts';
 import type { Address, Effect, Env } from '../../kernel/types.ts';
-import type { Compare } from '../etcd/messages.ts';
+import type { Compare, Operation } from '../etcd/messages.ts';
 import type { User } from './authentication.ts';
 import { asServed } from './conversion.ts';
 import type { Writer } from './managed-fields.ts';
@@ -86,19 +86,19 @@ export const fieldsOfKind = ({ custom, kind, struct = kind }: Kind): FieldType =
   custom?.fieldType ?? fieldTypeOf(struct);
 
 function lastKnown(handling: Handling, key: string): KubernetesObject | undefined {
-  const fresh = handling.fresh.get(key);
-  if (fresh !== undefined) return fresh ?? undefined;
-  const written = handling.state.written.get(key);
-  if (written !== undefined) return written ?? undefined;
-  return handling.state.objects.get(key);
+  const { fresh, state } = handling;
+  if (fresh.size > 0 && fresh.has(key)) return fresh.get(key) ?? undefined;
+  if (state.written.size > 0 && state.written.has(key)) return state.written.get(key) ?? undefined;
+  return state.objects.get(key);
 }
 
 /** An eviction writes its budget first, so the request's own write is the last of a chain. */
 export function noteWrite(handling: Handling, write: Write): void {
   const { record } = handling;
+  if (record === undefined) return;
   const { operations, thenDelete } = write.next ?? write;
-  const [first] = operations;
-  if (record === undefined || first === undefined) return;
+  const first = operations[0];
+  if (first === undefined) return;
   enter(record, 'storage');
   record.live ??= record.sent && record.asked.verb === 'create' ? undefined : current(handling, first.key);
   record.write = { key: first.key, value: first.op === 'put' && !thenDelete ? first.value : undefined };
@@ -119,13 +119,14 @@ export function isDryRun({ request }: Handling): boolean {
 
 /** What `dryRun` says: in the query, or in the options that a DELETE brings as its body. */
 function dryRunOf({ method, query, body }: ApiRequest): string {
-  const { dryRun } = ((method === 'DELETE' && body) || {}) as { dryRun?: unknown };
+  const dryRun = method === 'DELETE' ? (body as { dryRun?: unknown } | undefined)?.dryRun : undefined;
   return Array.isArray(dryRun) && dryRun.length > 0 ? String(dryRun[0]) : (query?.dryRun ?? '');
 }
 
 /** Why the options of a write make no sense. Source: apimachinery/pkg/apis/meta/v1/validation/validation.go */
 export function optionsProblem({ request, info: { verb } }: Handling): Status | undefined {
   const { query, contentType } = request;
+  if (query === undefined && request.method !== 'DELETE') return undefined;
   const dryRun = dryRunOf(request);
   const isDeletion = verb.startsWith('delete');
   const errors: Errors = [];
@@ -148,6 +149,25 @@ const VALIDATIONS = ['', 'Ignore', 'Strict', 'Warn'];
 /** The comparison that holds as long as nobody else wrote the object. */
 export function unchanged(key: string, live: KubernetesObject | undefined): Compare {
   return { key, modRevision: live === undefined ? 0 : Number(live.metadata.resourceVersion) };
+}
+
+/** The write that puts an object in the place of `live`, together with what it charges to quotas. */
+export function putting(
+  { info }: Handling,
+  code: number,
+  key: string,
+  live: KubernetesObject | undefined,
+  object: KubernetesObject,
+  charged: Pick<Write, 'compare' | 'operations'>,
+): Write {
+  const value = asStored(object);
+  let compare = [unchanged(key, live)];
+  let operations: Operation[] = [{ op: 'put', key, value }];
+  if (charged.compare.length > 0) {
+    compare = compare.concat(charged.compare);
+    operations = operations.concat(charged.operations);
+  }
+  return { type: 'write', code, compare, operations, object: value, expires: info.resource.isTransient === true };
 }
 
 /** The object without what only readers see. */
@@ -176,13 +196,14 @@ export function writerOf({ request, info, env }: Handling, operation: Writer['op
   const { agent } = request;
   const slash = agent.indexOf('/');
   const manager = request.query?.fieldManager || (slash < 0 ? agent : agent.slice(0, slash)) || 'unknown';
-  const writer: Writer = {
+  const subresource = info.subresource || undefined;
+  return {
     manager,
     operation,
     time: toRFC3339(env.wallNow),
+    subresource,
     reset: resetOf(info.resource, info.subresource),
   };
-  return info.subresource === '' ? writer : extended(writer, { subresource: info.subresource });
 }
 
 /** Whether a write would change nothing but the times in managedFields. */

@@ -189,13 +189,12 @@ function takeTxn(state: ApiServerState, env: Env, waiting: Waiting & { wait: 'tx
     return serve(state, env, from, request, tries, fresh, waiting.since);
   }
   const { revision } = reply;
-  const lagging = [...state.broken.keys()];
   let object: KubernetesObject | undefined;
   for (const operation of write.operations) {
     const { key } = operation;
     // Usually the watch has told it already; until it does, this server knows better than its cache.
-    const isSeen =
-      state.revision >= revision || (state.seen >= revision && !lagging.some((prefix) => key.startsWith(prefix)));
+    const isSeen = state.revision >= revision || (state.seen >= revision && !lags(state, key));
+    if (isSeen && write.body !== undefined) continue;
     if (operation.op === 'delete') {
       if (!isSeen) state.written.set(key, null);
       continue;
@@ -225,6 +224,9 @@ function takeTxn(state: ApiServerState, env: Env, waiting: Waiting & { wait: 'tx
   object ??= stamped(write.object as KubernetesObject, revision);
   return [respond(from, request, { code: write.code, body: object }, warnings)];
 }
+
+const lags = ({ broken }: ApiServerState, key: string): boolean =>
+  [...broken.keys()].some((prefix) => key.startsWith(prefix));
 
 /** The write that follows when one has succeeded. */
 function nextOf({ next, series, body }: Write): Write | undefined {

@@ -25,9 +25,10 @@ export function handleSubresource(given: Handling): Result {
   const known = info.resource.subresources.find(({ name }) => name === info.subresource);
   if (known === undefined) return refuse(info.resource.custom ? notFound(info.resource, info.name) : unknownResource());
   if (!known.verbs.includes(info.verb)) return refuse(methodNotAllowed());
-  const operation = CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE';
-  const { status, object } =
-    operation && given.journal ? admitWhole(given, { operation, object: bodyOf(given, known.kind) }) : UNCHANGED;
+  const operation = given.journal && (CONNECTS.test(info.subresource) ? 'CONNECT' : info.verb === 'create' && 'CREATE');
+  const { status, object } = operation
+    ? admitWhole(given, { operation, object: bodyOf(given, known.kind) })
+    : UNCHANGED;
   if (status) return refuse(status);
   const handling = object && operation === 'CREATE' ? { ...given, request: { ...request, body: object } } : given;
   switch (info.subresource) {

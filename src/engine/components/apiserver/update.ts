@@ -6,7 +6,6 @@ import { validateUpdate } from '../../api/kinds/validation.ts';
 import { warningsOn } from '../../api/kinds/warnings.ts';
 import { badRequest, conflict, type FieldError, invalidStatus, notFound, untypedError } from '../../api/status.ts';
 import { integerProblem } from '../../api/strconv.ts';
-import type { Operation } from '../etcd/messages.ts';
 import { admit, review } from './admission/index.ts';
 import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForUpdate } from './allocation.ts';
@@ -16,13 +15,13 @@ import { trackUpdate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
 import {
   answer,
-  asStored,
   current,
   fieldsOfKind,
   type Handling,
   isDryRun,
   isSameObject,
   keyOfRequest,
+  putting,
   type Result,
   refuse,
   unchanged,
@@ -146,16 +145,7 @@ export function replaceObject(
   enter(record, 'storage');
   if (isDryRun(handling)) return answer(200, object);
   if (isReadyToGo(object)) return removal(key, live, object);
-  const stored = asStored(object);
-  const put: Operation = { op: 'put', key, value: stored };
-  return {
-    type: 'write',
-    code: 200,
-    compare: [unchanged(key, live), ...quota.compare],
-    operations: [put, ...quota.operations],
-    object: stored,
-    ...(resource.isTransient && { expires: true }),
-  };
+  return putting(handling, 200, key, live, object, quota);
 }
 
 function needsVersion(object: KubernetesObject): Status {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { KINDS } from '../../api/kinds/index.ts';
+import { KINDS, kinds } from '../../api/kinds/index.ts';
 import { extended } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
@@ -8,6 +8,7 @@ import { wakeDormant } from './dormant.ts';
 import { ask, askEtcd, etcdOf } from './etcd-requests.ts';
 import { wakeExtensions } from './extensions/wake.ts';
 import { remember } from './history.ts';
+import { forgetOriginals } from './replicas.ts';
 import type { ApiServerState, Change } from './state.ts';
 import { endWatches, fanOut, resourceOfPrefix } from './watch.ts';
 
@@ -55,16 +56,17 @@ export function loadSeldom(state: ApiServerState, prefix: string): Effect[] {
 export function fillCache(state: ApiServerState, prefix: string, response: RangeResponse): Effect[] {
   const { revision } = response;
   const effects: Effect[] = [];
+  noteChanges(state, prefix);
   if (state.caches.has(prefix)) {
     effects.push(...endWatches(state, prefix));
     const read = new Set(response.kvs.map(({ key }) => key));
-    for (const key of keysUnder(state, prefix)) if (!read.has(key)) forget(state, key);
+    for (const key of keysUnder(state, prefix)) if (!read.has(key)) state.objects.delete(key);
     for (const key of state.written.keys()) if (key.startsWith(prefix)) state.written.delete(key);
   }
   state.caches.set(prefix, { oldest: revision, changes: [], head: 0 });
   for (const kv of response.kvs) {
     const old = state.objects.get(kv.key);
-    if (old?.metadata.resourceVersion !== String(kv.modRevision)) put(state, kv.key, withRevision(kv));
+    if (old?.metadata.resourceVersion !== String(kv.modRevision)) state.objects.set(kv.key, withRevision(kv));
   }
   state.seen = Math.max(state.seen, revision);
   state.broken.set(prefix, revision + 1);
@@ -102,12 +104,13 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
     state.waiting.delete(response.requestId);
     return loadCache(state, prefix);
   }
-  const wasBroken = state.broken.delete(prefix);
+  const wasBroken = state.broken.size > 0 && state.broken.delete(prefix);
   const effects: Effect[] =
     response.filled
       ?.flatMap((one) => [...(resourceOfPrefix(one)?.readsAlso ?? []), one])
       .flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
-  for (const event of response.events) effects.push(...applyEvent(state, env, prefix, event));
+  if (response.events.length > 0) noteChanges(state, prefix);
+  for (const event of response.events) applyEvent(state, env, prefix, event, effects);
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.
   if (state.broken.size === 0) {
@@ -120,51 +123,52 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
   return effects;
 }
 
-function applyEvent(state: ApiServerState, env: Env, prefix: string, event: EtcdEvent): Effect[] {
-  const { kv } = event;
-  const { key, modRevision } = kv;
-  if (event.type === 'delete') {
-    const old = state.objects.get(key);
-    const written = state.written.get(key);
-    if (written === null || Number(written?.metadata.resourceVersion) < modRevision) state.written.delete(key);
-    if (old === undefined) return [];
-    return change(state, env, prefix, key, stamped(old, modRevision), modRevision, true);
-  }
-  const written = state.written.get(key);
-  let object = written;
-  if (written !== undefined && written !== null && Number(written.metadata.resourceVersion) <= modRevision) {
-    state.written.delete(key);
-  }
-  if (object?.metadata.resourceVersion !== String(modRevision)) object = withRevision(kv);
-  return change(state, env, prefix, key, object as KubernetesObject, modRevision, false);
-}
-
-function change(
-  state: ApiServerState,
-  env: Env,
-  prefix: string,
-  key: string,
-  object: KubernetesObject,
-  revision: number,
-  deleted: boolean,
-): Effect[] {
+function applyEvent(state: ApiServerState, env: Env, prefix: string, event: EtcdEvent, effects: Effect[]): void {
+  const { key, value, modRevision: revision } = event.kv;
+  const deleted = event.type === 'delete';
+  const written = state.written.size > 0 ? state.written.get(key) : undefined;
+  const writtenAt = written ? Number(written.metadata.resourceVersion) : Number.NaN;
+  if (deleted ? written === null || writtenAt < revision : writtenAt <= revision) state.written.delete(key);
   const old = state.objects.get(key);
-  if (deleted) forget(state, key);
-  else put(state, key, object);
+  let object: KubernetesObject;
+  if (deleted) {
+    if (old === undefined) return;
+    object = stamped(old, revision);
+    state.objects.delete(key);
+  } else {
+    object = written && writtenAt === revision ? written : stamped(value, revision);
+    state.objects.set(key, object);
+  }
   const row: Change = { revision, at: env.now, key, object, old, deleted };
   remember(state, prefix, row);
-  const effects = fanOut(state, prefix, row, env.wallNow);
-  effects.push(...wakeExtensions(state, prefix, row));
+  fanOut(state, prefix, row, env.wallNow, effects);
+  if (prefix !== PODS) effects.push(...wakeExtensions(state, prefix, row));
   if (old === undefined) effects.push(...wakeDormant(state, prefix));
-  return effects;
 }
 
-function put(state: ApiServerState, key: string, object: KubernetesObject): void {
-  state.objects.set(key, object);
-  if (isPolicy(key)) state.policyVersion++;
-}
+const PODS = kinds.pods.storage;
 
-function forget(state: ApiServerState, key: string): void {
-  state.objects.delete(key);
-  if (isPolicy(key)) state.policyVersion++;
+/** Kinds that change all the time, and that neither authorization by roles nor a pod's admission looks at. */
+const BUSY: ReadonlySet<string> = new Set(
+  (
+    [
+      'pods',
+      'nodes',
+      'leases',
+      'events',
+      'endpointslices',
+      'replicasets',
+      'deployments',
+      'daemonsets',
+      'jobs',
+      'resourcequotas',
+    ] as const
+  ).map((plural) => kinds[plural].storage),
+);
+
+/** Drops what was derived from the objects of a resource. */
+function noteChanges(state: ApiServerState, prefix: string): void {
+  if (BUSY.has(prefix)) return;
+  forgetOriginals(state);
+  if (isPolicy(prefix)) state.policyVersion++;
 }

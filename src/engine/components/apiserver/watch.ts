@@ -81,11 +81,11 @@ export function openWatch(
     topic: topicOf(resource, filter),
     filter,
     bookmarks: isFlagSet(query.allowWatchBookmarks),
-    ...(!withInitial && Number(version) > known && { after: Number(version) }),
+    after: !withInitial && Number(version) > known ? Number(version) : undefined,
     until: env.now + lifeMs,
-    ...(wanted === 'table' && { table: (query.includeObject as Watcher['table']) ?? 'Metadata' }),
+    table: wanted === 'table' ? ((query.includeObject as Watcher['table']) ?? 'Metadata') : undefined,
     columnsSent: false,
-    ...(resource.conversion && { of: [resource.apiVersion, resource.plural] as const }),
+    of: resource.conversion && [resource.apiVersion, resource.plural],
   };
   const key = watcherKey(from, request.requestId);
   // Ordinary watches are closed with the next bookmarks; a short one asked for its end to the second.
@@ -110,7 +110,7 @@ export function openWatch(
   if (resource.custom?.conversionWebhook && fullApi.openWatch)
     return [...fullApi.openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known), ...closing];
   state.watchers.set(key, watcher);
-  return events.length > 0 ? [deliver(state, env.wallNow, key, watcher, events), ...closing] : closing;
+  return events.length > 0 ? [deliver(state, env.wallNow, watcher, events), ...closing] : closing;
 }
 
 export function closeWatch(state: ApiServerState, from: Address, watchId: number): void {
@@ -151,33 +151,30 @@ export function existing(state: ApiServerState, resource: Resource, filter: Watc
 }
 
 /** Sends a change to every watch that may see it: those of its object, node, namespace and resource. */
-export function fanOut(state: ApiServerState, prefix: string, row: Change, now: number): Effect[] {
-  const { watchers } = state;
-  const effects: Effect[] = [];
+export function fanOut(state: ApiServerState, prefix: string, row: Change, now: number, effects: Effect[]): void {
   // Watches that see the same event share it.
-  const events: Events = {};
-  const tell = (topic: string): void => {
-    for (const key of watchers.keysBy('topic', topic)) {
-      const watcher = watchers.get(key) as Watcher;
-      if (watcher.after !== undefined && row.revision <= watcher.after) continue;
-      if (watcher.convertedTo !== undefined) {
-        effects.push(timer(CONVERT_TIMER + key, 0));
-        continue;
-      }
-      const event = eventFor(watcher.filter, row, events);
-      if (event !== undefined) effects.push(deliver(state, now, key, watcher, event));
-    }
-  };
+  const events: Events = { ADDED: undefined, MODIFIED: undefined, DELETED: undefined };
   const { key } = row;
-  tell(prefix);
+  tell(state, prefix, row, events, now, effects);
   const collection = folderOf(key);
-  if (collection !== prefix) tell(collection);
-  tell(key);
+  if (collection !== prefix) tell(state, collection, row, events, now, effects);
+  tell(state, key, row, events, now, effects);
   const node = nodeNameOf(row.object);
   const before = row.old === undefined ? node : nodeNameOf(row.old);
-  if (node !== undefined) tell(nodeTopic(node));
-  if (before !== undefined && before !== node) tell(nodeTopic(before));
-  return effects;
+  if (node !== undefined) tell(state, nodeTopic(node), row, events, now, effects);
+  if (before !== undefined && before !== node) tell(state, nodeTopic(before), row, events, now, effects);
+}
+
+function tell(state: ApiServerState, topic: string, row: Change, events: Events, now: number, effects: Effect[]): void {
+  for (const watcher of state.watchers.by('topic', topic)) {
+    if (watcher.after !== undefined && row.revision <= watcher.after) continue;
+    if (watcher.convertedTo !== undefined) {
+      effects.push(timer(CONVERT_TIMER + watcherKey(watcher.peer, watcher.watchId), 0));
+      continue;
+    }
+    const event = eventFor(watcher.filter, row, events);
+    if (event !== undefined) effects.push(deliver(state, now, watcher, event));
+  }
 }
 
 type Events = Partial<Record<WatchEvent['type'], readonly WatchEvent[]>>;
@@ -207,13 +204,7 @@ function asBefore(old: KubernetesObject, revision: number): KubernetesObject {
   return { ...old, metadata: { ...old.metadata, resourceVersion: String(revision) } };
 }
 
-export function deliver(
-  state: ApiServerState,
-  now: number,
-  key: string,
-  watcher: Watcher,
-  events: readonly WatchEvent[],
-): Effect {
+export function deliver(state: ApiServerState, now: number, watcher: Watcher, events: readonly WatchEvent[]): Effect {
   const { peer, watchId, table } = watcher;
   const kind = (watcher.of || table) && kindWatched(state, watcher);
   let shown = events;
@@ -223,7 +214,7 @@ export function deliver(
     );
   if (kind && table) {
     shown = shown.map((event, i) => asTable(kind, event, table, now, !watcher.columnsSent && i === 0));
-    if (!watcher.columnsSent) state.watchers.set(key, { ...watcher, columnsSent: true });
+    if (!watcher.columnsSent) state.watchers.set(watcherKey(peer, watchId), { ...watcher, columnsSent: true });
   }
   return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
 }

@@ -44,7 +44,9 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
   for (const operation of request.success) {
     const prev = store.keys.get(operation.key);
     if (operation.op === 'put') {
-      const { key, value, lease } = operation;
+      const { value, lease } = operation;
+      // All versions share one text, which tables also find faster than an equal one.
+      const key = prev?.key ?? operation.key;
       const createRevision = prev?.createRevision ?? revision;
       const version = (prev?.version ?? 0) + 1;
       const kv: KeyValue =
@@ -59,8 +61,10 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
   }
   // The history keeps this list, and an array that was pushed to has room for 16 more.
   if (events.length > 0) commit(state, revision, events.slice(), origin, effects);
-  return { type, reply: true, requestId, succeeded: true, revision: store.revision, current: [] };
+  return { type, reply: true, requestId, succeeded: true, revision: store.revision, current: NONE };
 }
+
+const NONE: readonly never[] = [];
 
 function holds(store: Store, { compare }: TxnRequest): boolean {
   for (const { key, modRevision } of compare) {
@@ -84,22 +88,20 @@ function commit(
     else store.keys.delete(kv.key);
   }
   store.log.set(String(revision), events);
-  const [first] = events;
-  // One event is the rule. Of several, each watch gets its own in one message, in the order of the watches.
-  const concerned = events.length === 1 && first ? watchersOf(state, first.kv.key) : [...state.watchers.values()];
-  for (const watcher of concerned) {
-    const seen = events.length === 1 ? events : events.filter(({ kv }) => kv.key.startsWith(watcher.prefix));
-    if (seen.length > 0) effects.push(notify(watcher, revision, seen.length === events.length ? events : seen, origin));
+  const { watchers } = state;
+  // One event is the rule: it goes to the watches whose prefix covers its key, the widest first.
+  if (events.length === 1) {
+    for (const prefix of foldersOf((events[0] as EtcdEvent).kv.key))
+      for (const watcher of watchers.by('prefix', prefix)) effects.push(notify(watcher, revision, events, origin));
+  } else {
+    // Of several, each watch gets its own in one message, in the order of the watches.
+    for (const watcher of watchers.values()) {
+      const seen = events.filter(({ kv }) => kv.key.startsWith(watcher.prefix));
+      if (seen.length > 0)
+        effects.push(notify(watcher, revision, seen.length === events.length ? events : seen, origin));
+    }
   }
   for (const { kv, prev } of events) if (prev === undefined) tellAwaiting(state, kv.key, origin, effects);
-}
-
-/** Watches whose prefix (which ends with a slash) covers the key, the widest first. */
-function watchersOf({ watchers }: EtcdState, key: string): Watcher[] {
-  const found: Watcher[] = [];
-  for (const prefix of foldersOf(key))
-    for (const name of watchers.keysBy('prefix', prefix)) found.push(watchers.get(name) as Watcher);
-  return found;
 }
 
 function notify(

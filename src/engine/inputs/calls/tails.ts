@@ -80,7 +80,8 @@ function watchTail(copy: Kernel, server: Process, id: number): Tail | undefined 
     seen = changes.at(-1)?.revision ?? seen;
     if (isMarked) markedAt = kernel.now;
     const state = { ...source, watchers } as ApiServerState;
-    const events = changes.flatMap((change) => fanOut(state, prefix, change, kernel.wallNow(host)));
+    const events: Effect[] = [];
+    for (const change of changes) fanOut(state, prefix, change, kernel.wallNow(host), events);
     return sent(isMarked ? [...events, ...bookmark(state, { now: kernel.now } as Env)] : events);
   };
 }

@@ -105,9 +105,9 @@ function compare(
 
 /** Some annotations are settled with the Pod. Source: the same file (ValidatePodSpecificAnnotationUpdates) */
 export function validateAnnotationsUpdate(errors: Errors, pod: Pod, old: Pod): void {
+  if (pod.metadata.annotations === old.metadata.annotations) return;
   const now = pod.metadata.annotations ?? {};
   const before = old.metadata.annotations ?? {};
-  if (now === before) return;
   for (const key of new Set([...Object.keys(before), ...Object.keys(now)])) {
     const what = key.startsWith(APP_ARMOR) ? 'AppArmor annotations' : key === MIRROR ? 'mirror pod annotation' : '';
     if (what === '' || now[key] === before[key]) continue;

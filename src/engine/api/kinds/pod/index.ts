@@ -51,14 +51,15 @@ export const pod = kind<Pod>('v1', 'Pod', {
   usage: podUsage,
   fields: {
     ...selectable(
-      'spec.nodeName',
       'spec.restartPolicy',
       'spec.schedulerName',
       'spec.serviceAccountName',
-      'status.phase',
       'status.podIP',
       'status.nominatedNodeName',
     ),
+    // The watches of every kubelet and of the scheduler ask for these two at each change.
+    'spec.nodeName': ({ spec }) => spec?.nodeName,
+    'status.phase': ({ status }) => status?.phase,
     'spec.hostNetwork': ({ spec }) => spec?.hostNetwork ?? false,
     'status.podIPs': ({ status }) => (status?.podIPs ?? []).map((entry) => entry.ip).join(','),
   },

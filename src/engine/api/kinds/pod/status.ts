@@ -6,7 +6,8 @@ import { internalForm } from '../internal-form.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
 import { isStartedAgain } from './restarts.ts';
 
-const SYSTEM_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized'];
+/** Their names need no check. */
+const USUAL_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'];
 
 /** Source: pkg/apis/core/validation/validation.go (ValidatePodStatusUpdate) */
 export function validatePodStatusUpdate(errors: Errors, pod: Pod, old: Pod): void {
@@ -14,11 +15,11 @@ export function validatePodStatusUpdate(errors: Errors, pod: Pod, old: Pod): voi
   const before = old.status ?? {};
   validateAnnotationsUpdate(errors, pod, old);
   if (status === undefined || status === old.status) return;
-  for (const [index, { type, observedGeneration = 0 }] of (status.conditions ?? []).entries()) {
-    const at = `status.conditions[${index}]`;
-    validateGeneration(errors, at, observedGeneration);
-    if (!SYSTEM_CONDITIONS.includes(type)) complain(errors, `${at}.Type`, type, checkQualifiedName(type));
-  }
+  status.conditions?.forEach(({ type, observedGeneration = 0 }, index) => {
+    if (observedGeneration < 0) validateGeneration(errors, `status.conditions[${index}]`, observedGeneration);
+    if (!USUAL_CONDITIONS.includes(type))
+      complain(errors, `status.conditions[${index}].Type`, type, checkQualifiedName(type));
+  });
   const nominated = status.nominatedNodeName;
   if (nominated !== undefined && nominated !== before.nominatedNodeName) {
     complain(errors, 'status.nominatedNodeName', nominated, checkSubdomain(nominated));
@@ -28,8 +29,9 @@ export function validatePodStatusUpdate(errors: Errors, pod: Pod, old: Pod): voi
   validateGeneration(errors, 'status', status.observedGeneration);
   if (status.qosClass !== before.qosClass) invalid(errors, 'status.qosClass', status.qosClass ?? '', IMMUTABLE);
   for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const)
-    if (status[list] !== before[list]) validateTransitions(errors, list, old, before[list], status[list]);
-  validateClaimStatuses(errors, pod, status);
+    if (before[list] && status[list] !== before[list])
+      validateTransitions(errors, list, old, before[list], status[list]);
+  if (status.resourceClaimStatuses) validateClaimStatuses(errors, pod, status);
   validateAddresses(errors, 'podIPs', status, before);
   const host = status.hostIPs?.[0];
   if (host !== undefined && status.hostIP !== host.ip)
@@ -45,9 +47,10 @@ function validateGeneration(errors: Errors, at: string, generation = 0): void {
 function validateAddresses(errors: Errors, list: 'podIPs' | 'hostIPs', status: PodStatus, before: PodStatus): void {
   const now = status[list];
   if (now === undefined || now === before[list]) return;
-  const kept = new Set(before[list]?.map(({ ip }) => ip));
-  for (const [index, { ip }] of now.entries())
-    if (!kept.has(ip) && !isIP(ip)) invalid(errors, `status.${list}[${index}]`, ip, NOT_AN_IP);
+  now.forEach(({ ip }, index) => {
+    if (!isIP(ip) && !before[list]?.some((kept) => kept.ip === ip))
+      invalid(errors, `status.${list}[${index}]`, ip, NOT_AN_IP);
+  });
   if (now.length < 2) return;
   const isPair = now.length === 2 && isIPv4(now[0]?.ip ?? '') !== isIPv4(now[1]?.ip ?? '');
   const shown = internalForm(list === 'podIPs' ? 'PodIP' : 'HostIP', now);

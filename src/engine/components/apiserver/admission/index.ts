@@ -1,5 +1,6 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { kinds } from '../../../api/kinds/index.ts';
 import { administration } from '../../../programs/laptop/administration.ts';
 import { fullApi } from '../full-api/entry-points.ts';
 import { enter, noteChange } from '../record.ts';
@@ -48,6 +49,12 @@ const MUTATING: Plugins = Object.entries({
 /** Only NamespaceLifecycle concerns custom resources. */
 const MUTATING_CUSTOM = MUTATING.slice(0, 1);
 
+/** The others have nothing to say to the status of a pod or a node, which is what most writes change. */
+const MUTATING_STATUS = MUTATING.filter(([, plugin]) => plugin === nodeRestriction);
+
+const isKubeletStatus = ({ info: { subresource, resource } }: Handling): boolean =>
+  subresource === 'status' && (resource === kinds.pods || resource === kinds.nodes);
+
 /** Plugins that look at the object as it would be stored; ResourceQuota comes after them, with the write. */
 const VALIDATING: Plugins = Object.entries({
   LimitRanger: limitRangerChecks,
@@ -88,15 +95,16 @@ function runMutating(
   old: KubernetesObject | undefined,
 ): Admission {
   let admitted = object;
-  const usual = handling.info.resource.custom ? MUTATING_CUSTOM : MUTATING;
-  for (const [name, plugin] of configured(handling, usual, true)) {
-    enter(handling.record, 'mutating', name);
-    const result = plugin(handling, verb, admitted, old);
+  const { record, info } = handling;
+  const usual = info.resource.custom ? MUTATING_CUSTOM : isKubeletStatus(handling) ? MUTATING_STATUS : MUTATING;
+  for (const entry of configured(handling, usual, true)) {
+    if (record) enter(record, 'mutating', entry[0]);
+    const result = entry[1](handling, verb, admitted, old);
     if (!('object' in result)) return result;
-    noteChange(handling.record, 'mutating', admitted, result.object);
+    if (record) noteChange(record, 'mutating', admitted, result.object);
     admitted = result.object;
   }
-  enter(handling.record, 'mutating');
+  enter(record, 'mutating');
   return { object: admitted };
 }
 
@@ -107,9 +115,10 @@ export function review(
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): Status | undefined {
-  for (const [name, plugin] of configured(handling, handling.info.resource.custom ? [] : VALIDATING, false)) {
-    enter(handling.record, 'validating', name);
-    const result = plugin(handling, verb, object, old);
+  const usual = handling.info.resource.custom || isKubeletStatus(handling) ? [] : VALIDATING;
+  for (const entry of configured(handling, usual, false)) {
+    enter(handling.record, 'validating', entry[0]);
+    const result = entry[1](handling, verb, object, old);
     if ('status' in result) return result.status;
   }
   enter(handling.record, 'validating');

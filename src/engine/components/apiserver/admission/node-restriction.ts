@@ -1,7 +1,6 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { forbidden } from '../../../api/status.ts';
-import { nodeOf } from '../authentication.ts';
 import { spokenName } from '../server.ts';
 import type { Plugin } from './plugin.ts';
 
@@ -13,7 +12,7 @@ const MIRROR = 'kubernetes.io/config.mirror';
  */
 export const nodeRestriction: Plugin = (handling, verb, object, old) => {
   const { user, info } = handling;
-  const node = nodeOf(user);
+  const { node } = user;
   if (node === undefined) return { object };
   const refuse = (detail: string) => ({ status: forbidden(info.resource, spokenName(object), detail) });
   if (object.kind === 'Node' && object.metadata.name !== node) {

@@ -10,6 +10,7 @@ import { randomSuffix } from '../../../../model/api/names.ts';
 import { kindNamed } from '../../../api/kinds/index.ts';
 import { extended } from '../../../api/share.ts';
 import { forbidden } from '../../../api/status.ts';
+import type { Env } from '../../../kernel/types.ts';
 import { current, spokenName } from '../server.ts';
 import type { Plugin } from './plugin.ts';
 
@@ -52,14 +53,16 @@ export const serviceAccount: Plugin = (handling, verb, object) => {
     spec.imagePullSecrets = account.imagePullSecrets;
   }
   if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) {
-    spec = withToken(spec, () => env.random());
+    spec = withToken(spec, env);
   }
   return { object: { ...pod, spec } as Pod };
 };
 
-function withToken(spec: PodSpec, random: () => number): PodSpec {
+const newVolumeName = (env: Env): string => VOLUME_PREFIX + randomSuffix(5, () => env.random());
+
+function withToken(spec: PodSpec, env: Env): PodSpec {
   const there = spec.volumes?.find((volume) => volume.name.startsWith(VOLUME_PREFIX));
-  const name = there?.name ?? VOLUME_PREFIX + randomSuffix(5, random);
+  const name = there?.name ?? newVolumeName(env);
   const mount: VolumeMount = { name, readOnly: true, mountPath: MOUNT_PATH };
   let used = false;
   const mounted = <Any extends Pick<Container, 'volumeMounts'>>(container: Any): Any => {
@@ -73,5 +76,27 @@ function withToken(spec: PodSpec, random: () => number): PodSpec {
   if (!used || there !== undefined) return result;
   const volume: Volume = { name, projected: PROJECTED };
   result.volumes = (spec.volumes ?? []).concat(volume);
+  return result;
+}
+
+/** Whether a container of a spec that has not been admitted yet mounts something of its own in the token's place. */
+export const mountsToken = ({ containers, initContainers }: PodSpec): boolean =>
+  containers
+    .concat(initContainers ?? [])
+    .some(({ volumeMounts }) => volumeMounts?.some(({ mountPath }) => mountPath === MOUNT_PATH));
+
+/** The name of the volume that admission has added to a spec. */
+export const addedTokenOf = (sent: PodSpec, { volumes = [] }: PodSpec): string | undefined =>
+  volumes[sent.volumes?.length ?? 0]?.name;
+
+/** An admitted spec with another name for its token, which is its last volume and the last mount of every container. */
+export function withNewToken(spec: PodSpec, env: Env): PodSpec {
+  const name = newVolumeName(env);
+  const mount: VolumeMount = { name, readOnly: true, mountPath: MOUNT_PATH };
+  const mounted = (container: Container): Container =>
+    extended(container, { volumeMounts: container.volumeMounts?.with(-1, mount) });
+  const volumes = spec.volumes?.with(-1, { name, projected: PROJECTED });
+  const result = extended(spec, { containers: spec.containers.map(mounted), volumes });
+  if (spec.initContainers) result.initContainers = spec.initContainers.map(mounted);
   return result;
 }

@@ -2,7 +2,7 @@ import type { Status } from '../../../../model/api/generated/types.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
 import { forbidden } from '../../../api/status.ts';
 import { UNKNOWN_USER } from '../../../api/tokens.ts';
-import { impersonated, nodeOf, type User } from '../authentication.ts';
+import { impersonated, type User } from '../authentication.ts';
 import type { Attributes } from '../request-info.ts';
 import type { ApiServerState } from '../state.ts';
 import { isAllowedForNode } from './node.ts';
@@ -16,7 +16,6 @@ export function authorize(
   request: ApiRequest,
 ): Status | undefined {
   if (user.id === UNKNOWN_USER) return UNAUTHORIZED;
-  if (user.groups.includes(MASTERS)) return undefined;
   const selector = request.query?.fieldSelector;
   const asked = selector === undefined ? info : withSelectedName(info, selector);
   return isAllowed(state, user, asked, selector) ? undefined : refusal(user, asked);
@@ -32,7 +31,7 @@ export function isAllowed(
   fieldSelector: string | undefined,
 ): boolean {
   if (user.groups.includes(MASTERS)) return true;
-  const node = nodeOf(user);
+  const { node } = user;
   if (node !== undefined && isAllowedForNode(state.objects, node, asked, fieldSelector)) return true;
   return isAllowedByRoles(state.objects, state.policyVersion, user, asked);
 }

@@ -24,9 +24,12 @@ const RULES: readonly Rule[] = [
 ];
 const NODE_LEASES = 'kube-node-lease';
 
-const allowed = new Set(
-  RULES.flatMap(([verbs, resources]) => verbs.flatMap((verb) => resources.map((resource) => `${verb} ${resource}`))),
-);
+/** The verbs by resource and subresource. */
+const allowed = new Map<string, Record<string, readonly string[]>>();
+for (const [verbs, resources] of RULES) {
+  for (const [plural = '', subresource = ''] of resources.map((resource) => resource.split('/')))
+    allowed.set(plural, Object.assign(allowed.get(plural) ?? Object.create(null), { [subresource]: verbs }));
+}
 
 /**
  * Whether the Node authorizer lets a kubelet do this: the rules above; its own Lease; the pods of its node; and the
@@ -40,8 +43,9 @@ export function isAllowedForNode(
   fieldSelector: string | undefined,
 ): boolean {
   const { verb, resource, subresource, namespace, name } = info;
-  const wanted = subresource === '' ? resource.plural : `${resource.plural}/${subresource}`;
-  if (allowed.has(`${verb} ${wanted}`)) return true;
+  const wanted = resource.plural;
+  if (allowed.get(wanted)?.[subresource]?.includes(verb)) return true;
+  if (subresource !== '') return false;
   switch (wanted) {
     case 'pods':
       return (

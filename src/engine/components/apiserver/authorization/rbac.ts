@@ -24,8 +24,8 @@ interface BindingObject extends KubernetesObject {
 interface Grants {
   readonly everywhere: PolicyRule[];
   readonly inNamespace: Map<string, PolicyRule[]>;
-  /** What is allowed, as far as it was asked for; with the object's name where that counts. */
-  readonly known: Set<string>;
+  /** By resource, requests that were allowed lately; with the object's name only where that counts. */
+  readonly known: Map<string, Attributes[]>;
 }
 
 interface Policy {
@@ -35,7 +35,7 @@ interface Policy {
 
 /** Derived from the roles and bindings in the watch cache, and thrown away when one of them changes. */
 const policies = new WeakMap<Table<KubernetesObject>, Policy>();
-const MAX_KNOWN = 2000;
+const MAX_KNOWN = 16;
 
 /**
  * Whether the roles bound to a user or its groups allow a request.
@@ -48,15 +48,18 @@ export function isAllowedByRoles(
   info: Attributes,
 ): boolean {
   const grants = grantsFor(objects, version, user);
-  const { verb, resource, subresource } = info;
+  const { verb, resource, subresource, name } = info;
   const namespace = namespaceOf(info);
-  const question = `${verb} ${resource.group}/${resource.plural}/${subresource} ${namespace}`;
-  if (grants.known.has(question)) return true;
-  // A component renews its own Lease again and again.
-  const byName = info.name === '' ? '' : `${question}/${info.name}`;
-  if (grants.known.has(byName)) return true;
-  if (covers(grants, info, namespace, false)) return learn(grants, question);
-  return byName !== '' && covers(grants, info, namespace, true) && learn(grants, byName);
+  const known = grants.known.get(resource.plural) ?? [];
+  for (const one of known) {
+    const isSame = one.verb === verb && one.subresource === subresource && one.resource.group === resource.group;
+    if (isSame && one.namespace === namespace && (one.name === '' || one.name === name)) return true;
+  }
+  const isForAll = covers(grants, info, namespace, false);
+  if (!isForAll && (name === '' || !covers(grants, info, namespace, true))) return false;
+  const learnt = { verb, resource, subresource, namespace, name: isForAll ? '' : name };
+  grants.known.set(resource.plural, [learnt, ...known.slice(0, MAX_KNOWN - 1)]);
+  return true;
 }
 
 function grantsFor(objects: Table<KubernetesObject>, version: number, user: User): Grants {
@@ -82,12 +85,6 @@ export function rulesFor(
 ): readonly PolicyRule[] {
   const { everywhere, inNamespace } = grantsFor(objects, version, user);
   return [...everywhere, ...(inNamespace.get(namespace) ?? [])];
-}
-
-function learn({ known }: Grants, question: string): true {
-  if (known.size >= MAX_KNOWN) known.clear();
-  known.add(question);
-  return true;
 }
 
 /** Whether a change of this object changes what anybody may do. */
@@ -126,7 +123,7 @@ function includes(list: readonly string[] | undefined | null, wanted: string): b
 }
 
 function grantsOf(objects: Table<KubernetesObject>, user: User): Grants {
-  const grants: Grants = { everywhere: [], inNamespace: new Map(), known: new Set() };
+  const grants: Grants = { everywhere: [], inNamespace: new Map(), known: new Map() };
   for (const { namespace, rules } of bindingsOf(objects, user)) {
     if (namespace === '') grants.everywhere.push(...rules);
     else grants.inNamespace.set(namespace, [...(grants.inNamespace.get(namespace) ?? []), ...rules]);

@@ -81,10 +81,7 @@ export function deliverConverted(
       eventFor(watcher.filter, { ...row, object: served(row.object), old: row.old && served(row.old) }, {}) ?? [],
   );
   if (endsInitialAt !== undefined && !watcher.table) events.push(initialBookmark(kind, endsInitialAt));
-  return [
-    ...(events.length > 0 ? [deliver(state, env.wallNow, key, watcher, events)] : []),
-    ...catchUp(state, env, key),
-  ];
+  return [...(events.length > 0 ? [deliver(state, env.wallNow, watcher, events)] : []), ...catchUp(state, env, key)];
 }
 
 function end(state: ApiServerState, key: string, { peer, watchId }: Watcher, error?: string): Effect[] {

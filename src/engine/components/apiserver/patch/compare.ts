@@ -54,6 +54,17 @@ export function compareObjects(
   return { changed, removed };
 }
 
+/** Whether a comparison of two structs is sure to find a changed field. It looks into none that has parts of its own. */
+export function setsAField(before: unknown, after: unknown, type: FieldType | undefined): boolean {
+  if (type?.shape !== 'struct' || type.atomic || !isObject(before) || !isObject(after)) return false;
+  for (const name in after) {
+    const [old, next] = [before[name], after[name]];
+    const inner = next === old || next === undefined ? undefined : type.field?.(name)?.type;
+    if (inner !== undefined && (old === undefined || (inner.atomic && !deepEqual(old, next)))) return true;
+  }
+  return false;
+}
+
 /** Field sets of new objects that have the same fields set: most Events, for one, look alike. */
 const knownShapes = new Map<string, FieldSet>();
 const MAX_SHAPES = 2000;

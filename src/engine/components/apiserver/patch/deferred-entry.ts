@@ -1,0 +1,43 @@
+/**
+ * An entry of managedFields whose `fieldsV1` is worked out when it is first read. To everything that reads, copies or
+ * serializes it, it is a plain object like any other entry.
+ */
+import type { ManagedFieldsEntry } from '../../../../model/api/generated/types.ts';
+import type { FieldSet } from './field-set.ts';
+
+/** A class, so that immer does not freeze it. */
+class Deferred {
+  constructor(
+    public fields: FieldSet | (() => FieldSet),
+    public depth: number,
+  ) {}
+}
+
+const DEFERRED = Symbol('deferred fields');
+type Entry = ManagedFieldsEntry & { readonly [DEFERRED]?: Deferred };
+
+/** All entries share one getter, so that they have one hidden class. */
+const FIELDS = {
+  enumerable: true,
+  get(this: Entry): FieldSet {
+    const deferred = this[DEFERRED] as Deferred;
+    if (typeof deferred.fields === 'function') deferred.fields = deferred.fields();
+    deferred.depth = 0;
+    return deferred.fields;
+  },
+};
+
+/** `depth` counts this entry and the unread ones that `fields` will read. */
+export function deferredEntry(
+  { manager, operation, time, subresource }: ManagedFieldsEntry,
+  apiVersion: string,
+  fields: () => FieldSet,
+  depth: number,
+): ManagedFieldsEntry {
+  const entry: ManagedFieldsEntry = { manager, operation, apiVersion, time, fieldsType: 'FieldsV1' };
+  Object.defineProperty(entry, 'fieldsV1', FIELDS).subresource = subresource;
+  return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields, depth) });
+}
+
+/** 0 for an entry whose fields are known. */
+export const depthOf = (entry: Entry): number => entry[DEFERRED]?.depth ?? 0;
