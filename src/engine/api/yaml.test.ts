@@ -16,6 +16,13 @@ describe('documents', () => {
     ]);
   });
 
+  test('an indented separator is named as the mistake', () => {
+    expect(parseYaml('spec:\n  containers:\n    - name: a\n  ---\n  apiVersion: v1\n').error).toMatchObject({
+      line: 4,
+      message: expect.stringContaining('start of a line'),
+    });
+  });
+
   test('JSON is YAML', () => {
     expect(valuesOf('{"kind": "Pod", "list": [true, null, 1.5]}')).toEqual([{ kind: 'Pod', list: [true, null, 1.5] }]);
   });

@@ -172,6 +172,13 @@ function indented(text: string, line: number): string {
 function explained(text: string, line: number, error: YamlError): YamlError {
   const fence = text.split('\n', error.line - line + 1).findIndex((content) => content.startsWith('```'));
   if (fence >= 0) return errorAt(line + fence, 1, '``` is Markdown: the manifest is what stands between such lines');
+  const separator = text.split('\n', error.line - line + 1).findLastIndex((content) => /^ +--- *$/.test(content));
+  if (separator >= 0 && error.line - line - separator <= 1)
+    return errorAt(
+      line + separator,
+      1,
+      '--- separates objects only at the start of a line: remove the spaces before it',
+    );
   const hole = text.split('\n').findIndex((content) => content.includes('{{'));
   if (hole >= 0)
     return errorAt(

@@ -81,7 +81,7 @@ stops:
               - port: 80
                 targetPort: 8080
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-    intro: A ConfigMap is the cluster's `--env-file`. It has `data` instead of a `spec`. A container takes all of its keys as variables with `envFrom`, a list whose entry is `- configMapRef:`. The next line is `name:` with the ConfigMap's name, indented two spaces further than `configMapRef`.
+    intro: "A ConfigMap is the cluster's `--env-file`. It has `data` instead of a `spec`. With these lines, a container takes all of its keys as variables: `envFrom:\n  - configMapRef:\n      name: shop-config`"
     tasks:
       - text: Open the tab `config.yaml`, and apply it.
         until: { objects: ConfigMap/shop-config }
@@ -158,7 +158,10 @@ stops:
                     envFrom:
                       - configMapRef:
                           name: shop-config
-      - kubectl rollout restart deployment shop; kubectl rollout status deployment shop
+      # The reader's own pods stay, unless they have another greeting.
+      - kubectl rollout status deployment shop
+      - kubectl exec deployment/shop -- printenv GREETING | grep -qx Hello || kubectl rollout restart deployment shop
+      - kubectl rollout status deployment shop
     question:
       ask: We change a value in a ConfigMap that pods use as variables. What do they have two minutes later?
       answers:
@@ -237,12 +240,12 @@ stops:
     say: Kubernetes keeps trying until the cluster matches what you asked for, so the order in a file rarely matters.
 
   - name: A whole app
-    objects: [Deployment/outlet, Service/outlet, ConfigMap/outlet, Deployment/shop]
+    objects: [Deployment/outlet, Service/outlet, ConfigMap/outlet, Deployment/shop, Service/shop]
     edit: outlet.yaml
     request: kubectl exec client -- curl -sS -m 3 outlet
     prepare:
       - kubectl delete deployment/early configmap/late --ignore-not-found
-    intro: Open a second shop. Write three objects, all named `outlet`, with a line `---` between them.
+    intro: Open a second shop. Write three objects, all named `outlet`, with a line `---` between them. To look something up, use `cat shop.yaml` or `kubectl get service shop -o yaml`.
     tasks:
       - text: A ConfigMap with a `GREETING` of your choice.
         until: { objects: ConfigMap/outlet, where: { data.GREETING: '*' } }

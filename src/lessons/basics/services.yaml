@@ -23,7 +23,7 @@ stops:
   - name: The address of a pod
     view: labels
     objects: [Deployment, Service, Pod/shop-preview]
-    intro: Every pod has its own IP address, which all other pods can reach. A pod named `client` is there for you to send requests from.
+    intro: Every pod has its own IP address, which all other pods can reach. `kubectl get pods -o wide` shows it, and `-l app=shop` lists only the pods with that label.
     prepare:
       - apply: |
           apiVersion: apps/v1
@@ -96,7 +96,7 @@ stops:
       - text: Apply the file, and press "Send a request".
         until: [{ objects: Service/shop }, { ran: kubectl exec curl }]
         solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
-      - text: The shop listens on port 8080. Fix the Service, and press "Send a request" again. It runs `curl shop` inside a pod, because only pods know that name.
+      - text: The shop listens on port 8080. Fix the Service, and press "Send a request" again. It runs `curl shop` inside a pod named `client`, because only pods know that name.
         until: [{ objects: Service/shop }, { reaches: 'http://shop', from: client }]
         hints:
           - when: { objects: Service/shop, where: { spec.ports.0.port: { not: 80 } } }
@@ -159,7 +159,7 @@ stops:
     say: Fewer labels in a selector match more pods. Labels are the only link between a Service and its pods.
 
   - name: A typo in the selector
-    intro: The cluster checks field names and types when you apply a file.
+    intro: The cluster checks field names and types when you apply a file. It does the same for `kubectl patch`, which changes single fields of an object.
     prepare:
       - apply: |
           apiVersion: v1

@@ -160,7 +160,8 @@ export function framed(context: AppsContext, namespace: OpenNamespace, content: 
   const key = rect(width - 36 - title(caption, SMALL).width - 16, 5, title(caption, SMALL).width + 16, 24);
   const hasKey = loose > 0 && key.x > 100;
   const choose = { do: 'choose', name: `objects/${name}`, value: showsLoose ? 'no' : 'yes' } as const;
-  const holds = WORDS.namespace.holds(apps.length, services.length);
+  const { isNarrowed } = context.focus;
+  const holds = isNarrowed ? WORDS.namespace.narrowed : WORDS.namespace.holds(apps.length, services.length);
   const legend = [
     graph.calls.some((call) => call.inferred && !wasSeen(call)) && optional(1, sample(WORDS.call.inferred, WIRE, true)),
     graph.calls.some(wasSeen) &&
@@ -173,7 +174,7 @@ export function framed(context: AppsContext, namespace: OpenNamespace, content: 
     ground(area, 14, { stroke: LINE, strokeWidth: 1.5 }),
     ...row(FRAME_PAD, (switches[0]?.x ?? end) - 10, 17, heading, legend, 8),
     ...(graph.units.length === 0 && name === 'default'
-      ? row(FRAME_PAD, width - FRAME_PAD, FRAME_HEAD + 10, [note(WORDS.empty)])
+      ? row(FRAME_PAD, width - FRAME_PAD, FRAME_HEAD + 10, [note(isNarrowed ? WORDS.emptyStep : WORDS.empty)])
       : []),
   ];
   const frame = objectBox(context, `Namespace//${name}`, area, marks, [holds]);

@@ -12,13 +12,16 @@ import { DNS_PORT, type Target } from './target.ts';
 
 /** So many pods are counted at a time; requests of further ones go their way uncounted. */
 const MAX_PODS = 20;
-/** A script that has asked so often, and within this time, is taken to go on. */
+/** A script that has asked so often in a minute, and last within this time, is taken to go on. */
 const OFTEN = 3;
 const LATELY_MS = 15_000;
 
 /** Whether users send requests just now, or a script keeps doing so. */
-export const isAskingAt = ({ isAsking, script, total }: Users, now: number): boolean =>
-  isAsking || (script !== undefined && total.sent >= OFTEN && now - script.lastAt < LATELY_MS);
+export const isAskingAt = ({ isAsking, script, seconds }: Users, now: number): boolean =>
+  isAsking ||
+  (script !== undefined &&
+    now - script.lastAt < LATELY_MS &&
+    seconds.reduce((sent, { all }) => sent + all.sent, 0) >= OFTEN);
 
 const hostIn = ({ http, lookUp, address = '' }: Connect): string =>
   http ? (http.request.headers.host?.split(':')[0] ?? lookUp?.name ?? address) : '';
@@ -69,8 +72,8 @@ export function answerScript(kernel: Kernel, request: Request, users: Users | un
   const { script, target, packet, end, status, body, headers, lookUp } = request;
   if (script === undefined) return;
   const hasAddress = !isLookUp(request);
-  if (users?.script !== undefined && hasAddress) {
-    const services = networkOf(kernel, target.from).state?.packetFilter?.services;
+  if (users?.script !== undefined) {
+    const services = hasAddress ? networkOf(kernel, target.from).state?.packetFilter?.services : undefined;
     const [service] = services?.keysBy('address', packet.destination) ?? [];
     users.script = { lastAt: users.script.lastAt, ...(service && { service }) };
   }

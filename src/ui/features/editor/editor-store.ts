@@ -112,8 +112,9 @@ export function remarksOf({ error, results = [], lines = [] }: InputResult): rea
   }
   return results.flatMap(({ verb, status, warnings = [] }, i) => {
     const line = lines[i] ?? 1;
-    const refusal: readonly Remark[] =
-      verb === 'failed' ? [{ line, severity: 'error', message: status?.message ?? '' }] : [];
+    // The diff that follows a refused change of a pod would hide the manifest.
+    const message = status?.message?.split('\n@@ ')[0] ?? '';
+    const refusal: readonly Remark[] = verb === 'failed' ? [{ line, severity: 'error', message }] : [];
     return [...refusal, ...warnings.map((message): Remark => ({ line, severity: 'warning', message }))];
   });
 }

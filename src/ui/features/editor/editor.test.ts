@@ -19,7 +19,7 @@ it('puts each refusal and each warning at the line of its object', () => {
     results: [
       { verb: 'created', warnings: ['unknown field "spec.foo"'] },
       { verb: 'unchanged' },
-      { verb: 'failed', status: { ...status, message: 'Deployment.apps "web" is invalid' } },
+      { verb: 'failed', status: { ...status, message: 'Deployment.apps "web" is invalid\n@@ -1,2 +1,2 @@' } },
     ],
     lines: [3, 12, 20],
   });

@@ -6,6 +6,7 @@ import {
   pickedCompletion,
   startCompletion,
 } from '@codemirror/autocomplete';
+import { syntaxTree } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { type Command, type EditorView, showPanel } from '@codemirror/view';
 import { indentOf } from '../../../lessons/yaml-keys.ts';
@@ -81,6 +82,11 @@ export const breakLine: Command = (view) => {
   const { from, to } = view.state.selection.main;
   const line = view.state.doc.lineAt(from);
   const before = line.text.slice(0, from - line.from);
+  if (/^ +---$/.test(before) && !syntaxTree(view.state).resolveInner(from, -1).name.startsWith('BlockLiteral')) {
+    // A separator has to begin its line, however far the editor had indented it.
+    view.dispatch({ changes: { from: line.from, to, insert: '---\n' }, selection: { anchor: line.from + 4 } });
+    return true;
+  }
   const isPlainEntry = /^ *- [^:]*$/.test(before);
   const indent = indentOf(before) + (/:( +[|>][-+]?)? *$/.test(before) ? 2 : isPlainEntry ? -2 : 0);
   const insert = `\n${' '.repeat(indent)}`;

@@ -3,11 +3,11 @@ import { createElement, Fragment, type ReactNode } from 'react';
 /** A list's dash with its key, a short word with a dash or a slash, or the name of a flag. A longer word has to break somewhere to fit a line. */
 const UNBROKEN = /(?<!\S)(- \S{1,28}|(?=\S{1,30}(?!\S))\S*[-/]\S*|--[\w-]{1,28})/;
 
-/** A command breaks between its words, and not at the dashes of a flag. */
+/** A command breaks between its words, and not at the dashes of a flag. Code of several lines is a block. */
 const code = (text: string): ReactNode =>
   createElement(
     'code',
-    null,
+    text.includes('\n') ? { className: 'lines' } : null,
     ...text
       .split(UNBROKEN)
       .map((piece, i) => (i % 2 === 1 ? createElement('span', { className: 'unbroken' }, piece) : piece)),
