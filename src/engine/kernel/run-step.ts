@@ -13,7 +13,6 @@ import {
   type Message,
   type Process,
   type Step,
-  type TimerBody,
 } from './types.ts';
 
 /** Exit code of a Go program that panics. */
@@ -69,14 +68,9 @@ function perform(kernel: Machines, effect: Effect, process: Process, message: Me
     }
     case 'timer': {
       const { key } = effect;
-      kernel.agenda.cancel(address, key);
-      const body: TimerBody = { type: 'timer', key };
       const due = now + wholeTicks(Math.max(0, effect.afterMs));
       if (!Number.isFinite(due)) throw new EngineError(`${address} waits for a time that is none (${key})`);
-      const periodic = effect.periodic ?? message.periodic;
-      kernel.agenda.set(
-        kernel.post(address, address, body, due, effect.cause ?? message.id, periodic) as Message<TimerBody>,
-      );
+      kernel.setTimer(address, key, due, effect.cause ?? message.id, effect.periodic ?? message.periodic);
       return;
     }
     case 'cancel':

@@ -14,6 +14,7 @@ import {
   type Definitions,
   EngineError,
   type Message,
+  type MessageOf,
   type Process,
 } from './types.ts';
 import { arrivalOn, type Link, nextDraw, Wires } from './wires.ts';
@@ -75,12 +76,18 @@ export class Traffic {
     return message;
   }
 
+  /** Replaces the process's timer of that key. */
+  setTimer(address: Address, key: string, dueAt: number, cause: number, periodic: boolean): void {
+    this.agenda.cancel(address, key);
+    this.agenda.set(this.post(address, address, { type: 'timer', key }, dueAt, cause, periodic) as MessageOf<'timer'>);
+  }
+
   /** Queues a message from the user, due now. */
   submit(to: Address, body: Body): Message {
     if (this.current === 0) this.log.endFlood();
     const message = this.post(USER, to, body, this.now, this.current, false);
     if (this.current === 0) this.log.rememberAct(message);
-    this.heartbeats?.interrupt();
+    this.heartbeats?.interruptIfSmall();
     return message;
   }
 

@@ -133,10 +133,19 @@ export interface Chooser {
 export interface HeartbeatSkipping {
   /** Asked when a heartbeat is due, with the outcome of the previous one. True: send nothing, and count it as a success. */
   skip(name: string, hasSucceeded: boolean): boolean;
+  /**
+   * Asked after a skip: how long until the sender's timer has to fire. In a large cluster that is many periods, whose
+   * heartbeats all count as skipped; an interruption sets the timer back to its next period.
+   */
+  sleep(name: string, address: Address, key: string, periodMs: number): number;
+  /** Sets the timers that were put off to when they would fire next. */
+  wake(): void;
   /** When the heartbeat was last skipped; minus infinity if never. */
   skippedAt(name: string): number;
   /** Something may make a heartbeat fail, so all are sent again for a minute. */
   interrupt(): void;
+  /** The same for something that does no harm by itself, for which a large cluster does not end its quiet. */
+  interruptIfSmall(): void;
   /** Somebody watches what heartbeats write, so none is skipped any more. */
   watch(): void;
 }

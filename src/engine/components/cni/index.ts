@@ -7,6 +7,6 @@ export const definition: ComponentDefinition<CniState, CniMessage, CniPluginConf
   inPlace: true,
   create: createCni,
   step,
-  save: ({ boots, addresses, lastReserved }) => ({ boots, addresses, lastReserved }),
+  save: (addressBook) => addressBook,
   view,
 };

@@ -1,15 +1,9 @@
-import { defineTable, type Table } from '../../kernel/table.ts';
+import { defineTable } from '../../kernel/table.ts';
 import type { KernelBody } from '../../kernel/types.ts';
+import type { AddressBook } from '../cri/addresses.ts';
 import type { CniAdd, CniDel } from '../cri/cni.ts';
 
-/** The address book of the host-local plugin: /run/cni-ipam-state, which a reboot empties. */
-export interface CniState {
-  readonly boots: number;
-  /** Address by sandbox. */
-  readonly addresses: Table<string>;
-  /** Number in the range that was given out last. */
-  lastReserved: number;
-}
+export type CniState = AddressBook;
 
 export type CniMessage = CniAdd | CniDel | KernelBody;
 

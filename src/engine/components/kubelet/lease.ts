@@ -4,6 +4,7 @@ import { type Answer, type Call, call, dropConnection } from '../../api/client/i
 import { leaseHeartbeat } from '../../api/skipped-renewals.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { after, type Kubelet, type Tag } from './kubelet.ts';
+import type { NodeState } from './state.ts';
 
 /** Source: pkg/kubelet/kubelet.go (nodeLeaseRenewIntervalFraction), pkg/kubelet/apis/config/v1beta1/defaults.go */
 const LEASE_SECONDS = 40;
@@ -12,25 +13,42 @@ const RENEW_MS = 10_000;
 const MAX_RETRIES = 5;
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
-/** The node's heartbeat: one PUT every 10 s. */
-export function startLease(k: Kubelet): void {
-  renewLease(k);
-}
-
-/** Renews with the object of the last answer, so that one request is enough. Source: staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go */
-export function renewLease(k: Kubelet): void {
-  const { node, config } = k.state;
-  const { now, heartbeats } = k.env;
-  after(k, 'lease', RENEW_MS, true);
-  if (node.leaseUnderWay) return;
-  const hasSucceeded = node.renewedAt !== 0 && now - node.renewedAt <= RENEW_MS;
-  if (heartbeats?.skip(leaseHeartbeat('kube-node-lease', config.name), hasSucceeded)) {
-    node.renewedAt = now;
+/** The node's heartbeat: one PUT every 10 s. Of a Node that has just been created, no Lease is looked for. */
+export function startLease(k: Kubelet, isNew: boolean): void {
+  if (!isNew) {
+    renewLease(k);
     return;
   }
+  after(k, 'lease', RENEW_MS, true);
+  k.env.heartbeats?.skip(heartbeatOf(k), false);
+  write(k, undefined);
+}
+
+const heartbeatOf = (k: Kubelet): string => leaseHeartbeat('kube-node-lease', k.state.config.name);
+
+/**
+ * Renews with the object of the last answer, so that one request is enough. `maySleep` unless the timer has other work.
+ * Source: staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go
+ */
+export function renewLease(k: Kubelet, maySleep = false): void {
+  const { node } = k.state;
+  const { now, heartbeats, self } = k.env;
+  const name = heartbeatOf(k);
+  if (node.isAsleep) node.renewedAt = now - RENEW_MS;
+  const hasSucceeded = node.renewedAt !== 0 && now - node.renewedAt <= RENEW_MS;
+  const isSkipped = !node.leaseUnderWay && heartbeats?.skip(name, hasSucceeded);
+  const waitMs = isSkipped && maySleep ? (heartbeats?.sleep(name, self, 'lease', RENEW_MS) ?? RENEW_MS) : RENEW_MS;
+  after(k, 'lease', waitMs, true);
+  node.isAsleep = waitMs > RENEW_MS;
+  if (isSkipped) node.renewedAt = now;
+  if (isSkipped || node.leaseUnderWay) return;
   node.leaseFailures = 0;
   tryRenew(k);
 }
+
+/** How long ago the Lease was renewed, or would have been if the kubelet did not sleep. */
+export const leaseAgeMs = ({ renewedAt, isAsleep }: NodeState, now: number): number =>
+  isAsleep ? (now - renewedAt) % RENEW_MS : now - renewedAt;
 
 function tryRenew(k: Kubelet): void {
   const { kept, config } = k.state;

@@ -1,6 +1,6 @@
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
 import { bytes, subtractQuantities } from '../../../model/api/quantity.ts';
-import { lastResultOf, sharingEqual } from '../../api/share.ts';
+import { extended, lastResultOf, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { goDuration } from './backoff.ts';
@@ -77,7 +77,17 @@ export const bootID = ({ name, boots = 1 }: Pick<KubeletConfig, 'name' | 'boots'
 
 /** A Node's status as it is now; conditions keep their times from `old`. Source: pkg/kubelet/nodestatus/setters.go */
 export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus {
-  const { name, internalIP, cpu, memory, ephemeralStorage, pods, kubeletVersion, boots } = k.state.config;
+  const { config } = k.state;
+  const fixed = fixedStatuses.get(config) ?? fixedStatus(config);
+  fixedStatuses.set(config, fixed);
+  return extended(fixed, { conditions: nodeConditions(k, old?.conditions ?? []), images: imageList(k) });
+}
+
+const fixedStatuses = new WeakMap<KubeletConfig, NodeStatus>();
+
+/** All but the conditions and the images. */
+function fixedStatus(config: KubeletConfig): NodeStatus {
+  const { name, internalIP, cpu, memory, ephemeralStorage, pods, kubeletVersion, boots } = config;
   const capacity = {
     cpu,
     'ephemeral-storage': ephemeralStorage,
@@ -89,7 +99,7 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
   return {
     capacity,
     allocatable: { ...capacity, memory: allocatableMemory(memory) },
-    conditions: nodeConditions(k, old?.conditions ?? []),
+    conditions: [],
     addresses: [
       { type: 'InternalIP', address: internalIP },
       { type: 'Hostname', address: name },
@@ -107,7 +117,7 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
       operatingSystem: 'linux',
       architecture: 'amd64',
     },
-    images: imageList(k),
+    images: [],
     runtimeHandlers: RUNTIME_HANDLERS,
     features: { supplementalGroupsPolicy: true },
   };

@@ -18,6 +18,13 @@ const nodePath = ({ name }: Pick<KubeletConfig, 'name'>, sub = ''): string => `/
 
 // --- registration -------------------------------------------------------------------------------------------------
 
+/**
+ * In a large cluster that takes shortcuts, a kubelet hears from its runtime before it registers. The new Node then has
+ * the status that would otherwise follow in a second write.
+ */
+export const registersOnce = ({ state, env }: Kubelet): boolean =>
+  state.config.manyNodes === true && env.heartbeats !== undefined;
+
 /** Source: pkg/kubelet/kubelet_node_status.go (registerWithAPIServer) */
 export function registerNode(k: Kubelet): void {
   const { node } = k.state;
@@ -54,7 +61,14 @@ export function registrationAnswered(k: Kubelet, what: string, answer: Answer): 
   is('NodeHasNoDiskPressure');
   is('NodeHasSufficientPID');
   nodeEvent(k, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
-  startLease(k);
+  const isComplete = what === 'create' && registersOnce(k);
+  startLease(k, isComplete);
+  if (isComplete) {
+    node.reportedAt = k.env.now;
+    node.everReady =
+      stored.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+    k.env.heartbeats?.skip(reportOf(k), false);
+  }
   after(k, 'node-report', REPORT_MS, true);
   sendNodeStatus(k);
   for (const worker of k.state.pods.values()) if (worker.isStatic) ensureMirror(k, worker);
@@ -148,10 +162,12 @@ export function nodeStatusAnswered(k: Kubelet, answer: Answer): void {
   }
 }
 
+const reportOf = ({ env }: Kubelet): string => `status/${env.host}`;
+
 /** The periodic report, so that the controllers know that the kubelet means what it said. */
 export function reportNode(k: Kubelet): void {
   after(k, 'node-report', REPORT_MS, true);
-  if (!k.env.heartbeats?.skip(`status/${k.env.host}`, !k.state.node.statusUnderWay)) sendNodeStatus(k);
+  if (!k.env.heartbeats?.skip(reportOf(k), !k.state.node.statusUnderWay)) sendNodeStatus(k);
 }
 
 function keepNode(k: Kubelet, node: Node): void {

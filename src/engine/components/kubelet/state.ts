@@ -34,6 +34,7 @@ export type KubeletConfig = Pick<
   | 'manifests'
   | 'kubeletVersion'
   | 'boots'
+  | 'manyNodes'
 > & {
   /** It has read its files, and is told when its static pods change. */
   readonly isAdministered?: true;
@@ -245,6 +246,8 @@ export interface NodeState {
   /** Attempts of the present renewal that got no answer. */
   leaseFailures: number;
   renewedAt: number;
+  /** The Lease's timer has been put off, and the renewals since `renewedAt` count as skipped. */
+  isAsleep?: boolean;
   /** When the status was last sent, and whether the present one differs from it. */
   reportedAt: number;
   statusUnderWay: boolean;
@@ -422,6 +425,7 @@ export function initialState(config: KubeletConfig): KubeletState {
       leaseUnderWay: false,
       leaseFailures: 0,
       renewedAt: 0,
+      isAsleep: false,
       reportedAt: 0,
       statusUnderWay: false,
       statusAgain: false,

@@ -4,11 +4,11 @@ import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
 import { administration } from '../../programs/laptop/administration.ts';
 import { claimAnswered } from './claims.ts';
-import { checkDisk } from './disk-pressure.ts';
+import { checkDisk, isDiskRoomy } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
 import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
-import type { Kubelet, Tag } from './kubelet.ts';
+import { after, type Kubelet, type Tag } from './kubelet.ts';
 import { leaseAnswered, renewLease } from './lease.ts';
 import { kubeletRequested, passDown, passUp } from './logs.ts';
 import {
@@ -16,6 +16,7 @@ import {
   nodeObserved,
   nodeStatusAnswered,
   registerNode,
+  registersOnce,
   registrationAnswered,
   reportNode,
   sendNodeStatus,
@@ -65,6 +66,8 @@ declare module '../../programs/laptop/administration.ts' {
   }
 }
 
+const RUNTIME_ANSWER_MS = 10;
+
 /**
  * The kubelet: registers its node, keeps its lease, and runs the pods that are bound to it through the container
  * runtime. Source: pkg/kubelet/kubelet.go
@@ -92,7 +95,8 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       state.lastCall = env.messageId;
       connectRuntime(k);
       k.out.push(...startInformers(state.client, env));
-      registerNode(k);
+      if (registersOnce(k)) after(k, 'register', RUNTIME_ANSWER_MS);
+      else registerNode(k);
       break;
     case 'timer':
       fire(k, body.key);
@@ -283,7 +287,7 @@ function fire(k: Kubelet, key: string): void {
       administration.syncStaticPods?.(k);
       break;
     case 'lease':
-      renewLease(k);
+      renewLease(k, isDiskRoomy(k));
       checkDisk(k);
       break;
     case 'register':

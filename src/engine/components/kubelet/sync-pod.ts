@@ -1,5 +1,5 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
-import { CREATE_MS, PAUSE_MS, START_MS } from '../cri/durations.ts';
+import { CNI_ADD_MS, CREATE_MS, PAUSE_MS, START_MS } from '../cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -146,7 +146,8 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
   const containers = containersForSandbox(k, worker);
   if (containers) request.containers = containers;
   update(k, worker, { task: containers ? { at: 'sandbox', pod: worker.pod } : { at: 'sandbox' } });
-  const workMs = containers && PAUSE_MS + containers.length * (CREATE_MS + START_MS);
+  const sandboxMs = PAUSE_MS + (config.hostNetwork ? 0 : CNI_ADD_MS);
+  const workMs = containers && sandboxMs + containers.length * (CREATE_MS + START_MS);
   callRuntime<RunPodSandbox>(k, request, { uid: worker.uid }, false, workMs);
 }
 

@@ -1,4 +1,5 @@
 import type { KubeletPod, KubeletView } from '../../../model/views/kubelet.ts';
+import { leaseAgeMs } from './lease.ts';
 import { type KubeletState, NO_SUM, type PodWorker } from './state.ts';
 
 /** More pods than a node takes by default. */
@@ -19,7 +20,7 @@ export function view(state: KubeletState, now: number): KubeletView {
     networkReady: node.networkReady,
     memoryPressure: node.memoryPressure,
     ...(node.diskPressureAt !== undefined && { diskPressure: true }),
-    leaseAgeMs: node.renewedAt === 0 ? null : now - node.renewedAt,
+    leaseAgeMs: node.renewedAt === 0 ? null : leaseAgeMs(node, now),
     pods: shown,
     podCount: pods.size,
     pulls: [...pulls.values()]

@@ -27,6 +27,8 @@ export function objectChanged(k: Kubelet, name: string): void {
   for (const uid of k.state.pods.keysBy('object', name)) {
     const worker = k.state.pods.get(uid);
     if (worker?.stage !== 'sync' || worker.syncedAt === 0) continue;
+    // A pod that waits for the object has no files yet. A busy cluster does not write them twice.
+    if (worker.sandbox === null && worker.task?.at === 'objects' && k.env.backlog?.isBusy) continue;
     const left = SYNC_FREQUENCY_MS - ((k.env.now - worker.syncedAt) % SYNC_FREQUENCY_MS);
     after(k, `volume/${uid}`, left);
   }

@@ -1,5 +1,6 @@
 import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
+import { type AddressBook, reserveAddress } from '../cri/addresses.ts';
 import type { CniAdd, CniDel, CniResult } from '../cri/cni.ts';
 import { PAUSE_MS } from '../cri/durations.ts';
 import type {
@@ -38,9 +39,7 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
   if (config.hostNetwork) return ready(state, sandbox, '', message.from, request, env);
   if (state.podSubnet === '')
     return [refuse(message.from, requestId, withoutNetwork(id, 'cni plugin not initialized'))];
-  state.sandboxes.set(id, sandbox);
   const asked = state.nextId++;
-  state.asked.set(String(asked), { for: 'sandbox', id, from: message.from, requestId, containers });
   const body: CniAdd = {
     type: 'cniAdd',
     requestId: asked,
@@ -50,6 +49,15 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
     pod: config.name,
     subnet: state.podSubnet,
   };
+  // The plugin is a program that containerd runs, so the one call for a whole pod needs no messages for it.
+  const book = containers && (env.machineAt?.(env.host)?.diskOf('cni') as AddressBook | undefined);
+  if (book?.boots === state.boots) {
+    const { ip, error = '' } = reserveAddress(book, body, env);
+    if (ip === undefined) return [refuse(message.from, requestId, withoutNetwork(id, error))];
+    return ready(state, sandbox, ip, message.from, request, env);
+  }
+  state.sandboxes.set(id, sandbox);
+  state.asked.set(String(asked), { for: 'sandbox', id, from: message.from, requestId });
   return [send(`cni@${env.host}`, body)];
 }
 

@@ -6,7 +6,7 @@ import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
 import type { Answer, Assumption } from '../../programs/shell/world.ts';
 import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
-import { measureLater } from './node-files.ts';
+import { freeDiskBytes, measureLater } from './node-files.ts';
 import { memoryOf, processesOf } from './processes.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
 import { type ScriptContext, worldOf } from './world.ts';
@@ -38,7 +38,11 @@ export function runScript(
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
   const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)]);
   for (const assumption of assumptions) noteAssumption(state, container.id, env.wallNow, assumption);
-  if (usedBytes(state.files) > usedBefore) effects.push(...measureLater(state, container));
+  if (usedBytes(state.files) > usedBefore) {
+    effects.push(...measureLater(state, container));
+    // The kubelet looks at the disk when its Lease is due, so it must not sleep now.
+    if (freeDiskBytes(state) < usedBytes(state.files)) env.heartbeats?.wake();
+  }
   return { ...result, effects };
 }
 

@@ -14,7 +14,6 @@ import type {
   ContainerStatus,
   CriRequest,
   PodSandboxConfig,
-  RunPodSandbox,
   RuntimeImage,
   WriteVolume,
 } from '../cri/messages.ts';
@@ -223,10 +222,7 @@ export interface ProbeFault {
 
 export type Asked =
   | { readonly for: 'installer'; readonly id: string; readonly from: Address; readonly requestId: number }
-  | ({ readonly for: 'sandbox'; readonly id: string; readonly from: Address } & Pick<
-      RunPodSandbox,
-      'requestId' | 'containers'
-    >)
+  | { readonly for: 'sandbox'; readonly id: string; readonly from: Address; readonly requestId: number }
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
 

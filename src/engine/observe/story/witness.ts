@@ -67,6 +67,7 @@ export class Witness {
         yield { ...onNode, ...this.started(to, body.containerId) };
         return;
       case 'runPodSandboxResponse':
+        if (body.ip) yield { ...onNode, by: `cni@${onNode.host}`, what: 'address-given', detail: body.ip };
         for (const { containerId } of body.started ?? [])
           yield { ...onNode, by: to, ...this.started(from, containerId) };
         return;

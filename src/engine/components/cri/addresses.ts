@@ -1,0 +1,54 @@
+/** The host-local plugin hands addresses out in ascending order. Source: containernetworking/plugins plugins/ipam/host-local */
+import { joined } from '../../api/share.ts';
+import { choose, isReserved } from '../../kernel/choices.ts';
+import type { Table } from '../../kernel/table.ts';
+import type { Env } from '../../kernel/types.ts';
+import type { CniAdd, CniResult } from './cni.ts';
+
+/** The address book of the host-local plugin: /run/cni-ipam-state, which a reboot empties. */
+export interface AddressBook {
+  readonly boots: number;
+  /** Address by sandbox. */
+  readonly addresses: Table<string>;
+  /** Number in the range that was given out last. */
+  lastReserved: number;
+}
+
+/** Reserves the next free address for a sandbox. */
+export function reserveAddress(
+  state: AddressBook,
+  { requestId, containerId, namespace, pod, subnet }: CniAdd,
+  env: Env,
+): CniResult {
+  const { base, size } = rangeOf(subnet);
+  const key = joined('podIP ', namespace, '/', pod);
+  const isFree = (ip: string): boolean => state.addresses.keysBy('ip', ip).size === 0;
+  const isUsable = (ip: string): boolean => {
+    const n = numberOf(ip) - base;
+    return n >= 2 && n < size - 1 && ip === numbered(base, n) && isFree(ip);
+  };
+  // The last number is the broadcast address.
+  for (let tried = 0, n = state.lastReserved; tried < size; tried++) {
+    n = n + 1 >= size - 1 ? 2 : n + 1;
+    const next = numbered(base, n);
+    if (!isFree(next) || isReserved(env, key, next)) continue;
+    const ip = choose(env, key, next, isUsable);
+    state.addresses.set(containerId, ip);
+    state.lastReserved = n;
+    return { type: 'cniResult', reply: true, requestId, ip, gateway: numbered(base, 1) };
+  }
+  const error = `plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${numbered(base, 1)}-${numbered(base, size - 2)}`;
+  return { type: 'cniResult', reply: true, requestId, error };
+}
+
+const numberOf = (ip: string): number => ip.split('.').reduce((value, part) => value * 256 + Number(part), 0);
+
+function rangeOf(subnet: string): { base: number; size: number } {
+  const [address = '', bits = '24'] = subnet.split('/');
+  return { base: numberOf(address), size: 2 ** (32 - Number(bits)) };
+}
+
+function numbered(base: number, n: number): string {
+  const value = base + n;
+  return `${value >>> 24}.${(value >>> 16) & 255}.${(value >>> 8) & 255}.${value & 255}`;
+}
