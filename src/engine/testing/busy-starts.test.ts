@@ -42,7 +42,9 @@ const SPECS: Record<string, object> = {
     containers: [{ ...NGINX, lifecycle: { postStart: { exec: { command: ['false'] } } } }],
     restartPolicy: 'Never',
   },
-  pulls: { containers: [NGINX, { name: 'd', image: 'redis:7' }, script('sleep 999', { name: 'e', imagePullPolicy: 'Always' })] },
+  pulls: {
+    containers: [NGINX, { name: 'd', image: 'redis:7' }, script('sleep 999', { name: 'e', imagePullPolicy: 'Always' })],
+  },
   token: { containers: [script('cd /var/run/secrets/kubernetes.io/serviceaccount; ls -1; sleep 999')] },
 };
 
@@ -101,8 +103,8 @@ describe('a pod that starts in a busy cluster', () => {
   });
 
   it('gets its own address and files', () => {
-    const logs = ['own-address', 'own-name', 'on-host', 'configured', 'token'].map(
-      (name) => fast.run(`kubectl logs ${name}`).text.trim(),
+    const logs = ['own-address', 'own-name', 'on-host', 'configured', 'token'].map((name) =>
+      fast.run(`kubectl logs ${name}`).text.split('\n').slice(1, -1).join('\n'),
     );
     expect(logs).toEqual(['same', 'own-name', 'set', 'one', 'ca.crt\nnamespace\ntoken']);
   });

@@ -20,7 +20,9 @@ export function reserveAddress(
   { requestId, containerId, namespace, pod, subnet }: CniAdd,
   env: Env,
 ): CniResult {
-  const { base, size } = rangeOf(subnet);
+  const slash = subnet.indexOf('/');
+  const base = numberOf(slash < 0 ? subnet : subnet.slice(0, slash));
+  const size = 2 ** (32 - (slash < 0 ? 24 : Number(subnet.slice(slash + 1))));
   const key = joined('podIP ', namespace, '/', pod);
   const isFree = (ip: string): boolean => state.addresses.keysBy('ip', ip).size === 0;
   const isUsable = (ip: string): boolean => {
@@ -41,11 +43,17 @@ export function reserveAddress(
   return { type: 'cniResult', reply: true, requestId, error };
 }
 
-const numberOf = (ip: string): number => ip.split('.').reduce((value, part) => value * 256 + Number(part), 0);
+const [DOT, ZERO] = [46, 48];
 
-function rangeOf(subnet: string): { base: number; size: number } {
-  const [address = '', bits = '24'] = subnet.split('/');
-  return { base: numberOf(address), size: 2 ** (32 - Number(bits)) };
+function numberOf(ip: string): number {
+  let value = 0;
+  let part = 0;
+  for (let i = 0; i < ip.length; i++) {
+    const code = ip.charCodeAt(i);
+    if (code === DOT) value = (value + part) * 256;
+    part = code === DOT ? 0 : part * 10 + code - ZERO;
+  }
+  return value + part;
 }
 
 function numbered(base: number, n: number): string {

@@ -1,5 +1,6 @@
 import type { Container, EnvVar, Pod, Service } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
+import { sharingEqual } from '../../api/share.ts';
 import type { EnvVariable } from '../cri/messages.ts';
 import type { Kubelet } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
@@ -183,11 +184,12 @@ function serviceEnvironment({ state }: Kubelet, pod: Pod): readonly EnvVariable[
       if (service !== api) list.push(...variablesOf(service));
     }
   }
-  variables = list;
+  variables = sharedList(key, list);
   state.serviceEnv.set(key, variables);
   return variables;
 }
 
+const sharedList = sharingEqual<readonly EnvVariable[]>();
 const variablesByService = new WeakMap<Service, EnvVariable[]>();
 
 /** All kubelets have the same Services, and so share their variables. */

@@ -364,7 +364,7 @@ export function objectNames({ spec, metadata }: Pod): readonly string[] {
       add('secrets', source.secret?.name);
     }
   }
-  for (const container of [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]) {
+  for (const container of spec.initContainers?.concat(spec.containers) ?? spec.containers) {
     for (const { configMapRef, secretRef } of container.envFrom ?? []) {
       add('configmaps', configMapRef?.name);
       add('secrets', secretRef?.name);

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type Answer, type Delta, EVENT_TAG, receive, startInformers } from '../../api/client/index.ts';
+import { type Answer, type Delta, EVENT_TAG, namespacedKey, receive, startInformers } from '../../api/client/index.ts';
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
 import { administration } from '../../programs/laptop/administration.ts';
 import { claimAnswered } from './claims.ts';
@@ -190,7 +190,7 @@ function observePod(k: Kubelet, type: Delta['type'], pod: Pod): void {
     updatePod(k, worker, pod);
   } else {
     // The same name again: what is left of the one before has to end.
-    for (const other of k.state.pods.by('key', `${pod.metadata.namespace}/${pod.metadata.name}`)) {
+    for (const other of k.state.pods.by('key', namespacedKey(pod.metadata.namespace, pod.metadata.name))) {
       if (!other.isStatic) deletePod(k, other);
     }
     addPod(k, pod, false);

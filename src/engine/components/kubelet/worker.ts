@@ -1,4 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { namespacedKey } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
 import { timeOf } from '../../api/time.ts';
 import { reserve } from './admission.ts';
@@ -28,7 +29,7 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
   const { sandbox, oldSandboxes, runs, before } = known ?? NOTHING_FOUND;
   const worker: PodWorker = {
     uid,
-    key: `${pod.metadata.namespace}/${pod.metadata.name}`,
+    key: namespacedKey(pod.metadata.namespace, pod.metadata.name),
     pod,
     objects: objectNames(pod),
     isStatic,

@@ -12,7 +12,7 @@ import type { Container, ContainerdState, Running } from './state.ts';
 interface KnownProgram {
   readonly config: ContainerConfig;
   /** The variables that the program has read. */
-  readonly variables: readonly string[];
+  readonly variables: readonly (readonly [name: string, value: string | undefined])[];
   readonly program: Behaviour;
 }
 
@@ -31,7 +31,7 @@ export function programOf(state: ContainerdState, container: Container): Behavio
       if (isStartedAlike(one, config) && isUndisturbed(state, container, one.program)) return one.program;
 
   let isGeneral = isUsualDisk;
-  const variables = new Set<string>();
+  const variables = new Map<string, string | undefined>();
   const files = filesOf(state, container, 0, (path) => {
     isGeneral &&= isFromImage(container, path);
   });
@@ -43,8 +43,8 @@ export function programOf(state: ContainerdState, container: Container): Behavio
       return launch.chance();
     },
     env: (name) => {
-      variables.add(name);
-      return launch.env(name);
+      variables.set(name, launch.env(name));
+      return variables.get(name);
     },
   });
   if (isGeneral && typeof program !== 'string' && isUndisturbed(state, container, program)) {
@@ -75,7 +75,7 @@ function isStartedAlike({ config: a, variables }: KnownProgram, b: ContainerConf
     deepEqual(a.security, b.security) &&
     a.mounts.length === b.mounts.length &&
     a.mounts.every((mount, i) => coversAlike(mount, b.mounts[i] as Mount)) &&
-    variables.every((name) => variableOf(a, name) === variableOf(b, name))
+    (a.envs === b.envs || variables.every(([name, value]) => variableOf(b, name) === value))
   );
 }
 

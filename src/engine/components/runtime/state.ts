@@ -1,3 +1,4 @@
+import { namespacedKey } from '../../api/client/informer.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiResponse, WatchClosed, WatchEvents } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
@@ -279,7 +280,7 @@ export type ContainerdBody =
 
 const newImages = defineTable<RuntimeImage>('containerd/images');
 const newSandboxes = defineTable<Sandbox>('containerd/sandboxes', {
-  pod: ({ config }) => `${config.namespace}/${config.name}`,
+  pod: ({ config }) => namespacedKey(config.namespace, config.name),
   ip: ({ ip, state }) => (state === 'READY' && ip !== '' ? ip : undefined),
   ready: ({ state }) => (state === 'READY' ? 'yes' : undefined),
   hostPort: ({ config, state }) =>

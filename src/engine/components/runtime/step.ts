@@ -189,7 +189,7 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
   const id = key.slice(slash + 1);
   switch (kind) {
     case 'pull':
-      return pullTimer(state, id);
+      return pullTimer(state, id, env);
     case 'measure':
       return measure(state, id);
     case 'exec':
