@@ -190,7 +190,7 @@ function observePod(k: Kubelet, type: Delta['type'], pod: Pod): void {
     updatePod(k, worker, pod);
   } else {
     // The same name again: what is left of the one before has to end.
-    for (const other of k.state.pods.by('key', namespacedKey(pod.metadata.namespace, pod.metadata.name))) {
+    for (const other of k.state.pods.by('key', namespacedKey(pod.metadata.namespace as string, pod.metadata.name))) {
       if (!other.isStatic) deletePod(k, other);
     }
     addPod(k, pod, false);

@@ -29,7 +29,7 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
   const { sandbox, oldSandboxes, runs, before } = known ?? NOTHING_FOUND;
   const worker: PodWorker = {
     uid,
-    key: namespacedKey(pod.metadata.namespace, pod.metadata.name),
+    key: namespacedKey(pod.metadata.namespace as string, pod.metadata.name),
     pod,
     objects: objectNames(pod),
     isStatic,
