@@ -113,3 +113,23 @@ it('lists anew from etcd when the server does not know so new a version', () => 
   expect(wait).toMatchObject({ effect: 'timer', afterMs: 0 });
   expect(listed(take({ type: 'timer', key: 'informer/pods' })).query?.resourceVersion).toBe('');
 });
+
+it('counts a repeated Event up, folds the tenth different message, and sends 25 at most', () => {
+  const client = newClient(SERVER, 'u', 'c');
+  const recorder = newRecorder('kubelet');
+  const record = (name: string, text: string) => {
+    const about = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name };
+    const [effect] = recordEvent(recorder, client, env, about, 'Normal', 'Pulled', text);
+    return (effect as { body: ApiRequest } | undefined)?.body;
+  };
+  const [first, , , again] = ['a', 'b', 'c', 'a'].map((text) => record('p', text));
+  const name = (first?.body as KubernetesObject | undefined)?.metadata.name;
+  expect(again).toMatchObject({ method: 'PATCH', path: `${first?.path}/${name}`, body: { count: 2 } });
+  const many = Array.from({ length: 30 }, (_, i) => record('q', `text ${i}`));
+  const methods = many.flatMap((request) => request?.method ?? []);
+  expect(methods).toEqual([...Array(10).fill('POST'), ...Array(15).fill('PATCH')]);
+  expect(many.slice(8, 10).map((request) => request?.body)).toMatchObject([
+    { message: 'text 8' },
+    { message: '(combined from similar events): text 9' },
+  ]);
+});

@@ -201,12 +201,21 @@ const tokensAt = ({ tokens, at }: History, now: number): number =>
 function withMessage(all: readonly Similar[], reason: string, message: string, now: number) {
   const last = all.find((one) => one.reason === reason);
   const before = last === undefined || now - last.lastAt > SIMILAR_MS ? [] : last.messages;
-  const messages = before.includes(message) ? before : before.concat(message);
-  const isFolded = messages.length >= MAX_SIMILAR;
-  const similar = replaced(all, last, { reason, messages: isFolded ? messages.slice(1) : messages, lastAt: now });
-  return { similar, isFolded };
+  const isNew = !before.includes(message);
+  const isFolded = isNew && before.length + 1 >= MAX_SIMILAR;
+  const messages = isNew ? appended(before, message, isFolded ? 0 : -1) : before;
+  return { similar: replaced(all, last, { reason, messages, lastAt: now }), isFolded };
 }
 
-/** The list with the new item last. `concat` makes an array of the exact size, where a spread reserves room for 16 more. */
+/** The list with the new item last. */
 const replaced = <T>(list: readonly T[], old: T | undefined, item: T): T[] =>
-  (old === undefined ? list : list.filter((one) => one !== old)).concat([item]);
+  appended(list, item, old === undefined ? -1 : list.indexOf(old));
+
+/** A copy without the item at `gone` and with a new last one. It has the exact size, whereas a spread reserves 16 more. */
+function appended<T>(list: readonly T[], item: T, gone: number): T[] {
+  const copy = new Array<T>(gone < 0 ? list.length + 1 : list.length);
+  let at = 0;
+  for (let i = 0; i < list.length; i++) if (i !== gone) copy[at++] = list[i] as T;
+  copy[at] = item;
+  return copy;
+}

@@ -15,36 +15,32 @@ export type Tag =
   | { readonly c: string; readonly key: string; readonly i: number }
   | { readonly c: string; readonly own: Progress };
 
-/** What one controller gets to work with, for one key or change. */
+/** What controllers get to work with during one message. `for` points it at one of them, for one key or change. */
 export class Context implements ControllerContext {
   readonly now: number;
   readonly wallNow: number;
   private readonly state: ControllerManager;
-  private readonly controller: Controller;
-  private readonly own: ControllerState;
   private readonly env: Env;
   private readonly effects: Effect[];
   private readonly withWork: Controller[];
-  private readonly cause: Queued;
+  private controller!: Controller;
+  private own!: ControllerState;
+  private cause!: Queued;
 
-  constructor(
-    state: ControllerManager,
-    controller: Controller,
-    own: ControllerState,
-    env: Env,
-    effects: Effect[],
-    withWork: Controller[],
-    cause: Queued = { cause: env.messageId, periodic: env.periodic },
-  ) {
+  constructor(state: ControllerManager, env: Env, effects: Effect[], withWork: Controller[]) {
     this.now = env.now;
     this.wallNow = env.wallNow;
     this.state = state;
-    this.controller = controller;
-    this.own = own;
     this.env = env;
     this.effects = effects;
     this.withWork = withWork;
+  }
+
+  for(controller: Controller, own: ControllerState, cause: Queued): this {
+    this.controller = controller;
+    this.own = own;
     this.cause = cause;
+    return this;
   }
 
   store<T extends KubernetesObject>(informer: InformerName): Table<T> {

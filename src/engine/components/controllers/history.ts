@@ -42,8 +42,14 @@ export function historyOf(set: Versioned, revisions: readonly ControllerRevision
   return { current, old, revision: highest + 1 };
 }
 
-export function isOf(set: Versioned, revision: ControllerRevision): boolean {
-  return deepEqual(templateIn(revision), set.spec.template);
+/** The template that each revision was last found to hold: every sync asks again. */
+const heldTemplates = new WeakMap<ControllerRevision, PodTemplateSpec>();
+
+export function isOf({ spec: { template } }: Versioned, revision: ControllerRevision): boolean {
+  if (heldTemplates.get(revision) === template) return true;
+  if (!deepEqual(templateIn(revision), template)) return false;
+  heldTemplates.set(revision, template);
+  return true;
 }
 
 /** The template that a revision keeps. */

@@ -78,6 +78,8 @@ class Turn {
   private readonly registry: ControllerRegistry;
   private readonly state: ControllerManager;
   private readonly env: Env;
+  private readonly cause: Queued;
+  private shared: Context | undefined;
   private waking: Set<Controller> | undefined;
   /** Those that may have got a key or a free worker. All others have taken what they could in an earlier turn. */
   private readonly withWork: Controller[] = [];
@@ -87,6 +89,7 @@ class Turn {
     this.state = state;
     this.env = env;
     this.effects = effects;
+    this.cause = { cause: env.messageId, periodic: env.periodic };
   }
 
   fire(key: string, message: Message): void {
@@ -134,7 +137,7 @@ class Turn {
     }
   }
 
-  observe(delta: Delta, cause: Queued = { cause: this.env.messageId, periodic: this.env.periodic }): void {
+  observe(delta: Delta, cause = this.cause): void {
     if (delta.informer === 'customresourcedefinitions')
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
     // Who watches definitions watches their objects too.
@@ -256,8 +259,9 @@ class Turn {
     done(own.queue, key);
   }
 
-  private context(controller: Controller, own: ControllerState, cause?: Queued): Context {
-    return new Context(this.state, controller, own, this.env, this.effects, this.withWork, cause);
+  private context(controller: Controller, own: ControllerState, cause = this.cause): Context {
+    this.shared ??= new Context(this.state, this.env, this.effects, this.withWork);
+    return this.shared.for(controller, own, cause);
   }
 }
 

@@ -46,7 +46,7 @@ export class SchedulerCache {
   nodes: (Node | undefined)[] = [];
   /** Changes whenever labels, taints or `unschedulable` of the node in this slot do. */
   generation = new Int32Array(FIRST_CAPACITY);
-  /** Changes whenever the resources of the node in this slot do, or what is requested of them. */
+  /** Changes with `generation`, and whenever the node's resources do, or what is requested of them. */
   usageGeneration = new Int32Array(FIRST_CAPACITY);
   allocatableCpu = new Float64Array(FIRST_CAPACITY);
   allocatableMemory = new Float64Array(FIRST_CAPACITY);
@@ -72,6 +72,7 @@ export class SchedulerCache {
   readonly groups: LabelGroups;
   private readonly order = new NodeOrder();
   private readonly slotByName = new Map<string, number>();
+  private readonly names: string[] = [];
   private readonly freeSlots: number[] = [];
   private readonly pods = new Map<string, PlacedPod>();
   private readonly podsByNode = new Map<string, Set<PlacedPod>>();
@@ -101,7 +102,7 @@ export class SchedulerCache {
   }
 
   nameOf(slot: number): string {
-    return this.nodes[slot]!.metadata.name;
+    return this.names[slot]!;
   }
 
   /** Slots in the order in which nodes are examined. */
@@ -207,6 +208,7 @@ export class SchedulerCache {
     const slot = this.freeSlots.pop() ?? this.slotEnd++;
     if (slot >= this.capacity) this.grow(this.capacity * 2);
     this.slotByName.set(name, slot);
+    this.names[slot] = name;
     this.nodes[slot] = node;
     this.generation[slot] = ++this.generations;
     this.setAllocatable(slot, node);
@@ -226,6 +228,7 @@ export class SchedulerCache {
     const taintsKept = sameTaints(old.spec.taints, node.spec.taints);
     if (labelsKept && taintsKept && old.spec.unschedulable === node.spec.unschedulable) return;
     this.generation[slot] = ++this.generations;
+    this.usageGeneration[slot] = this.generations;
     if (!taintsKept) this.taintVersion++;
     if (labelsKept) return;
     this.labelVersion++;

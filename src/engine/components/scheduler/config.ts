@@ -129,7 +129,7 @@ function makeProfile(profile: ProfileConfiguration, percentage: number): Profile
     scores: scores.map(({ plugin, weight }) => ({
       plugin,
       weight,
-      usage: plugin.scoresUsage && new UsageScores(plugin),
+      usage: plugin.readsOnlyUsage && new UsageScores(plugin),
     })),
     hasGates: merged(enabled, plugins.preEnqueue).some(({ name }) => name === 'SchedulingGates'),
     preempts: merged(enabled, plugins.postFilter).some(({ name }) => name === 'DefaultPreemption'),

@@ -82,6 +82,10 @@ export class SchedulerCore {
       gateOf: (pod) => (this.profileFor(pod)?.hasGates ? gateMessage(pod) : undefined),
       hint: (plugin, event, pod) =>
         this.profileFor(pod)?.byName.get(plugin)?.hint?.(event, pod, this.cache.shapes.of(pod), this.cache) ?? true,
+      hintKeyOf: (pod) => {
+        const { hasClaims, signature, placement } = this.cache.shapes.of(pod);
+        return hasClaims ? undefined : `${pod.spec.schedulerName} ${signature} ${placement.affinityKey}`;
+      },
     });
   }
 

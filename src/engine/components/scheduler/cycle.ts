@@ -173,13 +173,20 @@ function findFeasible(
   const wanted = scores.length === 0 ? 1 : numFeasibleNodesToFind(total, percentageOfNodesToScore);
   if (foundSlots.length < total) foundSlots = new Int32Array(cache.capacity);
   const slots = foundSlots;
+  const { usageGeneration } = cache;
+  const passedAt = verdicts.passedAt(cache, shape.requestsKey);
+  const others = filters.filter(({ readsOnlyUsage }) => !readsOnlyUsage);
   let count = 0;
   let position = total > 0 ? startIndex % total : 0;
   for (let i = 0; i < total && count < wanted; i++) {
     const slot = order[position]!;
     if (++position === total) position = 0;
-    const status = held?.get(slot) ?? refusalOf(cycle, filters, verdicts, slot);
+    // A node that has not changed since it passed has to be shown only to the filters whose verdicts are not kept.
+    const isUnchanged = passedAt[slot] === usageGeneration[slot];
+    const status =
+      held?.get(slot) ?? (isUnchanged ? firstRefusal(cycle, others, slot) : refusalOf(cycle, filters, verdicts, slot));
     if (status === undefined) {
+      passedAt[slot] = usageGeneration[slot]!;
       slots[count++] = slot;
     } else {
       refusedSlots.push(slot);
@@ -196,7 +203,11 @@ function refusalOf(
   verdicts: NodeVerdicts,
   slot: number,
 ): FilterStatus | undefined {
-  let status = verdicts.at(cycle.cache, slot);
+  return verdicts.at(cycle.cache, slot) ?? firstRefusal(cycle, filters, slot);
+}
+
+function firstRefusal(cycle: Cycle, filters: readonly Plugin[], slot: number): FilterStatus | undefined {
+  let status: FilterStatus | undefined;
   for (let i = 0; status === undefined && i < filters.length; i++) {
     const plugin = filters[i]!;
     status = plugin.filter

@@ -17,9 +17,7 @@ export type ClusterEvent =
   | { readonly type: 'nodeDeleted'; readonly node: Node }
   | { readonly type: 'claimChanged'; readonly claim: string }
   /** A volume or a class. */
-  | { readonly type: 'storageChanged' }
-  /** The pod has waited too long: try again whatever refused it. */
-  | { readonly type: 'unschedulableTimeout' };
+  | { readonly type: 'storageChanged' };
 
 export interface NodeChanges {
   readonly labels: boolean;

@@ -47,8 +47,8 @@ export interface Plugin {
   preScore?(cycle: Cycle, feasible: Feasible): boolean;
   /** A raw score that depends on nothing but the Node object; kept like `check`. */
   weigh?(placement: Placement, node: Node): number;
-  /** Its score depends only on the pod's requests and on the resources of that one node, and is not normalised. */
-  readonly scoresUsage?: true;
+  /** Its filter and its score depend only on the pod's requests and on that one node's resources. Both are kept. */
+  readonly readsOnlyUsage?: true;
   /** Whether all nodes would get the same score, which then decides nothing. */
   isEqual?(cycle: Cycle): boolean;
   score?(cycle: Cycle, feasible: Feasible, out: Float64Array): void;

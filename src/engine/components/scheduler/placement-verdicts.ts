@@ -14,6 +14,8 @@ export class NodeVerdicts {
   readonly weights = new Map<string, number[]>();
   /** The plugins that have given some node a score. */
   readonly weighing = new Set<Plugin>();
+  private passed = new Int32Array(0);
+  private requestsKey = '';
   private readonly generations: number[] = [];
   private placement: Placement;
   /** The slots that have a verdict. */
@@ -34,10 +36,21 @@ export class NodeVerdicts {
     return this.statuses[slot];
   }
 
+  /** For each slot, its `usageGeneration` when it last passed all filters for a pod with these requests. */
+  passedAt({ capacity }: SchedulerCache, requestsKey: string): Int32Array {
+    if (this.passed.length !== capacity) this.passed = new Int32Array(capacity);
+    else if (this.requestsKey !== requestsKey) this.passed.fill(0);
+    this.requestsKey = requestsKey;
+    return this.passed;
+  }
+
   /** Forgets all verdicts, and is about another placement from now on. */
   reset(placement: Placement): void {
     this.placement = placement;
-    for (const slot of this.judged.splice(0)) this.generations[slot] = -1;
+    for (const slot of this.judged.splice(0)) {
+      this.generations[slot] = -1;
+      this.passed[slot] = 0;
+    }
   }
 
   private judge(cache: SchedulerCache, slot: number): void {

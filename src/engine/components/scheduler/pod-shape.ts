@@ -53,6 +53,8 @@ export interface WeightedTerm {
 
 /** Everything about a pod that decides where it may go, except its name: replicas share one shape. */
 export interface PodShape {
+  /** Shapes with the same signature differ at most in their node affinity. */
+  readonly signature: string;
   readonly namespace: string;
   readonly labels: Labels;
   /** The namespace and the labels. */
@@ -95,7 +97,7 @@ export class PodShapes {
     let shape = this.bySignature.get(signature);
     if (shape === undefined) {
       if (this.bySignature.size >= SHAPES_MAX) this.bySignature.delete(this.bySignature.keys().next().value!);
-      shape = makeShape(pod, labelsKey);
+      shape = makeShape(pod, signature, labelsKey);
       this.bySignature.set(signature, shape);
     }
     return shape;
@@ -187,7 +189,7 @@ function keyOfRecord(record: Readonly<Record<string, string>> | undefined): stri
   return text;
 }
 
-function makeShape(pod: Pod, labelsKey: string): PodShape {
+function makeShape(pod: Pod, signature: string, labelsKey: string): PodShape {
   const { spec } = pod;
   const namespace = pod.metadata.namespace ?? '';
   const labels = pod.metadata.labels ?? {};
@@ -198,6 +200,7 @@ function makeShape(pod: Pod, labelsKey: string): PodShape {
   const requests = podRequests(spec);
   const termsOf = (terms: readonly PodAffinityTerm[] | undefined) => (terms ?? []).map((t) => termOf(t, namespace));
   return {
+    signature,
     namespace,
     labels,
     labelsKey,

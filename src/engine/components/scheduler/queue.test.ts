@@ -125,3 +125,25 @@ test('a queue loaded from its dump goes on as the original', () => {
   for (const each of [queue, copy]) each.move(nodeAdded, 5000, 0);
   expect(order(copy)).toEqual(order(queue));
 });
+
+test('an event is held against one of the replicas that were refused alike, and moves them all in order', () => {
+  const asked: string[] = [];
+  const queue = new SchedulingQueue({
+    initialBackoffMs: 1000,
+    maxBackoffMs: 10_000,
+    gateOf: () => undefined,
+    hintKeyOf: ({ metadata }) => metadata.name.slice(0, 1),
+    hint(plugin, _event, { metadata }) {
+      asked.push(metadata.name);
+      return plugin === 'NodeResourcesFit' && !metadata.name.startsWith('c');
+    },
+  });
+  for (const name of ['a1', 'b1', 'c1', 'a2', 'c2', 'b2', 'a3']) {
+    queue.add(podNamed(name), 0, 1);
+    queue.addUnschedulable(queue.pop()!, [name === 'a3' ? 'NodeAffinity' : 'NodeResourcesFit'], 0);
+  }
+  queue.move(nodeAdded, 5000, 2);
+  expect(asked).toEqual(['a1', 'b1', 'c1', 'a3']);
+  expect(order(queue)).toEqual(['a1', 'b1', 'a2', 'b2']);
+  expect(queue.counts().unschedulable).toBe(3);
+});

@@ -35,6 +35,8 @@ export interface QueueOptions {
   readonly gateOf: (pod: Pod) => string | undefined;
   /** Whether the event may help the pod, by the hint of one plugin that refused it. */
   readonly hint: (plugin: string, event: ClusterEvent, pod: Pod) => boolean;
+  /** The same text for pods that get the same hints, such as replicas. Without it, every pod is asked about. */
+  readonly hintKeyOf?: (pod: Pod) => string | undefined;
 }
 
 const WINDOW_MS = 1000;
@@ -69,8 +71,10 @@ export class SchedulingQueue {
   private readonly active = new PriorityHeap<QueuedPod>(isBefore);
   private readonly backoff = new PriorityHeap<QueuedPod>((a, b) => this.endsEarlier(a, b));
   private readonly errorBackoff = new PriorityHeap<QueuedPod>((a, b) => this.endsEarlier(a, b));
-  /** Keys of unschedulable pods by plugin that refused them; '' for all of them. */
-  private readonly waiting = new Map<string, Set<string>>();
+  /** The group of each unschedulable pod. An event helps all pods of a group, or none. */
+  private readonly unschedulable = new Map<string, string>();
+  /** Their keys, by a plugin that refused them and by group. */
+  private readonly waiting = new Map<string, Map<string, Set<string>>>();
   private nextOrder = 1;
 
   constructor(options: QueueOptions) {
@@ -87,7 +91,7 @@ export class SchedulingQueue {
 
   /** How many wait at each place; gated pods are among the unschedulable ones. */
   counts(): Record<Place, number> {
-    const unschedulable = this.waiting.get('')?.size ?? 0;
+    const unschedulable = this.unschedulable.size;
     const backoff = this.backoff.size;
     const errorBackoff = this.errorBackoff.size;
     return { active: this.active.size, backoff, errorBackoff, unschedulable };
@@ -102,7 +106,7 @@ export class SchedulingQueue {
   listed(place: Place, limit: number): QueuedPod[] {
     if (place !== 'unschedulable') return this.heapOf(place).first(limit);
     const found: QueuedPod[] = [];
-    for (const key of this.waiting.get('') ?? []) {
+    for (const key of this.unschedulable.keys()) {
       if (found.length === limit) break;
       found.push(this.items.get(key)!);
     }
@@ -146,7 +150,7 @@ export class SchedulingQueue {
       return;
     }
     this.put(changed);
-    this.requeueIfHelped(changed, { type: 'selfUpdated', old, pod }, now, cause);
+    if (this.isHelped(changed, { type: 'selfUpdated', old, pod })) this.requeue(changed, now, cause);
   }
 
   delete(key: string): void {
@@ -194,13 +198,16 @@ export class SchedulingQueue {
 
   /** Something happened in the cluster: moves the pods that it may help. */
   move(event: ClusterEvent, now: number, cause: number): void {
-    if (!this.waiting.get('')?.size) return;
-    const keys = new Set<string>();
-    for (const plugin of PLUGINS_BY_EVENT[event.type] ?? this.waiting.keys()) {
-      if (plugin !== '') for (const key of this.waiting.get(plugin) ?? []) keys.add(key);
+    if (this.unschedulable.size === 0) return;
+    const groups = new Map<string, Set<string>>();
+    for (const plugin of PLUGINS_BY_EVENT[event.type] ?? this.waiting.keys())
+      for (const [group, keys] of this.waiting.get(plugin) ?? []) groups.set(group, keys);
+    const helped: QueuedPod[] = [];
+    for (const keys of groups.values()) {
+      const [first] = keys;
+      if (this.isHelped(this.items.get(first!)!, event)) for (const key of keys) helped.push(this.items.get(key)!);
     }
-    const candidates = [...keys].map((key) => this.items.get(key)!).sort((a, b) => a.order - b.order);
-    for (const item of candidates) this.requeueIfHelped(item, event, now, cause);
+    for (const item of helped.sort((a, b) => a.order - b.order)) this.requeue(item, now, cause);
   }
 
   /** Lets pods go whose back-off is over; due at every whole second. */
@@ -214,9 +221,9 @@ export class SchedulingQueue {
 
   /** Lets pods go that have waited for more than five minutes; due every 30 s. */
   flushLeftover(now: number, cause: number): void {
-    const leftover = [...(this.waiting.get('') ?? [])].map((key) => this.items.get(key)!);
+    const leftover = [...this.unschedulable.keys()].map((key) => this.items.get(key)!);
     for (const item of leftover.sort((a, b) => a.order - b.order)) {
-      if (now - item.timestamp > LEFTOVER_MS) this.requeueIfHelped(item, { type: 'unschedulableTimeout' }, now, cause);
+      if (now - item.timestamp > LEFTOVER_MS) this.requeue(item, now, cause);
     }
   }
 
@@ -249,11 +256,12 @@ export class SchedulingQueue {
     return first === second ? isBefore(a, b) : first < second;
   }
 
-  private requeueIfHelped(item: QueuedPod, event: ClusterEvent, now: number, cause: number): void {
-    const { hint } = this.options;
-    const isHelped =
-      event.type === 'unschedulableTimeout' || item.refusedBy.some((plugin) => hint(plugin, event, item.pod));
-    if (!isHelped || item.gate !== undefined) return;
+  private isHelped({ refusedBy, pod }: QueuedPod, event: ClusterEvent): boolean {
+    return refusedBy.some((plugin) => this.options.hint(plugin, event, pod));
+  }
+
+  private requeue(item: QueuedPod, now: number, cause: number): void {
+    if (item.gate !== undefined) return;
     const back = { ...item, cause };
     if (this.isBackingOff(back, now)) this.put({ ...back, place: 'backoff' });
     else this.activate(back);
@@ -271,8 +279,9 @@ export class SchedulingQueue {
     if (old !== undefined) this.leave(old);
     this.items.set(item.key, item);
     if (item.place === 'unschedulable') {
-      this.wait('', item.key);
-      for (const plugin of item.refusedBy) this.wait(plugin, item.key);
+      const group = `${this.options.hintKeyOf?.(item.pod) ?? item.key} ${item.refusedBy}`;
+      this.unschedulable.set(item.key, group);
+      for (const plugin of item.refusedBy) this.wait(plugin, group, item.key);
     } else {
       this.heapOf(item.place).push(item.key, item);
     }
@@ -283,14 +292,18 @@ export class SchedulingQueue {
       this.heapOf(item.place).delete(item.key);
       return;
     }
-    this.waiting.get('')?.delete(item.key);
-    for (const plugin of item.refusedBy) this.waiting.get(plugin)?.delete(item.key);
+    const group = this.unschedulable.get(item.key)!;
+    this.unschedulable.delete(item.key);
+    for (const plugin of item.refusedBy) {
+      const groups = this.waiting.get(plugin)!;
+      const keys = groups.get(group);
+      if (keys?.delete(item.key) && keys.size === 0) groups.delete(group);
+    }
   }
 
-  private wait(plugin: string, key: string): void {
-    const keys = this.waiting.get(plugin);
-    if (keys) keys.add(key);
-    else this.waiting.set(plugin, new Set([key]));
+  private wait(plugin: string, group: string, key: string): void {
+    const groups = this.waiting.get(plugin) ?? new Map<string, Set<string>>();
+    this.waiting.set(plugin, groups.set(group, (groups.get(group) ?? new Set<string>()).add(key)));
   }
 
   private heapOf(place: Exclude<Place, 'unschedulable'>): PriorityHeap<QueuedPod> {

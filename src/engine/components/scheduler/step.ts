@@ -34,6 +34,7 @@ const FLUSH_MS = 1000;
 const LEFTOVER_MS = 30_000;
 /** In a larger cluster, tables of all scores are made only as fast as somebody could look at them. */
 const DETAILED_NODES_MAX = 200;
+const BUSY_DETAILED_NODES_MAX = 50;
 
 /**
  * kube-scheduler: takes one waiting pod at a time, looks for the best node, counts the pod there at once and tells the
@@ -129,7 +130,8 @@ function runCycle(turn: Turn): void {
     record(turn, failed(pod, `skip schedule deleting pod: ${key}`), item.cause);
     return;
   }
-  const isDetailed = cache.nodeCount <= DETAILED_NODES_MAX || tryAccept(head.tableLimiter, env.now);
+  const isSmall = cache.nodeCount <= (env.backlog?.isBusy ? BUSY_DETAILED_NODES_MAX : DETAILED_NODES_MAX);
+  const isDetailed = isSmall || tryAccept(head.tableLimiter, env.now);
   const attempt = schedule(
     cache,
     profile,

@@ -9,7 +9,7 @@ interface Column {
 const COLUMNS_MAX = 64;
 
 /**
- * The scores of a plugin with `scoresUsage`, for the requests that were seen lately. From one replica to the next only
+ * The scores of a plugin with `readsOnlyUsage`, for the requests that were seen lately. From one replica to the next only
  * one node has changed, so only that one is scored again. A cache, never part of the state.
  */
 export class UsageScores {

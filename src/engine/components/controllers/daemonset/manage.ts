@@ -31,7 +31,8 @@ export function planManage(
   let againAt: number | undefined;
   for (const row of state.spots.keysBy('work', key)) {
     if (create.length >= BURST && remove.length >= BURST) break;
-    const { node: name } = state.spots.get(row) as Spot;
+    const { node: name, shouldRun, scheduled } = state.spots.get(row) as Spot;
+    if (create.length >= BURST && shouldRun && !scheduled) continue;
     const work = workOn(set, nodes.get(name), podsAt(state, set, name, context), hash, context.wallNow);
     if (work.create && create.length < BURST) create.push(name);
     if (remove.length >= BURST) continue;

@@ -15,6 +15,7 @@ import {
 } from './budget.ts';
 
 const STALE = 'stale/';
+const MANY_PODS = 200;
 
 /**
  * Says in every PodDisruptionBudget how many of its pods may go. Keys are budgets, and `stale/<pod>` for pods whose
@@ -49,7 +50,7 @@ function observePod(delta: Delta, context: ControllerContext): void {
     const selector = selectorOf(budget.spec.selector);
     const isSelected = matches(selector, pod.metadata.labels);
     if (isSelected) found.push(budget);
-    if (isSelected || (old !== undefined && matches(selector, old.metadata.labels))) context.enqueue(objectKey(budget));
+    if (isSelected || (old !== undefined && matches(selector, old.metadata.labels))) enqueue(budget, context);
   }
   if (found.length > 1 && delta.type === 'add') {
     const { name, namespace } = pod.metadata;
@@ -57,6 +58,13 @@ function observePod(delta: Delta, context: ControllerContext): void {
     const message = `Pod "${namespace}"/"${name}" matches multiple PodDisruptionBudgets.  Chose "${chosen}" arbitrarily.`;
     context.event(pod, 'Warning', 'MultiplePodDisruptionBudgets', message);
   }
+}
+
+/** A sync looks at every pod. A cluster that takes shortcuts does that once a second for a budget with many. */
+function enqueue(budget: PodDisruptionBudget, context: ControllerContext): void {
+  const key = objectKey(budget);
+  if (context.heartbeats === undefined || (budget.status?.expectedPods ?? 0) <= MANY_PODS) context.enqueue(key);
+  else context.enqueueAfter(key, 1000 - (context.now % 1000));
 }
 
 function looksSame(old: Pod, pod: Pod): boolean {

@@ -54,22 +54,25 @@ export const endpointSliceController: Controller<EndpointSliceState> = {
     return { calls, progress: 'written', ...later };
   },
   resume(state, key, _progress, answers, context) {
-    state.writing.delete(key);
+    const mayHaveStray = state.writing.delete(key) === 'appeared' || context.heartbeats === undefined;
     let failed: Answer | undefined;
     for (const answer of answers) {
       if (answer.status === 404 || isSuccess(answer)) takeWritten(state, key, answer);
       else failed = answer;
     }
-    if (isLarge(state, key) && hasStraySlice(state, key)) state.full.set(key, true);
+    if (mayHaveStray && isLarge(state, key, context) && hasStraySlice(state, key)) state.full.set(key, true);
     if (failed === undefined) return state.full.has(key) ? { retry: 'a slice changed meanwhile' } : DONE;
     return afterFailure(state, key, failed, context);
   },
   view: (state) => ({ services: state.services.size, slices: state.slices.size, endpoints: state.members.size }),
 };
 
-/** Comparing such a Service from the ground up for each new slice would take quadratic time. */
-const isLarge = (state: EndpointSliceState, service: string): boolean =>
-  state.slices.keysBy('service', service).size > FEW_SLICES;
+/**
+ * Comparing such a Service from the ground up for each new slice would take quadratic time. A cluster that takes
+ * shortcuts does so only for the first slice.
+ */
+const isLarge = (state: EndpointSliceState, service: string, { heartbeats }: ControllerContext): boolean =>
+  state.slices.keysBy('service', service).size > (heartbeats ? 1 : FEW_SLICES);
 
 /** Whether a slice has appeared during its writes that none of their answers accounts for. */
 function hasStraySlice({ slices, members }: EndpointSliceState, service: string): boolean {
@@ -222,7 +225,10 @@ function observeSlice(state: EndpointSliceState, delta: Delta, context: Controll
   }
   // While our own writes are under way this is one of them, or else their answer will show that it is not; but a new
   // one may come from an earlier write whose answer got lost.
-  if (state.writing.has(service) && (known !== undefined || isLarge(state, service))) return;
+  if (state.writing.has(service) && (known !== undefined || isLarge(state, service, context))) {
+    if (known === undefined) state.writing.set(service, 'appeared');
+    return;
+  }
   state.full.set(service, true);
   context.enqueue(service);
 }

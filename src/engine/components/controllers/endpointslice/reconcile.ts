@@ -8,6 +8,7 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { controllerReference } from '../../../../model/api/object.ts';
 import { hasNamedTarget, isListed, portsOf } from '../../../../model/api/service-pods.ts';
+import { namespacedKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { type AddressType, endpointOf, endpointsEqual, groupOf, readyCondition } from './endpoint.ts';
@@ -79,8 +80,7 @@ export function reconcile(state: EndpointSliceState, key: string, service: Servi
   const families = (service.spec.ipFamilies ?? ['IPv4']) as AddressType[];
   const portsFor = portResolver(service);
   for (const id of [...state.dirty.keysBy('service', key)]) {
-    const { pod } = state.dirty.get(id) as { pod: string };
-    state.dirty.delete(id);
+    const { pod } = state.dirty.delete(id) as { pod: string };
     for (const family of families) lookAt(round, pod, family, service, portsFor, stores, fresh);
   }
   const labels = labelsOf(service);
@@ -342,7 +342,7 @@ export function adoptEndpoints(
   endpoints: readonly Endpoint[] | undefined | null,
 ): void {
   for (const { targetRef } of endpoints ?? []) {
-    const pod = `${targetRef?.namespace}/${targetRef?.name}`;
+    const pod = namespacedKey(String(targetRef?.namespace), String(targetRef?.name));
     const id = `${service} ${pod} ${family}`;
     const member = state.members.get(id);
     if (member?.slice !== key) state.members.set(id, { service, pod, trigger: member?.trigger ?? '', slice: key });

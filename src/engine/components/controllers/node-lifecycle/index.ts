@@ -165,7 +165,10 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
     else fallSilent(state, name, context);
   }
   for (const name of overdue(state.starting, context.wallNow - startupGraceMs, false)) fallSilent(state, name, context);
-  for (const name of state.nodes.keysBy('unsettled', 'yes')) context.enqueue(`settle/${name}`);
+  for (const name of state.nodes.keysBy('unsettled', 'yes')) {
+    // Nothing is left to do for a node that waits for its taint, and thousands do while a large cluster boots.
+    if (heartbeats === undefined || !state.waiting.has(name)) context.enqueue(`settle/${name}`);
+  }
   const before = new Map(state.zones.entries());
   const disruption = updateZones(state, now);
   logZones(before, state, disruption, context);

@@ -50,7 +50,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs = {}): Plugin {
 
   return {
     name: NAME,
-    scoresUsage: true,
+    readsOnlyUsage: true,
     filter({ cache, shape }, slot) {
       const { actual, isZero } = shape.requests;
       const hasRoom =
