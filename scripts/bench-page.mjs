@@ -96,7 +96,7 @@ async function taskOfManyPods(page) {
     await apply();
     await page.evaluate(() => document.activeElement?.blur());
     await page.keyboard.press('End');
-    await shown(page, /1000 of 1000 ready/);
+    await shown(page, /1,000 of 1,000 ready/);
   });
 }
 

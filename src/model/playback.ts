@@ -13,6 +13,8 @@ export interface Start {
 
 /** How far a large cluster has come, from 0 to 1: in starting its nodes, in starting its pods, or in going to another time. */
 export interface Progress {
+  /** The cluster that is being made will be drawn as a fleet. */
+  readonly isLarge?: boolean;
   readonly of: 'nodes' | 'pods' | 'time';
   readonly all: number;
   readonly done: number;

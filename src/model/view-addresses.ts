@@ -43,9 +43,10 @@ export function nodeOfView(address: string, state: ClusterState): string | undef
 }
 
 /** Whether the cluster has too many workers to give each a card. */
-export const isFleet = (state: ClusterState): boolean =>
-  state.machineNames().length > MOST_CARDS &&
-  state.machineNames().filter((name) => state.machine(name)?.role === 'worker').length > MOST_CARDS;
+export function isFleet(state: ClusterState): boolean {
+  let workers = 0;
+  return state.machineNames().some((name) => state.machine(name)?.role === 'worker' && ++workers > MOST_CARDS);
+}
 
 /** The view that draws an address: Machines shows a large cluster as a fleet. */
 export const viewFor = (address: string, state: ClusterState): string =>

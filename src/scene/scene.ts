@@ -15,6 +15,8 @@ export interface Scene extends Size {
   readonly wires: readonly Wire[];
   /** What the view needs to know beyond the state: see questions.ts. */
   readonly queries?: readonly Query[];
+  /** While `Focus.lens` is null the scene has no lens. This draws it for a node, without running the view again. */
+  readonly lensOn?: (node: string | undefined) => Pick<Scene, 'boxes' | 'wires'>;
 }
 
 /** A CSS colour that follows the theme: see colours.ts. */

@@ -9,6 +9,7 @@ import {
   perform,
   type SimulatedCluster,
 } from '../engine/cluster.ts';
+import { isLarge } from '../model/sizes.ts';
 import { titleOf } from './act-title.ts';
 import { isBefore, Playhead, type RecordedInput, type Script } from './playhead.ts';
 import type { BranchView, HistoryView, Input } from './protocol.ts';
@@ -20,10 +21,10 @@ export const HISTORY_BYTES = 96 * 2 ** 20;
 const KEPT_EVERY_MS = 30;
 /** The same in messages: clocks may stand still. */
 const KEPT_EVERY_MESSAGES = 3_000;
-/** A moment of a large cluster costs more: keeping it must stay a small part of the work. */
+/** A moment of many objects costs more: keeping it must stay a small part of the work. */
 const WORK_PER_COST = 6;
-/** A cluster with more machines than this keeps its moments less often, because each is larger. */
-const MACHINES_PER_SHARE = 70;
+/** A large cluster has memory for only a few moments, so most of those that it kept at that rate would be dropped. */
+const LARGE = { workPerCost: 24, messages: 100 * KEPT_EVERY_MESSAGES };
 const MACHINES_PER_LIMIT = 350;
 /** Up to so much work, going to a moment counts as quick. */
 const QUICK_MS = 4 * KEPT_EVERY_MS;
@@ -69,6 +70,7 @@ export class History {
   /** What keeping a moment has cost lately, in ms. */
   private cost = 0;
   private readonly now: () => number;
+  readonly isLarge: boolean;
   /** Who hears of a component that fails; without anybody it throws. */
   readonly tellCrash: ((crash: Crash) => void) | undefined;
 
@@ -76,6 +78,7 @@ export class History {
     this.tellCrash = tellCrash;
     this.head = new Playhead(this.secured(cluster));
     this.now = realNow;
+    this.isLarge = isLarge(cluster.options);
     this.current = {
       id: 1,
       name: 'main',
@@ -358,11 +361,8 @@ export class History {
 
   private isKeepingDue(): boolean {
     const messages = this.current.end.after - this.last(this.current).after;
-    const factor = Math.ceil(this.cluster.kernel.machines.size / MACHINES_PER_SHARE);
-    return (
-      this.work >= Math.max(KEPT_EVERY_MS * factor, this.cost * WORK_PER_COST) ||
-      messages >= KEPT_EVERY_MESSAGES * factor ** 2
-    );
+    const every = this.isLarge ? LARGE : { workPerCost: WORK_PER_COST, messages: KEPT_EVERY_MESSAGES };
+    return this.work >= Math.max(KEPT_EVERY_MS, this.cost * every.workPerCost) || messages >= every.messages;
   }
 
   /** Keeps the newest moment. */
@@ -377,7 +377,8 @@ export class History {
     const bytes = moment.bytes + (after - (before?.after ?? after)) * MESSAGE_BYTES;
     kept.push({ at, after, moment, entered, pending, work: (before?.work ?? 0) + this.work, bytes });
     this.work = 0;
-    this.cost = (3 * this.cost + this.now() - from) / 4;
+    const cost = this.now() - from;
+    this.cost = this.isLarge ? cost : (3 * this.cost + cost) / 4;
     while (this.bytes() > this.limit && this.thinOut());
     this.changes++;
   }

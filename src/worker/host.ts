@@ -255,25 +255,26 @@ export class Host {
     if (this.longTasks.isBusy || this.opening.isLoading) return 0;
     if (history === undefined) return undefined;
     if (!comparison?.isBehind && !(this.visible && (follower?.isBusy || player.isGoing(history)))) return undefined;
-    if (shown.isLarge && this.ticks.isBehind) return 0;
     return comparison === undefined && follower === undefined ? player.tickMs(history) : TICK_MS;
   }
 
   private tick(realMs: number): void {
     const { longTasks, opening, comparison, follower, player } = this;
-    // A browser delays a timer by 4 ms. If it is set before the work, that time is not lost.
-    if (longTasks.isBusy) this.ticks.plan();
-    this.work((stop) => {
+    // A large cluster needs all the time there is, so it works through its rest, while the next tick is planned already.
+    const hasNoRest = longTasks.isBusy || opening.isLoading || this.shown.history?.isLarge;
+    if (hasNoRest) this.ticks.plan();
+    const run = (stop: Stop): void => {
       if (longTasks.isBusy) longTasks.goOn(stop);
       else if (opening.isLoading) opening.loadOn(stop);
       else if (comparison?.isBehind) comparison.follow(stop, player.playing);
       else (follower?.isBusy ? follower : player).advance(this.shown.history as History, realMs, stop);
-    });
+    };
+    this.work(run, hasNoRest ? this.restMs() : undefined);
   }
 
-  private work(run: (stop: Stop) => void): void {
+  private work(run: (stop: Stop) => void, wantedMs?: number): void {
     try {
-      run(this.ticks.budget());
+      run(this.ticks.budget(wantedMs));
       this.shown.tellHistory();
     } catch (error) {
       this.stop(error);

@@ -1,4 +1,3 @@
-import { isLarge } from '../model/sizes.ts';
 import type { History } from './history.ts';
 import type { FromWorker, Progress, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
@@ -43,7 +42,7 @@ export class LongTasks {
   /** Takes a history to another time, and then calls `show`. Only in a large cluster is that a long task. */
   seek(history: History, at: number, branch: number | undefined, show: () => void): void {
     const goOn = history.seekInSteps(at, branch);
-    if (goOn === undefined || !isLarge(history.cluster.options)) {
+    if (goOn === undefined || !history.isLarge) {
       goOn?.();
       show();
       return;

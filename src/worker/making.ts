@@ -1,7 +1,7 @@
 import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engine/cluster.ts';
 import type { ContainerdState } from '../engine/components/runtime/state.ts';
 import type { SavedChoices } from '../model/choices.ts';
-import { workersOf } from '../model/sizes.ts';
+import { isLarge, workersOf } from '../model/sizes.ts';
 import type { History } from './history.ts';
 import type { LongTask } from './long-tasks.ts';
 import type { Progress } from './protocol.ts';
@@ -50,7 +50,8 @@ export class Making implements LongTask {
     const { options, pods = 0 } = this.order;
     if (this.history === undefined) {
       const booted = this.boot(stop);
-      if (typeof booted === 'number') return { of: 'nodes', all: workersOf(options), done: booted };
+      if (typeof booted === 'number')
+        return { of: 'nodes', all: workersOf(options), done: booted, isLarge: isLarge(options) };
       this.history = this.historyOf(booted);
       this.systemPods = runningPods(booted);
       if (pods > 0) this.history.input({ act: 'apply', text: exampleApps(pods), title: 'apps.yaml' }, () => {});
@@ -59,7 +60,7 @@ export class Making implements LongTask {
     const { cluster } = history;
     while (pods > 0 && !this.isDone(cluster, pods))
       if (!history.advanceTo((Math.floor(cluster.now / LOOK_EVERY_MS) + 1) * LOOK_EVERY_MS, stop))
-        return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods) };
+        return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods), isLarge: history.isLarge };
     return () => this.done(history);
   }
 

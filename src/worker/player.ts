@@ -1,5 +1,4 @@
 import type { Message } from '../engine/cluster.ts';
-import { isLarge } from '../model/sizes.ts';
 import type { History } from './history.ts';
 import { type Skip, skipOf } from './pace.ts';
 import type { Playback, Speed } from './protocol.ts';
@@ -7,7 +6,10 @@ import { type StoryPart, Storyteller } from './storyteller.ts';
 
 /** Real time between ticks: about one per animation frame. */
 export const TICK_MS = 16;
-/** The same at 1×, where a message is over before the eye could follow it; and with only heartbeats and requests. */
+/**
+ * The same at 1×, where a message is over before the eye could follow it, and above 1× in a large cluster, where each
+ * frame costs much; and with only heartbeats and requests.
+ */
 const REAL_TIME_TICK_MS = 48;
 const CALM_TICK_MS = 80;
 /** How far a step looks for the next visible message. */
@@ -48,8 +50,8 @@ export class Player {
   }
 
   /** Real time until the next tick. */
-  tickMs({ cluster }: History): number {
-    const isRealTime = this.speed === 1 || this.speed === 'story';
+  tickMs({ cluster, isLarge }: History): number {
+    const isRealTime = this.speed === 1 || this.speed === 'story' || (isLarge && this.speed > 1);
     if (!isRealTime || this.story.isBusy || this.isVisited() || cluster.isTypedIn) return TICK_MS;
     return cluster.settled ? CALM_TICK_MS : REAL_TIME_TICK_MS;
   }
@@ -63,7 +65,7 @@ export class Player {
 
   /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
   findStory(history: History): void {
-    if (this.speed === 'story' || !isLarge(history.cluster.options)) this.story.find(history);
+    if (this.speed === 'story' || !history.isLarge) this.story.find(history);
     else this.story.leave(undefined);
   }
 

@@ -1,5 +1,4 @@
 import type { Frame } from '../engine/cluster.ts';
-import { isLarge } from '../model/sizes.ts';
 import type { History } from './history.ts';
 import { PageObjects } from './page-objects.ts';
 import type { FromWorker, Playback, RunRecord } from './protocol.ts';
@@ -30,14 +29,10 @@ export class ShownRun {
     this.sender = sender;
   }
 
-  get isLarge(): boolean {
-    return this.pageObjects !== undefined;
-  }
-
   /** Another run takes the place of this one. Call `show` next. */
   replace(history: History): void {
     this.history = history;
-    this.pageObjects = isLarge(history.cluster.options) ? new PageObjects() : undefined;
+    this.pageObjects = history.isLarge ? new PageObjects() : undefined;
     this.number++;
     this.told = -1;
   }
@@ -49,7 +44,7 @@ export class ShownRun {
 
   inspect(nodes: readonly string[]): void {
     this.inspected = nodes;
-    if (this.isLarge) this.publish();
+    if (this.history?.isLarge) this.publish();
   }
 
   publish(): void {

@@ -20,8 +20,6 @@ interface Work {
 
 /** Calls work again and again for as long as there is any, and gives each call a budget of processor time. */
 export class Ticks {
-  /** Whether the last budget was used up. */
-  isBehind = false;
   private readonly clock: Clock;
   private readonly work: Work;
   private plannedAt: number | undefined;
@@ -43,14 +41,10 @@ export class Ticks {
     });
   }
 
-  budget(): Stop {
-    const deadline = this.clock.now() + BUDGET_MS;
+  /** `wantedMs` may ask for more than the usual time, up to twice as much. */
+  budget(wantedMs = 0): Stop {
+    const deadline = this.clock.now() + Math.min(Math.max(wantedMs, BUDGET_MS), 2 * BUDGET_MS);
     let count = 0;
-    this.isBehind = false;
-    return () => {
-      const isOver = ++count % CHECK_EVERY === 0 && this.clock.now() > deadline;
-      this.isBehind ||= isOver;
-      return isOver;
-    };
+    return () => ++count % CHECK_EVERY === 0 && this.clock.now() > deadline;
   }
 }

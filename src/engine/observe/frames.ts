@@ -17,7 +17,8 @@ import { narrate } from './narrate/index.ts';
 
 /** Virtual time between two health checks; ten times as much in large clusters. */
 const LOOK_MS = 250;
-const MANY_PROCESSES = 500;
+
+type ObjectMeta = KubernetesObject['metadata'];
 
 const withVersion = new WeakMap<KeyValue, KubernetesObject>();
 
@@ -27,6 +28,22 @@ export function objectOf(kv: KeyValue): KubernetesObject {
   if (object === undefined) {
     object = { ...kv.value, metadata: { ...kv.value.metadata, resourceVersion: String(kv.modRevision) } };
     withVersion.set(kv, object);
+  }
+  return object;
+}
+
+const withoutManagers = new WeakMap<KeyValue, KubernetesObject>();
+
+/** The same without `managedFields`, which are half of a pod and which the page never shows. They are not even read. */
+function briefObjectOf(kv: KeyValue): KubernetesObject {
+  let object = withoutManagers.get(kv);
+  if (object === undefined) {
+    const metadata: Record<string, unknown> = {};
+    for (const name in kv.value.metadata)
+      if (name !== 'managedFields') metadata[name] = kv.value.metadata[name as keyof ObjectMeta];
+    metadata.resourceVersion = String(kv.modRevision);
+    object = { ...kv.value, metadata: metadata as unknown as ObjectMeta };
+    withoutManagers.set(kv, object);
   }
   return object;
 }
@@ -193,11 +210,15 @@ export class FrameBuilder {
     return viewMessage(message, (id) => this.kernel.message(id));
   }
 
+  private objectOf(kv: KeyValue): KubernetesObject {
+    return this.isBrief ? briefObjectOf(kv) : objectOf(kv);
+  }
+
   private allObjects(): [string, KubernetesObject | null][] {
     const store = this.store();
     if (store === undefined) return [];
     const objects: [string, KubernetesObject][] = [];
-    for (const kv of store.keys.values()) if (isObject(kv)) objects.push([keyOf(kv.value), objectOf(kv)]);
+    for (const kv of store.keys.values()) if (isObject(kv)) objects.push([keyOf(kv.value), this.objectOf(kv)]);
     return objects;
   }
 
@@ -208,7 +229,7 @@ export class FrameBuilder {
     const changed = new Map<string, KubernetesObject | null>();
     for (let r = this.revision + 1; r <= store.revision; r++) {
       for (const { type, kv } of store.log.get(String(r)) ?? []) {
-        if (isObject(kv)) changed.set(keyOf(kv.value), type === 'put' ? objectOf(kv) : null);
+        if (isObject(kv)) changed.set(keyOf(kv.value), type === 'put' ? this.objectOf(kv) : null);
       }
     }
     return [...changed];
@@ -219,8 +240,8 @@ export class FrameBuilder {
    * passed, or when a fault starts or ends.
    */
   private health(full: boolean, isMarked: boolean): { health?: Frame['health'] } {
-    const { now, processes } = this.kernel;
-    const isTime = Math.abs(now - this.lookedAt) >= (processes.size < MANY_PROCESSES ? LOOK_MS : LOOK_MS * 10);
+    const { now } = this.kernel;
+    const isTime = Math.abs(now - this.lookedAt) >= (this.machines.workers > MOST_CARDS ? LOOK_MS * 10 : LOOK_MS);
     if (!full && !isTime && !isMarked) return {};
     this.lookedAt = now;
     const lines = health(this.kernel);

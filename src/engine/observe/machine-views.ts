@@ -3,11 +3,13 @@ import type { MachineView } from '../../model/cluster.ts';
 import type { MachineConfig } from '../components/machine/messages.ts';
 import { LAPTOP } from '../inputs/setup/machines.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Machine } from '../kernel/types.ts';
+import type { Machine, Process } from '../kernel/types.ts';
 
 /** The machines as one observer last saw them. */
 export class MachineViews {
   private readonly known = new Map<string, { readonly view: MachineView; readonly config: object }>();
+  private processes: readonly Process[] = [];
+  private running = new Map<string, string[]>();
   workers = 0;
 
   get all(): MachineView[] {
@@ -21,9 +23,7 @@ export class MachineViews {
 
   /** Looks again, and says what is different. */
   update(kernel: Kernel): { readonly changed: MachineView[]; readonly removed: string[] } {
-    const running = new Map<string, string[]>();
-    for (const { host, component } of kernel.processes.values())
-      if (running.get(host)?.push(component) === undefined) running.set(host, [component]);
+    const running = this.runningOn(kernel);
     const isThere = (machine: Machine | undefined): boolean =>
       machine !== undefined && machine.name !== LAPTOP && !(machine.config as MachineConfig).isRemoved;
     const removed = [...this.known.keys()].filter((name) => !isThere(kernel.machines.get(name)));
@@ -43,13 +43,25 @@ export class MachineViews {
     }
     return { changed, removed };
   }
+
+  /** The components of each machine. Most frames have the same thousands of processes as the one before. */
+  private runningOn(kernel: Kernel): ReadonlyMap<string, readonly string[]> {
+    const processes = [...kernel.processes.values()];
+    if (processes.length === this.processes.length && processes.every((one, i) => one === this.processes[i]))
+      return this.running;
+    const running = new Map<string, string[]>();
+    for (const { host, component } of processes)
+      if (running.get(host)?.push(component) === undefined) running.set(host, [component]);
+    [this.processes, this.running] = [processes, running];
+    return running;
+  }
 }
 
 const isCurrent = (view: MachineView, { powered, boots }: Machine, running: readonly string[]): boolean =>
   view.powered === powered &&
   view.boots === boots &&
-  view.running.length === running.length &&
-  view.running.every((component, i) => component === running[i]);
+  (view.running === running ||
+    (view.running.length === running.length && view.running.every((component, i) => component === running[i])));
 
 function viewOf({ config, powered, boots }: Machine, running: readonly string[]): MachineView {
   const { name, role, internalIP, zone, cpu, memory } = config as MachineConfig;

@@ -1,7 +1,7 @@
 lesson: 1
 title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
-minutes: 7
+minutes: 8
 parts: [scheduler, controller-manager, kubelet]
 cluster: { controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
@@ -89,22 +89,28 @@ stops:
   - name: One node at a time
     intro: A pod is evicted five minutes after its node gets a NoExecute taint. A corner marks each tainted node.
     question:
-      ask: All six nodes of a zone fail together. How are their pods evicted?
+      ask: All six nodes of a zone fail together. How do they get their taints?
       answers:
         - text: All in the same second
           misconception: Nodes that fail together are tainted together.
-          happens: { pods: app=plain, are: leaving, count: 18 }
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
         - text: Node by node, ten seconds apart
           right: true
-          happens: { pods: app=plain, are: leaving, count: 1..9 }
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4 }
         - text: Not at all, while a whole zone is down
           misconception: The cluster waits for a zone to return, however long that takes.
-          happens: { pods: app=plain, are: leaving, count: 0 }
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 0 }
       evidence:
-        text: In the outlined zone the first pods are terminating, and the others still wait for their turn.
+        text: In the outlined zone the countdowns are ten seconds apart, and two nodes still wait for their taint.
         look: [zone/zone-b]
-    until: { pods: app=plain, are: leaving, count: 4.. }
+    until: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4.. }
     say: The node controller taints one node of a zone every ten seconds. That takes a minute for six nodes, and almost an hour for 333.
+
+  - name: Five minutes later
+    intro: Each countdown is the time for which the node’s pods still tolerate the taint. Until then nothing replaces them.
+    button: Wait five minutes
+    until: { pods: app=plain, are: leaving, count: 4.. }
+    say: The pods are evicted in the order of the taints, one node every ten seconds. They stay Terminating, because no kubelet confirms that they have stopped.
 
   - name: The replacements
     show: [apiserver, controller-manager, scheduler, workers]
@@ -148,7 +154,7 @@ stops:
         - label: 31 of 51
           cluster: { workers: 51, zones: [zone-b] }
           do: [{ break: { kind: zone-outage, target: zone-b, percent: 60 } }]
-      asked: 1
+      asked: 2
       seconds: 270
       figures: [timeline]
       readings:
@@ -156,18 +162,18 @@ stops:
         - { label: A second node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 2.. }
         - { label: A third node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3.. }
     question:
-      ask: Four of the six nodes in a zone fail. How many have a NoExecute taint four minutes later?
+      ask: In a zone of 51 nodes, 31 fail. How many have a NoExecute taint four minutes later?
       answers:
-        - text: All four
+        - text: All 31
           misconception: The pods of a failed node are always evicted after five minutes.
-          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4 }
-        - text: Two at most
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 31 }
+        - text: About 20, one every ten seconds
+          misconception: The rate of evictions does not depend on how much of a zone has failed.
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 15..25 }
+        - text: Three or four
           right: true
-          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: ..2 }
-        - text: All six of the zone
-          misconception: A zone that is mostly down is given up as a whole.
-          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 6 }
+          happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3..4 }
       evidence:
-        text: The outlined bar stays empty. Only a node that fell silent before the others can have got a taint.
+        text: The outlined bar begins about 100 seconds after the one above it. With 6 of 6 they are ten seconds apart.
         look: [reading/3]
-    say: In a zone of up to 50 nodes tainting stops. In a larger one it slows to one node every 100 seconds. A zone that is down completely gets the normal rate.
+    say: Tainting slows to one node every 100 seconds. In a zone of up to 50 nodes it stops, as 4 of 6 shows. A zone that is down completely gets the normal rate.

@@ -56,4 +56,6 @@ export interface ControllerDetails {
   /** Taint eviction. */
   readonly tainted?: readonly string[];
   readonly scheduled?: number;
+  /** By node: the virtual time at which the next of its pods is evicted. */
+  readonly evictions?: Readonly<Record<string, number>>;
 }

@@ -8,6 +8,7 @@ import { code, either, type Item, optional, pod as podItem, row, SMALL, text } f
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import { podBox, statusOf } from '../machines/pods.ts';
 import type { Box, Paint } from '../scene.ts';
+import { TEXT } from '../text.ts';
 import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
@@ -121,7 +122,7 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
 }
 
 function podsNote({ pods, revisions }: App, shown: number, trouble: string | undefined): Item {
-  if (shown < pods.length) return note(`+${pods.length - shown}`);
+  if (shown < pods.length) return note(`+${TEXT.count(pods.length - shown)}`);
   if (trouble !== undefined) return note(trouble, BAD);
   if (revisions.length > 1) return optional(1, note(`${revisions.at(-1)?.tag} → ${revisions[0]?.tag}`));
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))];

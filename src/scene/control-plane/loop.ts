@@ -7,6 +7,7 @@ import { BAD, FAINT, hueOf, INK, SOFT, WARN, WIRE } from '../colours.ts';
 import { either, optional, row, title } from '../drawing/row.ts';
 import { columns, type Rect, right } from '../geometry.ts';
 import type { Box, Colour, Mark } from '../scene.ts';
+import { TEXT } from '../text.ts';
 import type { Context } from './context.ts';
 import { LINE, type Line, linesIn, mono, type Panel, panel, remark, sentence, small } from './lines.ts';
 import { WORDS } from './text.ts';
@@ -117,7 +118,7 @@ function comparePanel(loop: ControllerLoop | undefined, controller: string): Pan
     return { ...head, says: [does], content: (room) => linesIn(room, sentence(does, room.width, { colour: SOFT })) };
   const { desired, actual, of } = loop.comparison;
   const figure = (count: number, word: string) => [
-    either(1, title(`${count}`, 24), title(`${count}`, 14)),
+    either(1, title(TEXT.count(count), 24), title(TEXT.count(count), 14)),
     small(word, { colour: SOFT }),
   ];
   return {

@@ -46,7 +46,7 @@ export interface Zone {
   readonly outages: readonly ActiveFault[];
 }
 
-const totalOf = ({ ready, starting, unready, failing }: Counts): number => ready + starting + unready + failing;
+export const totalOf = ({ ready, starting, unready, failing }: Counts): number => ready + starting + unready + failing;
 
 /** The workers by zone, in the order in which they were made. */
 export function zonesIn(context: Context): Zone[] {

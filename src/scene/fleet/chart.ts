@@ -6,6 +6,8 @@ import { optional, row, SMALL, text, title } from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import type { Box, Mark } from '../scene.ts';
+import { TEXT } from '../text.ts';
+import { WHOLE_CARDS } from './layout.ts';
 import { WORDS } from './text.ts';
 
 const allOf = ({ ready, unready, starting, pending }: PodCount): number => ready + unready + starting + pending;
@@ -16,15 +18,18 @@ export function chartBox({ state }: Context, area: Rect): Box[] {
   if (first === undefined || last === undefined) return [];
   const spanMs = last.at - first.at;
   const left = Math.round(Math.min(124, area.width * 0.45));
-  const low = area.height >= 130 ? 20 : 15;
+  const low = area.height >= 130 ? 20 : area.height >= WHOLE_CARDS ? 15 : 0;
   const plot = rect(left, 10, area.width - left - 12, area.height - 34 - 2 * low);
   const xOf = (at: number): number => plot.x + (spanMs === 0 ? 0 : (plot.width * (at - first.at)) / spanMs);
-  const curve = (room: Rect, read: (count: PodCount) => number, most: number): string => {
+  /** From the height of the first count to the right end. */
+  const line = (room: Rect, read: (count: PodCount) => number, most: number): string => {
     const yOf = (count: PodCount): string => (bottom(room) - (room.height * read(count)) / (most || 1)).toFixed(1);
     // A count stays as it is until the next one is known.
-    const points = counts.map((count) => `H${xOf(count.at).toFixed(1)}V${yOf(count)}`);
-    return `M${room.x} ${bottom(room)}${points.join('')}H${right(room)}V${bottom(room)}z`;
+    const changes = counts.filter((count, i) => i > 0 && read(count) !== read(counts[i - 1] as PodCount));
+    return `${yOf(first)}${changes.map((count) => `H${xOf(count.at).toFixed(1)}V${yOf(count)}`).join('')}H${right(room)}`;
   };
+  const curve: typeof line = (room, read, most) =>
+    `M${room.x} ${bottom(room)}V${line(room, read, most)}V${bottom(room)}z`;
   const mostOf = (read: (count: PodCount) => number): number => Math.max(...counts.map(read));
   const lane = (what: 'starting' | 'pending', top: number, component: string): Mark[] => {
     const room = rect(plot.x, top + 3, plot.width, low - 4);
@@ -34,7 +39,7 @@ export function chartBox({ state }: Context, area: Rect): Box[] {
         12,
         left - 4,
         top + low / 2 + 2,
-        [title(WORDS.count(last[what]), SMALL), text(WORDS.chart[what], { size: SMALL })],
+        [title(TEXT.count(last[what]), SMALL), text(WORDS.chart[what], { size: SMALL })],
         [],
         4,
       ),
@@ -46,12 +51,19 @@ export function chartBox({ state }: Context, area: Rect): Box[] {
   const end = bottom(plot) + 2 * low;
   const marks: Mark[] = [
     ground(area, 12, CARD),
-    ...row(12, left - 4, 20, [title(WORDS.count(last.ready), 20, INK)]),
+    ...row(12, left - 4, 20, [title(TEXT.count(last.ready), 20, INK)]),
     ...row(12, left - 4, 40, [text(WORDS.chart.ready(allOf(last)), { size: SMALL })]),
     { type: 'path', d: curve(plot, allOf, mostOf(allOf)), fill: TRACK },
-    { type: 'path', d: curve(plot, ({ ready }) => ready, mostOf(allOf)), fill: mix(GOOD, 45) },
-    ...lane('starting', bottom(plot), 'kubelet'),
-    ...lane('pending', bottom(plot) + low, 'scheduler'),
+    { type: 'path', d: curve(plot, ({ ready }) => ready, mostOf(allOf)), fill: mix(GOOD, 28) },
+    {
+      type: 'path',
+      d: `M${plot.x} ${line(plot, ({ ready }) => ready, mostOf(allOf))}`,
+      stroke: GOOD,
+      strokeWidth: 1.5,
+    },
+    ...(low > 0
+      ? [...lane('starting', bottom(plot), 'kubelet'), ...lane('pending', bottom(plot) + low, 'scheduler')]
+      : []),
     ...faults.map(({ at }): Mark => ({ type: 'path', d: `M${xOf(at).toFixed(1)} ${plot.y}V${end}`, stroke: BAD })),
     ...row(
       left,

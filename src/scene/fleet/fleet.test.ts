@@ -63,10 +63,22 @@ describe('a cluster of 54 workers in three zones', () => {
     expect(pods.sort()).toEqual(state.podsOnNode('kind-worker9'));
   });
 
+  it('leaves the lens out while the pointer moves, and draws the same one on request', () => {
+    const fixed = fleetView(state, { lens: 'kind-worker9' }, SIZE);
+    const { boxes, wires, lensOn } = fleetView(state, { lens: null }, SIZE);
+    const moving = lensOn?.('kind-worker9');
+    const without = <T extends { id: string }>(all: readonly T[], some: readonly T[]): T[] =>
+      all.filter(({ id }) => !some.some((one) => one.id === id));
+    expect(moving?.boxes).toEqual([...without(fixed.boxes, boxes), expect.objectContaining({ id: 'lens/ring' })]);
+    expect(moving?.wires).toEqual(without(fixed.wires, wires));
+    expect(textOf(moving?.boxes ?? [])).toContain('kind-worker9');
+  });
+
   it('counts the versions of a rollout', () => {
     cluster.apply(manifestsOf({ name: 'web', replicas: 108, image: 'nginx:no-such-tag' }));
     cluster.advance(20_000);
     const legend = textOf(boxOf(fleetView(state, {}, SIZE), 'fleet/legend'));
+    expect(legend).toContain('filled with the pods of web, up to 4');
     expect(legend).toContain('54 pods of no-such-tag (new) 81 pods of 1.27 (old) pods that fail');
     expectNoFlaws(watched);
   });
@@ -78,10 +90,29 @@ describe('a cluster of 54 workers in three zones', () => {
     expect(zone()).toMatch(/^b, 18 nodes, No power, API: 18 Ready, [1-9]\d of \d+ pods ready$/);
     cluster.advance(90_000);
     expect(zone()).toMatch(
-      /No power, API: 0 Ready, 0 of \d+ pods ready, FullDisruption: [4-6] tainted, one every 10 s$/,
+      /No power, API: 0 Ready, 0 of \d+ pods ready, FullDisruption: [4-6] tainted, one every 10 s, next eviction in 4:[0-2]\d$/,
     );
     expectNoFlaws(watched);
   });
+});
+
+it('large tiles count down to their evictions, which are ten seconds apart and come when they say', () => {
+  const { cluster, state } = withWeb({ controlPlanes: 0, workers: 6, zones: ['a', 'b'], addons: false }, 6);
+  const countdowns = (): number[] =>
+    looksOf(fleetView(state, {}, SIZE))
+      .flatMap((marks) => marks.flatMap((mark) => (mark.type === 'text' ? [mark.text.split(':').map(Number)] : [])))
+      .map(([minutes = 0, seconds = 0]) => 60 * minutes + seconds)
+      .sort((a, b) => a - b);
+  const leaving = (): number =>
+    state.keysOfKind('Pod').filter((key) => state.object(key)?.metadata.deletionTimestamp).length;
+  cluster.inject({ kind: 'zone-outage', target: 'b' });
+  cluster.advance(100_500);
+  const [first = 0] = countdowns();
+  expect(countdowns()).toEqual([first, first + 10, first + 20]);
+  cluster.advance((first - 1) * 1_000);
+  expect(leaving()).toBe(0);
+  cluster.advance(2_000);
+  expect([leaving(), countdowns()]).toEqual([1, [9, 19]]);
 });
 
 it.each<ClusterOptions>([

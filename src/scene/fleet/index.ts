@@ -1,4 +1,5 @@
 /** The Fleet view is Machines from afar: zones take the place of nodes, and each node is a tile. */
+import type { App } from '../apps.ts';
 import { BAD, BRAND, hueOf, INK } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../geometry.ts';
 import { addressOf, type Context, contextOf } from '../machines/context.ts';
@@ -6,29 +7,37 @@ import type { Drawing } from '../machines/control-plane.ts';
 import { aroundNodes, machinesView } from '../machines/index.ts';
 import { layoutOf } from '../machines/layout.ts';
 import { workersFrame } from '../machines/workers.ts';
-import { cellAt, type View, type Wire } from '../scene.ts';
+import { type Box, cellAt, type Scene, type View, type Wire } from '../scene.ts';
 import { type FleetNode, type Zone, zonesIn } from './census.ts';
 import { chartBox } from './chart.ts';
+import { Evictions } from './evictions.ts';
 import { type FleetLayout, fleetLayout, GAP, leastHeight, ZONE_HEADING } from './layout.ts';
 import { legendBox } from './legend.ts';
 import { lensBoxes, lensNode } from './lens.ts';
-import { podsAcross, scaleOf, tileMaker } from './tile.ts';
+import { appAlone, podsAcross, ringMark, scaleAlone, scaleOf, tileMaker } from './tile.ts';
 import { zoneBoxes, zoneId } from './zone.ts';
 
 export const fleetView: View = (state, focus, size) => {
-  const context = contextOf(state, focus);
+  const general = contextOf(state, focus);
+  const alone = appAlone(general);
+  // Unless a sentence is about another app, the list and the controller show the one that the tiles do.
+  const context = alone && focus.step === undefined ? { ...general, app: alone } : general;
   const zones = zonesIn(context);
   // Without workers the control plane runs the pods, and there is nothing to see from afar.
   if (zones.length === 0) return machinesView(state, focus, size);
   const most = Math.max(...zones.map(({ nodes }) => nodes.length));
   const layout = layoutOf(context, size, (width) => leastHeight(zones.length, most, width));
-  return aroundNodes(context, layout, (hub) => {
+  let lensOn: Scene['lensOn'];
+  const scene = aroundNodes(context, layout, (hub) => {
     const { workers: area, balancer } = layout;
     if (area === undefined) return { boxes: [], wires: [], nodes: [] };
     const server = (balancer && addressOf(state, 'load-balancer')) ?? 'apiserver';
     const root = point(centre(hub).x, bottom(balancer ?? hub));
-    return { ...fleet(context, zones, fleetLayout(zones.length, most, area), { area, server, root }), nodes: [] };
+    const drawn = fleet(context, zones, alone, fleetLayout(zones.length, most, area), { area, server, root });
+    lensOn = drawn.lensOn;
+    return { ...drawn, nodes: [] };
   });
+  return lensOn === undefined ? scene : { ...scene, lensOn };
 };
 
 /** The frame of the worker nodes, and the box and the point at which their trunk ends. */
@@ -38,31 +47,52 @@ interface Surroundings {
   readonly root: Point;
 }
 
-function fleet(context: Context, zones: readonly Zone[], layout: FleetLayout, around: Surroundings): Drawing {
+function fleet(
+  context: Context,
+  zones: readonly Zone[],
+  app: App | undefined,
+  layout: FleetLayout,
+  around: Surroundings,
+): Drawing & Pick<Scene, 'lensOn'> {
   const { pitch, columns, tilesX, legend, chart } = layout;
-  const scale = scaleOf(zones);
-  const all = zones.reduce((sum, { nodes }) => sum + nodes.length, 0);
-  const across = podsAcross(all, pitch, scale);
-  const marksOf = tileMaker(context, { pitch, scale, across });
-  const lens = lensNode(context, zones) as FleetNode;
+  const all = zones.flatMap(({ nodes }) => nodes);
+  const across = podsAcross(all.length, pitch, scaleOf(zones));
+  const alone = across === 0 ? app : undefined;
+  const style = { pitch, across, alone, scale: alone ? scaleAlone(zones, alone) : scaleOf(zones) };
+  const evictions = new Evictions(context.state);
+  const marksOf = tileMaker(context, evictions, style);
+  const lens = context.focus.lens === null ? undefined : lensNode(context, zones, context.focus.lens);
   const ringOf = ringMaker(context, zones, lens);
   const grid = { x: tilesX, y: ZONE_HEADING, pitch, columns };
   const frames = zones.flatMap((zone, i) => {
     const nodes = zone.nodes.map(({ name }) => name);
     const isDown = zone.nodes.every(({ isReady }) => !isReady);
     const looks = zone.nodes.map((node) => marksOf(node, isDown, ringOf(node)));
-    return zoneBoxes(context, zone, layout.zones[i] as Rect, { ...grid, nodes, looks });
+    return zoneBoxes(context, evictions, zone, layout.zones[i] as Rect, { ...grid, nodes, looks });
   });
-  const ready = zones.reduce((sum, { nodes }) => sum + nodes.filter(({ isReady }) => isReady).length, 0);
+  const lensOf = (node: FleetNode): Drawing => ({
+    boxes: lensBoxes(context, node, evictions.countdown([node]), layout.lens),
+    wires: layout.isOneRow ? [lensWire(zones, layout, node)] : [],
+  });
+  const lensOn = (name: string | undefined): Drawing => {
+    const node = lensNode(context, zones, name) as FleetNode;
+    const { boxes, wires } = lensOf(node);
+    const cell = { ...cellOf(zones, layout, node), width: pitch, height: pitch };
+    const ring: Box = { id: 'lens/ring', layer: 'item', ...cell, marks: [ringMark(INK, pitch, point(0, 0))] };
+    return { boxes: [...boxes, ring], wires };
+  };
+  const fixed = lens && lensOf(lens);
+  const ready = all.filter(({ isReady }) => isReady).length;
   return {
     boxes: [
-      workersFrame(around.area, { ready, all, y: 13, trunkX: around.root.x, areWorkers: true }),
+      workersFrame(around.area, { ready, all: all.length, y: 13, trunkX: around.root.x, areWorkers: true }),
       ...frames,
-      ...lensBoxes(context, lens, layout.lens),
-      legendBox(context, zones, across === 0 ? scale : undefined, legend),
+      ...(fixed?.boxes ?? []),
+      legendBox(context, zones, style, evictions.countdown(all), legend),
       ...(chart === undefined ? [] : chartBox(context, chart)),
     ],
-    wires: [...branches(zones, layout, around), ...(layout.isOneRow ? [lensWire(zones, layout, lens)] : [])],
+    wires: [...branches(zones, layout, around), ...(fixed?.wires ?? [])],
+    ...(lens === undefined && { lensOn }),
   };
 }
 
@@ -72,7 +102,7 @@ const MOST_RINGS = 12;
 function ringMaker(
   { roles, focus }: Context,
   zones: readonly Zone[],
-  lens: FleetNode,
+  lens: FleetNode | undefined,
 ): (node: FleetNode) => string | undefined {
   const isTold = focus.step !== undefined || focus.points !== undefined;
   const concerned = isTold
@@ -103,18 +133,27 @@ function branches(zones: readonly Zone[], layout: FleetLayout, { area, server, r
   return wires.sort((one, other) => Number(other.colour === BAD) - Number(one.colour === BAD));
 }
 
+/** The corner of a node's cell, in the scene. */
+function cellOf(
+  zones: readonly Zone[],
+  { pitch, columns, tilesX, zones: frames }: FleetLayout,
+  node: FleetNode,
+): Point {
+  const index = zones.findIndex(({ nodes }) => nodes.includes(node));
+  const [zone, frame] = [zones[index] as Zone, frames[index] as Rect];
+  return cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
+}
+
 /** From the lens to its tile, through the gaps between the others. */
 function lensWire(zones: readonly Zone[], layout: FleetLayout, node: FleetNode): Wire {
-  const { pitch, columns, tilesX, lens } = layout;
-  const index = zones.findIndex(({ nodes }) => nodes.includes(node));
-  const [zone, frame] = [zones[index] as Zone, layout.zones[index] as Rect];
-  const cell = cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
+  const { pitch, lens } = layout;
+  const cell = cellOf(zones, layout, node);
   const start = point(cell.x + pitch - 0.5, cell.y + pitch / 2);
   const x = Math.max(lens.x + 16, Math.min(start.x, right(lens) - 16));
   const bend = x === start.x ? [] : [point(start.x, lens.y - GAP / 2), point(x, lens.y - GAP / 2)];
   return {
     id: 'lens',
-    from: zoneId(zone),
+    from: zoneId(zones.find(({ nodes }) => nodes.includes(node)) as Zone),
     to: `node/${node.name}`,
     points: [start, ...bend, point(x, lens.y)],
     colour: INK,

@@ -20,7 +20,10 @@ const PAD = 10;
 const ZONE_PAD = 8;
 const NARROWEST_ZONE = 170;
 const [SMALLEST_PITCH, LARGEST_PITCH] = [8, 96];
-const [LOWEST_CARDS, HIGHEST_CARDS] = [108, 156];
+/** Lower than this, the cards say less. They are that low only where the tiles would otherwise have too little room. */
+export const WHOLE_CARDS = 108;
+const [LOWEST_CARDS, USUAL_CARDS, HIGHEST_CARDS] = [76, 148, 184];
+const SPARE_FOR_WHOLE_CARDS = 56;
 /** From these widths on, two and three cards stand side by side. */
 const [TWO_CARDS, THREE_CARDS] = [480, 700];
 
@@ -43,17 +46,22 @@ export function leastHeight(zones: number, nodes: number, width: number): number
   const forFinger = cardRows(width) > 1 ? 2 : 1;
   const pitch = nodes <= 12 ? 40 : forFinger * (nodes <= 100 ? 14 : SMALLEST_PITCH);
   const zone = ZONE_HEADING + tilesHeight(nodes, inner, pitch) + ZONE_PAD;
-  return FRAME_HEADING + rows * (zone + GAP) + cardRows(width) * (LOWEST_CARDS + GAP);
+  return FRAME_HEADING + rows * (zone + GAP) + cardRows(width) * ((forFinger > 1 ? WHOLE_CARDS : LOWEST_CARDS) + GAP);
 }
 
 export function fleetLayout(count: number, nodes: number, frame: Rect): FleetLayout {
   const { across, rows, inner } = zoneGrid(count, frame.width);
   const stacked = cardRows(frame.width);
   const spare = frame.height - leastHeight(count, nodes, frame.width);
-  const cardHeight = Math.min(HIGHEST_CARDS, LOWEST_CARDS + Math.floor(spare / 4 / stacked));
-  const height = Math.floor((frame.height - FRAME_HEADING - stacked * (cardHeight + GAP)) / rows) - GAP;
+  const forBoth = frame.height - FRAME_HEADING - (rows + stacked) * GAP;
+  const zoneHeight = (pitch: number): number => ZONE_HEADING + tilesHeight(nodes, inner, pitch) + ZONE_PAD;
+  const more = stacked > 1 ? spare / stacked : spare - SPARE_FOR_WHOLE_CARDS;
+  const wanted = more < 0 ? LOWEST_CARDS : Math.min(USUAL_CARDS, WHOLE_CARDS + Math.floor(more / 4));
   let pitch = LARGEST_PITCH;
-  while (pitch > SMALLEST_PITCH && tilesHeight(nodes, inner, pitch) > height - ZONE_HEADING - ZONE_PAD) pitch--;
+  while (pitch > SMALLEST_PITCH && rows * zoneHeight(pitch) + stacked * wanted > forBoth) pitch--;
+  // What the tiles leave over goes to the cards first.
+  const cardHeight = clamp(Math.floor((forBoth - rows * zoneHeight(pitch)) / stacked), wanted, HIGHEST_CARDS);
+  const height = Math.floor((forBoth - stacked * cardHeight) / rows);
   const perRow = Math.min(nodes, Math.max(1, Math.floor(inner / pitch)));
   const width = inner + 2 * ZONE_PAD;
   const zones = Array.from({ length: count }, (_, i) =>

@@ -4,7 +4,7 @@ import { splitKey } from '../../model/keys.ts';
 import { BAD, hueOf, INK, SOFT } from '../colours.ts';
 import { acting, button, CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { centred, code, group, icon, optional, pod, row, SMALL, text } from '../drawing/row.ts';
-import { bottom, type Rect, rect, right } from '../geometry.ts';
+import { type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import { plugBox } from '../machines/node-card.ts';
 import { podBox, podCells } from '../machines/pods.ts';
@@ -12,6 +12,8 @@ import type { Box } from '../scene.ts';
 import { nodeLabel, nodeStatus, statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
 import type { FleetNode, Zone } from './census.ts';
+import { EVICTION_HUE } from './evictions.ts';
+import { WHOLE_CARDS } from './layout.ts';
 import { WORDS } from './text.ts';
 import { shownPods } from './tile.ts';
 
@@ -19,8 +21,8 @@ import { shownPods } from './tile.ts';
 const MOST_ASKED = 20;
 
 /** The node under the pointer, or else the selected one, the one that the step is about, or the first. */
-export function lensNode({ state, focus }: Context, zones: readonly Zone[]): FleetNode | undefined {
-  const { lens, selection, step, points = [] } = focus;
+export function lensNode({ state, focus }: Context, zones: readonly Zone[], lens?: string): FleetNode | undefined {
+  const { selection, step, points = [] } = focus;
   const nodeOf = (key: string): string | undefined =>
     key.startsWith('Node//') ? splitKey(key).name : state.object<Pod>(key)?.spec?.nodeName;
   const names = [
@@ -36,7 +38,7 @@ export function lensNode({ state, focus }: Context, zones: readonly Zone[]): Fle
 
 const AGENTS = ['kubelet', 'containerd'] as const;
 
-export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] {
+export function lensBoxes(context: Context, node: FleetNode, countdown: string | undefined, area: Rect): Box[] {
   const { state, hasControls } = context;
   const { name, isOn } = node;
   const id = `node/${name}`;
@@ -50,10 +52,15 @@ export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] 
     ]);
     return isOn && optional(isUp ? 3 : 1, item);
   });
+  const hue = { size: SMALL, colour: EVICTION_HUE, isBold: true };
+  const eviction = countdown && optional(1, text(WORDS.lens.evicted(countdown), hue), text(countdown, hue));
   const inside = text(WORDS.lens.inside, { size: SMALL, isBold: true }).width + 18;
   const way = rect(right(area) - inside - 8, area.y + 30, inside, 22);
   const headEnd = area.width - (hasControls ? 34 : 10);
-  const room = rect(area.x + 10, area.y + 57, area.width - 20, bottom(area) - area.y - 62);
+  // A low card has no line for the agents and the way inside.
+  const isWhole = area.height >= WHOLE_CARDS;
+  const top = isWhole ? 57 : 33;
+  const room = rect(area.x + 10, area.y + top, area.width - 20, area.height - top - 5);
   const marks = [
     ground(area, 12, isOn ? acting(CARD, INK) : DOWN),
     ...row(
@@ -67,16 +74,23 @@ export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] 
       12,
       hasControls ? way.x - area.x - 6 : area.width - 10,
       41,
-      [optional(2, text(TEXT.pods(pods.length), { size: SMALL })), ...agents],
+      isWhole ? [optional(2, text(TEXT.pods(pods.length), { size: SMALL })), eviction, ...agents] : [],
       [],
       10,
     ),
     ...(pods.length === 0
-      ? centred(6, area.width - 6, 57 + room.height / 2, [optional(1, text(TEXT.node.noPods, { size: SMALL }))])
+      ? centred(6, area.width - 6, top + room.height / 2, [optional(1, text(TEXT.node.noPods, { size: SMALL }))])
       : []),
   ];
   const card: Box = {
-    ...{ id, layer: 'card', ...area, marks, opens: hasControls ? undefined : id, label: nodeLabel(state, name) },
+    ...{
+      id,
+      layer: 'card',
+      ...area,
+      marks,
+      opens: hasControls && isWhole ? undefined : id,
+      label: nodeLabel(state, name),
+    },
     handle: rect(0, 0, headEnd, 30),
     selects: { type: 'object', key: `Node//${name}` },
   };
@@ -90,18 +104,20 @@ export function lensBoxes(context: Context, node: FleetNode, area: Rect): Box[] 
       { size: SMALL, label: WORDS.lens.insideOf(name) },
     ),
   ];
-  return [card, ...(hasControls ? controls : []), ...podBoxes(context, pods, room, name)];
+  return [card, ...(hasControls ? controls.slice(0, isWhole ? 2 : 1) : []), ...podBoxes(context, pods, room, name)];
 }
 
-const [NAMED_WIDTH, NAMED_HEIGHT] = [66, 19];
+const [NAMED_WIDTH, NAMED_HEIGHT] = [64, 17];
 const FEW = 4;
 
 /** A few pods have whole rows, and some more the ends of their names. Many are shapes or a bar, as on any card. */
 function podBoxes(context: Context, pods: readonly Pod[], room: Rect, node: string): readonly Box[] {
   const across = Math.floor(room.width / NAMED_WIDTH);
   const fits = pods.length <= across * Math.floor(room.height / NAMED_HEIGHT);
-  if (!fits || pods.length <= Math.min(FEW, room.height / 22))
-    return podCells(context, pods, room, pods.length, node).boxes;
+  if (pods.length <= Math.min(FEW, room.height / 22)) return podCells(context, pods, room, pods.length, node).boxes;
+  // The boxes stay when the lens moves to another node, which is much less work for the stage than new ones.
+  const numbered = (box: Box, i: number): Box => ({ ...box, id: `lens/pod/${i}` });
+  if (!fits) return podCells(context, pods, room, pods.length, node).boxes.map(numbered);
   const width = Math.floor(room.width / across);
   return pods.map((one, i) => {
     const area = rect(
@@ -112,10 +128,7 @@ function podBoxes(context: Context, pods: readonly Pod[], room: Rect, node: stri
     );
     const { name } = one.metadata;
     const short = code(name.length > 6 ? `…${name.slice(-5)}` : name, { size: SMALL, colour: SOFT });
-    // The boxes stay when the lens moves to another node, which is much less work for the stage than new ones.
-    return {
-      ...podBox(context, one, area, row(1, area.width, 9, [pod(context.apps.styleOf(one), 14), short], [], 3)),
-      id: `lens/pod/${i}`,
-    };
+    const marks = row(1, area.width, area.height / 2, [pod(context.apps.styleOf(one), 14), short], [], 3);
+    return numbered(podBox(context, one, area, marks), i);
   });
 }

@@ -1,13 +1,14 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
-import type { Pod } from '../../model/api/generated/types.ts';
+import type { Deployment, Pod } from '../../model/api/generated/types.ts';
 import { entryOf } from '../../model/requests.ts';
 import { type App, byAge } from '../apps.ts';
-import { BAD, hueOf, LINE, mix, ON_APP, ON_BRAND, pale, SUNKEN, SYSTEM_COLOUR, TRACK, WARN, WIRE } from '../colours.ts';
-import type { PodStyle } from '../drawing/row.ts';
+import { BAD, hueOf, LINE, mix, ON_APP, ON_BRAND, pale, SUNKEN, SURFACE, TRACK, WARN, WIRE } from '../colours.ts';
+import { type PodStyle, SMALL, text } from '../drawing/row.ts';
 import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import type { Colour, Mark, RectMark } from '../scene.ts';
-import type { FleetNode, Zone } from './census.ts';
+import { type FleetNode, totalOf, type Zone } from './census.ts';
+import { EVICTION_HUE, type Evictions } from './evictions.ts';
 
 /** All that decides how a tile is drawn. */
 export interface Look {
@@ -19,6 +20,8 @@ export interface Look {
   readonly isOff?: boolean;
   readonly isStarting?: boolean;
   readonly isTainted?: boolean;
+  /** The time until its pods are evicted. */
+  readonly countdown?: string | undefined;
   /** Users' requests enter the cluster at this node. */
   readonly isEntry?: boolean;
   readonly outline?: Colour | undefined;
@@ -28,6 +31,8 @@ export interface Look {
 export const OFF_PODS = 'var(--pod-off)';
 const OFF = 'var(--tile-off)';
 export const UNREADY_PODS = WIRE;
+/** An app's light fill would not stand out in a layer that is a few pixels high. */
+export const deep = (colour: Colour): Colour => mix(colour, 86, ON_APP);
 /** Pods of an old version are pale, as everywhere. On a tile that would not show without an outline. */
 export const oldOutline = (colour: Colour): Colour => mix(colour, 65, WIRE);
 
@@ -49,6 +54,30 @@ export function scaleOf(zones: readonly Zone[]): number {
   return SCALES.find((scale) => scale >= most) ?? most;
 }
 
+/**
+ * The app whose pods alone fill the tiles: the selected one, or else one that is being rolled out. Among the pods of
+ * all apps, a change to one of them is too thin to be seen.
+ */
+export function appAlone({ apps, focus: { selection }, showsSystem }: Context): App | undefined {
+  const selected = selection?.type === 'object' ? apps.of(selection.key) : undefined;
+  const isRolling = ({ isSystem, revisions }: App): boolean =>
+    (showsSystem || !isSystem) && revisions.some(({ isOld, pods, leaving }) => isOld && pods.length > leaving);
+  return selected?.pods.length ? selected : apps.all.find(isRolling);
+}
+
+/** The number of an app's pods that fills a tile. It has room for the surge of a rollout. */
+export function scaleAlone(zones: readonly Zone[], { key, object }: App): number {
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const { replicas = 0 } = (object as Deployment).spec ?? {};
+  let most = Math.ceil((1.25 * replicas) / nodes.length);
+  for (const { shares } of nodes)
+    most = Math.max(
+      most,
+      shares.reduce((sum, { app, counts }) => (app === key ? sum + totalOf(counts) : sum), 0),
+    );
+  return SCALES.find((scale) => scale >= most) ?? most;
+}
+
 export const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
 
 /** With more nodes than this, single pods would be a pattern in which nothing stands out. */
@@ -64,18 +93,29 @@ export function podsAcross(nodes: number, pitch: number, scale: number): number 
 export const shownPods = ({ apps, showsSystem }: Context, { pods }: FleetNode): Pod[] =>
   pods.filter((pod) => showsSystem || apps.ofPod(pod)?.isSystem !== true).sort(byAge);
 
-/** Gives each node its marks. A selected workload is the only one in colour. */
+/** What all tiles have in common. */
+export interface TileStyle {
+  readonly pitch: number;
+  readonly scale: number;
+  readonly across: number;
+  readonly alone: App | undefined;
+}
+
+/** A smaller tile has no room for text. */
+const COUNTDOWN_PITCH = 40;
+
+/** Gives each node its marks. */
 export function tileMaker(
   context: Context,
-  { pitch, scale, across }: Readonly<Record<'pitch' | 'scale' | 'across', number>>,
+  evictions: Evictions,
+  { pitch, scale, across, alone }: TileStyle,
 ): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
-  const { state, users, apps, focus } = context;
+  const { state, users, apps } = context;
   const entry = users?.isAsking ? entryOf(state, users) : undefined;
-  const selected = focus.selection?.type === 'object' ? apps.of(focus.selection.key) : undefined;
-  const colourOf = (app: App): Colour => (selected === undefined || app === selected ? app.colour : SYSTEM_COLOUR);
-  const colours = [...new Set(apps.all.map(colourOf))];
-  const places = new Map(apps.all.map((app) => [app.key, 2 * colours.indexOf(colourOf(app))]));
-  const palette = [...colours.flatMap((colour) => [colour, pale(colour)]), UNREADY_PODS, BAD];
+  const drawn = alone === undefined ? apps.all : [alone];
+  const colours = [...new Set(drawn.map(({ colour }) => colour))];
+  const places = new Map(drawn.map(({ key, colour }) => [key, 2 * colours.indexOf(colour)]));
+  const palette = [...colours.flatMap((colour) => [deep(colour), pale(colour)]), UNREADY_PODS, BAD];
   const outlines = colours.flatMap((colour) => [undefined, oldOutline(colour)]);
   const cache = cacheFor(`${pitch} ${scale} ${across} ${colours} ${[...places]}`);
   const counts = new Uint16Array(palette.length);
@@ -90,7 +130,9 @@ export function tileMaker(
     let isStarting = false;
     counts.fill(0);
     for (const { app, isOld, counts: own } of shares) {
-      add((places.get(app) ?? 0) + Number(isOld), own.ready + own.starting);
+      const place = places.get(app);
+      if (place === undefined) continue;
+      add(place + Number(isOld), own.ready + own.starting);
       add(palette.length - 2, own.unready);
       add(palette.length - 1, own.failing);
       isStarting ||= isOn && own.starting > 0;
@@ -101,7 +143,8 @@ export function tileMaker(
         : shownPods(context, node)
             .slice(0, across ** 2)
             .map((pod) => apps.styleOf(pod));
-    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${+isEntry}${outline}${ring}`;
+    const countdown = pitch >= COUNTDOWN_PITCH ? evictions.countdown([node]) : undefined;
+    const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${+isEntry}${outline}${ring}${countdown}`;
     let marks = cache.byLook.get(key);
     if (marks === undefined) {
       const all = counts.reduce((sum, count) => sum + count);
@@ -109,14 +152,15 @@ export function tileMaker(
         ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale, outlines[i]] as const)
         : [[OFF_PODS, all / scale] as const];
       const content = pods ? { pods, across } : { layers, isStarting };
-      marks = tileMarks({ ...content, isOff: !isOn, isTainted, isEntry, outline, ring }, pitch);
+      marks = tileMarks({ ...content, isOff: !isOn, isTainted, countdown, isEntry, outline, ring }, pitch);
       cache.byLook.set(key, marks);
     }
     return marks;
   };
   return (node, isZoneDown, ring) => {
-    // A pod's own shape also depends on what its kubelet reports.
-    if (ring !== undefined || across > 0 || node.name === entry) return marksOf(node, isZoneDown, ring);
+    // A pod's own shape also depends on what its kubelet reports, and a countdown on the time.
+    if (ring !== undefined || across > 0 || pitch >= COUNTDOWN_PITCH || node.name === entry)
+      return marksOf(node, isZoneDown, ring);
     const known = cache.byNode[isZoneDown ? 1 : 0];
     if (!known.has(node)) known.set(node, marksOf(node, isZoneDown));
     return known.get(node) ?? [];
@@ -142,16 +186,13 @@ function cacheFor(style: string): Cache {
   return lastCache;
 }
 
-/** The node controller sets the taint, so it has that component's hue. */
-const TAINT = hueOf('controller-manager');
-
 /** The marks of a tile in a cell of this size. */
 export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 }): Mark[] {
-  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, isEntry, outline, ring } = look;
+  const { layers = [], pods, across = 1, isOff, isStarting, isTainted, countdown, isEntry, outline, ring } = look;
   const margin = gapOf(pitch) / 2;
   const size = pitch - 2 * margin;
   const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
-  const radius = Math.min(8, Math.round(size / 6));
+  const radius = radiusOf(size);
   const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
   const marks: Mark[] = [
     pods
@@ -171,7 +212,12 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   if (isTainted) {
     const side = Math.min(18, size * 0.62) - radius;
     const d = `M${right(tile) - side - radius} ${tile.y}h${side}q${radius} 0 ${radius} ${radius}v${side}z`;
-    marks.push({ type: 'path', d, fill: TAINT });
+    marks.push({ type: 'path', d, fill: EVICTION_HUE });
+  }
+  if (countdown !== undefined) {
+    const words = text(countdown, { size: SMALL, colour: EVICTION_HUE, isBold: true });
+    const chip = rect(tile.x + Math.round((size - words.width) / 2) - 3, bottom(tile) - 18, words.width + 6, 16);
+    marks.push({ type: 'rect', ...chip, radius: 5, fill: SURFACE }, ...words.draw(chip.x + 3, chip.y + 8));
   }
   if (isEntry) {
     const side = Math.min(16, size * 0.6);
@@ -183,9 +229,20 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
     });
   }
   if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
-  if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
+  if (ring) marks.push(ringMark(ring, pitch, cell));
   return marks;
 }
+
+/** A ring round the tile in a cell. */
+export function ringMark(stroke: Colour, pitch: number, cell: Point): Mark {
+  const size = pitch - gapOf(pitch);
+  const margin = Math.floor(gapOf(pitch) / 2);
+  const by = 1 - Math.min(margin, 2);
+  const area = inset(rect(cell.x + margin, cell.y + margin, size, size), by);
+  return { type: 'rect', ...area, radius: radiusOf(size) - by, stroke, strokeWidth: 2 };
+}
+
+const radiusOf = (size: number): number => Math.min(8, Math.round(size / 6));
 
 /** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
 function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {

@@ -1,15 +1,14 @@
 /** A zone: its name and status, what the node controller does about it, and its tiles. */
-import type { Node } from '../../model/api/generated/types.ts';
-import { viewOf } from '../../model/views/components.ts';
-import { BAD, FAINT, hueOf, INK, SURFACE, WIRE } from '../colours.ts';
+import { BAD, FAINT, INK, SURFACE, WIRE } from '../colours.ts';
 import { acting, CARD, DOWN, ground } from '../drawing/boxes.ts';
 import { centred, either, group, type Item, icon, optional, pod, row, SMALL, text, title } from '../drawing/row.ts';
 import { type Rect, rect, right } from '../geometry.ts';
 import type { Context } from '../machines/context.ts';
 import type { Box, Tiles } from '../scene.ts';
-import { foremost, replicasOf, statusItem } from '../status.ts';
+import { statusItem } from '../status.ts';
 import { TEXT } from '../text.ts';
 import type { FleetNode, Zone } from './census.ts';
+import { EVICTION_HUE, type Evictions } from './evictions.ts';
 import { ZONE_HEADING } from './layout.ts';
 import { WORDS } from './text.ts';
 
@@ -17,7 +16,13 @@ export const zoneId = ({ name }: Zone): string => `zone/${name}`;
 
 const countOf = ({ nodes }: Zone, is: (node: FleetNode) => boolean): number => nodes.filter(is).length;
 
-export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<Tiles, 'label'>): Box[] {
+export function zoneBoxes(
+  context: Context,
+  evictions: Evictions,
+  zone: Zone,
+  area: Rect,
+  tiles: Omit<Tiles, 'label'>,
+): Box[] {
   const id = zoneId(zone);
   const name = zone.name || WORDS.zone.none;
   const all = zone.nodes.length;
@@ -36,7 +41,7 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
   const plug = zone.name !== '' && context.hasControls ? plugOf(zone, area) : undefined;
   const headEnd = (plug?.x ?? right(area) - 6) - area.x - 6;
   const pods = podsOf(context, zone);
-  const eviction = evictionOf(context, zone, all - ready);
+  const eviction = evictionOf(evictions, zone, all - ready);
   const isConcerned = context.roles.concerns(id);
   const paint =
     zone.outages.length > 0
@@ -46,8 +51,8 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
         : isConcerned
           ? acting(CARD, INK)
           : CARD;
-  const hue = { size: SMALL, colour: hueOf('controller-manager'), isBold: true };
-  const [longest, ...shorter] = eviction.slice(-2).map((words) => text(words, hue));
+  const hue = { size: SMALL, colour: EVICTION_HUE, isBold: true };
+  const [longest, ...shorter] = eviction.map((words) => text(words, hue));
   const marks = [
     ground(area, 12, paint),
     ...row(
@@ -57,7 +62,7 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
       [title(name, 14), optional(2, text(WORDS.zone.nodes(all), { size: SMALL }))],
       [statusItem({ ...status, isReady: ready === all }, SMALL)],
     ),
-    ...row(12, area.width - 12, 38, pods.items, [longest && either(2, longest, ...shorter)], 8),
+    ...row(12, area.width - 12, 38, pods.items, [longest && briefly(longest, ...shorter)], 8),
   ];
   const label = [WORDS.zone.label(name, all), status.word, status.belief, pods.words, eviction[0]]
     .filter(Boolean)
@@ -68,6 +73,12 @@ export function zoneBoxes(context: Context, zone: Zone, area: Rect, tiles: Omit<
     tiles: { ...tiles, label: WORDS.zone.tiles(name) },
   };
   return plug ? [box, plug] : [box];
+}
+
+/** The zone's state and the countdown give way before the count of pods does, and the rate after it. */
+function briefly(longest: Item, ...[whole, rate, count]: readonly Item[]): Item {
+  const last = either(2, rate as Item, count as Item);
+  return { ...longest, rank: 5, fallback: { ...(whole as Item), rank: 5, fallback: last } };
 }
 
 /** More apps than this are only added up. */
@@ -89,7 +100,7 @@ function podsOf({ apps }: Context, { nodes }: Zone): { readonly words: string; r
     leaving === 0 ? staying : all === 0 ? TEXT.terminating(leaving) : `${staying}, ${TEXT.terminating(leaving)}`;
   const each = apps.all
     .filter(({ key }) => byApp.has(key))
-    .map(({ key, colour }) => group([pod({ colour }, 10), text(WORDS.count(byApp.get(key) ?? 0), { size: SMALL })]));
+    .map(({ key, colour }) => group([pod({ colour }, 10), text(TEXT.count(byApp.get(key) ?? 0), { size: SMALL })]));
   const hasApps = each.length > 1 && each.length <= MOST_APPS && ready > 0;
   return {
     words,
@@ -100,21 +111,19 @@ function podsOf({ apps }: Context, { nodes }: Zone): { readonly words: string; r
   };
 }
 
-/** How fast the node controller taints the zone's nodes that are not ready, as it is spoken and in two shorter wordings. */
-function evictionOf({ state }: Context, zone: Zone, notReady: number): readonly string[] {
-  const manager = viewOf(foremost(replicasOf(state, 'controller-manager')), 'controller-manager');
-  const labels = state.object<Node>(`Node//${zone.nodes[0]?.name}`)?.metadata.labels ?? {};
-  const key = `${labels['topology.kubernetes.io/region'] ?? ''}:${labels['topology.kubernetes.io/zone'] ?? ''}`;
-  const known = manager?.controllers.find(({ zones }) => zones !== undefined)?.zones?.[key];
-  if (known === undefined || notReady === 0) return [];
+/** How far the node controller has come with the zone's nodes that are not ready, from the longest wording to the shortest. */
+function evictionOf(evictions: Evictions, zone: Zone, notReady: number): readonly string[] {
+  const known = notReady > 0 ? evictions.rateIn(zone) : undefined;
   const tainted = countOf(zone, ({ isTainted }) => isTainted);
+  if (known === undefined || (tainted === 0 && known.qps > 0)) return [];
+  const countdown = evictions.countdown(zone.nodes);
+  const count = WORDS.eviction.done(tainted);
   const rate =
     known.qps === 0
       ? WORDS.eviction.stopped
-      : tainted === notReady
-        ? WORDS.eviction.done(tainted)
-        : WORDS.eviction.rate(tainted, Math.round(1 / known.qps));
-  return [...(known.state === 'Normal' ? [] : [`${known.state}: ${rate}`]), rate, WORDS.eviction.done(tainted)];
+      : tainted < notReady && WORDS.eviction.rate(tainted, Math.round(1 / known.qps));
+  const whole = [rate || count, countdown && WORDS.eviction.next(countdown)].filter(Boolean).join(', ');
+  return [known.state === 'Normal' ? whole : `${known.state}: ${whole}`, whole, rate || count, count];
 }
 
 /** It cuts the zone's power, or gives it back. */

@@ -210,7 +210,7 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
 /** A large number with its word on the same baseline. */
 function figure(count: number, word: string, isLarge: boolean): Item {
   const [number, unit] = [
-    title(`${count}`, isLarge ? 28 : 14, INK),
+    title(TEXT.count(count), isLarge ? 28 : 14, INK),
     text(word, { colour: SOFT, size: isLarge ? 14 : SMALL }),
   ];
   const gap = isLarge ? 6 : 4;

@@ -33,7 +33,6 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const storyFocus = useStoryFocus();
   const narrow = useView((state) => state.narrow);
   const [answers, setAnswers] = useState<Answers>();
-  // The pointer may cross a tile at every frame, so the lens follows it in later tasks too.
   const lens = useLens();
   const focus = useMemo(() => ({ ...storyFocus, answers, lens }), [storyFocus, answers, lens]);
   const draw = (): Drawn => ({
@@ -81,7 +80,8 @@ export function useFocus(hasControls: boolean): Focus {
   return useMemo(() => ({ ...readerFocus, ...storyFocus }), [readerFocus, storyFocus]);
 }
 
-const useLens = (): string | undefined => useStore(pointingStore(useSession()), (state) => state.lens);
+const useLens = (): Focus['lens'] =>
+  useStore(pointingStore(useSession()), ({ lens, isSweeping }) => (isSweeping ? null : lens));
 
 function useReaderFocus(hasControls: boolean): Focus {
   const session = useSession();

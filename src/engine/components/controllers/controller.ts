@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ControllerDetails } from '../../../model/views/controller-manager.ts';
 import type { Involved } from '../../api/client/events.ts';
 import type { Answer, Call, Credentials } from '../../api/client/messages.ts';
-import type { Delta } from '../../api/client/state.ts';
+import type { ClientState, Delta } from '../../api/client/state.ts';
 import type { Backoff } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { Address, HeartbeatSkipping } from '../../kernel/types.ts';
@@ -118,5 +118,5 @@ export interface Controller<State extends object = object> {
   timer?(state: State, name: string, context: ControllerContext): void;
   answered?(state: State, tag: Progress, answer: Answer, context: ControllerContext): void;
   /** Small, bounded, for the inspector. */
-  view?(state: State): ControllerDetails;
+  view?(state: State, informers: ClientState['informers']): ControllerDetails;
 }

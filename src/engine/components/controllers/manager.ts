@@ -51,7 +51,7 @@ function view(registry: ControllerRegistry, { manager }: ControllerManagerState)
         failing: own.queue.failures.size,
         syncs: own.syncs,
         lastSync: own.lastSync,
-        ...controller.view?.(own.own),
+        ...controller.view?.(own.own, manager.client.informers),
       };
     }),
   };

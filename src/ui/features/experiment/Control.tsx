@@ -61,6 +61,7 @@ function Playing({ control }: { readonly control: Described }) {
           })}
         </EvidenceContext>
       </div>
+      {tried?.value !== value && <p className={styles.trying}>{TEXT.trying}</p>}
     </div>
   );
 }

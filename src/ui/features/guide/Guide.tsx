@@ -2,7 +2,7 @@ import { lazy } from 'react';
 import { isFleet } from '../../../model/view-addresses.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { useMirror } from '../../session/selectors.ts';
+import { useMirror, usePlayback } from '../../session/selectors.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { FirstVisit } from './FirstVisit.tsx';
 import styles from './Guide.module.css';
@@ -15,7 +15,8 @@ const FleetGuide = lazy(() => import('./FleetGuide.tsx').then(({ FleetGuide }) =
 export function Guide() {
   const isOpened = useLesson(({ lesson, problems }) => lesson !== undefined || problems.length > 0);
   const { mirror } = useSession();
-  const isLarge = useMirror('machines', () => isFleet(mirror));
+  const isComing = usePlayback(({ progress }) => progress?.isLarge === true && !mirror.ready);
+  const isLarge = useMirror('machines', () => isFleet(mirror)) || isComing;
   return (
     <div className={styles.guide}>
       <Boundary>{isOpened ? <OpenLesson /> : isLarge ? <FleetGuide /> : <FirstVisit />}</Boundary>

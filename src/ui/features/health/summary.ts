@@ -15,6 +15,10 @@ export function summaryOf(lines: readonly HealthLine[]): Summary {
   for (const state of ['stopped', 'degraded'] as const) {
     const bad = lines.filter((line) => line.state === state).map(({ id }) => id);
     const worst = WEIGHT.find((id) => bad.includes(id)) ?? bad[0];
+    const { fact } = lines.find(({ id }) => id === worst) ?? {};
+    // When a zone fails, the number is the news.
+    if (fact?.say === 'nodes-report' && fact.nodes - fact.reporting > 1 && state === 'degraded')
+      return { state, text: say(fact).replace(/\.$/, '') };
     if (worst !== undefined) return { state, text: healthTrouble(worst, state) };
   }
   return { state: 'works', text: TEXT.allWorks };

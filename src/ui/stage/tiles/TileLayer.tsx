@@ -22,6 +22,7 @@ import { useView } from '../../session/selectors.ts';
 import { openView, select, selectedNode } from '../../session/view.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import type { Camera } from '../use-camera.ts';
+import { MovingLens } from './MovingLens.tsx';
 import { TilePainter } from './painter.ts';
 import styles from './TileLayer.module.css';
 
@@ -32,7 +33,13 @@ export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly c
   useEffect(() => {
     if (selected !== undefined) pointing.setState({ lens: undefined });
   }, [pointing, selected]);
-  return scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />);
+  useEffect(() => () => pointing.setState({ isSweeping: false }), [pointing]);
+  return (
+    <>
+      {scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />)}
+      {scene.lensOn && <MovingLens lensOn={scene.lensOn} />}
+    </>
+  );
 }
 
 interface GridProps {
@@ -54,8 +61,9 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const current = nodes[index] as string;
   const cell = cellAt({ x: 0, y: 0, pitch, columns }, index);
   const canvas = usePainter(tiles);
-  const pointAt = (node: string | undefined): void => {
-    if (node !== pointing.getState().lens) pointing.setState({ lens: node });
+  const pointAt = (node: string | undefined, isSweeping = false): void => {
+    const before = pointing.getState();
+    if (node !== before.lens || isSweeping !== before.isSweeping) pointing.setState({ lens: node, isSweeping });
   };
   const nodeAt = ({ currentTarget, clientX, clientY }: MouseEvent): string | undefined => {
     const { left, top, width } = currentTarget.getBoundingClientRect();
@@ -65,6 +73,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const openMenu = (node: string, at: Point, onlyFaults?: boolean): void =>
     session.view.setState({ contextMenu: { target: selectionOf(node), lines: [], onlyFaults, ...at } });
   const choose = (node: string): void => {
+    pointAt(node);
     if (!putOnSide(session, `node/${node}`)) select(session, selectionOf(node));
   };
   /** The stage's own listeners would take the event for one of its background. */
@@ -109,8 +118,8 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       aria-activedescendant={`${id}${index}`}
       className={styles.grid}
       style={{ left: box.x + tiles.x, top: box.y + tiles.y, ...size }}
-      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens)}
-      onPointerLeave={() => selected !== undefined && pointAt(undefined)}
+      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens, event.pointerType !== 'touch')}
+      onPointerLeave={() => pointAt(selected === undefined ? lens : undefined)}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAt(current)}
       onClick={onNode(choose)}
       onDoubleClick={onNode((node) => openView(session, `node/${node}`))}

@@ -3,14 +3,12 @@ import { cellAt, type Mark, type Tiles } from '../../../scene/scene.ts';
 import { colour } from '../../kit/colours.ts';
 import { paintShapes } from '../../kit/paint-shapes.ts';
 
-/** Tiles have no text. */
-const PALETTE = { colour, font: '', mono: '' };
-
 /** Keeps a canvas up to date with a grid of tiles. It paints only the cells that have changed. */
 export class TilePainter {
   readonly #canvas: HTMLCanvasElement;
   #painted: readonly (readonly Mark[])[] = [];
   #geometry = '';
+  #palette = { colour, font: '', mono: '' };
 
   constructor(canvas: HTMLCanvasElement) {
     this.#canvas = canvas;
@@ -30,6 +28,7 @@ export class TilePainter {
       Object.assign(this.#canvas, { width: columns * side, height: Math.ceil(looks.length / columns) * side });
       this.#geometry = geometry;
       this.#painted = [];
+      this.#palette.font = getComputedStyle(this.#canvas).fontFamily;
     }
     const context = this.#canvas.getContext('2d');
     if (context === null) return;
@@ -38,7 +37,7 @@ export class TilePainter {
       const { x, y } = cellAt({ x: 0, y: 0, pitch: side, columns }, i);
       context.setTransform(side / pitch, 0, 0, side / pitch, x, y);
       context.clearRect(0, 0, pitch, pitch);
-      paintShapes(context, look.flatMap(markShapes), PALETTE);
+      paintShapes(context, look.flatMap(markShapes), this.#palette);
     }
     this.#painted = looks;
   }

@@ -86,12 +86,22 @@ export const taintEvictionController: Controller<TaintEvictionState> = {
     const path = `/api/v1/namespaces/${key.slice(0, slash)}/pods/${key.slice(slash + 1)}`;
     return { calls: [{ method: 'DELETE', path }], progress: 'deleted' };
   },
-  view: (state) => ({
+  view: (state, { pods }) => ({
     tainted: [...state.tainted.keys()].slice(0, 20),
     scheduled: state.scheduled.size,
     next: [...state.scheduled.entries()].slice(0, 5),
+    ...(state.scheduled.size > 0 && { evictions: evictionsByNode(state, pods?.objects as Table<Pod> | undefined) }),
   }),
 };
+
+function evictionsByNode({ scheduled }: TaintEvictionState, pods: Table<Pod> | undefined): Record<string, number> {
+  const byNode: Record<string, number> = {};
+  for (const [key, at] of scheduled.entries()) {
+    const node = pods?.get(key)?.spec.nodeName;
+    if (node !== undefined) byNode[node] = Math.min(at, Object.hasOwn(byNode, node) ? (byNode[node] as number) : at);
+  }
+  return byNode;
+}
 
 function observeNode(
   state: TaintEvictionState,
