@@ -2,8 +2,12 @@
 export const MAX_HISTORY = 100_000;
 /** Messages of the past that `why` can follow, the older ones without most of their bodies: some 100 MB when it is full. */
 export const MAX_CAUSES = 400_000;
-/** A cluster with more processes than this (about 80 nodes) leaves floods out of its log, unless it is observed. */
-export const MANY_PROCESSES = 500;
+/**
+ * With more machines than this, the engine saves the work that grows with the square of their number, and leaves floods
+ * out of a log that nobody observes. Every cluster whose nodes the page draws as cards stays below it: that has at
+ * most 50 workers and about ten other machines.
+ */
+export const MANY_MACHINES = 64;
 /** So many messages without an act or a pause between them are a flood. Heartbeats do not count. */
 export const FLOOD_MESSAGES = 20_000;
 export const FLOOD_ENDS_AFTER_MS = 2_000;

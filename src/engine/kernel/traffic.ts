@@ -4,7 +4,7 @@ import type { Backlog } from './backlog.ts';
 import { Choices } from './choices.ts';
 import type { Disturbances } from './disturbances.ts';
 import type { Heartbeats } from './heartbeats.ts';
-import { MANY_PROCESSES } from './limits.ts';
+import { MANY_MACHINES } from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import { draw, hash32, type Stream } from './random.ts';
 import {
@@ -72,7 +72,7 @@ export class Traffic {
   ): Message {
     const message: Message = { id: this.nextMessageId++, from, to, sentAt, dueAt, cause, periodic, body };
     this.agenda.push(message);
-    if (this.processes.size <= MANY_PROCESSES || !this.log.skips(message, this.now)) this.log.remember(message);
+    if (this.machines.size <= MANY_MACHINES || !this.log.skips(message, this.now)) this.log.remember(message);
     return message;
   }
 

@@ -19,7 +19,7 @@ export const GAP = 10;
 const PAD = 10;
 const ZONE_PAD = 8;
 const NARROWEST_ZONE = 170;
-const [SMALLEST_PITCH, LARGEST_PITCH] = [8, 96];
+const [SMALLEST_PITCH, LARGEST_PITCH] = [8, 132];
 /** Lower than this, the cards say less. They are that low only where the tiles would otherwise have too little room. */
 export const WHOLE_CARDS = 108;
 const [LOWEST_CARDS, USUAL_CARDS, HIGHEST_CARDS] = [76, 148, 184];

@@ -108,24 +108,23 @@ export function lensBoxes(context: Context, node: FleetNode, countdown: string |
 }
 
 const [NAMED_WIDTH, NAMED_HEIGHT] = [64, 17];
+/** Where there is room for that. */
+const [ROOMY_WIDTH, ROOMY_HEIGHT] = [80, 22];
 const FEW = 4;
 
 /** A few pods have whole rows, and some more the ends of their names. Many are shapes or a bar, as on any card. */
 function podBoxes(context: Context, pods: readonly Pod[], room: Rect, node: string): readonly Box[] {
-  const across = Math.floor(room.width / NAMED_WIDTH);
-  const fits = pods.length <= across * Math.floor(room.height / NAMED_HEIGHT);
+  const needed = Math.ceil(pods.length / Math.floor(room.height / NAMED_HEIGHT));
+  const across = Math.max(needed, Math.floor(room.width / ROOMY_WIDTH), 1);
+  const fits = across * NAMED_WIDTH <= room.width;
   if (pods.length <= Math.min(FEW, room.height / 22)) return podCells(context, pods, room, pods.length, node).boxes;
   // The boxes stay when the lens moves to another node, which is much less work for the stage than new ones.
   const numbered = (box: Box, i: number): Box => ({ ...box, id: `lens/pod/${i}` });
   if (!fits) return podCells(context, pods, room, pods.length, node).boxes.map(numbered);
   const width = Math.floor(room.width / across);
+  const height = Math.min(ROOMY_HEIGHT, Math.floor(room.height / Math.ceil(pods.length / across)));
   return pods.map((one, i) => {
-    const area = rect(
-      room.x + (i % across) * width,
-      room.y + Math.floor(i / across) * NAMED_HEIGHT,
-      width - 2,
-      NAMED_HEIGHT - 1,
-    );
+    const area = rect(room.x + (i % across) * width, room.y + Math.floor(i / across) * height, width - 2, height - 1);
     const { name } = one.metadata;
     const short = code(name.length > 6 ? `…${name.slice(-5)}` : name, { size: SMALL, colour: SOFT });
     const marks = row(1, area.width, area.height / 2, [pod(context.apps.styleOf(one), 14), short], [], 3);

@@ -206,7 +206,7 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
     marks.push({ type: 'pod', x, y, size: each - 2, ...style });
   }
   if (isStarting) {
-    const side = clamp(size * 0.42, 4, 12);
+    const side = clamp(size * 0.36, 4, 9);
     marks.push({ ...square((size - side) / 2), radius: side / 2, fill: ON_APP, stroke: ON_BRAND, strokeWidth: 1 });
   }
   if (isTainted) {

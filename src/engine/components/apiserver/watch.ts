@@ -28,7 +28,8 @@ const MIN_WATCH_MS = 1_800_000;
 const MAX_WATCH_MS = 1e12;
 /**
  * With more watches than this, those of one object or of one node's pods get a bookmark only before they end. Each node
- * has several, and a client needs a bookmark only to continue after the end. The API promises no interval.
+ * has several, and a client needs a bookmark only to continue after the end. The API promises no interval. Watches are
+ * counted and not nodes, because a kubelet adds one for each ConfigMap and Secret that its pods use.
  */
 const MANY_WATCHES = 600;
 export const BOOKMARKS = 'bookmarks';

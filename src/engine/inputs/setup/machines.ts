@@ -3,6 +3,7 @@ import { DISK_DRIVER, LOCAL_PATH } from '../../api/volumes.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { MANY_MACHINES } from '../../kernel/limits.ts';
 import { CLOUD_ZONES, inCloud } from './cloud.ts';
 import { checkOptions, etcdMembersOf } from './options.ts';
 
@@ -19,8 +20,6 @@ const POD_SUBNET = '10.244.0.0/16';
 /** Each node takes a /24: more than 256 nodes need more room than kind gives. */
 const LARGE_POD_SUBNET = '10.128.0.0/11';
 const MAX_KIND_NODES = 256;
-/** Larger clusters have a kindnet that does not look at other nodes: each watching all would be most of the traffic. */
-const MAX_WATCHED_NODES = 64;
 const SERVICE_SUBNET = '10.96.0.0/16';
 const DEFAULT_SIZE = { cpu: '4', memory: '8Gi', ephemeralStorage: '100Gi', pods: '110' };
 
@@ -53,7 +52,8 @@ export function planMachines(options: ClusterOptions): MachineLayout {
   for (const name of extra) addresses.set(name, nodeAddress(addresses.size));
   const controlPlaneHost = controlPlanes[0] ?? HOSTED;
   const server = isBalanced ? `load-balancer@${LOAD_BALANCER}` : `apiserver@${controlPlaneHost}`;
-  const manyNodes = specs.length > MAX_WATCHED_NODES && { manyNodes: true };
+  // Their kindnet does not look at other nodes: each watching all would be most of the traffic.
+  const manyNodes = specs.length > MANY_MACHINES && { manyNodes: true };
   const hosts = (isBalanced || !manyNodes) && {
     hosts: Object.fromEntries([...addresses].map(([name, ip]) => [ip, name])),
   };

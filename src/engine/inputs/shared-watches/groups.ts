@@ -11,19 +11,17 @@ import type { ClientState, InformerState } from '../../api/client/state.ts';
 import type { LoadBalancerState } from '../../components/load-balancer/state.ts';
 import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { MANY_MACHINES } from '../../kernel/limits.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { type Address, type Body, componentOf, type Message, type Process } from '../../kernel/types.ts';
 import { type Member, SHARING, type Sharing } from './components.ts';
-
-/** In a cluster with at most this many machines, every node receives every change, and the diagram shows it. */
-const MAX_MACHINES_APART = 80;
 
 const newFollowers = defineTable<true>('shared-watches/followers');
 
 /** Forms and splits the groups. Who follows whom is kept in the processes' clients, and so in every snapshot. */
 export class SharedWatches {
-  /** Tests change it, to compare the same cluster with and without groups. */
-  maxMachinesApart = MAX_MACHINES_APART;
+  /** Up to this size every node receives every change. Tests change it, to compare the same cluster with and without groups. */
+  maxMachinesApart = MANY_MACHINES;
   private readonly kernel: Kernel;
   /** Only a cache: the leader that was last found for each key. */
   private readonly leaders = new Map<string, Address>();

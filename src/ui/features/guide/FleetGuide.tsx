@@ -4,7 +4,7 @@ import type { Container, Deployment } from '../../../model/api/generated/types.t
 import { catalogue } from '../../../words/catalogue.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject } from '../../session/selectors.ts';
+import { useMirror, useObject } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
 import { hide } from './FirstVisit.tsx';
 import styles from './Guide.module.css';
@@ -17,6 +17,8 @@ const WORDS = catalogue('fleet-guide', english);
 export function FleetGuide(): ReactNode {
   const session = useSession();
   const [container] = useObject<Deployment>('Deployment/default/web')?.spec.template.spec?.containers ?? [];
+  const { mirror } = session;
+  const hasZones = useMirror('machines', () => mirror.machineNames().some((name) => mirror.machine(name)?.zone));
   const rollOut = ({ name, image: old }: Container): void => {
     const image = old === 'nginx:1.28' ? 'nginx:1.27' : 'nginx:1.28';
     const patch = { spec: { template: { spec: { containers: [{ name, image }] } } } };
@@ -34,7 +36,7 @@ export function FleetGuide(): ReactNode {
       <Head title={WORDS.title} closeLabel={TEXT.close} onClose={() => hide(session)} />
       <section className={`${styles.steps} ${styles.next}`} aria-label={WORDS.title}>
         <p>{WORDS.tiles}</p>
-        <p>{WORDS.zones}</p>
+        {hasZones && <p>{WORDS.zones}</p>}
         {container?.image?.startsWith('nginx:') && (
           <button type="button" className={styles.way} onClick={() => rollOut(container)}>
             <b>{WORDS.rollOut}</b> {WORDS.rollOutWhy}
