@@ -16,7 +16,7 @@ const FIGURES = {
   'gallery-memory': (page) => memoryOfGallery(page, base),
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
-  'page-frames-fleet': (page) => framesOfFleet(page, base, traceTasks),
+  'page-frames-fleet': (page) => framesOfFleet(page, base),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
   'page-cpu-requests': costOfRequests,

@@ -28,7 +28,9 @@ interface Figure {
 }
 
 /** One value, or several by name: each gets a line of its own. */
-type Measured = number | Readonly<Record<string, number>>;
+type Measured = number | Readonly<Record<string, number | OwnUnit>>;
+/** A part of a figure that is measured along with it, and has no target. */
+type OwnUnit = { readonly value: number; readonly unit: string };
 
 const HOUR_MS = 3_600_000;
 const FIGURES: Readonly<Record<string, Figure>> = {
@@ -166,7 +168,9 @@ if (first === MEASURE) {
 function reportMeasured(name: string, { unit, target, moreIsBetter }: Omit<Figure, 'measure'>): boolean {
   const measured = measureApart(name);
   if (measured === undefined) return false;
-  const line = (label: string, value: number): boolean => {
+  const line = (label: string, value: number | OwnUnit): boolean => {
+    if (typeof value !== 'number')
+      return report({ name: label, value: rounded(value.value), unit: value.unit, target: null, holds: true });
     const holds = target === undefined || (moreIsBetter ? value >= target : value <= target);
     return report({ name: label, value: rounded(value), unit, target: target ?? null, holds });
   };

@@ -15,7 +15,6 @@ import {
 
 /** The middle layer of the kernel: the machines' power, and the processes that start and end on them. */
 export class Machines extends Traffic {
-  readonly machines = new Map<string, Machine>();
   readonly connections = new Connections(this);
   /** Processes that a fault makes crash at each start. */
   readonly failing = new Set<Address>();

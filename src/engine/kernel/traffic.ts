@@ -13,6 +13,7 @@ import {
   type ComponentDefinition,
   type Definitions,
   EngineError,
+  type Machine,
   type Message,
   type MessageOf,
   type Process,
@@ -27,6 +28,7 @@ export class Traffic {
   readonly seed: number;
   readonly definitions: Definitions;
   agenda = new Agenda();
+  readonly machines = new Map<string, Machine>();
   readonly processes = new Map<Address, Process>();
   readonly streams = new Map<Address, Stream>();
   wires: Wires;

@@ -69,7 +69,7 @@ describe('a cluster of 54 workers in three zones', () => {
     const moving = lensOn?.('kind-worker9');
     const without = <T extends { id: string }>(all: readonly T[], some: readonly T[]): T[] =>
       all.filter(({ id }) => !some.some((one) => one.id === id));
-    expect(moving?.boxes).toEqual([...without(fixed.boxes, boxes), expect.objectContaining({ id: 'lens/ring' })]);
+    expect(moving?.boxes).toEqual(without(fixed.boxes, boxes));
     expect(moving?.wires).toEqual(without(fixed.wires, wires));
     expect(textOf(moving?.boxes ?? [])).toContain('kind-worker9');
   });

@@ -7,14 +7,14 @@ import type { Drawing } from '../machines/control-plane.ts';
 import { aroundNodes, machinesView } from '../machines/index.ts';
 import { layoutOf } from '../machines/layout.ts';
 import { workersFrame } from '../machines/workers.ts';
-import { type Box, cellAt, type Scene, type View, type Wire } from '../scene.ts';
+import { cellAt, type Scene, type View, type Wire } from '../scene.ts';
 import { type FleetNode, type Zone, zonesIn } from './census.ts';
 import { chartBox } from './chart.ts';
 import { Evictions } from './evictions.ts';
 import { type FleetLayout, fleetLayout, GAP, leastHeight, ZONE_HEADING } from './layout.ts';
 import { legendBox } from './legend.ts';
 import { lensBoxes, lensNode } from './lens.ts';
-import { appAlone, podsAcross, ringMark, scaleAlone, scaleOf, tileMaker } from './tile.ts';
+import { appAlone, podsAcross, scaleAlone, scaleOf, tileMaker } from './tile.ts';
 import { zoneBoxes, zoneId } from './zone.ts';
 
 export const fleetView: View = (state, focus, size) => {
@@ -74,13 +74,7 @@ function fleet(
     boxes: lensBoxes(context, node, evictions.countdown([node]), layout.lens),
     wires: layout.isOneRow ? [lensWire(zones, layout, node)] : [],
   });
-  const lensOn = (name: string | undefined): Drawing => {
-    const node = lensNode(context, zones, name) as FleetNode;
-    const { boxes, wires } = lensOf(node);
-    const cell = { ...cellOf(zones, layout, node), width: pitch, height: pitch };
-    const ring: Box = { id: 'lens/ring', layer: 'item', ...cell, marks: [ringMark(INK, pitch, point(0, 0))] };
-    return { boxes: [...boxes, ring], wires };
-  };
+  const lensOn = (name: string | undefined): Drawing => lensOf(lensNode(context, zones, name) as FleetNode);
   const fixed = lens && lensOf(lens);
   const ready = all.filter(({ isReady }) => isReady).length;
   return {
@@ -133,27 +127,18 @@ function branches(zones: readonly Zone[], layout: FleetLayout, { area, server, r
   return wires.sort((one, other) => Number(other.colour === BAD) - Number(one.colour === BAD));
 }
 
-/** The corner of a node's cell, in the scene. */
-function cellOf(
-  zones: readonly Zone[],
-  { pitch, columns, tilesX, zones: frames }: FleetLayout,
-  node: FleetNode,
-): Point {
-  const index = zones.findIndex(({ nodes }) => nodes.includes(node));
-  const [zone, frame] = [zones[index] as Zone, frames[index] as Rect];
-  return cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
-}
-
 /** From the lens to its tile, through the gaps between the others. */
 function lensWire(zones: readonly Zone[], layout: FleetLayout, node: FleetNode): Wire {
-  const { pitch, lens } = layout;
-  const cell = cellOf(zones, layout, node);
+  const { pitch, columns, tilesX, lens } = layout;
+  const index = zones.findIndex(({ nodes }) => nodes.includes(node));
+  const [zone, frame] = [zones[index] as Zone, layout.zones[index] as Rect];
+  const cell = cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
   const start = point(cell.x + pitch - 0.5, cell.y + pitch / 2);
   const x = Math.max(lens.x + 16, Math.min(start.x, right(lens) - 16));
   const bend = x === start.x ? [] : [point(start.x, lens.y - GAP / 2), point(x, lens.y - GAP / 2)];
   return {
     id: 'lens',
-    from: zoneId(zones.find(({ nodes }) => nodes.includes(node)) as Zone),
+    from: zoneId(zone),
     to: `node/${node.name}`,
     points: [start, ...bend, point(x, lens.y)],
     colour: INK,

@@ -192,7 +192,7 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   const margin = gapOf(pitch) / 2;
   const size = pitch - 2 * margin;
   const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
-  const radius = radiusOf(size);
+  const radius = Math.min(8, Math.round(size / 6));
   const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
   const marks: Mark[] = [
     pods
@@ -229,20 +229,9 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
     });
   }
   if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
-  if (ring) marks.push(ringMark(ring, pitch, cell));
+  if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
   return marks;
 }
-
-/** A ring round the tile in a cell. */
-export function ringMark(stroke: Colour, pitch: number, cell: Point): Mark {
-  const size = pitch - gapOf(pitch);
-  const margin = Math.floor(gapOf(pitch) / 2);
-  const by = 1 - Math.min(margin, 2);
-  const area = inset(rect(cell.x + margin, cell.y + margin, size, size), by);
-  return { type: 'rect', ...area, radius: radiusOf(size) - by, stroke, strokeWidth: 2 };
-}
-
-const radiusOf = (size: number): number => Math.min(8, Math.round(size / 6));
 
 /** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
 function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {

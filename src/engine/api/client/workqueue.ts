@@ -48,6 +48,16 @@ export function add(queue: Workqueue, key: string, cause: Queued): void {
   else if (!cause.periodic) alsoFor(target, key, there, cause.cause);
 }
 
+/** Puts a key that is queued before all others. */
+export function moveToFront({ queued }: Workqueue, key: string): void {
+  if (!queued.has(key) || queued.firstKey() === key) return;
+  for (const [other, cause] of [...queued.entries()]) {
+    if (other === key) continue;
+    queued.delete(other);
+    queued.set(other, cause);
+  }
+}
+
 function alsoFor(target: Table<Queued>, key: string, there: Queued, cause: number): void {
   const { also = [] } = there;
   if (cause === there.cause || also.length === MAX_ALSO || also.at(-1) === cause) return;

@@ -3,7 +3,7 @@ import { type Involved, involvedOf, recordEvent } from '../../api/client/events.
 import { call } from '../../api/client/index.ts';
 import { klog } from '../../api/client/log-lines.ts';
 import type { Call } from '../../api/client/messages.ts';
-import { add, addAfter, type Queued } from '../../api/client/workqueue.ts';
+import { add, addAfter, moveToFront, type Queued } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
 import { cancel, type Effect, type Env, type HeartbeatSkipping, timer } from '../../kernel/types.ts';
 import type { Controller, ControllerContext, ControllerManagerConfig, Progress } from './controller.ts';
@@ -62,6 +62,11 @@ export class Context implements ControllerContext {
   enqueue(key: string): void {
     add(this.own.queue, key, this.cause);
     if (!this.withWork.includes(this.controller)) this.withWork.push(this.controller);
+  }
+
+  enqueueFirst(key: string): void {
+    this.enqueue(key);
+    moveToFront(this.own.queue, key);
   }
 
   enqueueAfter(key: string, afterMs: number, options?: { periodic?: boolean }): void {

@@ -1,5 +1,4 @@
-import type { ReactNode } from 'react';
-import { useStore } from 'zustand';
+import { type ReactNode, useEffect, useState } from 'react';
 import { markShapes, wireShapes } from '../../../scene/drawing/shapes.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
@@ -8,12 +7,15 @@ import { pointingStore } from '../../session/pointing.ts';
 import diagram from '../Diagram.module.css';
 import styles from './TileLayer.module.css';
 
+/** Nobody reads more cards than this gives, and each takes a third of a frame's time. */
+const EVERY_MS = 80;
+
 /**
  * The lens while the pointer moves over the tiles. It is only a picture, so a move costs neither a run of the view nor
  * a render of React Flow. Its boxes and buttons are back in the scene when the pointer leaves.
  */
 export function MovingLens({ lensOn }: Required<Pick<Scene, 'lensOn'>>): ReactNode {
-  const { boxes, wires } = lensOn(useStore(pointingStore(useSession()), ({ lens }) => lens));
+  const { boxes, wires } = lensOn(useLensNowAndThen());
   return (
     <svg className={`${diagram.picture} ${styles.lens}`} width={1} height={1} aria-hidden="true">
       <Shapes shapes={wires.flatMap(wireShapes)} />
@@ -25,4 +27,26 @@ export function MovingLens({ lensOn }: Required<Pick<Scene, 'lensOn'>>): ReactNo
       ))}
     </svg>
   );
+}
+
+function useLensNowAndThen(): string | undefined {
+  const pointing = pointingStore(useSession());
+  const [lens, setLens] = useState(pointing.getState().lens);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let shownAt = 0;
+    const show = (): void => {
+      [timer, shownAt] = [undefined, performance.now()];
+      setLens(pointing.getState().lens);
+    };
+    const stop = pointing.subscribe(() => {
+      timer ??= setTimeout(show, shownAt + EVERY_MS - performance.now());
+    });
+    show();
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [pointing]);
+  return lens;
 }

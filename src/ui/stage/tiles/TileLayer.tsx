@@ -56,6 +56,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const { pitch, columns, nodes } = tiles;
   const pointing = pointingStore(session);
   const lens = useStore(pointing, (state) => state.lens);
+  const isSweeping = useStore(pointing, (state) => state.isSweeping);
   const selected = useView(({ selection }) => selectedNode(selection));
   const index = Math.max(0, nodes.indexOf(lens ?? selected ?? ''));
   const current = nodes[index] as string;
@@ -136,7 +137,13 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
         aria-posinset={index + 1}
         aria-setsize={nodes.length}
         className={styles.current}
-        style={{ left: cell.x, top: cell.y, width: pitch, height: pitch }}
+        data-pointed={(isSweeping && current === lens) || undefined}
+        style={{
+          translate: `${cell.x}px ${cell.y}px`,
+          width: pitch,
+          height: pitch,
+          borderRadius: Math.min(10, pitch / 5),
+        }}
       />
     </div>
   );

@@ -293,7 +293,8 @@ function releaseWaiting(state: NodeLifecycleState, context: ControllerContext): 
       state.zones.set(zone, taken.zone);
       if (taken.waitMs > 0) break;
       state.waiting.delete(name);
-      context.enqueue(`execute/${name}`);
+      // Setting the pods of a large zone to not ready takes minutes, and the taints do not wait for that.
+      context.enqueueFirst(`execute/${name}`);
     }
   }
   armRelease(state, context);
