@@ -1,6 +1,6 @@
 import { extended } from '../../api/share.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
-import type { TxnRequest } from '../etcd/messages.ts';
+import type { Compare, TxnRequest } from '../etcd/messages.ts';
 import type { ApiServerState, Waiting } from './state.ts';
 import type { Write } from './write.ts';
 
@@ -35,17 +35,29 @@ export function readFromEtcd(state: ApiServerState, waiting: Waiting & { wait: '
 /** Sends a write; if a comparison fails, the present values of the compared keys come back. */
 export function writeToEtcd(
   state: ApiServerState,
-  about: Pick<Waiting & { wait: 'txn' }, 'from' | 'request' | 'attempt' | 'since'>,
+  about: Asker,
   write: Write,
   warnings: readonly string[],
   deleting = false,
 ): Effect[] {
-  const read = write.compare.map(({ key }) => key);
-  const { from, request, attempt, since } = about;
-  const row = { wait: 'txn', from, request, attempt, since, write, read, warnings, deleting } as const;
+  const row = waitingFor(about, write, warnings, deleting);
   const requestId = ask(state, row);
   return state.etcdLost ? [] : [send(etcdOf(state), txnOf(state, row, requestId))];
 }
+
+type Asker = Pick<Waiting & { wait: 'txn' }, 'from' | 'request' | 'attempt' | 'since'>;
+
+/** What waits while a write is under way. */
+export function waitingFor(
+  { from, request, attempt, since }: Asker,
+  write: Write,
+  warnings: readonly string[],
+  deleting = false,
+): Waiting & { wait: 'txn' } {
+  return { wait: 'txn', from, request, attempt, since, write, read: write.compare.map(keyOf), warnings, deleting };
+}
+
+const keyOf = ({ key }: Compare): string => key;
 
 function txnOf(
   { eventLease: lease }: ApiServerState,

@@ -8,6 +8,7 @@ import { refuse } from './server.ts';
 import type { ApiServerState, Queued, Waiting } from './state.ts';
 import { endWatches } from './watch.ts';
 import { loadCaches, watchBroken } from './watch-cache.ts';
+import { forEachWrite } from './write-batches.ts';
 
 export const RECONNECT = 'reconnect';
 export const REWATCH = 'rewatch';
@@ -33,7 +34,10 @@ const wait = (ms: number): number => Math.max(1, ms);
  * etcd's error: reads are asked again until their time is up; a write may have been carried out, so its client hears the
  * error, unless etcd did not even take it. Source: client/v3/retry_interceptor.go
  */
-export function etcdFailed(state: ApiServerState, { requestId, error }: EtcdError): Effect[] {
+export function etcdFailed(
+  state: ApiServerState,
+  { requestId, error }: Pick<EtcdError, 'requestId' | 'error'>,
+): Effect[] {
   const waiting = state.waiting.get(requestId);
   if (waiting === undefined) return NOTHING;
   const isTaken = error !== 'context deadline exceeded';
@@ -44,6 +48,9 @@ export function etcdFailed(state: ApiServerState, { requestId, error }: EtcdErro
       if (!isTaken) return sendAgain(state, requestId, waiting);
       state.waiting.delete(requestId);
       return [respond(waiting.from, waiting.request, refuse(untypedError(error)), [])];
+    case 'batch':
+      state.waiting.delete(requestId);
+      return forEachWrite(waiting.writes, (id) => etcdFailed(state, { requestId: id, error }));
     case 'read':
     case 'list':
       if (!isFinal) return sendAgain(state, requestId, waiting);
@@ -60,7 +67,12 @@ export function etcdFailed(state: ApiServerState, { requestId, error }: EtcdErro
   }
 }
 
-function sendAgain(state: ApiServerState, requestId: number, waiting: Waiting, delayMs = READ_AGAIN_MS): Effect[] {
+export function sendAgain(
+  state: ApiServerState,
+  requestId: number,
+  waiting: Waiting,
+  delayMs = READ_AGAIN_MS,
+): Effect[] {
   if (state.etcdLost) return NOTHING;
   const body = bodyOf(state, waiting);
   return [send(etcdOf(state), { ...body, requestId } as never, { delayMs })];

@@ -12,6 +12,7 @@ import { refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
 import { BOOKMARKS, bookmark, FIRST_BOOKMARK, hasManyWatches, watchTimer } from './watch.ts';
 import { loadCaches } from './watch-cache.ts';
+import { BATCH, sendBatch } from './write-batches.ts';
 
 const COMPACT = 'compact';
 const COMPACT_MS = 300_000;
@@ -37,6 +38,8 @@ export function becomeReady(state: ApiServerState): Effect[] {
 /** Takes the server's own timers. */
 export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[] {
   switch (key) {
+    case BATCH:
+      return sendBatch(state);
     case BOOKMARKS:
       return [...bookmark(state, env), ...(isHistoryLong(state) ? compact(state) : NOTHING)];
     case RECONNECT:

@@ -43,6 +43,7 @@ import { handleSubresource } from './subresources.ts';
 import { update } from './update.ts';
 import { openWatch } from './watch.ts';
 import { loadSeldom } from './watch-cache.ts';
+import { addToBatch } from './write-batches.ts';
 
 const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
@@ -192,10 +193,11 @@ function carryOut(handling: Handling, result: Result): Effect[] {
       return [withInUse(state, request, respond(from, request, result, warnings))];
     case 'write': {
       noteWrite(handling, result);
+      const write = inStoredVersion(handling.info.resource, result);
       const effects =
         result.expires && !takeLease(state, handling.env)
           ? waitForLease(state, handling)
-          : writeToEtcd(state, handling, inStoredVersion(handling.info.resource, result), warnings);
+          : (addToBatch(handling, write) ?? writeToEtcd(state, handling, write, warnings));
       return state.hasDeadline ? effects : [...effects, ...watchDeadline(state)];
     }
     case 'read': {

@@ -110,7 +110,22 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
       ?.flatMap((one) => [...(resourceOfPrefix(one)?.readsAlso ?? []), one])
       .flatMap((one) => (state.caches.has(one) ? [] : loadSeldom(state, one))) ?? [];
   if (response.events.length > 0) noteChanges(state, prefix);
-  for (const event of response.events) applyEvent(state, env, prefix, event, effects);
+  const batch: Change[] = [];
+  for (const event of response.events) {
+    const row = applyEvent(state, env, prefix, event);
+    if (row === undefined) continue;
+    if (response.isBatch) batch.push(row);
+    else announce(state, env, prefix, [row], effects);
+  }
+  if (batch.length > 0)
+    announce(
+      state,
+      env,
+      prefix,
+      batch,
+      effects,
+      response.events.map(({ cause }) => cause),
+    );
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.
   if (state.broken.size === 0) {
@@ -123,7 +138,7 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
   return effects;
 }
 
-function applyEvent(state: ApiServerState, env: Env, prefix: string, event: EtcdEvent, effects: Effect[]): void {
+function applyEvent(state: ApiServerState, env: Env, prefix: string, event: EtcdEvent): Change | undefined {
   const { key, value, modRevision: revision } = event.kv;
   const deleted = event.type === 'delete';
   const written = state.written.size > 0 ? state.written.get(key) : undefined;
@@ -132,7 +147,7 @@ function applyEvent(state: ApiServerState, env: Env, prefix: string, event: Etcd
   const old = state.objects.get(key);
   let object: KubernetesObject;
   if (deleted) {
-    if (old === undefined) return;
+    if (old === undefined) return undefined;
     object = stamped(old, revision);
     state.objects.delete(key);
   } else {
@@ -141,9 +156,21 @@ function applyEvent(state: ApiServerState, env: Env, prefix: string, event: Etcd
   }
   const row: Change = { revision, at: env.now, key, object, old, deleted };
   remember(state, prefix, row);
-  fanOut(state, prefix, row, env.wallNow, effects);
-  if (prefix !== PODS) effects.push(...wakeExtensions(state, prefix, row));
-  if (old === undefined) effects.push(...wakeDormant(state, prefix));
+  return row;
+}
+
+/** Tells of changes in one folder. */
+function announce(
+  state: ApiServerState,
+  env: Env,
+  prefix: string,
+  rows: readonly Change[],
+  effects: Effect[],
+  causes?: readonly number[],
+): void {
+  fanOut(state, prefix, rows, env.wallNow, effects, causes);
+  if (prefix !== PODS) for (const row of rows) effects.push(...wakeExtensions(state, prefix, row));
+  if (rows.some(({ old }) => old === undefined)) effects.push(...wakeDormant(state, prefix));
 }
 
 const PODS = kinds.pods.storage;

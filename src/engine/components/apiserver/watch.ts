@@ -151,31 +151,55 @@ export function existing(state: ApiServerState, resource: Resource, filter: Watc
   return found;
 }
 
-/** Sends a change to every watch that may see it: those of its object, node, namespace and resource. */
-export function fanOut(state: ApiServerState, prefix: string, row: Change, now: number, effects: Effect[]): void {
+/**
+ * Sends changes of one folder to every watch that may see them: those of their resource and namespace in one message, and
+ * those of an object or a node in one for each change. `causes` are the requests of a batch, one for each change.
+ */
+export function fanOut(
+  state: ApiServerState,
+  prefix: string,
+  rows: readonly Change[],
+  now: number,
+  effects: Effect[],
+  causes?: readonly number[],
+): void {
   // Watches that see the same event share it.
-  const events: Events = { ADDED: undefined, MODIFIED: undefined, DELETED: undefined };
-  const { key } = row;
-  tell(state, prefix, row, events, now, effects);
-  const collection = folderOf(key);
-  if (collection !== prefix) tell(state, collection, row, events, now, effects);
-  tell(state, key, row, events, now, effects);
-  const node = nodeNameOf(row.object);
-  const before = row.old === undefined ? node : nodeNameOf(row.old);
-  if (node !== undefined) tell(state, nodeTopic(node), row, events, now, effects);
-  if (before !== undefined && before !== node) tell(state, nodeTopic(before), row, events, now, effects);
-}
-
-function tell(state: ApiServerState, topic: string, row: Change, events: Events, now: number, effects: Effect[]): void {
-  for (const watcher of state.watchers.by('topic', topic)) {
-    if (watcher.after !== undefined && row.revision <= watcher.after) continue;
-    if (watcher.convertedTo !== undefined) {
-      effects.push(timer(CONVERT_TIMER + watcherKey(watcher.peer, watcher.watchId), 0));
-      continue;
+  const shared = rows.map((): Events => ({ ADDED: undefined, MODIFIED: undefined, DELETED: undefined }));
+  const tell = (topic: string, from: number, to: number): void => {
+    for (const watcher of state.watchers.by('topic', topic)) {
+      let events: readonly WatchEvent[] | undefined;
+      let more: WatchEvent[] | undefined;
+      let cause: number | undefined;
+      for (let i = from; i < to; i++) {
+        const row = rows[i] as Change;
+        if (watcher.after !== undefined && row.revision <= watcher.after) continue;
+        if (watcher.convertedTo !== undefined) {
+          effects.push(timer(CONVERT_TIMER + watcherKey(watcher.peer, watcher.watchId), 0));
+          break;
+        }
+        const event = eventFor(watcher.filter, row, shared[i] as Events);
+        if (event === undefined) continue;
+        if (events === undefined) {
+          events = event;
+          cause = causes?.[i];
+        } else {
+          more ??= events.slice();
+          more.push(event[0] as WatchEvent);
+        }
+      }
+      if (events !== undefined) effects.push(deliver(state, now, watcher, more ?? events, more ? undefined : cause));
     }
-    const event = eventFor(watcher.filter, row, events);
-    if (event !== undefined) effects.push(deliver(state, now, watcher, event));
-  }
+  };
+  tell(prefix, 0, rows.length);
+  const collection = folderOf((rows[0] as Change).key);
+  if (collection !== prefix) tell(collection, 0, rows.length);
+  rows.forEach(({ key, object, old }, i) => {
+    tell(key, i, i + 1);
+    const node = nodeNameOf(object);
+    const before = old === undefined ? node : nodeNameOf(old);
+    if (node !== undefined) tell(nodeTopic(node), i, i + 1);
+    if (before !== undefined && before !== node) tell(nodeTopic(before), i, i + 1);
+  });
 }
 
 type Events = Partial<Record<WatchEvent['type'], readonly WatchEvent[]>>;
@@ -205,7 +229,13 @@ function asBefore(old: KubernetesObject, revision: number): KubernetesObject {
   return { ...old, metadata: { ...old.metadata, resourceVersion: String(revision) } };
 }
 
-export function deliver(state: ApiServerState, now: number, watcher: Watcher, events: readonly WatchEvent[]): Effect {
+export function deliver(
+  state: ApiServerState,
+  now: number,
+  watcher: Watcher,
+  events: readonly WatchEvent[],
+  cause?: number,
+): Effect {
   const { peer, watchId, table } = watcher;
   const kind = (watcher.of || table) && kindWatched(state, watcher);
   let shown = events;
@@ -217,7 +247,7 @@ export function deliver(state: ApiServerState, now: number, watcher: Watcher, ev
     shown = shown.map((event, i) => asTable(kind, event, table, now, !watcher.columnsSent && i === 0));
     if (!watcher.columnsSent) state.watchers.set(watcherKey(peer, watchId), { ...watcher, columnsSent: true });
   }
-  return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
+  return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never, { cause });
 }
 
 function asTable(

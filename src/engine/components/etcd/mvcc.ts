@@ -38,10 +38,12 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
     const current = request.failure.map((key) => store.keys.get(key) ?? null);
     return { type, reply: true, requestId, succeeded: false, revision: store.revision, current };
   }
-  const { cause, periodic } = origin;
+  const { causes } = request;
+  const { periodic } = origin;
   const events: EtcdEvent[] = [];
-  const revision = store.revision + 1;
   for (const operation of request.success) {
+    const revision = store.revision + 1;
+    const cause = causes?.[events.length] ?? origin.cause;
     const prev = store.keys.get(operation.key);
     if (operation.op === 'put') {
       const { value, lease } = operation;
@@ -53,14 +55,20 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
         lease === undefined
           ? { key, value, createRevision, modRevision: revision, version }
           : { key, value, createRevision, modRevision: revision, version, lease };
-      events.push({ type: 'put', kv, prev, cause, periodic });
+      const event: EtcdEvent = { type: 'put', kv, prev, cause, periodic };
+      events.push(event);
+      if (causes) commit(store, [event]);
     } else if (prev !== undefined) {
       const kv: KeyValue = { ...prev, modRevision: revision };
       events.push({ type: 'delete', kv, prev, cause, periodic });
     }
   }
-  // The history keeps this list, and an array that was pushed to has room for 16 more.
-  if (events.length > 0) commit(state, revision, events.slice(), origin, effects);
+  if (events.length > 0) {
+    // The history keeps this list, and an array that was pushed to has room for 16 more.
+    const all = events.slice();
+    if (!causes) commit(store, all);
+    announce(state, all, causes !== undefined, origin, effects);
+  }
   return { type, reply: true, requestId, succeeded: true, revision: store.revision, current: NONE };
 }
 
@@ -73,26 +81,30 @@ function holds(store: Store, { compare }: TxnRequest): boolean {
   return true;
 }
 
-/** Makes the events the newest revision and tells every watch that covers one of their keys. */
-function commit(
-  state: EtcdState,
-  revision: number,
-  events: readonly EtcdEvent[],
-  origin: Origin,
-  effects: Effect[],
-): void {
-  const { store } = state;
-  store.revision = revision;
+/** Makes the events the newest revision. */
+function commit(store: Store, events: readonly EtcdEvent[]): void {
   for (const { type, kv } of events) {
     if (type === 'put') store.keys.set(kv.key, kv);
     else store.keys.delete(kv.key);
   }
-  store.log.set(String(revision), events);
+  store.log.set(String(++store.revision), events);
+}
+
+/** Tells every watch that covers a key of the newest events. */
+function announce(
+  state: EtcdState,
+  events: readonly EtcdEvent[],
+  isBatch: boolean,
+  origin: Origin,
+  effects: Effect[],
+): void {
   const { watchers } = state;
-  // One event is the rule: it goes to the watches whose prefix covers its key, the widest first.
-  if (events.length === 1) {
+  const { revision } = state.store;
+  // One folder is the rule: its events go to the watches whose prefix covers it, the widest first.
+  if (events.length === 1 || isBatch) {
     for (const prefix of foldersOf((events[0] as EtcdEvent).kv.key))
-      for (const watcher of watchers.by('prefix', prefix)) effects.push(notify(watcher, revision, events, origin));
+      for (const watcher of watchers.by('prefix', prefix))
+        effects.push(notify(watcher, revision, events, origin, isBatch));
   } else {
     // Of several, each watch gets its own in one message, in the order of the watches.
     for (const watcher of watchers.values()) {
@@ -101,7 +113,11 @@ function commit(
         effects.push(notify(watcher, revision, seen.length === events.length ? events : seen, origin));
     }
   }
-  for (const { kv, prev } of events) if (prev === undefined) tellAwaiting(state, kv.key, origin, effects);
+  for (const { kv, prev } of events) {
+    if (prev !== undefined) continue;
+    tellAwaiting(state, kv.key, origin, effects);
+    if (isBatch) break;
+  }
 }
 
 function notify(
@@ -109,8 +125,13 @@ function notify(
   revision: number,
   events: readonly EtcdEvent[],
   origin?: Partial<Origin>,
+  isBatch = false,
 ): Effect {
-  return reply(peer, { type: 'watchResponse', reply: true, requestId, revision, events }, origin);
+  return reply(
+    peer,
+    { type: 'watchResponse', reply: true, requestId, revision, events, isBatch: isBatch || undefined },
+    origin,
+  );
 }
 
 /** Reads a key or a prefix, now or as of a revision. Source: server/storage/mvcc/kvstore_txn.go */
@@ -239,5 +260,6 @@ export function revoke(state: EtcdState, lease: string, origin: Origin, effects:
   const events = keys.map((prev): EtcdEvent => {
     return { type: 'delete', kv: { ...prev, modRevision: revision }, prev, cause, periodic };
   });
-  commit(state, revision, events, origin, effects);
+  commit(store, events);
+  announce(state, events, false, origin, effects);
 }
