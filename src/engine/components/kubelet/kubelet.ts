@@ -29,6 +29,8 @@ export interface Tag {
   readonly uid: string;
   /** The version that the kubelet knew when it asked. */
   readonly version?: number;
+  /** The status that has replaced the stored one. */
+  readonly status?: PodStatus;
 }
 
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };

@@ -43,7 +43,7 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
     ask(
       k,
       { method: 'PUT', path: `${pathOf(target)}/status`, body },
-      { to: 'status', uid: worker.uid, version: worker.baseVersion },
+      { to: 'status', uid: worker.uid, version: worker.baseVersion, status: worker.status },
     );
     return update(k, worker, { publishing: true });
   }
@@ -118,9 +118,16 @@ export function observeStored(k: Kubelet, worker: PodWorker, stored: Pod): PodWo
 export function statusAnswered(k: Kubelet, uid: string, answer: Answer): void {
   const worker = k.state.pods.get(uid);
   if (worker === undefined) return;
+  const stored = answer.body as Pod;
+  const baseVersion = answer.status === 200 ? Number(stored.metadata.resourceVersion) : 0;
+  if ((answer.tag as Tag).status === worker.status && baseVersion >= worker.baseVersion) {
+    // The stored status is the one that is wanted, so there is nothing to compare, and one copy is enough.
+    publish(k, update(k, worker, { publishing: false, status: stored.status, base: stored.status, baseVersion }));
+    return;
+  }
   const sent = update(k, worker, { publishing: false });
   if (answer.status === 200) {
-    publish(k, observeStored(k, sent, answer.body as Pod));
+    publish(k, observeStored(k, sent, stored));
   } else if (answer.status === 409 && sent.baseVersion > ((answer.tag as Tag).version ?? 0)) {
     // The pod has changed since, and the watch has brought its newer version already.
     publish(k, sent);
