@@ -1,4 +1,5 @@
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
+import { lastResultOf } from '../../api/share.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -39,9 +40,13 @@ export function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
 }
 
 export function reportPresent(k: Kubelet, pod: Pod, { name, image = '' }: Container): void {
-  const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
-  podEvent(k, pod, 'Normal', 'Pulled', text, name);
+  podEvent(k, pod, 'Normal', 'Pulled', presentText(image), name);
 }
+
+/** The Events of replicas share it. */
+const presentText = lastResultOf<string, void, string>(
+  (image) => `Container image "${image}" already present on machine and can be accessed by the pod`,
+);
 
 export function imageInspected(k: Kubelet, worker: PodWorker, container: Container, answer: ImageStatusResponse): void {
   const { name, image = '' } = container;

@@ -123,11 +123,13 @@ export function podEvent(k: Kubelet, pod: Pod, type: EventType, reason: string, 
 
 /** A container's start is told in three Events. */
 const subjectOf = lastResultOf((pod: Pod, container: string): Involved => {
-  const list = LISTS.find((one) => pod.spec[one]?.some(({ name }) => name === container)) ?? 'containers';
-  return involvedOf(pod, container === '' ? undefined : `spec.${list}{${container}}`);
+  const has = (list: readonly { name: string }[] | undefined) => list?.some(({ name }) => name === container);
+  const { initContainers, ephemeralContainers } = pod.spec;
+  const list = has(initContainers) ? 'initContainers' : has(ephemeralContainers) ? 'ephemeralContainers' : 'containers';
+  return involvedOf(pod, container === '' ? undefined : fieldPathOf(list, container));
 });
 
-const LISTS = ['initContainers', 'ephemeralContainers'] as const;
+const fieldPathOf = lastResultOf((list: string, container: string) => `spec.${list}{${container}}`);
 
 /** Upstream names the Node by its name in place of its uid. */
 export function nodeEvent(k: Kubelet, type: EventType, reason: string, message: string): void {
