@@ -1,6 +1,7 @@
 import type { Container, Pod, PodSpec } from '../../../model/api/generated/types.ts';
 import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity.ts';
 import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
+import { lastResultOf } from '../../api/share.ts';
 import type { ContainerConfig } from '../cri/messages.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
@@ -114,9 +115,17 @@ const servesOthers = (pod: Pod, { name, image }: Container): boolean =>
   containersOf(pod).length > 1 && /proxy|sidecar|envoy/.test(`${name} ${image}`);
 
 /** As whom a container runs, and whether it may write to its image; undefined if the pod says nothing of it. */
-export function securityOf({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] {
-  if (securityContext === undefined && Object.keys(spec.securityContext ?? {}).length === 0) return undefined;
-  const all = { ...spec.securityContext, ...securityContext };
+export const securityOf = ({ spec }: Pod, { securityContext }: Container): ContainerConfig['security'] =>
+  sharedSecurity(spec.securityContext, securityContext);
+
+const sharedSecurity = lastResultOf(mergeSecurity);
+
+function mergeSecurity(
+  ofPod: PodSpec['securityContext'],
+  own: Container['securityContext'],
+): ContainerConfig['security'] {
+  if (own === undefined && Object.keys(ofPod ?? {}).length === 0) return undefined;
+  const all = { ...ofPod, ...own };
   const { runAsUser: uid, runAsGroup: gid, fsGroup, supplementalGroups = [], capabilities } = all;
   const groups = fsGroup ? [fsGroup, ...supplementalGroups] : supplementalGroups;
   const given: ContainerConfig['security'] = {

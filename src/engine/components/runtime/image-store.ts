@@ -1,5 +1,5 @@
-import { sharingEqual } from '../../api/share.ts';
-import type { Table } from '../../kernel/table.ts';
+import { lastResultOf, sharingEqual } from '../../api/share.ts';
+import { defineTable, type Table } from '../../kernel/table.ts';
 import type { RuntimeImage } from '../cri/messages.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
@@ -28,8 +28,19 @@ export function storeImage(images: Table<RuntimeImage>, name: string, descriptio
   return image;
 }
 
+const newImages = defineTable<RuntimeImage>('containerd/images');
+
+/** The images of a new node. */
+export const preloadedImages = (version: string): Table<RuntimeImage> => nodeImage(version).copy();
+
+const nodeImage = lastResultOf<string, void, Table<RuntimeImage>>((version) => {
+  const images = newImages();
+  for (const name of preloadedNames(version)) storeImage(images, name);
+  return images;
+});
+
 /** What kind puts into its node image, so that a cluster comes up without any registry. */
-export function preloadedImages(version: string): string[] {
+function preloadedNames(version: string): string[] {
   const parts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
   return [
     ...parts.map((name) => `registry.k8s.io/${name}:${version}`),

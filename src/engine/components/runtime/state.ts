@@ -21,7 +21,7 @@ import type {
 import type { MachineConfig } from '../machine/messages.ts';
 import type { ConfigureProxy, ConnectAnswer } from '../network/messages.ts';
 import type { ProxyConfig } from '../network/proxy-config.ts';
-import { preloadedImages, storeImage } from './image-store.ts';
+import { preloadedImages } from './image-store.ts';
 import type { Behaviour } from './software/behaviour.ts';
 
 /** A pod's shared namespaces, held by its pause container. Rows are never changed in place. */
@@ -278,7 +278,6 @@ export type ContainerdBody =
   | WatchClosed
   | KernelBody;
 
-const newImages = defineTable<RuntimeImage>('containerd/images');
 const newSandboxes = defineTable<Sandbox>('containerd/sandboxes', {
   pod: ({ config }) => namespacedKey(config.namespace, config.name),
   ip: ({ ip, state }) => (state === 'READY' && ip !== '' ? ip : undefined),
@@ -327,8 +326,7 @@ const SYSTEM_MEMORY_BYTES = 400 * 1_048_576;
 export function createContainerd(config: MachineConfig, disk: ContainerdDisk | undefined): ContainerdState {
   const boots = config.boots ?? 1;
   const rebooted = disk !== undefined && disk.boots !== boots;
-  const images = disk?.images ?? newImages();
-  if (!disk) for (const name of preloadedImages(config.kubeletVersion)) storeImage(images, name);
+  const images = disk?.images ?? preloadedImages(config.kubeletVersion);
   return {
     config,
     boots,
