@@ -15,6 +15,7 @@ const TIMEOUTS = 'client/timeouts';
 const REQUEST_TIMEOUT_MS = 10_000;
 /** A cloud answers when the work is done. */
 const CLOUD_TIMEOUT_MS = 120_000;
+const BURST_PERIOD_MS = 2000;
 
 export function newClient(
   server: Address,
@@ -76,10 +77,10 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
   return [request, timer(TIMEOUTS, expiresAfterMs, { periodic: true })];
 }
 
-/** In a busy cluster, the calls that a rate limit spreads over a second leave together at its start (docs/decisions/0007). */
+/** In a busy cluster, the calls that a rate limit spreads over a period leave together at its start (docs/decisions/0007). */
 function waitFor(limiter: Limiter, { now, backlog }: Env): number {
   const waitMs = reserve(limiter, now);
-  return waitMs > 0 && backlog?.isBusy ? Math.max(0, waitMs - ((now + waitMs) % 1000)) : waitMs;
+  return waitMs > 0 && backlog?.isBusy ? Math.max(0, waitMs - ((now + waitMs) % BURST_PERIOD_MS)) : waitMs;
 }
 
 /**

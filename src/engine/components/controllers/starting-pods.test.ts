@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Deployment, EndpointSlice, Job, ReplicaSet } from '../../../model/api/generated/types.ts';
+import type {
+  Deployment,
+  EndpointSlice,
+  Job,
+  PodDisruptionBudget,
+  ReplicaSet,
+} from '../../../model/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster } from '../../index.ts';
 import type { Process } from '../../kernel/types.ts';
 import { podsIn, servers, service } from '../../testing/workloads.ts';
@@ -89,4 +95,22 @@ describe('while the controller manager holds back starting pods', () => {
     expect((cluster.get('Job', 'default', 'work') as Job).status?.succeeded).toBe(160);
     expect(podsIn(cluster).filter(({ metadata }) => metadata.name.startsWith('work-'))).toHaveLength(160);
   });
+});
+
+it('a budget with many pods follows their changes within a second', () => {
+  const cluster = starting.fork();
+  const spec = { maxUnavailable: 1, selector: { matchLabels: { app: 'web' } } };
+  cluster.apply([
+    deployment(205),
+    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'web' }, spec },
+  ]);
+  cluster.advance(15_000);
+  const status = () => (cluster.get('PodDisruptionBudget', 'default', 'web') as PodDisruptionBudget).status;
+  expect(status()).toMatchObject({ currentHealthy: 205, disruptionsAllowed: 1 });
+  cluster.inject({ kind: 'kubelet-stop', target: 'kind-worker' });
+  const stuck = podsIn(cluster).find(({ spec }) => spec.nodeName === 'kind-worker');
+  const patch = JSON.stringify({ status: { conditions: [{ type: 'Ready', status: 'False' }] } });
+  cluster.run(`kubectl patch pod ${stuck?.metadata.name} --subresource=status -p '${patch}'`);
+  cluster.advance(1100);
+  expect(status()).toMatchObject({ currentHealthy: 204, disruptionsAllowed: 0 });
 });

@@ -9,19 +9,8 @@ import { isThrottled } from '../../api/client/limiter.ts';
 import type { WatchEvent } from '../../api/client/messages.ts';
 import type { Delta, InformerState } from '../../api/client/state.ts';
 import { claimKeysOf } from '../../api/volume-matching.ts';
-import { defineTable } from '../../kernel/table.ts';
 import type { Env } from '../../kernel/types.ts';
-import type { ControllerManager } from './state.ts';
-
-/** The newest version of a pod that is not in the store yet. */
-export interface StartingPod {
-  readonly pod: Pod;
-  readonly since: number;
-  /** The message that brought this version. */
-  readonly cause: number;
-}
-
-export const newStartingPods = defineTable<StartingPod>('controllers/starting-pods');
+import type { ControllerManager, StartingPod } from './state.ts';
 
 export const STARTING_TIMER = 'starting-pods';
 /** How often the pods that have started are handed to the controllers. */

@@ -1,3 +1,4 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { newClient } from '../../api/client/client.ts';
 import { newRecorder, type Recorder } from '../../api/client/events.ts';
 import { type ElectionState, newElection } from '../../api/client/leader-election.ts';
@@ -9,7 +10,6 @@ import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
 import type { ControllerRegistry } from './registry.ts';
-import { newStartingPods, type StartingPod } from './starting-pods.ts';
 
 /** A sync whose calls are under way. */
 export interface Round {
@@ -17,6 +17,14 @@ export interface Round {
   readonly answers: readonly (Answer | null)[];
   readonly methods: readonly string[];
   readonly progress?: Progress;
+}
+
+/** The newest version of a pod that is not in the store yet (starting-pods.ts). */
+export interface StartingPod {
+  readonly pod: Pod;
+  readonly since: number;
+  /** The message that brought this version. */
+  readonly cause: number;
 }
 
 export interface ControllerState {
@@ -72,6 +80,7 @@ export interface ControllerManagerState {
   readonly manager: ControllerManager;
 }
 
+const newStartingPods = defineTable<StartingPod>('controllers/starting-pods');
 const newRoundTable = defineTable<Round>('controllers/rounds');
 
 /** Client limits of the process: 20 queries/s, burst 30, per controller's own client (pkg/controller/apis/config/v1alpha1). */

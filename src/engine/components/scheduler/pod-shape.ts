@@ -279,5 +279,5 @@ function hostPortsOf(spec: PodSpec): HostPort[] {
 
 /** Adds `:latest` when there is no tag after the last slash; no registry is filled in. */
 export function normalizedImageName(name: string): string {
-  return name.lastIndexOf(':') <= name.lastIndexOf('/') ? `${name}:latest` : name;
+  return /:[^/]*$/.test(name) ? name : `${name}:latest`;
 }

@@ -7,6 +7,7 @@ import { type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import {
   FOREGROUND,
   type GarbageCollectorState,
+  isBlocked,
   noteGone,
   ORPHAN,
   objectAt,
@@ -33,7 +34,7 @@ export function attemptToDelete(
   if (object === undefined) return DONE;
   const uid = object.metadata.uid ?? '';
   if (object.metadata.deletionTimestamp !== undefined) {
-    if (!waitsForDependents(object) || state.dependents.keysBy('blocks', uid).size > 0) return DONE;
+    if (!waitsForDependents(object) || isBlocked(state, uid)) return DONE;
     return { calls: [withoutFinalizer(object, FOREGROUND, context)] };
   }
   const owners = object.metadata.ownerReferences ?? [];

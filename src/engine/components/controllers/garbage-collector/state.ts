@@ -23,13 +23,8 @@ export interface GarbageCollectorState {
   readonly gone: Table<true>;
 }
 
-const uidsOf = (owners: readonly OwnerReference[]): string | string[] | undefined =>
-  owners.length > 1 ? owners.map((owner) => owner.uid) : owners[0]?.uid;
-
 const newDependents = defineTable<Dependent>('garbage-collector/dependents', {
-  owner: ({ owners }) => uidsOf(owners),
-  // Owners that may not go in the foreground before this object.
-  blocks: ({ owners }) => uidsOf(owners.filter((owner) => owner.blockOwnerDeletion)),
+  owner: ({ owners }) => (owners.length === 1 ? owners[0]?.uid : owners.map((owner) => owner.uid)),
 });
 const newGone = defineTable<true>('garbage-collector/gone');
 const MAX_GONE = 500;
@@ -41,6 +36,13 @@ export function createState(): GarbageCollectorState {
 export function noteGone(state: GarbageCollectorState, uid: string): void {
   state.gone.set(uid, true);
   if (state.gone.size > MAX_GONE) state.gone.delete(state.gone.firstKey() as string);
+}
+
+/** Whether an owner has a dependent that has to go before it may go in the foreground. */
+export function isBlocked({ dependents }: GarbageCollectorState, uid: string): boolean {
+  for (const id of dependents.keysBy('owner', uid))
+    if (dependents.get(id)?.owners.some((owner) => owner.uid === uid && owner.blockOwnerDeletion)) return true;
+  return false;
 }
 
 /** Whether an object goes in the foreground: it waits for its dependents. */
