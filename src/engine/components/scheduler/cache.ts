@@ -43,6 +43,8 @@ export class SchedulerCache {
   labelVersion = 0;
   taintVersion = 0;
   nodeVersion = 0;
+  /** Changes whenever the share of the nodes that have some image may have. */
+  imageVersion = 0;
   nodes: (Node | undefined)[] = [];
   /** Changes whenever labels, taints or `unschedulable` of the node in this slot do. */
   generation = new Int32Array(FIRST_CAPACITY);
@@ -258,6 +260,7 @@ export class SchedulerCache {
     before: readonly ContainerImage[] | undefined,
     after: readonly ContainerImage[] | undefined,
   ): void {
+    this.imageVersion++;
     for (const { names } of before ?? []) {
       for (const name of names ?? []) {
         const normalized = normalizedImageName(name);

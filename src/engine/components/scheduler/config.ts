@@ -1,4 +1,5 @@
 import type { Plugin } from './framework.ts';
+import { LocalScores, type WeightedPlugin } from './local-scores.ts';
 import { PlacementVerdicts } from './placement-verdicts.ts';
 import { dynamicResources } from './plugins/dynamic-resources.ts';
 import { imageLocality } from './plugins/image-locality.ts';
@@ -15,7 +16,6 @@ import { taintToleration } from './plugins/taint-toleration.ts';
 import { volumeBinding } from './plugins/volume-binding.ts';
 import { volumeRestrictions } from './plugins/volume-restrictions.ts';
 import { volumeZone } from './plugins/volume-zone.ts';
-import { UsageScores } from './usage-scores.ts';
 
 /** KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), the fields that are modelled. */
 export interface SchedulerConfiguration {
@@ -53,11 +53,8 @@ export interface Profile {
   readonly preFilters: readonly Plugin[];
   readonly filters: readonly Plugin[];
   readonly preScores: ReadonlySet<string>;
-  readonly scores: readonly {
-    readonly plugin: Plugin;
-    readonly weight: number;
-    readonly usage: UsageScores | undefined;
-  }[];
+  readonly scores: readonly WeightedPlugin[];
+  readonly localScores: LocalScores;
   readonly hasGates: boolean;
   readonly preempts: boolean;
   readonly byName: ReadonlyMap<string, Plugin>;
@@ -117,20 +114,18 @@ function makeProfile(profile: ProfileConfiguration, percentage: number): Profile
   const at = (set: PluginSet | undefined, takesPart: (plugin: Plugin) => boolean) =>
     merged(enabled, set)
       .map(({ name, weight }) => ({ plugin: byName.get(name), weight: weight || 1 }))
-      .filter((entry): entry is { plugin: Plugin; weight: number } => !!entry.plugin && takesPart(entry.plugin));
+      .filter((entry): entry is WeightedPlugin => !!entry.plugin && takesPart(entry.plugin));
   const filters = at(plugins.filter, ({ check, filter }) => !!check || !!filter).map(({ plugin }) => plugin);
   const scores = at(plugins.score, ({ score, weigh }) => !!score || !!weigh);
+  const preScores = new Set(at(plugins.preScore, ({ preScore }) => !!preScore).map(({ plugin }) => plugin.name));
   return {
     schedulerName: profile.schedulerName ?? DEFAULT_SCHEDULER,
     percentageOfNodesToScore: profile.percentageOfNodesToScore ?? percentage,
     preFilters: at(plugins.preFilter, ({ preFilter }) => !!preFilter).map(({ plugin }) => plugin),
     filters,
-    preScores: new Set(at(plugins.preScore, ({ preScore }) => !!preScore).map(({ plugin }) => plugin.name)),
-    scores: scores.map(({ plugin, weight }) => ({
-      plugin,
-      weight,
-      usage: plugin.readsOnlyUsage && new UsageScores(plugin),
-    })),
+    preScores,
+    scores,
+    localScores: new LocalScores(scores, preScores),
     hasGates: merged(enabled, plugins.preEnqueue).some(({ name }) => name === 'SchedulingGates'),
     preempts: merged(enabled, plugins.postFilter).some(({ name }) => name === 'DefaultPreemption'),
     byName,

@@ -174,8 +174,8 @@ function findFeasible(
   if (foundSlots.length < total) foundSlots = new Int32Array(cache.capacity);
   const slots = foundSlots;
   const { usageGeneration } = cache;
-  const passedAt = verdicts.passedAt(cache, shape.requestsKey);
-  const others = filters.filter(({ readsOnlyUsage }) => !readsOnlyUsage);
+  const passedAt = verdicts.passedAt(cache, shape.localKey);
+  const others = filters.filter(({ isLocal }) => !isLocal);
   let count = 0;
   let position = total > 0 ? startIndex % total : 0;
   for (let i = 0; i < total && count < wanted; i++) {
@@ -229,7 +229,7 @@ function slotsNamed(cache: SchedulerCache, nodeNames: ReadonlySet<string>): Int3
 /** The index of the chosen node among the feasible ones; fills `columns` when it is given. */
 function select(
   cycle: Cycle,
-  { scores, preScores }: Profile,
+  { scores, preScores, localScores }: Profile,
   { feasible, verdicts }: Found,
   random: () => number,
   columns: ScoreColumn[] | undefined,
@@ -240,17 +240,14 @@ function select(
     totalScores = new Float64Array(cycle.cache.capacity);
     pluginScores = new Float64Array(cycle.cache.capacity);
   }
-  const totals = totalScores.fill(0, 0, count);
+  const totals = totalScores;
   const column = pluginScores;
-  for (const { plugin, weight, usage } of scores) {
+  if (columns) totals.fill(0, 0, count);
+  else localScores.fill(cycle, feasible, totals, column);
+  for (const { plugin, weight } of scores) {
     // Without a table, a score that is the same for all nodes does not matter.
-    if (!columns && (plugin.weigh ? !verdicts.weighing.has(plugin) : plugin.isEqual?.(cycle))) continue;
+    if (!columns && (plugin.isLocal || (plugin.weigh && !verdicts.weighing.has(plugin)))) continue;
     if (plugin.preScore && preScores.has(plugin.name) && !plugin.preScore(cycle, feasible)) continue;
-    if (usage && !columns) {
-      const bySlot = usage.of(cycle, feasible, column);
-      for (let i = 0; i < count; i++) totals[i]! += bySlot[slots[i]!]! * weight;
-      continue;
-    }
     const weighed = verdicts.weights.get(plugin.name);
     if (weighed) for (let i = 0; i < count; i++) column[i] = weighed[slots[i]!]!;
     else plugin.score!(cycle, feasible, column);
@@ -282,20 +279,21 @@ function listOf(column: Float64Array, count: number): number[] {
  */
 function indexOfBest(totals: Float64Array, count: number, random: () => number): number {
   let best = 0;
+  let most = totals[0]!;
   let ties = 1;
   for (let i = 1; i < count; i++) {
-    if (totals[i]! > totals[best]!) {
+    const total = totals[i]!;
+    if (total > most) {
       best = i;
-      ties = 1;
-    } else if (totals[i] === totals[best]) {
-      ties++;
+      most = total;
+      ties = 0;
     }
+    // Without a branch, because ties come at random.
+    ties += Number(total === most);
   }
   if (ties === 1) return best;
-  let skip = Math.floor(random() * ties);
-  let chosen = best;
-  while (skip > 0) if (totals[++chosen] === totals[best]) skip--;
-  return chosen;
+  for (let skip = Math.floor(random() * ties); skip > 0; ) skip -= Number(totals[++best] === most);
+  return best;
 }
 
 /**

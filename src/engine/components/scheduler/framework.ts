@@ -47,10 +47,11 @@ export interface Plugin {
   preScore?(cycle: Cycle, feasible: Feasible): boolean;
   /** A raw score that depends on nothing but the Node object; kept like `check`. */
   weigh?(placement: Placement, node: Node): number;
-  /** Its filter and its score depend only on the pod's requests and on that one node's resources. Both are kept. */
-  readonly readsOnlyUsage?: true;
-  /** Whether all nodes would get the same score, which then decides nothing. */
-  isEqual?(cycle: Cycle): boolean;
+  /**
+   * Its filter and its score depend only on the pod's requests and images, and on that one node's resources and images.
+   * Both are kept until the node changes, so the score cannot be normalised.
+   */
+  readonly isLocal?: true;
   score?(cycle: Cycle, feasible: Feasible, out: Float64Array): void;
   normalize?(cycle: Cycle, feasible: Feasible, scores: Float64Array): void;
   /** Whether the event may help a pod that this plugin refused (queueing hint). */

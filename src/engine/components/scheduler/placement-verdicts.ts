@@ -15,7 +15,7 @@ export class NodeVerdicts {
   /** The plugins that have given some node a score. */
   readonly weighing = new Set<Plugin>();
   private passed = new Int32Array(0);
-  private requestsKey = '';
+  private localKey = '';
   private readonly generations: number[] = [];
   private placement: Placement;
   /** The slots that have a verdict. */
@@ -37,10 +37,10 @@ export class NodeVerdicts {
   }
 
   /** For each slot, its `usageGeneration` when it last passed all filters for a pod with these requests. */
-  passedAt({ capacity }: SchedulerCache, requestsKey: string): Int32Array {
+  passedAt({ capacity }: SchedulerCache, localKey: string): Int32Array {
     if (this.passed.length !== capacity) this.passed = new Int32Array(capacity);
-    else if (this.requestsKey !== requestsKey) this.passed.fill(0);
-    this.requestsKey = requestsKey;
+    else if (this.localKey !== localKey) this.passed.fill(0);
+    this.localKey = localKey;
     return this.passed;
   }
 

@@ -61,7 +61,8 @@ export interface PodShape {
   readonly labelsKey: string;
   readonly controller: { readonly kind: string; readonly name: string; readonly uid: string } | undefined;
   readonly requests: PodRequests;
-  readonly requestsKey: string;
+  /** The requests and the images: all that local plugins read. */
+  readonly localKey: string;
   readonly placement: Placement;
   readonly hostPorts: readonly HostPort[];
   readonly images: readonly string[];
@@ -198,6 +199,7 @@ function makeShape(pod: Pod, signature: string, labelsKey: string): PodShape {
   const antiAffinity = spec.affinity?.podAntiAffinity;
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
   const requests = podRequests(spec);
+  const images = containers.map(({ image }) => normalizedImageName(image ?? ''));
   const termsOf = (terms: readonly PodAffinityTerm[] | undefined) => (terms ?? []).map((t) => termOf(t, namespace));
   return {
     signature,
@@ -206,10 +208,10 @@ function makeShape(pod: Pod, signature: string, labelsKey: string): PodShape {
     labelsKey,
     controller: controller && { kind: controller.kind, name: controller.name, uid: controller.uid },
     requests,
-    requestsKey: JSON.stringify([requests, ...(requests.actual.scalars ?? [])]),
+    localKey: JSON.stringify([requests, images, ...(requests.actual.scalars ?? [])]),
     placement: placementOf(spec),
     hostPorts: hostPortsOf(spec),
-    images: containers.map(({ image }) => normalizedImageName(image ?? '')),
+    images,
     containerCount: containers.length,
     hasClaims: claimKeysOf(pod).length > 0,
     spread: (spec.topologySpreadConstraints ?? []).map((constraint) => spreadOf(constraint, labels)),

@@ -6,7 +6,7 @@ import type { Plugin } from '../framework.ts';
  */
 export const dynamicResources = (): Plugin => ({
   name: 'DynamicResources',
-  isEqual: () => true,
+  isLocal: true,
   score: (_cycle, { count }, out) => {
     out.fill(0, 0, count);
   },

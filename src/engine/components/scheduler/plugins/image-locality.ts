@@ -10,7 +10,7 @@ const MAX_BYTES_PER_CONTAINER = 1000 * MIB;
  */
 export const imageLocality = (): Plugin => ({
   name: 'ImageLocality',
-  isEqual: ({ shape, cache }) => !shape.images.some((name) => cache.images.has(name)),
+  isLocal: true,
   score({ shape, cache }, { slots, count }, out) {
     out.fill(0, 0, count);
     const maxBytes = MAX_BYTES_PER_CONTAINER * shape.containerCount;

@@ -14,7 +14,7 @@ export function nodeResourcesBalancedAllocation({ resources }: BalancedAllocatio
   let columns: ResourceColumn[] = [];
   return {
     name: 'NodeResourcesBalancedAllocation',
-    readsOnlyUsage: true,
+    isLocal: true,
     preScore({ cache, shape }) {
       columns = names.map((name) => resourceColumn(cache, shape, name, false)).filter((c) => c !== undefined);
       return columns.some(({ podRequest }) => podRequest > 0);

@@ -50,7 +50,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs = {}): Plugin {
 
   return {
     name: NAME,
-    readsOnlyUsage: true,
+    isLocal: true,
     filter({ cache, shape }, slot) {
       const { actual, isZero } = shape.requests;
       const hasRoom =

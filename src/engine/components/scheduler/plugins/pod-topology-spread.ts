@@ -117,20 +117,23 @@ export function podTopologySpread(args: PodTopologySpreadArgs = {}): Plugin {
           if (id !== 0) out[i]! += counts[isPerNode ? slot : id]! * weight + offset;
         }
       }
-      for (let i = 0; i < count; i++) out[i] = ignored?.[i] ? 0 : Math.round(out[i]!);
+      // The scores are not negative, and `Math.round` is several times slower.
+      for (let i = 0; i < count; i++) out[i] = Math.floor(out[i]! + 0.5);
+      if (ignored) for (let i = 0; i < count; i++) if (ignored[i]) out[i] = 0;
     },
     normalize(_cycle, { count }, scores) {
+      const flags = ignored;
       let min = Number.POSITIVE_INFINITY;
       let max = 0;
       for (let i = 0; i < count; i++) {
-        if (ignored?.[i]) continue;
-        if (scores[i]! < min) min = scores[i]!;
-        if (scores[i]! > max) max = scores[i]!;
+        if (flags?.[i]) continue;
+        const score = scores[i]!;
+        if (score < min) min = score;
+        if (score > max) max = score;
       }
       for (let i = 0; i < count; i++) {
-        if (ignored?.[i]) scores[i] = 0;
-        else if (max === 0) scores[i] = MAX_NODE_SCORE;
-        else scores[i] = Math.trunc((MAX_NODE_SCORE * (max + min - scores[i]!)) / max);
+        if (flags?.[i]) scores[i] = 0;
+        else scores[i] = max === 0 ? MAX_NODE_SCORE : Math.trunc((MAX_NODE_SCORE * (max + min - scores[i]!)) / max);
       }
     },
     hint(event, pod, shape, cache) {
@@ -233,11 +236,15 @@ function domainTable({ cache, shape }: Cycle, constraint: SpreadConstraint, keys
   return counter.table(tableKey, topology, isEligible, honorTaints);
 }
 
-/** Flags nodes that lack one of the keys: they are not scored. */
-function lacking({ slots, count }: Feasible, required: readonly TopologyIndex[]): Uint8Array {
-  const flags = new Uint8Array(count);
+/** Flags nodes that lack one of the keys: they are not scored. Undefined if none does. */
+function lacking({ slots, count }: Feasible, required: readonly TopologyIndex[]): Uint8Array | undefined {
+  let flags: Uint8Array | undefined;
   for (const { bySlot } of required) {
-    for (let i = 0; i < count; i++) if (bySlot[slots[i]!] === 0) flags[i] = 1;
+    for (let i = 0; i < count; i++) {
+      if (bySlot[slots[i]!] !== 0) continue;
+      flags ??= new Uint8Array(count);
+      flags[i] = 1;
+    }
   }
   return flags;
 }
