@@ -1,3 +1,4 @@
+import { extended } from '../../api/share.ts';
 import type { Content } from '../../programs/shell/disk.ts';
 import { type FileSystem, fileSystem, type Place, type User } from '../../programs/shell/file-system.ts';
 import type { ContainerStatus, Mount } from '../cri/messages.ts';
@@ -81,6 +82,7 @@ const sharedMemory = (podUid: string): Mount => ({
 
 /** The container whose root `/proc/PID/root` is, and the path there. */
 function throughProcess(state: ContainerdState, container: Container, path: string): [Container, string] | undefined {
+  if (!path.startsWith('/proc/')) return undefined;
   const [, pid, rest = '/'] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
   const id = pid && processTable(state, container).find((one) => one.pid === Number(pid))?.containerId;
   const other = id && state.containers.get(id);
@@ -103,7 +105,7 @@ function placeOf(state: ContainerdState, container: Container, path: string): Pl
     ]);
     return made.length > 0 ? [...(own ?? []), ...made.filter(Boolean)] : own;
   };
-  return { ...place, given };
+  return extended(place, { given });
 }
 
 function placeInImage(state: ContainerdState, container: Container, path: string): Place {

@@ -142,12 +142,14 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
   const sandbox = state.sandboxes.get(row.podSandboxId);
   const remote = client.split(':')[0] as string;
   const values = {
-    ...{ uri: path, request_uri: request.path, host, server_port: String(port), remote_addr: remote },
-    ...{
-      hostname: sandbox?.config.hostname ?? '',
-      server_addr: sandbox?.ip || state.config.internalIP,
-      scheme: 'http',
-    },
+    uri: path,
+    request_uri: request.path,
+    host,
+    server_port: String(port),
+    remote_addr: remote,
+    hostname: sandbox?.config.hostname ?? '',
+    server_addr: sandbox?.ip || state.config.internalIP,
+    scheme: 'http',
   };
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
@@ -162,6 +164,7 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
     program.sites && row.config.mounts.some(({ containerPath }) => /^\/var\/log\/nginx\/?$/.test(containerPath));
   if (isInVolume) files.writeFile('/var/log/nginx/access.log', `${dated(text, at)}\n`, true);
   else logRequest(state, row.id, at, text, isProbe(request));
+  if (request.ignoresHeaders) return { status: answer.status, body: answer.body, headers: answer.headers };
   const isApache = imageFor(row.config).docRoot.includes('apache');
   const server = program.sites ? 'nginx/{version}' : isApache ? 'Apache/{version} (Unix)' : '';
   return withHeaders(answer, fill(server), at, answer.file === undefined ? undefined : files.stat(answer.file).at);

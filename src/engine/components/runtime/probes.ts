@@ -1,3 +1,4 @@
+import { lastResultOf } from '../../api/share.ts';
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
 import { CONNECT_ONLY, type HttpRequest } from '../../programs/shell/network.ts';
 import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
@@ -105,12 +106,18 @@ function probeResult(
 /** What the kubelet sends. */
 function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming & HttpRequest {
   if (handler.kind !== 'http') return { method: CONNECT_ONLY, host, port, path: '/', headers: {} };
-  const given = Object.entries(handler.headers).map(([name, value]) => [name.toLowerCase(), value]);
-  const agent = `kube-${probe ? 'probe' : 'lifecycle'}/${state.config.kubeletVersion.replace(/^v|\.\d+$/g, '')}`;
-  const headers = { 'user-agent': agent, ...Object.fromEntries(given) };
+  const headers = headersOf(handler, agentOf(probe ? 'probe' : 'lifecycle', state.config.kubeletVersion));
   const client = state.podSubnet.replace(/\d+\/\d+$/, '1');
-  return { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client };
+  return { method: 'GET', host: headers.host ?? host, port, path: handler.path, headers, client, ignoresHeaders: true };
 }
+
+const agentOf = lastResultOf((kind: string, version: string) => `kube-${kind}/${version.replace(/^v|\.\d+$/g, '')}`);
+
+const headersOf = lastResultOf((handler: { headers: Readonly<Record<string, string>> }, agent: string) => {
+  const headers: Record<string, string> = { 'user-agent': agent };
+  for (const name in handler.headers) headers[name.toLowerCase()] = handler.headers[name] as string;
+  return headers;
+});
 
 /** A probe or hook with a `host` of its own goes over the network, from the node. */
 function askOtherHost(state: ContainerdState, probe: NetworkProbe, from: Address, env: Env): Effect[] | undefined {

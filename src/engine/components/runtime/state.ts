@@ -247,6 +247,8 @@ export interface Incoming extends Partial<HttpRequest> {
   readonly port: number;
   /** Address and port that it comes from, as the process sees it. */
   readonly client?: string;
+  /** Of the answer's headers, its sender looks only at `Location`. */
+  readonly ignoresHeaders?: true;
 }
 
 /** A question to the network, on its way. */

@@ -19,7 +19,9 @@ const [SET_GROUP, STICKY] = [0o2000, 0o1000];
 
 /** /var/run is a link to /run. */
 export const resolved = (path: string): string =>
-  path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
+  path.startsWith('/') && !path.startsWith('/var/run') && !path.endsWith('/')
+    ? path
+    : path.replace(/^\/?(var\/(?=run(\/|$)))?/, '/').replace(/(?<=.)\/$/, '');
 
 export const namesBelow = (prefix: string, paths: readonly string[]): string[] =>
   paths.flatMap((one) => (one.startsWith(prefix) ? one.slice(prefix.length).split('/', 1) : []));
