@@ -572,7 +572,8 @@ stops:
                 expirationSeconds: 86400
                 usages: [client auth]
               EOF
-            - kubectl certificate approve auditor && sleep 2
+            - kubectl certificate approve auditor
+            - kubectl wait csr/auditor --for=jsonpath='{.status.certificate}' --timeout=90s
             - kubectl get csr auditor -o jsonpath='{.status.certificate}' | base64 -d > ~/auditor.crt
 
         - title: Run an agent on the control plane
