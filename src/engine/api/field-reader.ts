@@ -14,6 +14,11 @@ export class FieldReader {
   private readonly path: (string | number)[] = [];
   private struct = '';
   private kind = '';
+  /** How many parts were taken for granted because the stored object has them. */
+  private skipped = 0;
+
+  /** `isImmutable`: nobody will change the body. A program may change an object that it has sent, and send it again. */
+  constructor(private readonly isImmutable = false) {}
 
   readRoot(
     body: Record<string, unknown>,
@@ -40,7 +45,10 @@ export class FieldReader {
     let present = 0;
     for (const name in value) {
       const sent = value[name];
-      if (prior !== undefined && sent === prior[name]) continue;
+      if (prior !== undefined && sent === prior[name]) {
+        if (typeof sent === 'object') this.skipped++;
+        continue;
+      }
       const field = fields.get(name);
       if (field === undefined) {
         this.path.push(name);
@@ -50,8 +58,8 @@ export class FieldReader {
         continue;
       }
       if (field.isAlways) present++;
-      if (sent === field.lastStored || (field.isText && typeof sent === 'string' && sent !== '')) continue;
-      const kept = this.readField(layout, field, sent, prior?.[name]);
+      if (field.isText && typeof sent === 'string' && sent !== '') continue;
+      const kept = sent === field.lastSent ? field.lastKept : this.readField(layout, field, sent, prior?.[name]);
       if (kept === undefined) out = without(out ?? value, name);
       else if (kept !== sent) {
         out ??= extended(value, NOTHING);
@@ -75,13 +83,17 @@ export class FieldReader {
   /** What a stored object shows of a field; undefined: nothing. */
   private readField(layout: Layout, field: Field, sent: unknown, prior: unknown): unknown {
     const { schema } = field;
+    const doubts = this.skipped + this.unknown.length;
     this.path.push(field.name);
     this.struct = layout.name;
     const read = sent === null || sent === undefined ? undefined : this.readValue(schema.type, sent, prior);
     this.path.pop();
     const kept = isEmptyValue(schema, read) ? emptyOf(schema) : read;
-    const isCertain = typeof sent !== 'object' || prior === undefined || sent === null;
-    if (kept === sent && kept !== undefined && isCertain && this.firstError === undefined) field.lastStored = sent;
+    const isCertain = this.firstError === undefined && doubts === this.skipped + this.unknown.length;
+    if (isCertain && (this.isImmutable || typeof sent !== 'object')) {
+      field.lastSent = sent;
+      field.lastKept = kept;
+    }
     return kept;
   }
 
@@ -136,7 +148,10 @@ export class FieldReader {
     let out: unknown[] | undefined;
     for (let index = 0; index < value.length; index++) {
       const sent = value[index];
-      if (before !== undefined && sent === before[index]) continue;
+      if (before !== undefined && sent === before[index]) {
+        this.skipped++;
+        continue;
+      }
       this.path.push(index);
       this.struct = struct;
       // A null in a list is a zero value in Go.
@@ -205,8 +220,9 @@ interface Field {
   readonly schema: FieldSchema;
   readonly isText: boolean;
   readonly isAlways: boolean;
-  /** The last value that needed no change. The next object often has the same: a time, a number, a shared list. */
-  lastStored: unknown;
+  /** The last value, and what came of it. The next object often has the same: a time, a number, a shared list. */
+  lastSent: unknown;
+  lastKept: unknown;
 }
 
 const layouts = new Map<string, Layout>();
@@ -219,7 +235,14 @@ function newLayout(struct: string): Layout {
   const fields = new Map<string, Field>();
   for (const [name, schema] of schemaOf(struct).fields) {
     const isAlways = schema.presence === 'always' || schema.presence === 'null';
-    fields.set(name, { name, schema, isText: schema.type.kind === 'string', isAlways, lastStored: NOTHING });
+    fields.set(name, {
+      name,
+      schema,
+      isText: schema.type.kind === 'string',
+      isAlways,
+      lastSent: NOTHING,
+      lastKept: undefined,
+    });
   }
   const always = [...fields.values()].filter(({ isAlways }) => isAlways);
   const layout = { name: struct, isRemembered: REMEMBERED.has(struct), fields, always };

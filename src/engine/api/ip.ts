@@ -18,13 +18,16 @@ export const NOT_A_CIDR = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001
 /** What nearly every address is. */
 const PLAIN_V4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 
+/** What a node usually gets for its pods. */
+const PLAIN_24 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}0\/24$/;
+
 /** IPv4 or IPv6 as older fields take it: leading zeros are no fault. Source: k8s.io/utils/net (ParseIPSloppy) */
 export const isIP = (text: string): boolean => PLAIN_V4.test(text) || parseAddress(text) !== undefined;
 
 export const isIPv4 = (text: string): boolean => PLAIN_V4.test(text) || parseAddress(text)?.isV6 === false;
 
 /** Whether a text is a network such as 10.244.1.0/24. */
-export const isCIDR = (text: string): boolean => parseNetwork(text) !== undefined;
+export const isCIDR = (text: string): boolean => PLAIN_24.test(text) || parseNetwork(text) !== undefined;
 
 /** Whether a network is a part of another one, and not all of it; both have to be networks. */
 export function isStrictSubset(inner: string, outer: string): boolean {
@@ -134,7 +137,7 @@ export function addressWarnings(field: string, text: string): string[] {
 
 /** Source: the same file (GetWarningsForCIDR) */
 export function networkWarnings(field: string, text: string): string[] {
-  const network = parseNetwork(text);
+  const network = PLAIN_24.test(text) ? undefined : parseNetwork(text);
   if (network === undefined) return [];
   const { address, length, isOdd } = network;
   const isInside = text.includes(':') && !address.isV6;

@@ -14,6 +14,8 @@ export interface DecodeOptions {
   readonly fieldValidation?: FieldValidation;
   /** The stored object that the body replaces: what is shared with it by reference needs no second look. */
   readonly prior?: KubernetesObject;
+  /** Nobody will change the body, so what was made of its parts can be remembered. */
+  readonly isImmutable?: boolean;
 }
 
 export type DecodeResult =
@@ -54,7 +56,7 @@ export function decode(endpoint: KindInfo, body: unknown, options: DecodeOptions
   }
   const mismatch = (endpoint.custom ? checkCustomKind : checkKind)(endpoint, value);
   if (mismatch !== undefined) return { status: mismatch };
-  const reader = new FieldReader();
+  const reader = new FieldReader(options.isImmutable);
   let object: KubernetesObject;
   try {
     object =

@@ -208,6 +208,7 @@ function mergeInOrder(
   if (!Array.isArray(original)) return Array.isArray(patch) ? (withoutDirectives(patch) as unknown[]) : undefined;
   if (!Array.isArray(patch) || field === undefined) return ordered(original, order, original, field?.mergeKey);
   const merged = mergeList(original, patch, field);
+  if (isInOrder(merged, order, field.mergeKey)) return merged;
   return ordered(merged, order, serverOrder(original, patch, field.mergeKey), field.mergeKey);
 }
 

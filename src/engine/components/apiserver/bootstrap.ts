@@ -13,7 +13,7 @@ import { firstClusterIP } from './allocation.ts';
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES } from './bootstrap-policy.ts';
 import { followSlice } from './first-endpoints.ts';
 import { newUid } from './identity.ts';
-import { trackUpdate, type Writer } from './managed-fields.ts';
+import { entriesForCreate, type Writer, withEntries } from './managed-fields.ts';
 import { asStored, resetting, unchanged } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
@@ -158,7 +158,8 @@ export function complete(content: Content, env: Env): KubernetesObject {
     uid: uidOf(content, env),
     creationTimestamp: toRFC3339(env.wallNow),
   } as ObjectMeta;
-  return trackUpdate(undefined, { ...content, metadata }, fieldTypeOf(content.kind), writer(env));
+  const object = { ...content, metadata };
+  return withEntries(object, entriesForCreate(object, fieldTypeOf(content.kind), writer(env)));
 }
 
 /** Roles whose uids are drawn by the server's dice, as those of all objects are. */

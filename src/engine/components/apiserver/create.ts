@@ -63,9 +63,11 @@ export function decodeBody(
   prior?: KubernetesObject,
 ): { object: KubernetesObject } | { status: Status } {
   const fieldValidation = request.query?.fieldValidation as FieldValidation | undefined;
+  // What a program sends always has a query, if only an empty one.
+  const isImmutable = request.query === undefined && request.user.startsWith('system:');
   const read = typeof body === 'string' && request.contentType?.includes('yaml') ? fromYaml(body) : { value: body };
   if ('status' in read) return read;
-  const decoded = decode(info.resource, read.value ?? '', { fieldValidation, prior });
+  const decoded = decode(info.resource, read.value ?? '', { fieldValidation, prior, isImmutable });
   if ('status' in decoded) return decoded;
   warnings.push(...decoded.warnings);
   const { object } = decoded;

@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { FieldType } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { extended } from '../../api/share.ts';
-import { compareObjects, fieldsOfNew, type Reset, setsAField, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
+import { compareObjects, hasOwnedField, type Reset, setsAField, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
 import { deferredEntry, depthOf } from './patch/deferred-entry.ts';
 import { difference, EMPTY_SET, type FieldSet, isEmptySet, union, without } from './patch/field-set.ts';
 import { readFieldSet } from './patch/read-field-set.ts';
@@ -115,7 +115,10 @@ export function entriesForCreate(
   if (object.metadata.managedFields !== undefined) {
     return trackUpdate(undefined, object, type, writer).metadata.managedFields ?? [];
   }
-  const changed = fieldsOfNew(object as unknown as JsonObject, type, writer.reset);
+  const sent = object as unknown as JsonObject;
+  const fields = (): FieldSet => compareObjects(undefined, sent, type, writer.reset).changed;
+  if (hasOwnedField(sent, type, writer.reset)) return [deferredEntry(writer, object.apiVersion, fields, 1)];
+  const changed = fields();
   return isEmptySet(changed) ? [] : [newEntry(writer, object.apiVersion, changed)];
 }
 

@@ -4,6 +4,7 @@ import { matches, parseSelector, type Selector } from '../../../model/api/select
 import { type FieldTerm, matchesFields, parseFieldSelector } from '../../api/kinds/field-selectors.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
+import { lastResultOf } from '../../api/share.ts';
 import { badRequest } from '../../api/status.ts';
 import { storageKey } from '../../api/storage-keys.ts';
 
@@ -18,12 +19,15 @@ export interface WatchFilter {
 type Query = Readonly<Record<string, string>>;
 const NO_QUERY: Query = {};
 
+/** All kube-proxies ask with the same selector. */
+const parsedLabels = lastResultOf((text: string) => parseSelector(text));
+
 /** The filter of a list or watch; a Status if a selector cannot be read. */
 export function filterOf(resource: Kind, namespace: string, query: Query = NO_QUERY): WatchFilter | Status {
   let labels: NonNullable<Selector> = [];
   let fields: readonly FieldTerm[] = [];
   if (query.labelSelector) {
-    const parsed = parseSelector(query.labelSelector);
+    const parsed = parsedLabels(query.labelSelector, undefined);
     if ('error' in parsed) return badRequest(parsed.error);
     labels = parsed.selector ?? [];
   }

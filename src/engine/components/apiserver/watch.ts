@@ -106,7 +106,15 @@ export function openWatch(
   else {
     const changes = changesAfter(state, prefix, Number(version));
     if (changes === undefined) return [send(from, tooOld(state, prefix, version, request.requestId))];
-    events = changes.flatMap((row) => eventFor(filter, row, {}) ?? []);
+    // While a cluster boots, thousands of changes have come since each kubelet's list, and hardly any is for it.
+    const { topic } = watcher;
+    const [key, node] = topic.startsWith('/') ? [topic] : [undefined, topic.slice(nodeTopic('').length)];
+    const isForIt = (row: Change): boolean =>
+      row.key === key ||
+      (node !== undefined && (nodeNameOf(row.object) === node || (!!row.old && nodeNameOf(row.old) === node)));
+    events = (topic.endsWith('/') ? changes : changes.filter(isForIt)).flatMap(
+      (row) => eventFor(filter, row, {}) ?? [],
+    );
   }
   if (resource.custom?.conversionWebhook && fullApi.openWatch)
     return [...fullApi.openWatch(state, env, watcher, withInitial ? undefined : Number(version) || known), ...closing];

@@ -35,7 +35,8 @@ export function deferredEntry(
   depth: number,
 ): ManagedFieldsEntry {
   const entry: ManagedFieldsEntry = { manager, operation, apiVersion, time, fieldsType: 'FieldsV1' };
-  Object.defineProperty(entry, 'fieldsV1', FIELDS).subresource = subresource;
+  Object.defineProperty(entry, 'fieldsV1', FIELDS);
+  if (subresource !== undefined) entry.subresource = subresource;
   return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields, depth) });
 }
 
