@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { ApiServerProcess } from '../components/apiserver/state.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
+import { requestPath } from '../observe/request-path.ts';
+import { Checker } from './simulation/checker.ts';
 import { namesOf, podsIn, servers, service } from './workloads.ts';
 
 const EVENTS = '/api/v1/namespaces/default/events';
@@ -53,6 +56,30 @@ describe('a busy cluster that takes shortcuts', () => {
     expect(podsIn(fast).filter(({ status }) => status?.phase === 'Running')).toHaveLength(150);
     expect(comparable(podsIn(fast))).toEqual(comparable(podsIn(plain)));
     expect(fast.kernel.delivered).toBeLessThan(plain.kernel.delivered * 0.9);
+  });
+
+  it('knows the request and the revision of a write that went to etcd in a batch', () => {
+    const { name, resourceVersion } = newestPod(fast).metadata;
+    const [write, request] = fast.why({ kind: 'Pod', namespace: 'default', name });
+    expect(fast.kernel.message(write?.messageId ?? 0)?.body).toMatchObject({ type: 'txn', causes: expect.any(Array) });
+    const path = requestPath(fast.kernel, [request?.messageId ?? 0]);
+    expect(path).toMatchObject({ path: expect.stringContaining(`${name}/status`), revision: Number(resourceVersion) });
+  });
+
+  it('keeps the invariants of etcd and of watches when etcd crashes while a batch waits', () => {
+    const cluster = fast.fork();
+    new Checker(cluster);
+    cluster.apply(deployment('web', 210));
+    const server = (): ApiServerProcess | undefined => cluster.kernel.state('apiserver@kind-control-plane');
+    while (cluster.now < 70_000 && (server()?.server.batch.length ?? 0) < 2) cluster.advance(2);
+    expect(cluster.now).toBeLessThan(70_000);
+    const restored = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
+    for (const one of [cluster, restored]) {
+      one.inject({ kind: 'component-crash', target: 'etcd' });
+      one.advance(60_000);
+    }
+    expect(podsIn(cluster).filter(({ status }) => status?.phase === 'Running')).toHaveLength(210);
+    expect(restored.list('Pod')).toEqual(cluster.list('Pod'));
   });
 
   it('shows the same Events to a program, although most are not stored', () => {
