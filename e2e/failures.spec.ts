@@ -18,7 +18,9 @@ async function lose(page: Page, files: string | RegExp): Promise<() => Promise<v
 function breakResizeObserver(): void {
   const { observe } = ResizeObserver.prototype;
   ResizeObserver.prototype.observe = function (...args) {
-    if (Reflect.get(globalThis, 'isBroken')) throw new Error('broken by the test');
+    // A diagram that is there already may still get new boxes.
+    if (Reflect.get(globalThis, 'isBroken') && !args[0].matches('.react-flow__node'))
+      throw new Error('broken by the test');
     observe.apply(this, args);
   };
 }

@@ -39,6 +39,29 @@ test('the HTML says what Orrery is before any script has arrived', async ({ page
   await expect(heading).toHaveCount(0);
 });
 
+test('the page is shown while the diagram is on its way, and offers its first step only with the diagram', async ({
+  page,
+}) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  const { release } = await hold(page, /react-flow/);
+  await page.goto('index.html', { waitUntil: 'commit' });
+  const deploy = page.getByRole('button', { name: 'Deploy a web app' });
+  await expect(deploy).toBeDisabled();
+  expect(requested.filter((url) => /woff2|engine\.worker/.test(url))).toEqual([]);
+  release();
+  await expect(deploy).toBeEnabled();
+  const hub = page.locator('[data-id=apiserver] text').first();
+  await expect(hub).toHaveCSS('font-family', /^"?Inter/);
+  await expect(page.locator('[data-awaits-fonts]')).toHaveCount(0);
+});
+
+test('without the recording the page waits for the engine', async ({ page }) => {
+  await page.route(/recorded-start/, (route) => route.abort());
+  await page.goto('index.html');
+  await expect(page.getByRole('button', { name: /^API server, running/ })).toBeVisible();
+});
+
 test('the first step is told before the engine is there, and later commands wait for it', async ({ page }) => {
   const { asked, release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');

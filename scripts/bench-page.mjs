@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
-import { firstStep, lessonOpening, memoryOfGallery, SLOWER } from './bench-visits.mjs';
+import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pressDeploy, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
 
 /** 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
@@ -37,7 +37,12 @@ if (measure === undefined) {
 }
 const server = await serve('dist');
 const base = `http://127.0.0.1:${server.address().port}/`;
-const browser = await chromium.launch(launchOptions());
+const options = launchOptions();
+// With a debugger attached, as Playwright is, V8 would parse all of React again for the stack of one Error that it makes.
+const browser = await chromium.launch({
+  ...options,
+  args: [...options.args, '--js-flags=--no-enable-lazy-source-positions'],
+});
 try {
   const page = await browser.newPage({ viewport: { width: 1600, height: 1000 } });
   process.stdout.write(JSON.stringify(await measure(page)));
@@ -63,6 +68,8 @@ async function openWith(page, query, replicas) {
       },
     }),
   );
+  // Until then the browser is busy keeping all files for offline use.
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   return { apply: () => editor.press('Control+Enter') };
 }
 
@@ -112,19 +119,32 @@ async function taskOfFirstStory(page) {
   // The first question sets Playwright up in the page, which is a long task of its own.
   await shown(page, /Deploy a web app/);
   const longest = await longestTask(page, async () => {
-    await deploy.evaluate((button) => button.click());
+    await page.evaluate(() =>
+      [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent)).click(),
+    );
     await shown(page, /Cut its power/);
   });
   return longest * SLOWER;
 }
 
-/** From opening the page until the engine has taken over, for a visitor with a slow processor. */
+/** From opening the page on a slow line, through the first step, until the engine has taken over. The median of three visits. */
 async function taskOfLoading(page) {
-  const longest = await longestTask(page, async () => {
-    await page.goto(new URL('index.html', base).href);
-    await page.waitForTimeout(OPENING_MS);
-  });
-  return longest * SLOWER;
+  const line = await lineTo(server);
+  const longest = [];
+  for (let visit = 0; visit < 3; visit++) {
+    const visitor = await browser.newPage({ viewport: page.viewportSize() });
+    await visitor.addInitScript(pressDeploy);
+    longest.push(
+      await longestTask(visitor, async () => {
+        await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
+        await visitor.waitForTimeout(OPENING_MS);
+      }),
+    );
+    await visitor.close();
+  }
+  line.close();
+  if (process.env.EACH) console.error(longest.map((ms) => ms * SLOWER));
+  return median(longest) * SLOWER;
 }
 
 /** Waits for a text, or for the spoken name of a box of the diagram. Seldom asked: the page would be busy with the question, and that is what is measured. */

@@ -5,7 +5,30 @@ import { slowLine } from './slow-line.mjs';
 /** How much slower than this one the processor of a visitor is. */
 export const SLOWER = 4;
 
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+export const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+
+/** A port that leads to the server at 1.6 Mbit/s. */
+export const lineTo = (server) => slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
+
+/**
+ * Runs in the page, which watches itself because each question from outside would be work for it. It presses "Deploy ..."
+ * as soon as it can, and logs when the step's sentence and the diagram have been painted. Wires are drawn last.
+ */
+export function pressDeploy() {
+  let isPressed = false;
+  const look = () => {
+    const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
+    if (!isPressed && deploy?.disabled === false) {
+      isPressed = true;
+      setTimeout(() => deploy.click());
+    }
+    const isTold = document.body?.textContent.includes('You apply web with 3 replicas');
+    if (isTold && document.querySelector('.react-flow__edge'))
+      setTimeout(() => console.log(`told ${performance.now()}`));
+    else requestAnimationFrame(look);
+  };
+  look();
+}
 
 /** A page in a fresh profile. Only its own thread is slowed down: a browser slows no worker. */
 async function newVisitor(page) {
@@ -17,27 +40,14 @@ async function newVisitor(page) {
 
 /**
  * How long a first visitor with a slow line and a slow processor waits for the first step: from opening the page, over
- * pressing "Deploy ..." as soon as that can be done, until the step's sentence is on the screen. The median of three visits.
+ * pressing "Deploy ..." as soon as that can be done, until the step is on the screen. The median of five visits.
  */
 export async function firstStep(page, server) {
-  const line = await slowLine(server.address().port, { bitsPerSecond: 1_600_000, roundTripMs: 150 });
+  const line = await lineTo(server);
   const times = [];
-  for (let visit = 0; visit < 3; visit++) {
+  for (let visit = 0; visit < 5; visit++) {
     const visitor = await newVisitor(page);
-    // The page watches itself, because each question from outside would be work for it.
-    await visitor.addInitScript(() => {
-      let isPressed = false;
-      const look = () => {
-        const deploy = [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent));
-        if (!isPressed && deploy?.disabled === false) {
-          isPressed = true;
-          setTimeout(() => deploy.click());
-        }
-        if (!document.body?.textContent.includes('You apply web with 3 replicas')) requestAnimationFrame(look);
-        else setTimeout(() => console.log(`told ${performance.now()}`));
-      };
-      look();
-    });
+    await visitor.addInitScript(pressDeploy);
     const told = visitor.waitForEvent('console', { predicate: (line) => /^told /.test(line.text()), timeout: 120_000 });
     await visitor.goto(`http://127.0.0.1:${line.address().port}/index.html`, { waitUntil: 'commit' });
     times.push(Number((await told).text().slice('told '.length)));
@@ -69,14 +79,18 @@ export async function lessonOpening(page, base) {
     await visitor.goto(new URL(`learn/${lesson}.html`, base).href);
     await visitor.waitForTimeout(2_000);
     await visitor.mouse.move(20, 200);
-    await visitor.waitForTimeout(6_000);
+    await visitor.waitForTimeout(Number(process.env.COVER_MS ?? 6_000));
     const open = async () => {
       const began = performance.now();
       document.querySelector('a[href="#1"]').click();
-      while (!globalThis.hasEntered || document.querySelector('.react-flow__node') === null)
-        await new Promise(requestAnimationFrame);
-      await new Promise((resolve) => setTimeout(resolve));
-      return performance.now() - began;
+      // A diagram arrives in portions, so it is complete when it has not grown for a while.
+      let drawn = { count: 0, at: Number.POSITIVE_INFINITY };
+      while (performance.now() < drawn.at + 700) {
+        await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+        const count = document.querySelectorAll('.react-flow__node, .react-flow__edge').length;
+        if (globalThis.hasEntered && count > drawn.count) drawn = { count, at: performance.now() };
+      }
+      return drawn.at - began;
     };
     times.push(await visitor.evaluate(open));
     await visitor.context().close();

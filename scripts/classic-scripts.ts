@@ -5,7 +5,9 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { EnvironmentOptions, Plugin } from 'vite';
+import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
+import { RECORDED_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { pictureFiles } from './first-load-chunks.ts';
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
@@ -53,9 +55,9 @@ export function withoutCors(): Plugin {
     },
     transformIndexHtml: {
       order: 'post',
-      handler(html, { path }) {
+      handler(html, { path, bundle = {} }) {
         const plain = html.replaceAll(' crossorigin', '');
-        if (path !== '/embed.html') return withBoot(plain);
+        if (path !== '/embed.html') return withBoot(plain, path === '/index.html' ? diagramFiles(bundle) : '');
         const attrs = { name: 'orrery-player', content: player.join(' ') };
         return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
       },
@@ -63,19 +65,35 @@ export function withoutCors(): Plugin {
   };
 }
 
+/** Tells src/boot.ts what the full page's diagram needs. */
+function diagramFiles(bundle: Rolldown.OutputBundle): string {
+  const modules = pictureFiles(bundle).map((file) => `./${file}`);
+  const recording = Object.keys(bundle).find((file) => file.includes(RECORDED_SCRIPT));
+  return ` data-later="${modules.join(' ')}" data-recording="./${recording}"`;
+}
+
 /**
- * src/boot.ts fetches and starts a page's modules. The HTML asks only for the libraries, which keep a slow connection
+ * src/boot.ts fetches and starts a page's modules. The HTML asks only for the largest two, which keep a slow connection
  * busy until then, so that the page's own text and styles do not have to share it with everything else.
  */
-function withBoot(html: string): string {
+function withBoot(html: string, attributes: string): string {
   const script = /<script type="module" src="([^"]+)"><\/script>/g;
   const preload = /<link rel="modulepreload" href="([^"]+)">/g;
   const main = [...html.matchAll(preload), ...html.matchAll(script)].map(([, file]) => file).join(' ');
-  const boot = `<script defer src="${main.split('assets/')[0]}boot.js" data-main="${main}"></script>`;
+  const [home] = main.split('assets/');
+  const linkTo = (name: string): string =>
+    main
+      .split(' ')
+      .filter((file) => file.includes(`/${name}-`))
+      .map((file) => `<link rel="modulepreload" href="${file}" fetchpriority="low">`)
+      .join('');
+  const boot = `<script defer src="${home}boot.js" data-main="${main}"${attributes}></script>`;
+  // The first request gets the connection that is already open, and the styles get the next ones.
   return html
-    .replace('<script type="module"', `${boot}$&`)
+    .replace(preload, '')
+    .replace('<script type="module"', `${linkTo('shell')}${boot}$&`)
     .replace(script, '')
-    .replace(preload, (link) => (/\/(shell|react-flow)-/.test(link) ? link.replace('>', ' fetchpriority="low">') : ''));
+    .replace('</head>', `${linkTo('cluster')}$&`);
 }
 
 /** Pictures for previews of links, and what only an embed needs. */

@@ -5,16 +5,35 @@ const source = (path: string): string => normalizePath(fileURLToPath(new URL(`..
 
 const FULL_PAGE = source('main.tsx');
 const PLAYING = source('ui/pages/learn/Playing.tsx');
+const PICTURE = source('ui/stage/Flow.tsx');
 
-/** A module of the full page's first load goes into the chunk of the first of these that needs it too. */
-const CHUNKS: readonly (readonly [name: string, root: string, only?: RegExp])[] = [
-  ['shell', source('learn.tsx')],
-  ['react-flow', PLAYING, /\/node_modules\/(@xyflow|d3-).*js$/],
-  ['words', source('words/first-words.ts')],
-  ['scene', source('scene/views.ts')],
-  ['cluster', PLAYING],
-  ['full-page', FULL_PAGE],
+type Chunk = readonly [name: string, roots: readonly string[], only?: RegExp];
+
+/** What the full page needs before it renders anything. A module goes into the first chunk whose roots all import it. */
+const PAGE_CHUNKS: readonly Chunk[] = [
+  ['shell', [FULL_PAGE, source('learn.tsx')]],
+  ['words', [FULL_PAGE, source('words/first-words.ts')]],
+  ['cluster', [FULL_PAGE, PLAYING]],
+  // A style sheet that came later would have the whole page styled again.
+  ['cluster', [PICTURE], /\.css$/],
+  ['full-page', [FULL_PAGE]],
 ];
+
+/** What only the picture on the stage needs. It arrives while the rest of the page is rendered. */
+const PICTURE_CHUNKS: readonly Chunk[] = [
+  ['react-flow', [PICTURE], /\/node_modules\//],
+  ['first-view', [source('scene/views.ts')]],
+  ['picture', [PICTURE]],
+];
+
+const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS];
+const NAMES = [...new Set(CHUNKS.map(([name]) => name))];
+
+/** The files of the picture's chunks, in the order in which they can run. */
+export const pictureFiles = (bundle: Rolldown.OutputBundle): string[] =>
+  PICTURE_CHUNKS.flatMap(([name]) =>
+    Object.values(bundle).flatMap((file) => (file.type === 'chunk' && file.name === name ? file.fileName : [])),
+  );
 
 /**
  * Puts the full page's first load into a few chunks, each small enough to run in a short task. Left alone, the bundler makes a chunk for each combination of
@@ -24,7 +43,7 @@ const CHUNKS: readonly (readonly [name: string, root: string, only?: RegExp])[] 
 export function firstLoadChunks(): Rolldown.CodeSplittingOptions {
   const known = new Map<string, Set<string>>();
   const importedBy = (root: string, context: Rolldown.ChunkingContext): Set<string> => {
-    const modules = known.get(root) ?? new Set(context.getModuleInfo(root)?.importedIds);
+    const modules = known.get(root) ?? new Set(root === PICTURE ? [root] : context.getModuleInfo(root)?.importedIds);
     // A set may grow while it is walked.
     if (!known.has(root))
       for (const id of modules) for (const next of context.getModuleInfo(id)?.importedIds ?? []) modules.add(next);
@@ -32,10 +51,15 @@ export function firstLoadChunks(): Rolldown.CodeSplittingOptions {
     return modules;
   };
   return {
-    groups: CHUNKS.map(([name, root, only = /./], index) => ({
+    groups: NAMES.map((name, index) => ({
       name: (id, context) =>
-        only.test(id) && importedBy(FULL_PAGE, context).has(id) && importedBy(root, context).has(id) ? name : null,
-      priority: CHUNKS.length - index,
+        CHUNKS.some(
+          ([own, roots, only = /./]) =>
+            own === name && only.test(id) && roots.every((root) => importedBy(root, context).has(id)),
+        )
+          ? name
+          : null,
+      priority: NAMES.length - index,
     })),
   };
 }
@@ -53,7 +77,7 @@ export function compileHints(): Plugin {
       order: 'post',
       handler(_, bundle) {
         for (const chunk of Object.values(bundle))
-          if (chunk.type === 'chunk' && CHUNKS.some(([name]) => name === chunk.name))
+          if (chunk.type === 'chunk' && NAMES.includes(chunk.name))
             chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`;
       },
     },

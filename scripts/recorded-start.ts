@@ -8,7 +8,7 @@ const RECORDER = resolve(import.meta.dirname, '../src/worker/recorded/record.ts'
 
 /**
  * Runs the default cluster and the first step of the first visit while the page is built, and makes a script of what the
- * engine says: the page loads that beside its own code and shows it while the engine is still on its way.
+ * engine says: src/boot.ts loads that with the diagram's code, and the page shows it while the engine is still on its way.
  */
 export function recordedStart(): Plugin {
   return {
@@ -20,11 +20,6 @@ export function recordedStart(): Plugin {
       const json = JSON.stringify(record(lessonAt('src/lessons/first-visit.yaml')));
       const source = `recording = JSON.parse(${JSON.stringify(json)});`;
       this.emitFile({ type: 'asset', name: `${RECORDED_SCRIPT}.js`, source });
-    },
-    transformIndexHtml: (_html, { path, bundle = {} }) => {
-      const script = Object.keys(bundle).find((name) => name.includes(RECORDED_SCRIPT));
-      if (script === undefined || path !== '/index.html') return [];
-      return [{ tag: 'script', attrs: { id: RECORDED_SCRIPT, async: true, src: `./${script}` }, injectTo: 'head' }];
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Starts a page's own script once the reader's language is there: modules take their words when they load. */
 import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
+import { warmUpFonts } from './ui/kit/warm-up-fonts.ts';
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 
@@ -7,28 +8,56 @@ const { src, dataset } = document.currentScript as HTMLScriptElement;
 const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ');
 
 const modules = dataset.main?.split(' ') ?? [];
+/** The diagram's modules. The page is rendered while they arrive, and says so itself if they do not. */
+const laterModules = dataset.later?.split(' ') ?? [];
 
 /** The page's own text is painted first. A hidden page paints nothing. */
 const painted = new Promise((resolve) => {
   requestAnimationFrame(() => setTimeout(resolve));
   setTimeout(resolve, 100);
 }).then(() => {
-  for (const href of modules)
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
+  // React Flow is the largest of the diagram's, and keeps the connection busy until the others are asked for.
+  preload([...modules, ...laterModules.slice(0, 1)]);
+  if (laterModules.length > 0) void warmUpFonts();
 });
 
-void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons), painted]).then(() => start(modules));
+void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons), painted]).then(async () => {
+  // Each module runs as soon as it has arrived, and in a task of its own.
+  for (const [index, module] of modules.entries()) {
+    if (!(await run(module))) return reportFailure();
+    // The first is the bundler's and the second is React. By now the others have nearly arrived.
+    if (index === 1) fetchDiagram();
+  }
+  for (const module of laterModules) await run(module);
+});
 
-/** Runs the page's modules one after the other: each as soon as it has arrived, and in a task of its own. */
-function start([first, ...rest]: readonly string[]): void {
-  if (first === undefined) return;
-  const onload = (): void => start(rest);
-  const script = Object.assign(document.createElement('script'), { type: 'module', src: first, onload, onerror });
+function fetchDiagram(): void {
+  preload(laterModules.slice(1));
+  const src = dataset.recording;
+  if (src === undefined) return;
+  // Without it the page waits for the engine.
+  const script = Object.assign(document.createElement('script'), {
+    src,
+    onerror: () => script.remove(),
+  });
   document.head.append(script);
 }
 
+function preload(files: readonly string[]): void {
+  for (const href of files)
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
+}
+
+/** Resolves to whether the module has arrived. */
+function run(src: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const events = { onload: () => resolve(true), onerror: () => resolve(false) };
+    document.head.append(Object.assign(document.createElement('script'), { type: 'module', src, ...events }));
+  });
+}
+
 /** In English: what translates the page is among the scripts that are missing. */
-function onerror(): void {
+function reportFailure(): void {
   const retry = Object.assign(document.createElement('button'), { onclick: () => location.reload() });
   retry.append('Try again');
   const notice = Object.assign(document.createElement('p'), { id: 'not-started', role: 'alert' });

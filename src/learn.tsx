@@ -1,6 +1,5 @@
-import { createRoot } from 'react-dom/client';
 import { translated } from './lessons/overlay.ts';
-import { Page } from './ui/kit/failures/Page.tsx';
+import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
 import { Learn } from './ui/pages/learn/Learn.tsx';
@@ -29,8 +28,4 @@ keepProgress();
 // The Back button may bring this page back as it was before a lesson.
 addEventListener('pageshow', keepProgress);
 
-createRoot(root).render(
-  <Page>
-    <Learn data={data} />
-  </Page>,
-);
+renderPage(root, <Learn data={data} />);

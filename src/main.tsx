@@ -1,12 +1,11 @@
-import { startTransition } from 'react';
-import { createRoot } from 'react-dom/client';
 import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
 import { introduceParts } from './ui/features/guide/introduction.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
 import { resumeClass } from './ui/features/teach/room.ts';
-import { Page } from './ui/kit/failures/Page.tsx';
+import { renderPage } from './ui/kit/failures/render-page.tsx';
+import { takeFontsAfter } from './ui/kit/fonts.ts';
 import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { startOptions } from './ui/kit/start.ts';
@@ -14,6 +13,7 @@ import { App } from './ui/pages/full/App.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { keepPreferences, preferences } from './ui/session/preferences.ts';
+import { loadPicture } from './ui/stage/Diagram.tsx';
 import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
 import './ui/kit/styles/tokens.css';
@@ -27,13 +27,15 @@ const start = startOptions(location.search);
 keepPreferences(() => localStorage);
 // The development server can show a made-up cluster: index.html#fixture.
 const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
+const pictureLoaded = loadPicture();
+void takeFontsAfter(pictureLoaded);
 // Only what the engine reports needs the rest of the words, and they arrive long before it.
-const after = import('./words/index.ts');
+const after = pictureLoaded.then(() => import('./words/index.ts'));
 if (isFixture) await after;
 const session = createSession(
   isFixture
     ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash)
-    : createWorkerSource({ ...start, after }),
+    : createWorkerSource({ ...start, startsAfter: pictureLoaded, after }),
 );
 session.view.setState({ address: start.view });
 // Where the guide is no column, a first visitor would not find it.
@@ -53,13 +55,9 @@ if (!isFixture) {
   addEventListener('hashchange', () => void loadRunOfAddress(session));
 }
 
-// In a transition React renders in slices, so that no single task is long.
-startTransition(() =>
-  createRoot(root).render(
-    <Page>
-      <SessionContext value={session}>
-        <App addressProblems={start.problems} />
-      </SessionContext>
-    </Page>,
-  ),
+renderPage(
+  root,
+  <SessionContext value={session}>
+    <App addressProblems={start.problems} />
+  </SessionContext>,
 );

@@ -21,8 +21,6 @@ export interface ClusterSource {
   isConnected(): boolean;
   /** Replaces the cluster with a new one. */
   create(options: ClusterOptions, start: Start): void;
-  /** Gets ready for that cluster and that query, without changing what is shown. */
-  expect?(options: ClusterOptions, query: Query): void;
   /** Gives up the cluster that is being made, or the run that is being loaded. */
   cancel?(): void;
   /** Names the nodes of a large cluster whose agents are reported in frames. */

@@ -9,6 +9,8 @@ export { openLine };
 export interface WorkerSourceOptions {
   /** Run the engine in this thread, without a worker. */
   readonly inPage?: boolean;
+  /** Until this resolves the connection is left to other scripts: commands wait, and nothing is reported. */
+  readonly startsAfter?: Promise<unknown>;
   /** What the engine reports waits for this. */
   readonly after?: Promise<unknown>;
 }
@@ -25,13 +27,14 @@ export function prefersReducedMotion(): boolean {
  * A source whose engine runs in a worker or, where none can start, in this thread. The engine is loaded when it is
  * first needed, so a page that waits for a class or rejects a lesson does not pay for it.
  */
-export function createWorkerSource({ inPage = false, after }: WorkerSourceOptions = {}): ClusterSource {
+export function createWorkerSource({ inPage = false, startsAfter, after }: WorkerSourceOptions = {}): ClusterSource {
   const listeners = new Set<(event: SourceEvent) => void>();
   const pending = new Map<number, (answer: never) => void>();
   /** Settings that were made before the engine was needed. */
   const settings: ToWorker[] = [];
   let line: EngineConnection | undefined;
   let nextId = 1;
+  let held: ToWorker[] | undefined = startsAfter && [];
 
   const emit = (event: SourceEvent): void => {
     for (const listener of listeners) listener(event);
@@ -50,11 +53,19 @@ export function createWorkerSource({ inPage = false, after }: WorkerSourceOption
     after === undefined ? standIn.hear(message) : void after.then(() => standIn.hear(message));
 
   const send = (message: ToWorker): void => {
+    if (held !== undefined) return void held.push(message);
     const fallback = (reason: string): void => emit({ type: 'fallback', reason });
     const missing = (reason: string): void => emit({ type: 'missing', reason });
     line ??= openLine({ hear: hearEngine, fallback, missing }, inPage);
     for (const one of [message, ...settings.splice(0)]) standIn.post(one);
   };
+
+  const start = (): void => {
+    const messages = held ?? [];
+    held = undefined;
+    for (const message of messages) send(message);
+  };
+  void startsAfter?.then(() => setTimeout(start));
 
   const configure = (message: ToWorker): void => {
     if (line === undefined) settings.push(message);
@@ -72,9 +83,8 @@ export function createWorkerSource({ inPage = false, after }: WorkerSourceOption
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    isConnected: () => line !== undefined,
+    isConnected: () => line !== undefined || Boolean(held?.length),
     create: (options, start) => send({ type: 'create', options, ...start }),
-    expect: (options, query) => send({ type: 'expect', options, query }),
     cancel: () => send({ type: 'cancel' }),
     inspect: (nodes) => configure({ type: 'inspect', nodes }),
     load: (run) => send({ type: 'load', run }),

@@ -86,9 +86,6 @@ export class Host {
       case 'create':
         opening.create(message);
         break;
-      case 'expect':
-        opening.spare.make(message.options);
-        break;
       case 'cancel':
         this.cancel();
         break;

@@ -8,7 +8,6 @@ import type { FromWorker, Run, RunRecord, Speed } from './protocol.ts';
 import type { Clock } from './real-time.ts';
 import { type Recorder, recordOf } from './recorder.ts';
 import { Loading } from './runs/loading.ts';
-import { SpareCluster } from './spare-cluster.ts';
 import type { Stop } from './ticks.ts';
 
 /** What opening a run needs of the host. */
@@ -25,7 +24,6 @@ interface Opener {
 
 /** Makes a new cluster or loads a saved run. Until that has succeeded, the run that was shown before stays. */
 export class Opening {
-  readonly spare = new SpareCluster();
   private readonly host: Opener;
   /** Crashes that the page knows of: in a replay they happen again. */
   private readonly knownCrashes = new Set<string>();
@@ -109,7 +107,7 @@ export class Opening {
     const refusal = tooManyWorkers(options);
     if (refusal !== undefined) throw new RangeError(refusal);
     if (isLarge(options) || pods) longTasks.start(new Making(order, (cluster) => this.historyOf(cluster), done));
-    else longTasks.end(() => done(this.historyOf(this.spare.take(options, choices))));
+    else longTasks.end(() => done(this.historyOf(createCluster(options, choices))));
   }
 
   private endLoading({ name }: Run, outcome: Omit<Extract<FromWorker, { type: 'loaded' }>, 'type' | 'name'>): void {

@@ -23,8 +23,6 @@ export type { Input };
 
 export type ToWorker =
   | ({ readonly type: 'create'; readonly options: ClusterOptions } & Start)
-  /** That cluster and that query will probably be asked for soon: make the one, and load what the other needs. */
-  | { readonly type: 'expect'; readonly options: ClusterOptions; readonly query: Query }
   /** Give up the cluster that is being made, or the run that is being loaded. */
   | { readonly type: 'cancel' }
   /** The nodes of a large cluster whose agents are reported in frames. */

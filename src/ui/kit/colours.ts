@@ -6,12 +6,7 @@ const known = new Map<string, string>();
 export function colour(value: string): string {
   let found = known.get(value);
   if (found === undefined) {
-    if (probe === undefined) {
-      probe = document.createElement('i');
-      probe.hidden = true;
-      document.body.append(probe);
-      forgetWhenThemeChanges();
-    }
+    probe ??= newProbe();
     probe.style.color = value;
     found = getComputedStyle(probe).color;
     known.set(value, found);
@@ -21,10 +16,16 @@ export function colour(value: string): string {
 
 const listeners = new Set<() => void>();
 
-/** Told when colours have to be read anew. */
+/** Told when colours and fonts have to be read anew. */
 export function onColoursChanged(listener: () => void): () => void {
+  probe ??= newProbe();
   listeners.add(listener);
   return () => listeners.delete(listener);
+}
+
+function newProbe(): HTMLElement {
+  forgetWhenThemeChanges();
+  return document.body.appendChild(Object.assign(document.createElement('i'), { hidden: true }));
 }
 
 function forgetWhenThemeChanges(): void {

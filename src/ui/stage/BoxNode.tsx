@@ -1,4 +1,4 @@
-import { Handle, type NodeProps, Position } from '@xyflow/react';
+import type { NodeProps } from '@xyflow/react';
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { markShapes } from '../../scene/drawing/shapes.ts';
@@ -16,7 +16,7 @@ import { hasOwnTabStop, isShownBy, objectKeyOf, tabStopStore } from './keyboard.
 import { ScaleHandle } from './ScaleHandle.tsx';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
-export const BoxNode = memo(function BoxNode({ data: { box, hasWires, way } }: NodeProps<FlowNode>): ReactNode {
+export const BoxNode = memo(function BoxNode({ data: { box, way } }: NodeProps<FlowNode>): ReactNode {
   const picture = useRef<SVGSVGElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
   useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
@@ -26,8 +26,6 @@ export const BoxNode = memo(function BoxNode({ data: { box, hasWires, way } }: N
         <Shapes shapes={box.marks.flatMap(markShapes)} />
       </svg>
       {box.action?.do === 'scale' ? <ScaleHandle box={box} action={box.action} /> : box.label && <Target box={box} />}
-      {hasWires && <Handle type="source" position={Position.Top} isConnectable={false} className={styles.handle} />}
-      {hasWires && <Handle type="target" position={Position.Top} isConnectable={false} className={styles.handle} />}
     </>
   );
 });

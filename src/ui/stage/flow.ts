@@ -1,62 +1,175 @@
-/** A scene as React Flow's nodes and edges. What did not change keeps its identity, so it is not rendered again. */
+/** Scenes as React Flow's nodes and edges. What did not change keeps its identity, so it is not rendered again. */
 import { type Edge, type Node, Position } from '@xyflow/react';
-import type { Point } from '../../scene/geometry.ts';
+import { type Point, pathOf } from '../../scene/geometry.ts';
 import type { Box, Layer, Scene, Wire } from '../../scene/scene.ts';
-import { MOST_TRAVELLERS, wayOf } from '../../scene/travel.ts';
+import { MOST_TRAVELLERS, travelMs, wayOf } from '../../scene/travel.ts';
 
 export type FlowNode = Node<{
   readonly box: Box;
-  readonly hasWires: boolean;
   /** The way by which it has just come to its place. */
   readonly way?: readonly Point[];
+  /** The real time at which its last journey ends. */
+  readonly arrivesAt: number;
 }>;
 export type FlowEdge = Edge<{ readonly wire: Wire }>;
 
-export interface FlowGraph {
-  readonly nodes: FlowNode[];
-  readonly edges: FlowEdge[];
-  /** Each node and edge by its id, with the text by which a change is noticed. */
-  readonly known: ReadonlyMap<string, readonly [text: string, element: FlowNode | FlowEdge]>;
+/** How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. */
+export type Succession = 'first' | 'view' | 'jump' | 'next';
+
+interface Change {
+  /** About the number of SVG elements that it touches. */
+  readonly weight: number;
+  apply(): void;
 }
 
-const DEPTHS: Readonly<Record<Layer | 'wire', number>> = { frame: 1, card: 2, wire: 3, item: 4, control: 5 };
+/** A slow computer renders so much in one task, and lays it out and paints it in another, each within 50 ms. */
+const PORTION = 48;
+/** Portions grow so that no scene takes more frames than this. */
+const MOST_PORTIONS = 10;
+/** While so many pods are under way, no more set off. */
+const BUSY_TRAVELLERS = 4;
+/** With more new or moved boxes than this in one view, the small ones take their places at once. */
+const MOST_GLIDING = 40;
 
-/** It passes above the other items, and does not glide to its place in a straight line. */
-const TRAVELLING = { zIndex: DEPTHS.control, style: { transition: 'none' } };
+/** Each animated box is a layer of its own. Above all others, a traveller does not split them into layers too. */
+const DEPTHS: Readonly<Record<Layer | 'wire' | 'traveller', number>> = {
+  frame: 1,
+  card: 2,
+  wire: 3,
+  item: 4,
+  control: 5,
+  traveller: 6,
+};
+
+/** It neither fades in nor glides to its place. */
+const AT_ONCE = { transition: 'none' };
 
 /** Wires bring their own points, so where the handles are does not matter. */
 const HANDLES = (['source', 'target'] as const).map((type) => ({ type, position: Position.Top, x: 0, y: 0 }));
 
-/** `isContinuous`: the scene follows from the one before, and not from a jump in time. */
-export function toFlow({ boxes, wires }: Scene, before: FlowGraph | undefined, isContinuous: boolean): FlowGraph {
-  const known = new Map<string, readonly [string, FlowNode | FlowEdge]>();
-  const keep = <T extends FlowNode | FlowEdge>(key: string, text: string, make: (old?: T) => T): T => {
-    const [oldText, old] = before?.known.get(key) ?? [];
-    const element = oldText === text ? (old as T) : make(old as T | undefined);
-    known.set(key, [text, element]);
-    return element;
-  };
-  const wired = new Set(wires.flatMap(({ from, to }) => [from, to]));
-  let travellers = 0;
-  const nodes = boxes.map(({ tiles: _paintedElsewhere, ...box }) =>
-    keep<FlowNode>(`box ${box.id}`, `${wired.has(box.id)}${JSON.stringify(box)}`, (old) => {
-      const { id, x, y, width, height, layer } = box;
-      const way = isContinuous ? wayOf(old?.data.box, box) : undefined;
-      const data = { box, hasWires: wired.has(id), way: way && travellers++ < MOST_TRAVELLERS ? way : undefined };
-      const size = { width, height, measured: { width, height } };
-      const look = data.way === undefined ? { zIndex: DEPTHS[layer] } : TRAVELLING;
-      return { id, type: 'box', position: { x, y }, ...size, ...look, handles: HANDLES, data };
-    }),
-  );
-  const edges = wires.map((wire) =>
-    keep<FlowEdge>(`wire ${wire.id}`, JSON.stringify(wire), () => ({
-      ...{ id: wire.id, type: 'wire', source: wire.from, target: wire.to, zIndex: DEPTHS.wire, data: { wire } },
-      ariaRole: 'presentation',
-      domAttributes: { 'aria-hidden': true },
-    })),
-  );
-  return { nodes: sameOr(before?.nodes, nodes), edges: sameOr(before?.edges, edges), known };
+/** The nodes and edges that are shown. They follow the newest scene a portion at a time, oldest change first. */
+export class FlowElements {
+  nodes: FlowNode[] = [];
+  edges: FlowEdge[] = [];
+  readonly #nodes = new Map<string, FlowNode>();
+  readonly #edges = new Map<string, FlowEdge>();
+  readonly #changes = new Map<string, Change>();
+  #scene: Pick<Scene, 'boxes' | 'wires'> = { boxes: [], wires: [] };
+  #portion = PORTION;
+
+  get isBehind(): boolean {
+    return this.#changes.size > 0;
+  }
+
+  /** Notes what differs between a scene and what is shown. `now` is real time. */
+  follow(scene: Pick<Scene, 'boxes' | 'wires'>, succession: Succession, now: number): void {
+    this.#scene = scene;
+    const changes = new Map([
+      ...removals('wire', this.#edges, scene.wires, succession),
+      ...removals('box', this.#nodes, scene.boxes, succession),
+      ...this.#boxChanges(scene.boxes, succession, now),
+      ...this.#wireChanges(scene.wires),
+    ]);
+    for (const key of this.#changes.keys()) if (!changes.has(key)) this.#changes.delete(key);
+    // A change that is waiting keeps its turn.
+    for (const [key, change] of changes) this.#changes.set(key, change);
+    const weight = [...changes.values()].reduce((sum, change) => sum + change.weight, 0);
+    this.#portion = Math.max(PORTION, weight / MOST_PORTIONS);
+  }
+
+  /** Makes the next portion of the changes. */
+  advance(): void {
+    let left = this.#portion;
+    for (const [key, { weight, apply }] of this.#changes) {
+      if (left <= 0) break;
+      left -= weight;
+      apply();
+      this.#changes.delete(key);
+    }
+    this.nodes = inOrder(this.#nodes, this.#scene.boxes, this.nodes);
+    this.edges = inOrder(this.#edges, this.#scene.wires, this.edges);
+  }
+
+  #boxChanges(boxes: readonly Box[], succession: Succession, now: number): [string, Change][] {
+    const changed = boxes.flatMap(({ tiles: _paintedElsewhere, ...box }) => {
+      const old = this.#nodes.get(box.id)?.data;
+      return isSame(old?.box, box) ? [] : { box, old };
+    });
+    const moved = changed.filter(({ box, old }) => box.x !== old?.box.x || box.y !== old.box.y);
+    const isBusy = this.nodes.filter(({ data }) => data.arrivesAt > now).length >= BUSY_TRAVELLERS;
+    const isCrowded = succession !== 'view' && (isBusy || moved.length > MOST_GLIDING);
+    let travellers = 0;
+    return changed.map(({ box, old }) => {
+      const possible = succession === 'next' && !isBusy ? wayOf(old?.box, box) : undefined;
+      const way = possible && travellers++ < MOST_TRAVELLERS ? possible : undefined;
+      const arrivesAt = way === undefined ? (old?.arrivesAt ?? 0) : now + travelMs(pathOf([...way, box]));
+      const isTravelling = arrivesAt > now;
+      const { id, x, y, width, height, layer, marks } = box;
+      const isAtOnce = succession === 'first' || isTravelling || (isCrowded && layer === 'item');
+      const element: FlowNode = {
+        ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
+        zIndex: DEPTHS[isTravelling ? 'traveller' : layer],
+        style: isAtOnce ? AT_ONCE : undefined,
+        data: { box, way, arrivesAt },
+      };
+      return [`box ${id}`, { weight: marks.length + (old ? 1 : 3), apply: () => this.#nodes.set(id, element) }];
+    });
+  }
+
+  #wireChanges(wires: readonly Wire[]): [string, Change][] {
+    return wires.flatMap((wire): [string, Change][] => {
+      const { id, from: source, to: target } = wire;
+      if (isSame(this.#edges.get(id)?.data?.wire, wire)) return [];
+      const element: FlowEdge = {
+        ...{ id, type: 'wire', source, target, zIndex: DEPTHS.wire, data: { wire } },
+        ariaRole: 'presentation',
+        domAttributes: { 'aria-hidden': true },
+      };
+      return [[`wire ${id}`, { weight: 3, apply: () => this.#edges.set(id, element) }]];
+    });
+  }
 }
 
-const sameOr = <T>(old: T[] | undefined, next: T[]): T[] =>
-  old?.length === next.length && old.every((one, i) => one === next[i]) ? old : next;
+type Identified = { readonly id: string };
+
+/** Nothing of one view is left when the next one begins. */
+function removals(
+  kind: string,
+  shown: Map<string, unknown>,
+  wanted: readonly Identified[],
+  succession: Succession,
+): [string, Change][] {
+  const ids = new Set(wanted.map(({ id }) => id));
+  return [...shown.keys()]
+    .filter((id) => !ids.has(id))
+    .map((id) => [`${kind} ${id}`, { weight: succession === 'view' ? 0 : 2, apply: () => shown.delete(id) }]);
+}
+
+/** In the scene's order. What is about to be removed stays behind its neighbour, so that React moves nothing for it. */
+function inOrder<Element extends Identified>(
+  shown: ReadonlyMap<string, Element>,
+  wanted: readonly Identified[],
+  before: Element[],
+): Element[] {
+  const groups = new Map<string | undefined, string[]>([[undefined, []]]);
+  for (const { id } of wanted) groups.set(id, [id]);
+  let group = groups.get(undefined);
+  for (const { id } of before) {
+    if (groups.has(id)) group = groups.get(id);
+    else group?.push(id);
+  }
+  const next = [...groups.values()].flat().flatMap((id) => shown.get(id) ?? []);
+  return next.length === before.length && next.every((one, i) => one === before[i]) ? before : next;
+}
+
+/** Whether two pieces of a scene, which are plain data, are equal. */
+function isSame(one: unknown, other: unknown): boolean {
+  if (Object.is(one, other)) return true;
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
+  if (Array.isArray(one))
+    return Array.isArray(other) && one.length === other.length && one.every((item, i) => isSame(item, other[i]));
+  const [first, second] = [one, other] as [Record<string, unknown>, Record<string, unknown>];
+  for (const key in first) if (!isSame(first[key], second[key])) return false;
+  for (const key in second) if (!(key in first) && second[key] !== undefined) return false;
+  return true;
+}

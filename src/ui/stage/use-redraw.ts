@@ -3,19 +3,20 @@ import type { Mirror } from '../session/mirror.ts';
 
 /** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */
 const REDRAW_MS = 120;
+/** The same for a scene with many boxes. */
+const LARGE_REDRAW_MS = 250;
 /** The same while nothing but heartbeats and requests happen, and among thousands of pods. */
 const CALM_REDRAW_MS = 400;
 
 /**
- * Calls `redraw` when frames have arrived, not too often, and soon after `version` has changed. Each call is a task of
+ * Calls `redraw` at the start, when frames have arrived, not too often, and soon after `version` has changed. Each call is a task of
  * its own: together with the frame that caused it, it would block a slow computer noticeably.
  */
-export function useRedraw(mirror: Mirror, version: unknown, redraw: () => void): void {
-  const latest = useRef(redraw);
-  const shown = useRef(mirror.store.getState());
+export function useRedraw(mirror: Mirror, version: unknown, isLarge: boolean, redraw: () => void): void {
+  const latest = useRef({ redraw, isLarge });
   const atOnce = useRef<() => void>(undefined);
   useEffect(() => {
-    latest.current = redraw;
+    latest.current = { redraw, isLarge };
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new version is the reason to draw.
   useEffect(() => atOnce.current?.(), [version]);
@@ -29,18 +30,17 @@ export function useRedraw(mirror: Mirror, version: unknown, redraw: () => void):
       clearTimeout(timer);
       timer = setTimeout(() => {
         [drawnAt, dueAt] = [performance.now(), Number.POSITIVE_INFINITY];
-        latest.current();
+        latest.current.redraw();
       }, dueAt - performance.now());
     };
     atOnce.current = () => plan(0);
     const stop = mirror.subscribe('frame', () => {
       const { settled, epoch } = mirror;
-      const isCalm = (mirror.isCrowded || (settled && before.settled)) && epoch === before.epoch;
-      plan(isCalm ? CALM_REDRAW_MS : REDRAW_MS);
+      const isCalm = before.ready && (mirror.isCrowded || (settled && before.settled)) && epoch === before.epoch;
+      plan(isCalm ? CALM_REDRAW_MS : latest.current.isLarge ? LARGE_REDRAW_MS : REDRAW_MS);
       before = mirror.store.getState();
     });
-    // A frame may have come since the render.
-    if (mirror.store.getState() !== shown.current) plan(0);
+    plan(0);
     return () => {
       stop();
       clearTimeout(timer);

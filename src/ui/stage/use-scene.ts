@@ -1,8 +1,7 @@
 /** Runs the current view on the session's cluster whenever either changes. */
-import { use, useMemo, useState } from 'react';
+import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { componentOf } from '../../model/address.ts';
 import { viewFor } from '../../model/view-addresses.ts';
 import type { Focus } from '../../scene/focus.ts';
 import type { Size } from '../../scene/geometry.ts';
@@ -13,17 +12,18 @@ import { useSession } from '../session/context.ts';
 import type { Position } from '../session/mirror.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useMirror, useView } from '../session/selectors.ts';
-import type { StoryState } from '../session/story.ts';
-import { sentenceOf } from './sentence.ts';
 import { useAnswers } from './use-answers.ts';
+import { useReaderFocus, useStoryFocus } from './use-focus.ts';
 import { useRedraw } from './use-redraw.ts';
-import { useSentence } from './use-sentence.ts';
 
 /** A scene, and the moment of which it was made. */
 export interface Drawn {
   readonly scene: Scene;
   readonly position: Position;
 }
+
+/** The default cluster has about 60 with an app on it. */
+const MANY_BOXES = 90;
 
 /** What the reader does is drawn in the same render. What the cluster and its story do follows in later tasks. */
 export function useScene(size: Size, hasControls: boolean): Drawn {
@@ -35,20 +35,30 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const [answers, setAnswers] = useState<Answers>();
   const lens = useLens();
   const focus = useMemo(() => ({ ...storyFocus, answers, lens }), [storyFocus, answers, lens]);
+  // Mounting React Flow is enough for one task, so the stage begins empty.
+  const isMounted = useRef(false);
+  useEffect(() => {
+    isMounted.current = true;
+  }, []);
   const draw = (): Drawn => ({
-    scene: view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, isNarrowed: narrow !== undefined }, size),
+    scene:
+      isMounted.current && mirror.ready
+        ? view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, isNarrowed: narrow !== undefined }, size)
+        : { ...size, boxes: [], wires: [] },
     position: mirror.store.getState(),
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the rest is drawn later.
   const first = useMemo(draw, [view, mirror, narrow, readerFocus, size]);
   const [later, setLater] = useState<{ readonly after: Drawn; readonly drawn: Drawn }>();
-  useRedraw(mirror, focus, () => {
+  const shown = later?.after === first ? later.drawn : first;
+  const isLarge = shown.scene.boxes.length > MANY_BOXES;
+  useRedraw(mirror, focus, isLarge, () => {
     try {
       const drawn = draw();
       // React would otherwise render it together with the next frame.
       const show = (): void => void setTimeout(() => flushSync(() => setLater({ after: first, drawn })));
-      // In a large cluster each of the two takes much of a frame's time, so they get a frame each.
-      if (mirror.isCrowded) requestAnimationFrame(show);
+      // In a large scene each of the two takes much of a frame's time, so they get a frame each.
+      if (isLarge || mirror.isCrowded) requestAnimationFrame(show);
       else show();
     } catch (error) {
       // So that it reaches the stage's boundary.
@@ -57,9 +67,8 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
       });
     }
   });
-  const drawn = later?.after === first ? later.drawn : first;
-  useAnswers(drawn.scene.queries ?? [], drawn.position, setAnswers);
-  return drawn;
+  useAnswers(shown.scene.queries ?? [], shown.position, setAnswers);
+  return shown;
 }
 
 const loading = new Map<string, View | Promise<View>>();
@@ -74,42 +83,5 @@ function useCurrentView(): View {
   return view instanceof Promise ? use(view) : view;
 }
 
-export function useFocus(hasControls: boolean): Focus {
-  const readerFocus = useReaderFocus(hasControls);
-  const storyFocus = useStoryFocus();
-  return useMemo(() => ({ ...readerFocus, ...storyFocus }), [readerFocus, storyFocus]);
-}
-
 const useLens = (): Focus['lens'] =>
   useStore(pointingStore(useSession()), ({ lens, isSweeping }) => (isSweeping ? null : lens));
-
-function useReaderFocus(hasControls: boolean): Focus {
-  const session = useSession();
-  const selection = useView((state) => state.selection);
-  const choices = useView((state) => state.choices);
-  const preview = useView((state) => state.preview);
-  const { only, points, commandsFrom } = useStore(session.direction);
-  const labels = useStore(pointingStore(session), (state) => state.labels);
-  return useMemo(
-    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls }),
-    [selection, choices, preview, only, points, commandsFrom, labels, hasControls],
-  );
-}
-
-function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'reached'> {
-  const sentence = useSentence();
-  const isIntroducing = useView((state) => state.isIntroducing);
-  const reached = useStore(useSession().story, (story) => (isIntroducing ? reachedIn(story) : undefined));
-  return useMemo(
-    () => ({ step: sentence?.beat, numbered: sentence?.numbered, reached: reached?.split(' ').filter(Boolean) }),
-    [sentence, reached],
-  );
-}
-
-/** The components that the steps so far were about, separated by spaces. */
-function reachedIn({ story, told }: StoryState): string {
-  const steps = story?.beats.slice(0, (told?.beat ?? -1) + 1) ?? [];
-  // Every write ends in etcd, whether the sentence says so or not.
-  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).named]);
-  return [...new Set(reached)].join(' ');
-}

@@ -34,10 +34,11 @@ export const actText = ({ stop, files, names }: StopData): string => JSON.string
 /** The recording, as soon as the page has it. Only the full page of a build has one. */
 export async function loadRecording(): Promise<Recording | undefined> {
   const scope = globalThis as RecordedScope;
-  const script = globalThis.document?.getElementById(RECORDED_SCRIPT);
+  const script = globalThis.document?.querySelector(`script[src*="${RECORDED_SCRIPT}"]`);
   if (script && scope.recording === undefined) {
     await new Promise((resolve) => {
-      script.addEventListener('load', resolve);
+      // Running the script and showing its first frame are too much for one task.
+      script.addEventListener('load', () => setTimeout(resolve));
       script.addEventListener('error', resolve);
     });
   }

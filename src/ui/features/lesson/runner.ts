@@ -2,7 +2,7 @@
 
 import { answersNow } from '../../../lessons/moved-answers.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { LessonError } from '../../../model/lessons/calls.ts';
+import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { filled, type Lesson, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
@@ -57,6 +57,8 @@ interface Runner {
   timer?: ReturnType<typeof setTimeout>;
   /** The branch of the run that the visits are of. */
   branch: number;
+  /** The first stop that the engine was given while the lesson's cover was shown, and the run that it is in. */
+  prepared?: { readonly lesson: Lesson; readonly seed?: number; readonly run: number; readonly entry: Promise<Entry> };
 }
 
 const runnerOf = perSession((): Runner => ({ opened: 0, work: Promise.resolve(), branch: 1 }), subscribe);
@@ -108,6 +110,7 @@ export async function openLesson(
   const variables = lesson.vary && variablesOf(lesson, place ? undefined : options.seed);
   // A run that was saved before its lesson varied has the first value of each variable.
   const visits = place?.visits.map((visit) => ({ ...visit, names: { ...variables, ...visit.names } })) ?? [];
+  const entry = takePrepared(session, lesson, options.seed);
   drop(session);
   const answers = place && answersNow(id, place);
   lessonStore(session).setState(
@@ -130,10 +133,11 @@ export async function openLesson(
     if (place.phase === 'playing') tell(session);
     return true;
   }
-  createCluster(session, options, { playing: false, speed });
+  if (entry === undefined) createCluster(session, options, { playing: false, speed });
+  else if (speed !== 'story') session.source.speed(speed);
   if (typeof source === 'string') markForeign(session);
   await inTurn(session, async () => {
-    await enter(session, 0);
+    await enter(session, 0, entry);
     tellSince(session, state(session).visits[0]?.at ?? 0);
   });
   return true;
@@ -148,10 +152,25 @@ const optionsOf = ({ cluster, vary }: Lesson, seed: number | undefined): Cluster
   seed: seed ?? cluster?.seed ?? (vary ? nextSeed : 1),
 });
 
-/** Has the engine get ready for a lesson that will probably be opened next. */
-export function expectLesson(session: Session, lesson: Lesson, seed?: number): void {
-  const stopData = stopDataOf({ lesson, visits: [] }, 0);
-  session.source.expect?.(optionsOf(lesson, seed), { ask: 'lesson', call: 'enter', with: stopData });
+/** Replaces the cluster with that of a lesson that will probably be opened next, and prepares its first stop. */
+export function prepareLesson(session: Session, lesson: Lesson, seed?: number): void {
+  const options = optionsOf(lesson, seed);
+  const variables = lesson.vary && variablesOf(lesson, options.seed);
+  const run = Math.max(session.mirror.run, 0) + 1;
+  createCluster(session, options, { playing: false, speed: 'story' });
+  const entry = call(session, 'enter', stopDataOf({ lesson, variables, visits: [] }, 0));
+  // A mistake is reported when the lesson is opened.
+  entry.catch(() => {});
+  runnerOf(session).prepared = { lesson, seed: options.seed, run, entry };
+}
+
+/** The prepared first stop, if it is this lesson's and no other run has replaced it. It can be taken only once. */
+function takePrepared(session: Session, lesson: Lesson, seed: number | undefined): Promise<Entry> | undefined {
+  const runner = runnerOf(session);
+  const { prepared } = runner;
+  runner.prepared = undefined;
+  const fits = prepared?.lesson === lesson && prepared.seed === seed && session.mirror.run <= prepared.run;
+  return fits ? prepared.entry : undefined;
 }
 
 /** Leaves the lesson; its cluster stays. */
@@ -292,13 +311,13 @@ function forgetOtherFuture(session: Session): void {
   });
 }
 
-async function enter(session: Session, index: number): Promise<void> {
+async function enter(session: Session, index: number, prepared?: Promise<Entry>): Promise<void> {
   forgetOtherFuture(session);
   session.source.pause();
   const known = state(session).visits[index];
   const stopData = stopDataOf(state(session), index);
   try {
-    if (known === undefined) await learn(session, index, () => call(session, 'enter', stopData));
+    if (known === undefined) await learn(session, index, () => prepared ?? call(session, 'enter', stopData));
     else await showMoment(session, stopData.stop.tasks ? leftAt(session, index) : known.at);
   } catch (error) {
     if (error !== DROPPED) set(session, { index, phase: 'before' });

@@ -2,7 +2,7 @@ import { lazy, type ReactNode, Suspense } from 'react';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
-import { useComparison, useMirror, usePreferences } from '../../session/selectors.ts';
+import { useComparison, useIsReady, useMirror, usePreferences } from '../../session/selectors.ts';
 import { runAction } from '../actions/actions.ts';
 import { PastNotice } from './PastNotice.tsx';
 import styles from './Timeline.module.css';
@@ -14,6 +14,8 @@ const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: L
 /** The run on one line; once something has happened, more of it for those who ask. */
 export function Timeline({ children }: { readonly children?: ReactNode }) {
   const session = useSession();
+  // Until then its scripts would delay the diagram's.
+  const isReady = useIsReady();
   const hasHappened = useMirror('record', () => session.mirror.record.messages.length > 0);
   // Two diagrams need the room of the lanes.
   const isComparing = useComparison((state) => state.what !== null);
@@ -38,7 +40,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
           <span className={styles.more} />
         )}
         <Boundary fallback={<span className={styles.late} />}>
-          <Scrubber />
+          {isReady ? <Scrubber /> : <span className={styles.late} />}
         </Boundary>
         {children !== undefined && <div className={styles.panels}>{children}</div>}
       </section>

@@ -1,3 +1,4 @@
+import { onColoursChanged } from '../../kit/colours.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 
@@ -37,12 +38,13 @@ export abstract class Strip {
     dark.addEventListener('change', recolour);
     const sizes = new ResizeObserver(redraw);
     sizes.observe(this.canvas);
-    // The font may come after the first drawing.
-    void document.fonts.ready.then(recolour);
+    // The font may come after the first drawing. Asking for it forces a layout, unless a frame has just made one.
+    requestAnimationFrame(() => setTimeout(() => document.fonts.ready.then(recolour)));
     const stops = [
       this.session.mirror.subscribe('record', redraw),
       this.session.mirror.subscribe('now', redraw),
       preferences.subscribe(recolour),
+      onColoursChanged(recolour),
       ...more.map((subscribe) => subscribe(redraw)),
     ];
     this.ask();

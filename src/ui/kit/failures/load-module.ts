@@ -16,6 +16,8 @@ export async function loadModule<Module>(
 ): Promise<Module> {
   // Whatever waits may well arrive now, and the new part must not be blamed for an old failure.
   retryScripts();
+  // Many imports begin in a render, and each request would make that task longer.
+  if (files.length > 2) await new Promise((resolve) => setTimeout(resolve));
   for (let failedImports = 0; ; ) {
     const arrived = await Promise.allSettled(files.map((file) => arrival(new URL(file, importer).href)));
     try {

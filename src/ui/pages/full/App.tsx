@@ -4,6 +4,7 @@ import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { Guide } from '../../features/guide/Guide.tsx';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
+import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Handle } from '../../kit/Handle.tsx';
@@ -106,7 +107,9 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
           aria-label={TEXT.guide}
         >
           <Boundary>
-            <Guide />
+            <AfterPaint>
+              <Guide />
+            </AfterPaint>
           </Boundary>
         </aside>
       )}
@@ -215,7 +218,9 @@ function OnPhone({ stage }: ArrangementProps) {
           {shown === 'guide' && (
             <Sheet title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
               <Boundary>
-                <Guide />
+                <AfterPaint>
+                  <Guide />
+                </AfterPaint>
               </Boundary>
             </Sheet>
           )}

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
-import { closeLesson, expectLesson, goTo, openLesson } from '../../features/lesson/runner.ts';
+import { closeLesson, goTo, openLesson, prepareLesson } from '../../features/lesson/runner.ts';
 import { lessonOfAddress } from '../../features/lesson/source.ts';
 import { isAtEnd, type LessonState, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
@@ -15,6 +15,7 @@ import { SessionContext, useSession } from '../../session/context.ts';
 import { createSession } from '../../session/create-session.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
+import { loadPicture } from '../../stage/Diagram.tsx';
 import { Challenge } from './Challenge.tsx';
 import { Chapter } from './Chapter.tsx';
 import type { PageData } from './catalogue.ts';
@@ -37,8 +38,11 @@ interface PlayingProps {
 /** A page of Learn has one cluster, which each lesson that it plays replaces. */
 const pageSession = createSession(createWorkerSource());
 
-/** Starts the engine and has it make the lesson's cluster, while the reader is still on the cover. */
-export const getReadyFor = (lesson: Lesson): void => expectLesson(pageSession, lesson, seedOfAddress());
+/** Starts the engine and has it prepare the lesson's first stop, while the reader is still on the cover. */
+export function getReadyFor(lesson: Lesson): void {
+  void loadPicture();
+  prepareLesson(pageSession, lesson, seedOfAddress());
+}
 
 /** Plays a lesson as a page of its own; without a source, the one that the address names. */
 export function Playing(props: PlayingProps) {

@@ -31,7 +31,7 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
     };
     const messageAt = ({ clientX, clientY, target }: MouseEvent): number | undefined => {
       if (target instanceof Element && target.closest('button') !== null) return undefined;
-      const { left, top } = element.getBoundingClientRect();
+      const { left, top } = stage.getBoundingClientRect();
       const [x, y, zoom] = flow.getState().transform;
       const at: Point = { x: (clientX - left - x) / zoom, y: (clientY - top - y) / zoom };
       return painter.messageAt(at);
@@ -74,5 +74,5 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
 
   useEffect(() => show.current?.(scene), [scene]);
 
-  return <canvas ref={canvas} className={styles.layer} />;
+  return <canvas ref={canvas} className={styles.layer} hidden />;
 }

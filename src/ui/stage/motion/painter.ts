@@ -1,6 +1,7 @@
 /** Paints the messages and requests that are on their way. It reads the session, and knows nothing of React. */
 import type { MessageView } from '../../../model/cluster.ts';
 import { type Bead, Beads } from '../../../scene/beads.ts';
+import { SURFACE } from '../../../scene/colours.ts';
 import { markShapes } from '../../../scene/drawing/shapes.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
 import { beadMarks, flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
@@ -12,13 +13,8 @@ import { paintShapes } from '../../kit/paint-shapes.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
+import { MotionCanvas, type Screen } from './canvas.ts';
 import { drawLabel, drawLine } from './shapes.ts';
-
-interface Screen {
-  readonly transform: readonly [x: number, y: number, zoom: number];
-  readonly width: number;
-  readonly height: number;
-}
 
 /** Something to paint: a message as a dot at a share of its path, or the whole path lit up. */
 interface Stroke {
@@ -32,27 +28,35 @@ const REACH = 10;
 /** A flight that takes less real time than this cannot be seen, so its wire glows instead. */
 const UNSEEN_MS = 150;
 const GLOW_MS = 500;
+/** A glow fades in so many steps, so that busy wires need no new picture at each frame. */
+const GLOW_STEPS = 5;
+/** How far a dot with its halo reaches from its point, and a label above and below it. */
+const MARGIN = 12;
 
 /** A hop of a real program's request, shown slowly. It is no message of the run. */
 const isEcho = ({ id }: MessageView): boolean => id < 0;
 const hueOfStroke = ({ message }: Stroke): string => colour(hueOfMessage(message));
+const textOf = (message: MessageView): string =>
+  message.fact === undefined || isEcho(message) || !hasFactWords() ? message.label : messageLabel(message.fact);
 /** Messages and requests have no text. */
 const PALETTE = { colour, font: '', mono: '' };
 
 export class Painter {
   hovered: number | undefined;
   readonly #session: Session;
-  readonly #canvas: HTMLCanvasElement;
+  readonly #canvas: MotionCanvas;
   readonly #beads = new Beads();
   readonly #glows = new Map<string, { readonly message: MessageView; readonly since: number }>();
   #pathBetween: (from: string, to: string) => Path | undefined = () => undefined;
   #strokes: readonly Stroke[] = [];
   #lastHeard: MessageView | undefined;
   #isBlank = true;
+  /** All that decides what is on the canvas. */
+  #painted = '';
 
   constructor(session: Session, canvas: HTMLCanvasElement) {
     this.#session = session;
-    this.#canvas = canvas;
+    this.#canvas = new MotionCanvas(canvas);
     this.#lastHeard = session.mirror.messages.at(-1);
   }
 
@@ -62,16 +66,14 @@ export class Painter {
   }
 
   hearFrame(wallMs: number): void {
-    const { mirror, story, playback } = this.#session;
+    const { mirror, story } = this.#session;
     this.#beads.hear(mirror);
     const { messages } = mirror;
     const known = messages.findLastIndex(({ id }) => id === this.#lastHeard?.id);
     this.#lastHeard = messages.at(-1);
-    const { rate, playing } = playback.getState();
-    if (story.getState().told !== undefined || !playing || this.#isBlur) return;
+    if (story.getState().told !== undefined || this.#isBlur) return;
     for (const message of messages.slice(Math.max(known + 1, messages.length - MOST_DOTS))) {
-      const isUnseen = message.dueAt - message.sentAt < UNSEEN_MS * rate;
-      if (isUnseen && !message.periodic)
+      if (this.#glowsFor(message))
         this.#glows.set([message.from, message.to].sort().join(), { message, since: wallMs });
     }
   }
@@ -107,25 +109,40 @@ export class Painter {
     const { beads, labelled, isBlank } = this.#collect(wallMs);
     if (isBlank && this.#isBlank) return false;
     this.#isBlank = isBlank;
-    const context = this.#prepare(screen);
-    if (context === null) return false;
-    for (const stroke of this.#strokes)
-      if (stroke.share === undefined) drawLine(context, stroke.path.points, hueOfStroke(stroke), stroke.opacity ?? 1);
-    const dots = this.#strokes.flatMap(({ message, path, share }) =>
-      share === undefined ? [] : messageMarks(message, pointAt(path, share), this.#strokes.length),
+    const lines = this.#strokes.flatMap((stroke) =>
+      stroke.share === undefined
+        ? { points: stroke.path.points, hue: hueOfStroke(stroke), opacity: stroke.opacity }
+        : [],
     );
-    paintShapes(context, [...dots, ...beads.flatMap(beadMarks)].flatMap(markShapes), PALETTE);
-    for (const stroke of labelled) {
-      const { message, path, share = 0.5 } = stroke;
-      const { fact, label } = message;
-      const text = fact === undefined || isEcho(message) || !hasFactWords() ? label : messageLabel(fact);
-      drawLabel(
-        context,
-        text,
-        pointAt(path, share),
-        (screen.width - screen.transform[0]) / screen.transform[2],
-        hueOfStroke(stroke),
-      );
+    const dots = this.#strokes.flatMap(({ message, path, share }) =>
+      share === undefined ? [] : { message, at: pointAt(path, share) },
+    );
+    const marks = [
+      ...dots.flatMap(({ message, at }) => messageMarks(message, at, this.#strokes.length)),
+      ...beads.map(beadMarks),
+    ];
+    const labels = labelled.map((stroke) => ({
+      text: textOf(stroke.message),
+      at: pointAt(stroke.path, stroke.share ?? 0.5),
+      hue: hueOfStroke(stroke),
+    }));
+    const { transform, width, height } = screen;
+    const picture = JSON.stringify([lines, marks, labels, transform, width, height, colour(SURFACE)]);
+    if (picture !== this.#painted) {
+      this.#painted = picture;
+      const viewWidth = (width - transform[0]) / transform[2];
+      const points = [
+        ...lines.flatMap((line) => line.points),
+        ...dots.map(({ at }) => at),
+        ...beads,
+        ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
+      ];
+      const context = this.#canvas.cover(points, MARGIN, screen);
+      if (context !== null) {
+        for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
+        paintShapes(context, marks.flatMap(markShapes), PALETTE);
+        for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
+      }
     }
     return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length + beads.length > 0);
   }
@@ -134,6 +151,11 @@ export class Painter {
   get #isBlur(): boolean {
     const { mirror, playback } = this.#session;
     return mirror.isCrowded && playback.getState().rate >= 1;
+  }
+
+  #glowsFor({ dueAt, sentAt, periodic }: MessageView): boolean {
+    const { rate, playing } = this.#session.playback.getState();
+    return playing && !periodic && dueAt - sentAt < UNSEEN_MS * rate;
   }
 
   #stroke(message: MessageView, how: Pick<Stroke, 'share' | 'opacity'>): Stroke[] {
@@ -148,7 +170,8 @@ export class Painter {
     const own = prefersReducedMotion() ? [] : flyingAt(beat?.messages ?? [], now);
     const { showPeriodic } = preferences.getState();
     const others = mirror.inFlight.filter(
-      (one) => isEcho(one) || (told === undefined && !this.#isBlur && (showPeriodic || !one.periodic)),
+      (one) =>
+        isEcho(one) || (told === undefined && !this.#isBlur && (showPeriodic || !one.periodic) && !this.#glowsFor(one)),
     );
     return [...own, ...others].flatMap((message) =>
       this.#stroke(message, prefersReducedMotion() ? {} : { share: shareOf(message, now, mirror.faults) }),
@@ -157,8 +180,10 @@ export class Painter {
 
   #glowing(wallMs: number): Stroke[] {
     for (const [id, { since }] of this.#glows) if (wallMs - since >= GLOW_MS) this.#glows.delete(id);
+    // All wires take their steps at the same moments.
+    const stepOf = (ms: number): number => Math.floor((ms * GLOW_STEPS) / GLOW_MS);
     return [...this.#glows.values()].flatMap(({ message, since }) =>
-      this.#stroke(message, { opacity: 0.8 * Math.min(1, 1 - (wallMs - since) / GLOW_MS) }),
+      this.#stroke(message, { opacity: 0.8 * Math.min(1, 1 - (stepOf(wallMs) - stepOf(since) - 1) / GLOW_STEPS) }),
     );
   }
 
@@ -172,16 +197,5 @@ export class Painter {
       const told = story.getState().beat?.messages.find((message) => message.id === id);
       return this.#strokes.find(({ message }) => message.id === id) ?? (told ? this.#stroke(told, {}) : []);
     });
-  }
-
-  #prepare({ width, height, transform: [x, y, zoom] }: Screen): CanvasRenderingContext2D | null {
-    const ratio = Math.min(window.devicePixelRatio || 1, 2);
-    const size = { width: Math.round(width * ratio), height: Math.round(height * ratio) };
-    if (this.#canvas.width !== size.width || this.#canvas.height !== size.height) Object.assign(this.#canvas, size);
-    const context = this.#canvas.getContext('2d');
-    context?.resetTransform();
-    context?.clearRect(0, 0, size.width, size.height);
-    context?.setTransform(ratio * zoom, 0, 0, ratio * zoom, ratio * x, ratio * y);
-    return context;
   }
 }

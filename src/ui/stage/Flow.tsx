@@ -1,0 +1,127 @@
+/** The picture on the stage. It arrives after the rest of a page, together with React Flow and the first view. */
+import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
+import { lazy, type ReactNode, useId, useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { Size } from '../../scene/geometry.ts';
+import type { Action, Scene } from '../../scene/scene.ts';
+import { Boundary } from '../kit/failures/Boundary.tsx';
+import { useSession } from '../session/context.ts';
+import { useIsDrawing } from '../session/partition-drawing.ts';
+import { usePreferences, useView } from '../session/selectors.ts';
+import { select } from '../session/view.ts';
+import { BoxNode } from './BoxNode.tsx';
+import { Scissors } from './cutting/Scissors.tsx';
+import styles from './Diagram.module.css';
+import { LookInside } from './LookInside.tsx';
+import { MotionLayer } from './motion/MotionLayer.tsx';
+import { Overview } from './Overview.tsx';
+import { TrailLayer } from './TrailLayer.tsx';
+import { TEXT } from './text.ts';
+import { useBoxEvents } from './use-box-events.ts';
+import { useCamera } from './use-camera.ts';
+import { useFlowElements } from './use-flow-elements.ts';
+import { useRoom } from './use-room.ts';
+import { useScene } from './use-scene.ts';
+import { WireEdge } from './WireEdge.tsx';
+
+const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
+const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
+
+const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
+
+const NODE_TYPES = { box: BoxNode };
+const EDGE_TYPES = { wire: WireEdge };
+
+export interface FlowProps {
+  readonly size: Size;
+  readonly isEmbedded: boolean;
+  perform(action: Action): void;
+  renderOver?(scene: Scene): ReactNode;
+}
+
+export function Flow(props: FlowProps): ReactNode {
+  return (
+    <ReactFlowProvider>
+      <Picture {...props} />
+    </ReactFlowProvider>
+  );
+}
+
+function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
+  const session = useSession();
+  const { room, scale } = useRoom(size);
+  const hasControls = !isEmbedded && session.source.isConnected();
+  const { scene, position } = useScene(room, hasControls);
+  const address = useView((state) => state.address);
+  useFlowElements(scene, address, position.epoch);
+  const camera = useCamera(scene, scale);
+  const events = useBoxEvents(scene, camera, perform);
+  const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
+  const isDrawing = useIsDrawing();
+  const outlined = useStore(session.direction, (direction) => direction.outlined);
+  // React Flow derives element ids from it, and a page may have two diagrams.
+  const id = useId();
+  const [width, height] = [Math.max(scene.width, size.width / scale), Math.max(scene.height, size.height / scale)];
+  const extent = useMemo(
+    (): CoordinateExtent => [
+      [0, 0],
+      [width, height],
+    ],
+    [width, height],
+  );
+  const hasTiles = scene.boxes.some(({ tiles }) => tiles);
+  return (
+    <div
+      role="application"
+      aria-label={TEXT.diagram}
+      className={styles.flow}
+      data-view={address}
+      data-waiting={!position.ready || undefined}
+      data-tiles={hasTiles || undefined}
+      {...events}
+    >
+      <ReactFlow
+        id={id}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        zIndexMode="manual"
+        onMove={camera.onMove}
+        onPaneClick={() => select(session, null)}
+        defaultViewport={{ x: 0, y: 0, zoom: scale }}
+        translateExtent={extent}
+        minZoom={scale / 4}
+        maxZoom={scale * 3}
+        nodesDraggable={false}
+        nodesConnectable={false}
+        nodesFocusable={false}
+        edgesFocusable={false}
+        elementsSelectable={false}
+        autoPanOnNodeFocus={false}
+        disableKeyboardA11y
+        zoomOnDoubleClick={false}
+        panOnDrag={!isDrawing}
+        zoomOnScroll={false}
+        panOnScroll={!isEmbedded}
+        preventScrolling={!isEmbedded}
+        zoomActivationKeyCode="Control"
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        deleteKeyCode={null}
+        panActivationKeyCode={null}
+        attributionPosition="bottom-right"
+      >
+        <ViewportPortal>
+          <Boundary isFloating>{hasTiles && <TileLayer scene={scene} camera={camera} />}</Boundary>
+          <TrailLayer scene={scene} />
+          {!isDrawing && <LookInside scene={scene} />}
+          {hasControls && !isDrawing && <Scissors scene={scene} />}
+          <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
+          <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
+          {renderOver?.(scene)}
+        </ViewportPortal>
+        <MotionLayer scene={scene} />
+        {showsMap && <Overview scene={scene} />}
+      </ReactFlow>
+    </div>
+  );
+}

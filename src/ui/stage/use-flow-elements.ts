@@ -1,0 +1,50 @@
+import { useStoreApi } from '@xyflow/react';
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { Scene } from '../../scene/scene.ts';
+import { type FlowEdge, FlowElements, type FlowNode, type Succession } from './flow.ts';
+
+/** Hands a scene to React Flow: a small change at once, and a large one in a portion for each frame. */
+export function useFlowElements(scene: Scene, address: string, epoch: number): void {
+  const store = useStoreApi<FlowNode, FlowEdge>();
+  const [elements] = useState(() => {
+    // A box brings its size. React Flow would measure it all the same, and then render it again within the same frame.
+    store.setState({ updateNodeInternals: () => {} });
+    return new FlowElements();
+  });
+  const last = useRef<{ readonly address: string; readonly epoch: number }>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the address and the epoch belong to the scene.
+  useLayoutEffect(() => {
+    const succession = successionOf(last.current, address, epoch);
+    if (scene.boxes.length > 0) last.current = { address, epoch };
+    elements.follow(scene, succession, performance.now());
+    let frame = 0;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const showMore = (): void => {
+      elements.advance();
+      const { nodes, edges, setNodes, setEdges } = store.getState();
+      if (nodes !== elements.nodes) setNodes(elements.nodes);
+      if (edges !== elements.edges) setEdges(elements.edges);
+      if (elements.isBehind) frame = requestAnimationFrame(inNextTask);
+    };
+    const inNextTask = (): void => {
+      timer = setTimeout(showMore);
+    };
+    // Code runs slowly for the first time, so the first portion gets a task of its own.
+    if (succession === 'first') inNextTask();
+    else showMore();
+    return () => {
+      cancelAnimationFrame(frame);
+      clearTimeout(timer);
+    };
+  }, [store, elements, scene]);
+}
+
+function successionOf(
+  last: { address: string; epoch: number } | undefined,
+  address: string,
+  epoch: number,
+): Succession {
+  if (last === undefined) return 'first';
+  if (last.address !== address) return 'view';
+  return last.epoch === epoch ? 'next' : 'jump';
+}

@@ -1,0 +1,48 @@
+/** What the reader and the story point a view at. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { componentOf } from '../../model/address.ts';
+import type { Focus } from '../../scene/focus.ts';
+import { useSession } from '../session/context.ts';
+import { pointingStore } from '../session/pointing.ts';
+import { useView } from '../session/selectors.ts';
+import type { StoryState } from '../session/story.ts';
+import { sentenceOf } from './sentence.ts';
+import { useSentence } from './use-sentence.ts';
+
+export function useFocus(hasControls: boolean): Focus {
+  const readerFocus = useReaderFocus(hasControls);
+  const storyFocus = useStoryFocus();
+  return useMemo(() => ({ ...readerFocus, ...storyFocus }), [readerFocus, storyFocus]);
+}
+
+export function useReaderFocus(hasControls: boolean): Focus {
+  const session = useSession();
+  const selection = useView((state) => state.selection);
+  const choices = useView((state) => state.choices);
+  const preview = useView((state) => state.preview);
+  const { only, points, commandsFrom } = useStore(session.direction);
+  const labels = useStore(pointingStore(session), (state) => state.labels);
+  return useMemo(
+    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls }),
+    [selection, choices, preview, only, points, commandsFrom, labels, hasControls],
+  );
+}
+
+export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'reached'> {
+  const sentence = useSentence();
+  const isIntroducing = useView((state) => state.isIntroducing);
+  const reached = useStore(useSession().story, (story) => (isIntroducing ? reachedIn(story) : undefined));
+  return useMemo(
+    () => ({ step: sentence?.beat, numbered: sentence?.numbered, reached: reached?.split(' ').filter(Boolean) }),
+    [sentence, reached],
+  );
+}
+
+/** The components that the steps so far were about, separated by spaces. */
+function reachedIn({ story, told }: StoryState): string {
+  const steps = story?.beats.slice(0, (told?.beat ?? -1) + 1) ?? [];
+  // Every write ends in etcd, whether the sentence says so or not.
+  const reached = steps.flatMap((step) => ['etcd', ...step.actors.map(componentOf), ...sentenceOf(step).named]);
+  return [...new Set(reached)].join(' ');
+}

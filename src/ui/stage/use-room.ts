@@ -1,0 +1,39 @@
+/** How large the scene is shown. */
+import { useEffect, useMemo, useState } from 'react';
+import type { Size } from '../../scene/geometry.ts';
+import { usePreferences, useView } from '../session/selectors.ts';
+
+/** In a larger room than this the picture grows, instead of spreading out. */
+const DESIGNED: Size = { width: 1440, height: 728 };
+const LARGEST = 1.6;
+/** The room is a multiple of this, so that a stage that changes by a pixel is not laid out again. */
+const STEP = 4;
+
+/** The room that a view gets, and the size of one of its pixels on the screen. */
+export function useRoom({ width, height }: Size): { readonly room: Size; readonly scale: number } {
+  const typeScale = useTypeScale();
+  const filling = Math.min(width / DESIGNED.width, height / DESIGNED.height, LARGEST);
+  const scale = Math.max(typeScale, Math.floor(filling * 16) / 16);
+  const [wide, high] = [width, height].map((pixels) => Math.floor(pixels / scale / STEP) * STEP) as [number, number];
+  return useMemo(() => ({ room: { width: wide, height: high }, scale }), [wide, high, scale]);
+}
+
+/** The page's type grows on a large screen, for a projector and in Present mode, and the picture grows with it. */
+function useTypeScale(): number {
+  const theme = usePreferences((state) => state.theme);
+  const isPresenting = useView((state) => state.presenting);
+  const [scale, setScale] = useState(1);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the theme and Present mode change the size of the type.
+  useEffect(() => {
+    const update = (): void =>
+      setScale(Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1);
+    // The page sets its attributes in effects of its own, which run after this one.
+    const frame = requestAnimationFrame(update);
+    addEventListener('resize', update);
+    return () => {
+      cancelAnimationFrame(frame);
+      removeEventListener('resize', update);
+    };
+  }, [theme, isPresenting]);
+  return scale;
+}
