@@ -28,6 +28,8 @@ const LARGE = { workPerCost: 24, messages: 100 * KEPT_EVERY_MESSAGES };
 const MACHINES_PER_LIMIT = 350;
 /** Up to so much work, going to a moment counts as quick. */
 const QUICK_MS = 4 * KEPT_EVERY_MS;
+/** The few moments of a large cluster lie almost evenly: an older one counts half only after so much work. */
+const LARGE_AGE_MS = 30_000;
 /** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
 const MESSAGE_BYTES = 180;
 
@@ -405,7 +407,7 @@ export class History {
       const end = this.last(branch).work;
       for (let i = 1; i < kept.length - 1; i++) {
         const [before, moment, after] = kept.slice(i - 1, i + 2) as [Kept, Kept, Kept];
-        const age = 1 + (end - moment.work) / QUICK_MS;
+        const age = 1 + (end - moment.work) / (this.isLarge ? LARGE_AGE_MS : QUICK_MS);
         const loss = ((after.work - before.work) / age) * (isShown ? 1 : 0.1);
         if (best === undefined || loss < best.loss) best = { kept: moment, loss };
       }

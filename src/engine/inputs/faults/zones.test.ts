@@ -53,20 +53,21 @@ describe('a zone without power', () => {
     expect(taintGaps(large).slice(-2)).toEqual([100, 100]);
   });
 
-  it('keeps the rate while it takes a minute to set the pods of the zone to not ready', () => {
-    const cluster = withZones({ workers: 60, zones: ['a', 'b'] });
+  it('keeps the rate while it takes half a minute to set the pods of the zone to not ready', () => {
+    const cluster = withZones({ workers: 100 });
     const template = {
       metadata: { labels: { app: 'web' } },
       spec: { nodeSelector: { 'topology.kubernetes.io/zone': 'b' }, containers: [{ name: 'web', image: 'nginx' }] },
     };
-    const spec = { replicas: 900, selector: { matchLabels: { app: 'web' } }, template };
+    const spec = { replicas: 600, selector: { matchLabels: { app: 'web' } }, template };
     cluster.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec });
     cluster.settle();
     cluster.inject({ kind: 'zone-outage', target: 'b' });
     cluster.advance(130_000);
     const gaps = taintGaps(cluster);
     expect(gaps.length).toBeGreaterThanOrEqual(6);
-    expect(Math.max(...gaps)).toBeLessThan(20);
+    // A taint still waits a few seconds for the requests that the client's rate limit holds.
+    expect(gaps.filter((gap) => Math.abs(gap - 10) > 6)).toEqual([]);
   });
 
   it('keeps a machine off for as long as any fault does', () => {
