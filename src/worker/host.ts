@@ -266,7 +266,7 @@ export class Host {
       else if (comparison?.isBehind) comparison.follow(stop, player.playing);
       else (follower?.isBusy ? follower : player).advance(this.shown.history as History, realMs, stop);
     };
-    this.work(run, hasNoRest ? this.restMs() : undefined);
+    this.work(run, hasNoRest ? this.restMs() || Infinity : undefined);
   }
 
   private work(run: (stop: Stop) => void, wantedMs?: number): void {

@@ -15,7 +15,8 @@ spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
 `;
 /** When no further pod has started for so long, the cluster is shown as it is. */
 const PATIENCE_MS = 120_000;
-const LOOK_EVERY_MS = 1_000;
+/** Counting visits every node, so the interval is a second for each so many pods that were ordered. */
+const PODS_PER_SECOND_BETWEEN_COUNTS = 2_000;
 
 export interface ClusterOrder {
   readonly options: ClusterOptions;
@@ -33,6 +34,7 @@ export class Making implements LongTask {
   private history: History | undefined;
   private running = { pods: 0, since: 0 };
   private systemPods = 0;
+  private readonly countEveryMs: number;
 
   /** Throws an `OptionsError` for options that make no sense. */
   constructor(
@@ -43,6 +45,7 @@ export class Making implements LongTask {
     this.done = done;
     this.order = order;
     this.historyOf = historyOf;
+    this.countEveryMs = 1_000 * Math.ceil((order.pods ?? 0) / PODS_PER_SECOND_BETWEEN_COUNTS);
     this.boot = bootCluster(order.options, order.choices);
   }
 
@@ -59,15 +62,15 @@ export class Making implements LongTask {
     const { history } = this;
     const { cluster } = history;
     while (pods > 0 && !this.isDone(cluster, pods))
-      if (!history.advanceTo((Math.floor(cluster.now / LOOK_EVERY_MS) + 1) * LOOK_EVERY_MS, stop))
+      if (!history.advanceTo((Math.floor(cluster.now / this.countEveryMs) + 1) * this.countEveryMs, stop))
         return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods), isLarge: history.isLarge };
     return () => this.done(history);
   }
 
-  /** It is decided only at whole seconds, so that the same order always gives the same run. */
+  /** It is decided only at fixed virtual times, so that the same order always gives the same run. */
   private isDone(cluster: SimulatedCluster, pods: number): boolean {
     const { now } = cluster;
-    if (now % LOOK_EVERY_MS !== 0) return false;
+    if (now % this.countEveryMs !== 0) return false;
     const running = runningPods(cluster) - this.systemPods;
     if (running > this.running.pods) this.running = { pods: running, since: now };
     return (running >= pods && cluster.settled) || now - this.running.since >= PATIENCE_MS;

@@ -24,6 +24,7 @@ const [SMALLEST_PITCH, LARGEST_PITCH] = [8, 132];
 export const WHOLE_CARDS = 108;
 const [LOWEST_CARDS, USUAL_CARDS, HIGHEST_CARDS] = [76, 148, 184];
 const SPARE_FOR_WHOLE_CARDS = 56;
+const PHONE_TILES_HEIGHT = 220;
 /** From these widths on, two and three cards stand side by side. */
 const [TWO_CARDS, THREE_CARDS] = [480, 700];
 
@@ -42,11 +43,12 @@ const cardRows = (width: number): number => (width >= TWO_CARDS ? 1 : 3);
 /** The height that the frame needs, for so many zones of which the largest has so many nodes. */
 export function leastHeight(zones: number, nodes: number, width: number): number {
   const { rows, inner } = zoneGrid(zones, width);
-  // A phone scrolls anyway, and a finger needs larger tiles.
-  const forFinger = cardRows(width) > 1 ? 2 : 1;
-  const pitch = nodes <= 12 ? 40 : forFinger * (nodes <= 100 ? 14 : SMALLEST_PITCH);
+  // A finger needs larger tiles, but all zones should fit on a phone's screen together.
+  const isPhone = cardRows(width) > 1;
+  const forFinger = clamp(Math.floor(Math.sqrt((PHONE_TILES_HEIGHT * inner) / (rows * nodes))), SMALLEST_PITCH, 28);
+  const pitch = nodes <= 12 ? 40 : isPhone ? forFinger : nodes <= 100 ? 14 : SMALLEST_PITCH;
   const zone = ZONE_HEADING + tilesHeight(nodes, inner, pitch) + ZONE_PAD;
-  return FRAME_HEADING + rows * (zone + GAP) + cardRows(width) * ((forFinger > 1 ? WHOLE_CARDS : LOWEST_CARDS) + GAP);
+  return FRAME_HEADING + rows * (zone + GAP) + cardRows(width) * ((isPhone ? WHOLE_CARDS : LOWEST_CARDS) + GAP);
 }
 
 export function fleetLayout(count: number, nodes: number, frame: Rect): FleetLayout {
