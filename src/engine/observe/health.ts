@@ -9,6 +9,7 @@ import type { ControllerManagerState } from '../components/controllers/state.ts'
 import { TICK_MS } from '../components/etcd/raft/state.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
 import { view as viewEtcd } from '../components/etcd/view.ts';
+import { leaseAgeMs } from '../components/kubelet/lease.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
 import type { LoadBalancerState } from '../components/load-balancer/state.ts';
 import type { MachineConfig } from '../components/machine/messages.ts';
@@ -80,7 +81,8 @@ class Findings {
           this.balancer = state as LoadBalancerState;
           break;
         case 'kubelet': {
-          const { renewedAt } = (state as KubeletState).node;
+          const { node } = state as KubeletState;
+          const renewedAt = node.isAsleep ? kernel.now - leaseAgeMs(node, kernel.now) : node.renewedAt;
           this.sawWrite(renewedAt);
           if (kernel.now - renewedAt <= NODE_QUIET_MS) this.reporting++;
           else if (isKnown(renewedAt)) this.lastReport = Math.max(this.lastReport, renewedAt);

@@ -297,7 +297,11 @@ function details(
     const isCounted = pods.length > MOST_SHAPES && leaving > 0;
     const staying = text(TEXT.pods(pods.length - (isCounted ? leaving : 0)), { size: SMALL });
     const count = isCounted
-      ? either(rank, text(`${pods.length - leaving} + ${TEXT.terminating(leaving)}`, { size: SMALL }), staying)
+      ? either(
+          rank,
+          text(`${TEXT.count(pods.length - leaving)} + ${TEXT.terminating(leaving)}`, { size: SMALL }),
+          staying,
+        )
       : staying;
     const at = (size: number): Item =>
       group(

@@ -63,7 +63,8 @@ describe('a zone without power', () => {
     cluster.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec });
     cluster.settle();
     cluster.inject({ kind: 'zone-outage', target: 'b' });
-    cluster.advance(130_000);
+    cluster.advance(200_000);
+    expect(cluster.health().find(({ id }) => id === 'nodes')?.fact).toMatchObject({ reporting: 50, nodes: 100 });
     const gaps = taintGaps(cluster);
     expect(gaps.length).toBeGreaterThanOrEqual(6);
     // A taint still waits a few seconds for the requests that the client's rate limit holds.

@@ -166,7 +166,8 @@ function partOf(
     if (!shouldRun) return { part: isPodAvailable(oldPod) ? 'sunset' : 'dropOld', serves };
     return { part: isPodAvailable(oldPod) ? 'candidate' : 'addNew', serves };
   }
-  if (pods.length === 0) return { part: undefined, serves };
+  // Between its old pod and its new one, a node counts against maxUnavailable too.
+  if (pods.length === 0) return { part: shouldRun ? 'unavailable' : undefined, serves };
   const isOne = !isCrowded && fresh.length + stale.length === 1;
   if (!isOne) return { part: 'unavailable', serves };
   if (newPod !== undefined) return { part: isPodAvailable(newPod) ? undefined : 'unavailable', serves };
