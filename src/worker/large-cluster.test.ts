@@ -23,7 +23,7 @@ class Page {
   readonly said: FromWorker[] = [];
   readonly mirror = new Mirror();
   private readonly due: (() => void)[] = [];
-  private realMs = 0;
+  private readings = 0;
   private readonly hear = joinPieces((message) => {
     this.said.push(message);
     if (message.type === 'frame') this.mirror.apply(message.frame, message.epoch, message.place);
@@ -32,7 +32,7 @@ class Page {
     (message) => {
       for (const piece of piecesOf(message)) this.hear(piece);
     },
-    { now: () => this.realMs++, after: (_, call) => void this.due.push(call) },
+    { now: () => 4 * this.readings++, after: (_, call) => void this.due.push(call) },
   );
 
   send(message: ToWorker, ticks = Infinity): void {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../../index.ts';
+import { health } from '../../observe/health.ts';
 
 const withZones = (options: ClusterOptions = {}): SimulatedCluster =>
   createCluster({ seed: 1, controlPlanes: 0, workers: 12, zones: ['a', 'b'], addons: false, ...options });
@@ -64,7 +65,7 @@ describe('a zone without power', () => {
     cluster.settle();
     cluster.inject({ kind: 'zone-outage', target: 'b' });
     cluster.advance(200_000);
-    expect(cluster.health().find(({ id }) => id === 'nodes')?.fact).toMatchObject({ reporting: 50, nodes: 100 });
+    expect(health(cluster.kernel).find(({ id }) => id === 'nodes')?.fact).toMatchObject({ reporting: 50, nodes: 100 });
     const gaps = taintGaps(cluster);
     expect(gaps.length).toBeGreaterThanOrEqual(6);
     // A taint still waits a few seconds for the requests that the client's rate limit holds.
