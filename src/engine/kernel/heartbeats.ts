@@ -1,10 +1,9 @@
 import type { Conditions } from './disturbances.ts';
+import { MANY_MACHINES } from './limits.ts';
 import type { Address, HeartbeatSkipping } from './types.ts';
 
 /** Longer than a cluster needs to notice a failure: a node's grace period, or a master lease after an election. */
 export const QUIET_AFTER_MS = 60_000;
-/** In a cluster with more machines, the nodes' heartbeats would be most of the work. */
-const MANY_MACHINES = 64;
 /**
  * A heartbeat is sent all the same every five minutes, to find what changes without an event, such as a certificate
  * that is about to expire. A large cluster waits five minutes for each 64 machines, up to 25 minutes, or for each thousand.
