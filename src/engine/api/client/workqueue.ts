@@ -48,11 +48,10 @@ export function add(queue: Workqueue, key: string, cause: Queued): void {
   else if (!cause.periodic) alsoFor(target, key, there, cause.cause);
 }
 
-/** Puts a key that is queued before all others. */
-export function moveToFront({ queued }: Workqueue, key: string): void {
-  if (!queued.has(key) || queued.firstKey() === key) return;
+/** Puts these keys before all others. Both keep their order. */
+export function moveToFront({ queued }: Workqueue, keys: readonly string[]): void {
   for (const [other, cause] of [...queued.entries()]) {
-    if (other === key) continue;
+    if (keys.includes(other)) continue;
     queued.delete(other);
     queued.set(other, cause);
   }

@@ -64,9 +64,9 @@ export class Context implements ControllerContext {
     if (!this.withWork.includes(this.controller)) this.withWork.push(this.controller);
   }
 
-  enqueueFirst(key: string): void {
-    this.enqueue(key);
-    moveToFront(this.own.queue, key);
+  enqueueFirst(keys: readonly string[]): void {
+    for (const key of keys) this.enqueue(key);
+    if (keys.length > 0) moveToFront(this.own.queue, keys);
   }
 
   enqueueAfter(key: string, afterMs: number, options?: { periodic?: boolean }): void {

@@ -60,7 +60,7 @@ export interface ControllerContext {
   random(): number;
   enqueue(key: string): void;
   /** For work that has its own goroutine upstream, and so does not wait for the queue. */
-  enqueueFirst(key: string): void;
+  enqueueFirst(keys: readonly string[]): void;
   /** One delayed add per key: a later call replaces an earlier one. */
   enqueueAfter(key: string, afterMs: number, options?: { periodic?: boolean }): void;
   /** Sets a timer of this controller; `timer` gets its name. */

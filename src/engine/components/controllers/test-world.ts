@@ -171,7 +171,9 @@ export class World {
       store: <T extends KubernetesObject>(name: InformerName) => this.stores.get(name) as unknown as Table<T>,
       random: () => 0.5,
       enqueue: (key) => void queue.add(key),
-      enqueueFirst: (key) => void queue.add(key),
+      enqueueFirst: (keys) => {
+        for (const key of keys) queue.add(key);
+      },
       enqueueAfter: (key, afterMs, options) => setTimer(`q ${key}`, afterMs, () => queue.add(key), options?.periodic),
       setTimer: (name, afterMs, options) =>
         setTimer(

@@ -8,6 +8,7 @@ import {
   useEffect,
   useId,
   useLayoutEffect,
+  useReducer,
   useRef,
 } from 'react';
 import { useStore } from 'zustand';
@@ -33,13 +34,33 @@ export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly c
   useEffect(() => {
     if (selected !== undefined) pointing.setState({ lens: undefined });
   }, [pointing, selected]);
+  const lensOn = useLingering(scene.lensOn);
   useEffect(() => () => pointing.setState({ isSweeping: false }), [pointing]);
   return (
     <>
       {scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />)}
-      {scene.lensOn && <MovingLens lensOn={scene.lensOn} />}
+      {lensOn && <MovingLens lensOn={lensOn} />}
     </>
   );
+}
+
+/** The lens's boxes reach React Flow over a few frames, and its picture covers them meanwhile. */
+const LINGER_MS = 150;
+
+/** The value, or for a moment after it has gone the last one. */
+function useLingering<T>(value: T | undefined): T | undefined {
+  const last = useRef(value);
+  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    last.current = value ?? last.current;
+    if (value !== undefined || last.current === undefined) return;
+    const timer = setTimeout(() => {
+      last.current = undefined;
+      renderAgain();
+    }, LINGER_MS);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return value ?? last.current;
 }
 
 interface GridProps {

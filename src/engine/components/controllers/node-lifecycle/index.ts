@@ -287,16 +287,18 @@ function ask(what: Call | undefined): Outcome {
 
 /** Lets nodes through as fast as their zone's rate allows. */
 function releaseWaiting(state: NodeLifecycleState, context: ControllerContext): void {
+  const released: string[] = [];
   for (const zone of [...state.waiting.indexValues('zone')]) {
     for (const name of [...state.waiting.keysBy('zone', zone)]) {
       const taken = takeToken(state.zones.get(zone) ?? newZone(context.now), context.now);
       state.zones.set(zone, taken.zone);
       if (taken.waitMs > 0) break;
       state.waiting.delete(name);
-      // Setting the pods of a large zone to not ready takes minutes, and the taints do not wait for that.
-      context.enqueueFirst(`execute/${name}`);
+      released.push(`execute/${name}`);
     }
   }
+  // Setting the pods of a large zone to not ready takes minutes, and the taints do not wait for that.
+  context.enqueueFirst(released);
   armRelease(state, context);
 }
 
