@@ -50,11 +50,13 @@ export function legendBox(
   const name = alone?.object.metadata.name ?? '';
   const shown = apps.all.filter(({ isSystem }) => showsSystem || !isSystem).slice(0, 3);
   const stacked = shown.map((one) => [deep(one.colour), 0.75 / shown.length] as const);
+  // Without room for the title, the first line says it.
+  const hasTitle = area.height >= WHOLE_CARDS;
   const all: readonly Line[] = [
     scale === undefined
-      ? [true, { pods: [{ colour }] }, words.pods]
+      ? [true, { pods: [{ colour }] }, hasTitle ? words.pods : words.title]
       : alone === undefined
-        ? [true, { layers: stacked }, words.filled(scale), words.upTo(scale)]
+        ? [true, { layers: stacked }, hasTitle ? words.filled(scale) : words.title, words.upTo(scale)]
         : [true, { layers: [[deep(colour), 0.7]] }, words.filledWith(name, scale), words.only(name)],
     [entry !== undefined, { isEntry: true }, words.entry(entry?.name ?? '', entry?.powered === true)],
     [some(({ isOn }) => !isOn), { isOff: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] }, words.off],
@@ -72,7 +74,6 @@ export function legendBox(
     [some(({ isCordoned }) => isCordoned), { outline: WARN }, words.cordoned],
     [true, { ring: INK }, words.lens, words.lensShort],
   ];
-  const hasTitle = area.height >= WHOLE_CARDS;
   const top = hasTitle ? 31 : 2;
   const lines = all.filter(([isSeen]) => isSeen).slice(0, Math.floor((area.height - top - 1) / SAMPLE));
   const pitch = Math.min(23, Math.floor((area.height - top - 2) / lines.length));
