@@ -46,6 +46,18 @@ test('the CEL rules of a custom resource work without the terminal', async ({ pa
   expect(scripts).not.toContain('terminal');
 });
 
+test('a Pod Security Standard is enforced without the terminal', async ({ page }) => {
+  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+  const spec = { containers: [{ name: 'main', image: 'nginx' }] };
+  const scripts = await apply(page, [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default', labels } },
+    { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'root' }, spec },
+  ]);
+  await expect(page.getByText(/violates PodSecurity/).first()).toBeVisible();
+  expect(scripts).toContain('rare-requests');
+  expect(scripts).not.toContain('terminal');
+});
+
 test("a lesson's engine is loaded when its reader first does something, and not before", async ({ page }) => {
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));

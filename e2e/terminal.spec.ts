@@ -115,3 +115,12 @@ test('a container has agnhost, its cgroup and the links of its volumes', async (
   await run('kubectl exec t -- ip -br address', '10.244.');
   expect(complaints).toEqual([]);
 });
+
+test('server-side apply and access reviews are loaded with the terminal', async ({ page }) => {
+  const { run } = await openTerminal(page);
+  await run(
+    'kubectl create configmap shop --dry-run=client -o yaml | kubectl apply --server-side -f -',
+    'serverside-applied',
+  );
+  await run('kubectl auth whoami', 'kubernetes-admin');
+});

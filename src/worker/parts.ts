@@ -16,7 +16,9 @@ const USES_LAPTOP =
 /** What a command, a lesson or a real client goes on to do cannot be told from the message. */
 const HIDES_ITS_INPUT = `${USES_LAPTOP.source}|"type":"visit"|"act":"(request|stream)"|"call":"tryEnter"`;
 
-export const PARTS: Readonly<Record<PartName | 'shellTools' | 'customResources' | 'teaching', Part>> = {
+type DeferredPart = 'shellTools' | 'customResources' | 'rareRequests';
+
+export const PARTS: Readonly<Record<PartName | DeferredPart | 'teaching', Part>> = {
   shellTools: {
     // A container's script, a described image's, or the one with which the provisioner makes a claim's folder.
     namedBy: new RegExp(`${HIDES_ITS_INPUT}|\\b(command|args|entrypoint|cmd)\\b|[cC]laim`),
@@ -25,6 +27,13 @@ export const PARTS: Readonly<Record<PartName | 'shellTools' | 'customResources' 
   customResources: {
     namedBy: new RegExp(`${HIDES_ITS_INPUT}|ustom[rR]esource[dD]efinition|xpression\\b|/kubectl\\b|alpine/k8s`),
     script: () => import('../engine/parts/deferred/custom-resources.ts'),
+  },
+  rareRequests: {
+    // A namespace's label or the plugin's configuration; a request that a container sends.
+    namedBy: new RegExp(
+      `${HIDES_ITS_INPUT}|[pP]od-?[sS]ecurity|(ccess|ules|ubject|oken)[rR]eview|portforward|/proxy\\b|apply-patch|server-side|/kubectl\\b|alpine/k8s`,
+    ),
+    script: () => import('../engine/parts/deferred/rare-requests.ts'),
   },
   terminal: {
     // A lesson may type, and a container may use one of the tools that come with the terminal.
