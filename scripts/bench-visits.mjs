@@ -77,7 +77,7 @@ export async function lessonOpening(page, base) {
       };
     });
     await visitor.goto(new URL(`learn/${lesson}.html`, base).href);
-    await visitor.waitForTimeout(2_000);
+    await visitor.waitForTimeout(1_000);
     await visitor.mouse.move(20, 200);
     await visitor.waitForTimeout(Number(process.env.COVER_MS ?? 6_000));
     const open = async () => {

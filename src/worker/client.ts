@@ -15,6 +15,9 @@ export interface WorkerSourceOptions {
   readonly after?: Promise<unknown>;
 }
 
+/** A starting engine would slow down the recorded first picture on a computer with two cores. The fonts load meanwhile. */
+const FIRST_PICTURE_MS = 300;
+
 let reducedMotion: MediaQueryList | undefined;
 
 /** Whether the reader's system asks to leave out motion. */
@@ -34,6 +37,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
   const settings: ToWorker[] = [];
   let line: EngineConnection | undefined;
   let nextId = 1;
+  let isConnected = false;
   let held: ToWorker[] | undefined = startsAfter && [];
 
   const emit = (event: SourceEvent): void => {
@@ -47,29 +51,35 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     } else if (message.type !== 'alive') emit(message);
   };
 
-  const standIn = new StandIn((message) => line?.post(message), hear);
-
   const hearEngine = (message: FromWorker): void =>
     after === undefined ? standIn.hear(message) : void after.then(() => standIn.hear(message));
 
-  const send = (message: ToWorker): void => {
+  const toEngine = (message: ToWorker): void => {
     if (held !== undefined) return void held.push(message);
     const fallback = (reason: string): void => emit({ type: 'fallback', reason });
     const missing = (reason: string): void => emit({ type: 'missing', reason });
     line ??= openLine({ hear: hearEngine, fallback, missing }, inPage);
+    line.post(message);
+  };
+
+  const mayShow = startsAfter?.then(() => new Promise((resolve) => setTimeout(resolve)));
+  const standIn: StandIn = new StandIn(toEngine, hear, mayShow);
+
+  const startEngine = (): void => {
+    const messages = held ?? [];
+    held = undefined;
+    for (const message of messages) toEngine(message);
+  };
+  void mayShow?.then(async () => setTimeout(startEngine, (await standIn.isShowing) ? FIRST_PICTURE_MS : 0));
+
+  const send = (message: ToWorker): void => {
+    isConnected = true;
     for (const one of [message, ...settings.splice(0)]) standIn.post(one);
   };
 
-  const start = (): void => {
-    const messages = held ?? [];
-    held = undefined;
-    for (const message of messages) send(message);
-  };
-  void startsAfter?.then(() => setTimeout(start));
-
   const configure = (message: ToWorker): void => {
-    if (line === undefined) settings.push(message);
-    else send(message);
+    if (isConnected) send(message);
+    else settings.push(message);
   };
 
   const request = <Answer>(message: (id: number) => ToWorker): Promise<Answer> =>
@@ -83,7 +93,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    isConnected: () => line !== undefined || Boolean(held?.length),
+    isConnected: () => isConnected,
     create: (options, start) => send({ type: 'create', options, ...start }),
     cancel: () => send({ type: 'cancel' }),
     inspect: (nodes) => configure({ type: 'inspect', nodes }),

@@ -32,6 +32,10 @@ test('a large scene arrives in at most ten portions, in its own order, and its w
   expect(elements.edges).toHaveLength(1);
 });
 
+test('a swap takes one frame', () => {
+  expect(show(new FlowElements(), boxes(100), 'swap')).toBe(1);
+});
+
 test('what did not change keeps its identity, and a field that is gone is a change', () => {
   const elements = new FlowElements();
   show(elements, [box('a'), box('b', { label: 'b' })]);

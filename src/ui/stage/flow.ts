@@ -13,8 +13,11 @@ export type FlowNode = Node<{
 }>;
 export type FlowEdge = Edge<{ readonly wire: Wire }>;
 
-/** How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. */
-export type Succession = 'first' | 'view' | 'jump' | 'next';
+/**
+ * How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. In a
+ * `swap` boxes change places with a picture of them, which must happen within one frame.
+ */
+export type Succession = 'first' | 'view' | 'jump' | 'next' | 'swap';
 
 interface Change {
   /** About the number of SVG elements that it touches. */
@@ -74,7 +77,7 @@ export class FlowElements {
     // A change that is waiting keeps its turn.
     for (const [key, change] of changes) this.#changes.set(key, change);
     const weight = [...changes.values()].reduce((sum, change) => sum + change.weight, 0);
-    this.#portion = Math.max(PORTION, weight / MOST_PORTIONS);
+    this.#portion = succession === 'swap' ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
   }
 
   /** Makes the next portion of the changes. */
@@ -105,7 +108,8 @@ export class FlowElements {
       const arrivesAt = way === undefined ? (old?.arrivesAt ?? 0) : now + travelMs(pathOf([...way, box]));
       const isTravelling = arrivesAt > now;
       const { id, x, y, width, height, layer, marks } = box;
-      const isAtOnce = succession === 'first' || isTravelling || (isCrowded && layer === 'item');
+      const isAtOnce =
+        succession === 'first' || succession === 'swap' || isTravelling || (isCrowded && layer === 'item');
       const element: FlowNode = {
         ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer],

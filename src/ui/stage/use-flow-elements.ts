@@ -3,6 +3,12 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import type { Scene } from '../../scene/scene.ts';
 import { type FlowEdge, FlowElements, type FlowNode, type Succession } from './flow.ts';
 
+interface Showing {
+  readonly address: string;
+  readonly epoch: number;
+  readonly hasMovingLens: boolean;
+}
+
 /** Hands a scene to React Flow: a small change at once, and a large one in a portion for each frame. */
 export function useFlowElements(scene: Scene, address: string, epoch: number): void {
   const store = useStoreApi<FlowNode, FlowEdge>();
@@ -11,11 +17,12 @@ export function useFlowElements(scene: Scene, address: string, epoch: number): v
     store.setState({ updateNodeInternals: () => {} });
     return new FlowElements();
   });
-  const last = useRef<{ readonly address: string; readonly epoch: number }>(undefined);
+  const last = useRef<Showing>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the address and the epoch belong to the scene.
   useLayoutEffect(() => {
-    const succession = successionOf(last.current, address, epoch);
-    if (scene.boxes.length > 0) last.current = { address, epoch };
+    const showing = { address, epoch, hasMovingLens: scene.lensOn !== undefined };
+    const succession = successionOf(last.current, showing);
+    if (scene.boxes.length > 0) last.current = showing;
     elements.follow(scene, succession, performance.now());
     let frame = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,12 +46,9 @@ export function useFlowElements(scene: Scene, address: string, epoch: number): v
   }, [store, elements, scene]);
 }
 
-function successionOf(
-  last: { address: string; epoch: number } | undefined,
-  address: string,
-  epoch: number,
-): Succession {
+function successionOf(last: Showing | undefined, { address, epoch, hasMovingLens }: Showing): Succession {
   if (last === undefined) return 'first';
   if (last.address !== address) return 'view';
+  if (last.hasMovingLens !== hasMovingLens) return 'swap';
   return last.epoch === epoch ? 'next' : 'jump';
 }

@@ -18,6 +18,9 @@ interface Handover {
 export class StandIn {
   readonly #toEngine: (message: ToWorker) => void;
   readonly #toPage: (message: FromWorker) => void;
+  readonly #showsAfter: Promise<unknown> | undefined;
+  /** Resolves to whether the cluster that was asked for last is shown from the recording. */
+  isShowing = Promise.resolve(false);
   #recording: Recording | undefined;
   #hasEngineSpoken = false;
   #clustersRequested = 0;
@@ -25,7 +28,12 @@ export class StandIn {
   #isAsRecorded = true;
   #handover: Handover | undefined;
 
-  constructor(toEngine: (message: ToWorker) => void, toPage: (message: FromWorker) => void) {
+  constructor(
+    toEngine: (message: ToWorker) => void,
+    toPage: (message: FromWorker) => void,
+    showsAfter?: Promise<unknown>,
+  ) {
+    this.#showsAfter = showsAfter;
     this.#toEngine = toEngine;
     this.#toPage = toPage;
   }
@@ -34,7 +42,7 @@ export class StandIn {
   post(message: ToWorker): void {
     if (this.#handover !== undefined && message.type !== 'visible') this.#handover.unsent.push(message);
     else if (!this.#beginStep(message)) {
-      if (message.type === 'create') void this.#showFirstFrame(message);
+      if (message.type === 'create') this.isShowing = this.#showFirstFrame(message);
       this.#isAsRecorded &&= this.#keepsToRecording(message);
       this.#toEngine(message);
     }
@@ -59,14 +67,16 @@ export class StandIn {
     return message.type === 'visible' || (message.type === 'query' && message.query.ask !== 'lesson');
   }
 
-  async #showFirstFrame({ options, playing, speed, pods }: Extract<ToWorker, { type: 'create' }>): Promise<void> {
+  async #showFirstFrame({ options, playing, speed, pods }: Extract<ToWorker, { type: 'create' }>): Promise<boolean> {
     const turn = ++this.#clustersRequested;
-    if (this.#hasEngineSpoken || pods || !isRecorded(options)) return;
+    if (this.#hasEngineSpoken || pods || !isRecorded(options)) return false;
+    await this.#showsAfter;
     const recording = await loadRecording();
-    if (recording === undefined || this.#hasEngineSpoken || this.#clustersRequested !== turn) return;
+    if (recording === undefined || this.#hasEngineSpoken || this.#clustersRequested !== turn) return false;
     this.#recording = recording;
     const { first } = recording;
     this.#toPage({ ...first, epoch: 0, playback: { playing, speed, rate: 0 }, place: { ...first.place, run: 0 } });
+    return true;
   }
 
   /** If the message is the recorded act, plays its first step and returns true. */

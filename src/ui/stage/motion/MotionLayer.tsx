@@ -9,18 +9,19 @@ import { selectMessage } from '../../session/view.ts';
 import styles from './MotionLayer.module.css';
 import { Painter } from './painter.ts';
 
-/** Everything that moves, on one canvas over the diagram. It follows the viewport without a React render. */
+/** Everything that moves, on canvases over the diagram. It follows the viewport without a React render. */
 export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
   const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
+  const requests = useRef<HTMLCanvasElement>(null);
   const show = useRef<(scene: Scene) => void>(undefined);
   const flow = useStoreApi();
 
   useEffect(() => {
     const element = canvas.current;
     const stage = element?.closest<HTMLElement>('.react-flow');
-    if (!element || !stage) return;
-    const painter = new Painter(session, element);
+    if (!element || !requests.current || !stage) return;
+    const painter = new Painter(session, element, requests.current);
     let frame = 0;
     const wake = (): void => {
       if (frame !== 0 || !painter.needsPainting(performance.now())) return;
@@ -74,5 +75,10 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
 
   useEffect(() => show.current?.(scene), [scene]);
 
-  return <canvas ref={canvas} className={styles.layer} hidden />;
+  return (
+    <>
+      <canvas ref={requests} className={styles.layer} hidden />
+      <canvas ref={canvas} className={styles.layer} hidden />
+    </>
+  );
 }

@@ -1,4 +1,6 @@
+import { SURFACE } from '../../../scene/colours.ts';
 import type { Point } from '../../../scene/geometry.ts';
+import { colour } from '../../kit/colours.ts';
 
 export interface Screen {
   readonly transform: readonly [x: number, y: number, zoom: number];
@@ -10,6 +12,8 @@ export interface Screen {
 const GRID = 64;
 /** It shrinks when it is so many times larger than it has to be. */
 const MOST_WASTE = 4;
+/** How far a dot with its halo reaches from its point, and a label above and below it. */
+const MARGIN = 12;
 
 /**
  * A canvas that covers only the part of the stage in which something is painted. Without a GPU, the browser copies and
@@ -19,17 +23,33 @@ export class MotionCanvas {
   readonly #element: HTMLCanvasElement;
   #area = { left: 0, top: 0, width: 0, height: 0 };
   #ratio = 1;
+  #painted = '';
 
   constructor(element: HTMLCanvasElement) {
     this.#element = element;
   }
 
+  /** Calls `draw` unless the canvas shows that `content` already. All of the content is near the `points`. */
+  paint(
+    content: unknown,
+    points: readonly Point[],
+    screen: Screen,
+    draw: (context: CanvasRenderingContext2D) => void,
+  ): void {
+    // The colour stands for the theme.
+    const picture = JSON.stringify([content, screen.transform, screen.width, screen.height, colour(SURFACE)]);
+    if (picture === this.#painted) return;
+    this.#painted = picture;
+    const context = this.#cover(points, screen);
+    if (context !== null) draw(context);
+  }
+
   /** Covers these points of the scene, and returns an empty context in its coordinates; null if none is in sight. */
-  cover(points: readonly Point[], margin: number, screen: Screen): CanvasRenderingContext2D | null {
+  #cover(points: readonly Point[], screen: Screen): CanvasRenderingContext2D | null {
     const [x, y, zoom] = screen.transform;
     const spanOf = (values: readonly number[], offset: number, room: number): readonly [number, number] => {
-      const from = Math.max(0, (Math.min(...values) - margin) * zoom + offset);
-      const to = Math.min(room, (Math.max(...values) + margin) * zoom + offset);
+      const from = Math.max(0, (Math.min(...values) - MARGIN) * zoom + offset);
+      const to = Math.min(room, (Math.max(...values) + MARGIN) * zoom + offset);
       const start = Math.floor(from / GRID) * GRID;
       return [start, Math.ceil(to / GRID) * GRID - start];
     };

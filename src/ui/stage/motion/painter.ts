@@ -1,7 +1,6 @@
 /** Paints the messages and requests that are on their way. It reads the session, and knows nothing of React. */
 import type { MessageView } from '../../../model/cluster.ts';
 import { type Bead, Beads } from '../../../scene/beads.ts';
-import { SURFACE } from '../../../scene/colours.ts';
 import { markShapes } from '../../../scene/drawing/shapes.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
 import { beadMarks, flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
@@ -27,11 +26,14 @@ interface Stroke {
 const REACH = 10;
 /** A flight that takes less real time than this cannot be seen, so its wire glows instead. */
 const UNSEEN_MS = 150;
+/** Requests are painted again once so much virtual time has passed, unless it passes quickly enough to see them move. */
+const BEAD_STEP_MS = 20;
+const BEADS_MOVE_FROM = 0.1;
+/** Real time between two pictures of them in a step that is about something else. */
+const BEADS_ASIDE_MS = 40;
 const GLOW_MS = 500;
 /** A glow fades in so many steps, so that busy wires need no new picture at each frame. */
 const GLOW_STEPS = 5;
-/** How far a dot with its halo reaches from its point, and a label above and below it. */
-const MARGIN = 12;
 
 /** A hop of a real program's request, shown slowly. It is no message of the run. */
 const isEcho = ({ id }: MessageView): boolean => id < 0;
@@ -44,25 +46,27 @@ const PALETTE = { colour, font: '', mono: '' };
 export class Painter {
   hovered: number | undefined;
   readonly #session: Session;
-  readonly #canvas: MotionCanvas;
+  readonly #messages: MotionCanvas;
+  readonly #requests: MotionCanvas;
   readonly #beads = new Beads();
   readonly #glows = new Map<string, { readonly message: MessageView; readonly since: number }>();
   #pathBetween: (from: string, to: string) => Path | undefined = () => undefined;
   #strokes: readonly Stroke[] = [];
   #lastHeard: MessageView | undefined;
   #isBlank = true;
-  /** All that decides what is on the canvas. */
-  #painted = '';
+  #placed: { readonly now: number; readonly wallMs: number; readonly beads: readonly Bead[] } | undefined;
 
-  constructor(session: Session, canvas: HTMLCanvasElement) {
+  constructor(session: Session, messages: HTMLCanvasElement, requests: HTMLCanvasElement) {
     this.#session = session;
-    this.#canvas = new MotionCanvas(canvas);
+    this.#messages = new MotionCanvas(messages);
+    this.#requests = new MotionCanvas(requests);
     this.#lastHeard = session.mirror.messages.at(-1);
   }
 
   show(scene: Scene): void {
     this.#pathBetween = pathsIn(scene);
     this.#beads.show(scene);
+    if (this.#placed !== undefined) this.#place(this.#placed.now, this.#placed.wallMs);
   }
 
   hearFrame(wallMs: number): void {
@@ -94,11 +98,15 @@ export class Painter {
     return !this.#isBlank || !this.#collect(wallMs).isBlank;
   }
 
-  #collect(wallMs: number): { readonly beads: Bead[]; readonly labelled: Stroke[]; readonly isBlank: boolean } {
+  #collect(wallMs: number): {
+    readonly beads: readonly Bead[];
+    readonly labelled: Stroke[];
+    readonly isBlank: boolean;
+  } {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
     this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
-    const beads = prefersReducedMotion() ? [] : this.#beads.at(now, playback.rate);
+    const beads = prefersReducedMotion() ? [] : this.#beadsAt(now, wallMs);
     const labelled = this.#labelled();
     return { beads, labelled, isBlank: this.#strokes.length + beads.length + labelled.length === 0 };
   }
@@ -117,34 +125,46 @@ export class Painter {
     const dots = this.#strokes.flatMap(({ message, path, share }) =>
       share === undefined ? [] : { message, at: pointAt(path, share) },
     );
-    const marks = [
-      ...dots.flatMap(({ message, at }) => messageMarks(message, at, this.#strokes.length)),
-      ...beads.map(beadMarks),
-    ];
+    const marks = dots.flatMap(({ message, at }) => messageMarks(message, at, this.#strokes.length));
     const labels = labelled.map((stroke) => ({
       text: textOf(stroke.message),
       at: pointAt(stroke.path, stroke.share ?? 0.5),
       hue: hueOfStroke(stroke),
     }));
-    const { transform, width, height } = screen;
-    const picture = JSON.stringify([lines, marks, labels, transform, width, height, colour(SURFACE)]);
-    if (picture !== this.#painted) {
-      this.#painted = picture;
-      const viewWidth = (width - transform[0]) / transform[2];
-      const points = [
-        ...lines.flatMap((line) => line.points),
-        ...dots.map(({ at }) => at),
-        ...beads,
-        ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
-      ];
-      const context = this.#canvas.cover(points, MARGIN, screen);
-      if (context !== null) {
-        for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
-        paintShapes(context, marks.flatMap(markShapes), PALETTE);
-        for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
-      }
-    }
+    const viewWidth = (screen.width - screen.transform[0]) / screen.transform[2];
+    const points = [
+      ...lines.flatMap((line) => line.points),
+      ...dots.map(({ at }) => at),
+      ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
+    ];
+    this.#messages.paint([lines, marks, labels], points, screen, (context) => {
+      for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
+      paintShapes(context, marks.flatMap(markShapes), PALETTE);
+      for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
+    });
+    this.#requests.paint(beads, beads, screen, (context) =>
+      paintShapes(context, beads.map(beadMarks).flatMap(markShapes), PALETTE),
+    );
     return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length + beads.length > 0);
+  }
+
+  /** Requests are spread over much of the stage, so their canvas is costly. In slow motion they all but stand still. */
+  #beadsAt(now: number, wallMs: number): readonly Bead[] {
+    const { playback, story } = this.#session;
+    const { rate } = playback.getState();
+    const last = this.#placed;
+    const isAside = story.getState().beat?.isOfRequests !== true && story.getState().told !== undefined;
+    const isDue =
+      last === undefined ||
+      (rate < BEADS_MOVE_FROM
+        ? Math.abs(now - last.now) >= BEAD_STEP_MS
+        : !isAside || wallMs - last.wallMs >= BEADS_ASIDE_MS);
+    return isDue ? this.#place(now, wallMs) : last.beads;
+  }
+
+  #place(now: number, wallMs: number): readonly Bead[] {
+    this.#placed = { now, wallMs, beads: this.#beads.at(now, this.#session.playback.getState().rate) };
+    return this.#placed.beads;
   }
 
   /** With thousands of pods at real time or faster, every wire is busy all the time, and dots would only flicker. */
