@@ -24,9 +24,11 @@ export { Band, Breadcrumb };
 
 let LoadedFlow: ((props: FlowProps) => ReactNode) | undefined;
 
-/** Loads the code that draws the picture. The rest of a page is rendered while it is on its way. */
-export async function loadPicture(): Promise<void> {
-  LoadedFlow ??= (await import('./Flow.tsx')).Flow;
+/** Loads the code that draws the picture, and that of a view. The rest of a page is rendered while it is on its way. */
+export async function loadPicture(view?: string): Promise<void> {
+  const { Flow, prepareView } = await import('./Flow.tsx');
+  LoadedFlow = Flow;
+  if (view !== undefined) await prepareView(view);
 }
 
 export interface DiagramProps {

@@ -24,6 +24,8 @@ import { useRoom } from './use-room.ts';
 import { useScene } from './use-scene.ts';
 import { WireEdge } from './WireEdge.tsx';
 
+export { prepareView } from './use-scene.ts';
+
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 

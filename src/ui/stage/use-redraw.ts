@@ -2,21 +2,25 @@ import { useEffect, useRef } from 'react';
 import type { Mirror } from '../session/mirror.ts';
 
 /** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */
-const REDRAW_MS = 120;
-/** The same for a scene with many boxes. */
-const LARGE_REDRAW_MS = 250;
-/** The same while nothing but heartbeats and requests happen, and among thousands of pods. */
-const CALM_REDRAW_MS = 400;
+const REDRAW_MS = {
+  usual: 120,
+  /** For a scene with many boxes. */
+  large: 250,
+  /** While nothing but heartbeats and requests happen, and among thousands of pods. */
+  calm: 400,
+} as const;
+
+type Pace = keyof typeof REDRAW_MS;
 
 /**
  * Calls `redraw` at the start, when frames have arrived, not too often, and soon after `version` has changed. Each call is a task of
  * its own: together with the frame that caused it, it would block a slow computer noticeably.
  */
-export function useRedraw(mirror: Mirror, version: unknown, isLarge: boolean, redraw: () => void): void {
-  const latest = useRef({ redraw, isLarge });
+export function useRedraw(mirror: Mirror, version: unknown, pace: Pace, redraw: () => void): void {
+  const latest = useRef({ redraw, pace });
   const atOnce = useRef<() => void>(undefined);
   useEffect(() => {
-    latest.current = { redraw, isLarge };
+    latest.current = { redraw, pace };
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new version is the reason to draw.
   useEffect(() => atOnce.current?.(), [version]);
@@ -37,7 +41,7 @@ export function useRedraw(mirror: Mirror, version: unknown, isLarge: boolean, re
     const stop = mirror.subscribe('frame', () => {
       const { settled, epoch } = mirror;
       const isCalm = before.ready && (mirror.isCrowded || (settled && before.settled)) && epoch === before.epoch;
-      plan(isCalm ? CALM_REDRAW_MS : latest.current.isLarge ? LARGE_REDRAW_MS : REDRAW_MS);
+      plan(REDRAW_MS[isCalm ? 'calm' : latest.current.pace]);
       before = mirror.store.getState();
     });
     plan(0);

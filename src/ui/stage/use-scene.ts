@@ -27,7 +27,7 @@ const MANY_BOXES = 90;
 
 /** What the reader does is drawn in the same render. What the cluster and its story do follows in later tasks. */
 export function useScene(size: Size, hasControls: boolean): Drawn {
-  const { mirror } = useSession();
+  const { mirror, playback } = useSession();
   const view = useCurrentView();
   const readerFocus = useReaderFocus(hasControls);
   const storyFocus = useStoryFocus();
@@ -52,7 +52,8 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const [later, setLater] = useState<{ readonly after: Drawn; readonly drawn: Drawn }>();
   const shown = later?.after === first ? later.drawn : first;
   const isLarge = shown.scene.boxes.length > MANY_BOXES;
-  useRedraw(mirror, focus, isLarge, () => {
+  const isOfRequests = focus.step?.isOfRequests === true && playback.getState().rate > 0;
+  useRedraw(mirror, focus, isOfRequests ? 'calm' : isLarge ? 'large' : 'usual', () => {
     try {
       const drawn = draw();
       // React would otherwise render it together with the next frame.
@@ -72,6 +73,12 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
 }
 
 const loading = new Map<string, View | Promise<View>>();
+
+/** Loads a view's code in advance, so that showing it does not suspend. */
+export async function prepareView(address: string): Promise<void> {
+  const view = await loadView(address);
+  if (!loading.has(address)) loading.set(address, view);
+}
 
 /** Suspends while the view's code is on its way.  */
 function useCurrentView(): View {

@@ -1,4 +1,4 @@
-import { lazy, useEffect, useState, useSyncExternalStore } from 'react';
+import { type ComponentType, lazy, useEffect, useState, useSyncExternalStore } from 'react';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
@@ -6,9 +6,12 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Cover } from './Cover.tsx';
 import type { PageData } from './catalogue.ts';
 import { Home } from './Home.tsx';
+import type { PlayingProps } from './Playing.tsx';
 import { TEXT } from './text.ts';
 
-const Playing = lazy(() => import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })));
+let Playing: ComponentType<PlayingProps> = lazy(() =>
+  import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })),
+);
 const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })));
 const Handout = lazy(() => import('../../features/handout/Handout.tsx').then(({ Handout }) => ({ default: Handout })));
 const Homework = lazy(() => import('./Homework.tsx').then(({ Homework }) => ({ default: Homework })));
@@ -26,8 +29,11 @@ function getReadyOnUse(lesson: Lesson): () => void {
   const [listening, waiting] = [new AbortController(), new AbortController()];
   const getReady = async (): Promise<void> => {
     listening.abort();
-    const { getReadyFor } = await import('./Playing.tsx');
-    if (!waiting.signal.aborted) getReadyFor(lesson);
+    const loaded = await import('./Playing.tsx');
+    if (waiting.signal.aborted) return;
+    // `lazy` suspends once even for code that is there, and React then keeps the fallback for 300 ms.
+    Playing = loaded.Playing;
+    loaded.getReadyFor(lesson);
   };
   if (!(navigator as { connection?: { saveData?: boolean } }).connection?.saveData)
     for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])

@@ -1,5 +1,5 @@
 import { lazy, useCallback, useEffect, useState } from 'react';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { type Lesson, viewAt } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
@@ -30,7 +30,7 @@ import { isByHand } from './YourTurn.tsx';
 
 const ExamPage = lazy(() => import('./Exam.tsx').then(({ ExamPage }) => ({ default: ExamPage })));
 
-interface PlayingProps {
+export interface PlayingProps {
   readonly data: PageData;
   readonly source: Lesson | string | undefined;
 }
@@ -40,7 +40,8 @@ const pageSession = createSession(createWorkerSource());
 
 /** Starts the engine and has it prepare the lesson's first stop, while the reader is still on the cover. */
 export function getReadyFor(lesson: Lesson): void {
-  void loadPicture();
+  void loadPicture(viewAt(lesson, 0));
+  if (isHandsOn(lesson) || lesson.stops[0]?.goal) void import('../../features/terminal/Terminal.tsx');
   prepareLesson(pageSession, lesson, seedOfAddress());
 }
 

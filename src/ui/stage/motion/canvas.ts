@@ -23,7 +23,7 @@ export class MotionCanvas {
   readonly #element: HTMLCanvasElement;
   #area = { left: 0, top: 0, width: 0, height: 0 };
   #ratio = 1;
-  #painted = '';
+  #painted: { readonly content: unknown; readonly text?: string; readonly setting: string } | undefined;
 
   constructor(element: HTMLCanvasElement) {
     this.#element = element;
@@ -36,10 +36,12 @@ export class MotionCanvas {
     screen: Screen,
     draw: (context: CanvasRenderingContext2D) => void,
   ): void {
+    const last = this.#painted;
     // The colour stands for the theme.
-    const picture = JSON.stringify([content, screen.transform, screen.width, screen.height, colour(SURFACE)]);
-    if (picture === this.#painted) return;
-    this.#painted = picture;
+    const setting = `${screen.transform} ${screen.width} ${screen.height} ${colour(SURFACE)}`;
+    const text = content === last?.content ? last?.text : JSON.stringify(content);
+    this.#painted = { content, text, setting };
+    if (text === last?.text && setting === last?.setting) return;
     const context = this.#cover(points, screen);
     if (context !== null) draw(context);
   }
