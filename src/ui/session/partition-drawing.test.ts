@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOTHING } from './fault-form.ts';
+import { NOTHING } from './break-form.ts';
 import { press, putOn, sideOf } from './partition-drawing.ts';
 
 it('puts what is pressed on a side, moves it to the other, and takes it off again', () => {

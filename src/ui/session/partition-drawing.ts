@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { hostOf } from '../../model/address.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
+import { type BreakForm, NOTHING } from './break-form.ts';
 import { useSession } from './context.ts';
-import { type BreakForm, NOTHING } from './fault-form.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';
 
