@@ -181,6 +181,8 @@ export interface ContainerdState {
   readonly boots: number;
   /** The tables are from before the last boot, and nothing in them runs any more. */
   rebooted: boolean;
+  /** The id of the message that told of the last kubelet's end. */
+  kubeletLostWith?: number;
   nextId: number;
   readonly images: Table<RuntimeImage>;
   readonly sandboxes: Table<Sandbox>;

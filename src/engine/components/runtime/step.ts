@@ -69,7 +69,8 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'timer':
       return fire(state, body.key, env);
     case 'runPodSandbox':
-      return runPodSandbox(state, body, message, env);
+      // A sandbox takes a while. The end of the kubelet cancels its call, and the next kubelet would not know the result.
+      return message.id < (state.kubeletLostWith ?? 0) ? [] : runPodSandbox(state, body, message, env);
     case 'podSandboxStatus':
       return podSandboxStatus(state, body, message);
     case 'stopPodSandbox':
@@ -146,6 +147,7 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'connectionRefused':
       return refused(state, body.requestId, env);
     case 'connectionLost':
+      if (body.peer === `kubelet@${env.host}`) state.kubeletLostWith = message.id;
       return [
         ...endProbes(state, body.peer as string),
         ...abandonSandboxes(state, body.peer as string, env),
