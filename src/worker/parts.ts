@@ -31,7 +31,7 @@ export const PARTS: Readonly<Record<PartName | DeferredPart | 'teaching', Part>>
   rareRequests: {
     // A namespace's label or the plugin's configuration; a request that a container sends.
     namedBy: new RegExp(
-      `${HIDES_ITS_INPUT}|[pP]od-?[sS]ecurity|(ccess|ules|ubject|oken)[rR]eview|portforward|/proxy\\b|apply-patch|server-side|/kubectl\\b|alpine/k8s`,
+      `${HIDES_ITS_INPUT}|[pP]od-?[sS]ecurity|(ccess|ules|ubject|oken)[rR]eview|portforward|/(proxy|token)\\b|apply-patch|server-side|/kubectl\\b|alpine/k8s`,
     ),
     script: () => import('../engine/parts/deferred/rare-requests.ts'),
   },
