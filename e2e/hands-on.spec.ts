@@ -112,3 +112,9 @@ test('tasks also work in the full page', async ({ page }) => {
     timeout: 30_000,
   });
 });
+
+test('code of several lines keeps its indentation', async ({ page }) => {
+  await page.goto('learn/configmaps.html#1');
+  const lines = page.getByRole('main').locator('code', { hasText: 'configMapRef' }).first();
+  await expect.poll(() => lines.innerText()).toBe('envFrom:\n  - configMapRef:\n      name: shop-config');
+});

@@ -10,3 +10,8 @@ export function Said({ text, className }: { readonly text: string | undefined; r
     </p>
   );
 }
+
+/** A line break begins a new paragraph, unless it is part of code. */
+export function Paragraphs({ text = '' }: { readonly text: string | undefined }) {
+  return text.match(/(?:`[^`]*`|[^\n])+/g)?.map((paragraph) => <Said key={paragraph} text={paragraph} />);
+}

@@ -5,7 +5,7 @@ import { Printed } from '../../features/lesson/Printed.tsx';
 import { Problems } from '../../features/lesson/Problems.tsx';
 import { Question } from '../../features/lesson/Question.tsx';
 import { answer, previous } from '../../features/lesson/runner.ts';
-import { Said } from '../../features/lesson/Said.tsx';
+import { Paragraphs, Said } from '../../features/lesson/Said.tsx';
 import { evidenceOf, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { marksOf } from '../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
@@ -64,7 +64,7 @@ export function HandsOn({ lesson, onFinish, onAfresh }: HandsOnProps) {
       <main className={styles.work} data-edits={stop.edit !== undefined}>
         <div key={index} className={styles.words}>
           <h1 tabIndex={-1}>{stop.name}</h1>
-          {isSet && stop.intro?.split('\n').map((paragraph) => <Said key={paragraph} text={paragraph} />)}
+          {isSet && <Paragraphs text={stop.intro} />}
           {isSet && state.phase !== 'before' && <Said className={styles.asked} text={stop.question?.ask} />}
           {isSet && (tasks ? <TaskList tasks={tasks} marks={marks} /> : <Question />)}
           <Problems />
