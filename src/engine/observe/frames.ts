@@ -1,8 +1,11 @@
 import { isNodeAgent, NODE_AGENTS } from '../../model/address.ts';
+import type { Lease } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
 import { MOST_CARDS } from '../../model/sizes.ts';
-import { distinctKindOf } from '../api/kinds/index.ts';
+import { distinctKindOf, kinds } from '../api/kinds/index.ts';
+import { withSkippedRenewal } from '../api/skipped-renewals.ts';
+import { storageKey } from '../api/storage-keys.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -95,6 +98,8 @@ export class FrameBuilder {
   private wereDetailed = NONE;
   private lateAgents = new Set<string>();
   private briefFrames = 0;
+  /** The times of the skipped renewals that the last frame knew of, with their nodes. */
+  private renewals: string[] = [];
 
   constructor(kernel: Kernel, store: () => Store | undefined, inspected?: Inspected) {
     this.inspected = inspected;
@@ -178,6 +183,8 @@ export class FrameBuilder {
     const detailed = this.detailed(faults);
     const componentsOn = [...this.wereDetailed].filter((name) => !detailed.has(name));
     const objects = full ? this.allObjects() : this.changedObjects();
+    if (full) this.renewals = [];
+    objects.push(...this.skippedRenewals());
     const { kernel } = this;
     const users = usersSince(full ? kernel.now : this.takenAt);
     const frame: Frame = {
@@ -220,6 +227,20 @@ export class FrameBuilder {
     const objects: [string, KubernetesObject][] = [];
     for (const kv of store.keys.values()) if (isObject(kv)) objects.push([keyOf(kv.value), this.objectOf(kv)]);
     return objects;
+  }
+
+  /** The Leases of the nodes that the reader looks at, if they have a new renewal that etcd never got. */
+  private skippedRenewals(): [string, KubernetesObject][] {
+    const known = this.renewals;
+    this.renewals = [];
+    return (this.inspected?.() ?? []).flatMap((name): [string, KubernetesObject][] => {
+      const kv = this.store()?.keys.get(storageKey(kinds.leases, 'kube-node-lease', name));
+      const lease = kv && withSkippedRenewal(objectOf(kv), this.kernel.heartbeats);
+      if (lease === undefined || lease === objectOf(kv as KeyValue)) return [];
+      const renewal = `${name} ${(lease as Lease).spec?.renewTime}`;
+      this.renewals.push(renewal);
+      return known.includes(renewal) ? [] : [[keyOf(lease), lease]];
+    });
   }
 
   /** From etcd's own log: each key once, with its newest value. */
