@@ -48,6 +48,8 @@ stops:
       text: Only 2.0 answers, and 1.0 keeps running
       until:
         - { rules: $app, count: 1.. }
+        # Ten test requests can all miss the old pods by chance.
+        - { objects: EndpointSlice, where: { metadata.ownerReferences.0.name: $app, endpoints.*.targetRef.name: { contains: $app-$old- } }, count: 0 }
         - { reaches: Service/default/$app, contains: 'Version: 2.0.0' }
       seconds: 3
       also: { pods: app=$app, are: ready, count: 2.., where: { spec.containers.0.image: { contains: ':1.0' } } }
