@@ -89,3 +89,12 @@ test('the picture does not change when the engine takes over from the recording'
   await expect(page.getByText('Step 1 of 9')).toBeVisible();
   expect(await pictureOf(page)).toBe(recorded);
 });
+
+test('"Skip to the result" stays under the pointer while steps are listed', async ({ page }) => {
+  await page.goto('index.html');
+  await page.getByRole('button', { name: 'Deploy a web app' }).click();
+  const skip = page.getByRole('button', { name: 'Skip to the result' });
+  const place = await skip.boundingBox();
+  await expect(page.getByRole('button', { name: /3 pods are created/ })).toBeVisible();
+  expect(await skip.boundingBox()).toEqual(place);
+});

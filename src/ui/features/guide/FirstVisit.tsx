@@ -75,6 +75,7 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   const hasVerdict = isOver && stop.question !== undefined && index in answers;
   const isKnown = Object.keys(stop.let ?? {}).every((name) => name in names);
   const { intro, say, question } = filled(stop, names);
+  // It stands above the list of steps, which grows and would push it away from under the pointer.
   const skip = (
     <button type="button" className={styles.skip} onClick={() => session.source.runUntilIdle()}>
       {TEXT.hurry}
@@ -84,16 +85,16 @@ function Content({ stop, index }: { readonly stop: Stop; readonly index: number 
   if (isWaiting)
     return (
       <>
-        {told}
         {skip}
+        {told}
       </>
     );
   return (
     <>
       {isKnown && <Said text={intro} />}
       {isKnown && !isOver && stop.do && !acts && <Offer stop={stop} index={index} />}
-      {!isLast && told}
       {!isOver && (acts || !stop.do) && skip}
+      {!isLast && told}
       <Boundary>
         {hasVerdict && question && (
           <Feedback question={question} choice={answers[index]} isNew={reachedAt.length === index + 1} />
