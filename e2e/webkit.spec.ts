@@ -40,6 +40,7 @@ function journeys(path: string): void {
     await browser.control(/^Service web, .*3 of 3/);
     await browser.click(/^Cut its power/);
     await browser.control(/^Node kind-worker\d?, No power/);
+    await expect.poll(() => browser.evaluate('Object.values(sessionStorage).join()')).toContain('node-power-off');
     await browser.reload();
     await browser.control(/^Node kind-worker\d?, No power/);
   });

@@ -69,7 +69,7 @@ const EVERY_MS = 300;
 const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
-/** Hands over the moment shortly after it has changed, until the function that comes back is called. */
+/** Hands over the moment at once after an act and shortly after any other change, until the returned function is called. */
 export function followMoment(session: Session, take: (moment: Moment) => unknown): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waitMs = EVERY_MS;
@@ -91,9 +91,13 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     isStale = isTaking;
     if (session.mirror.run > 0 && !isTaking) timer ??= setTimeout(hand, waitMs);
   };
-  const stops = [session.playback, lessonStore(session), session.view, session.camera].map((store) =>
-    store.subscribe(changed),
-  );
+  const acted = (): void => {
+    if (session.mirror.run <= 0 || session.mirror.isCrowded || waitMs > EVERY_MS) return;
+    clearTimeout(timer);
+    timer = setTimeout(hand);
+  };
+  const stores = [session.playback, lessonStore(session), session.view, session.camera];
+  const stops = [...stores.map((store) => store.subscribe(changed)), session.mirror.subscribe('marks', acted)];
   changed();
   return () => {
     isStale = false;
