@@ -28,6 +28,7 @@ const ROWS = [
   { width: 215, pitch: 48, gap: 4 },
   { width: 215, pitch: 27, gap: 3 },
   { width: 140, pitch: 27, gap: 3 },
+  { width: 104, pitch: 22, gap: 2 },
 ];
 const SHAPE = 22;
 const CHROME = HEADING_HEIGHT + 14;

@@ -47,11 +47,16 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
   const filter = filterOf(context);
   const rightWidth = isSideBySide ? clamp(Math.round(whole.width * 0.4), 340, 560) : whole.width;
   const left = isSideBySide ? { ...whole, width: whole.width - rightWidth - GUTTER } : whole;
-  const running = shown.running ? runningHalf(context, filter, left, floorOf(left)) : undefined;
+  const steeringAt = (y: number): Parts['steering'] => {
+    const side = { x: whole.x + whole.width - rightWidth, y, width: rightWidth };
+    return shown.steering ? steeringHalf(context, filter, side, floorOf(side)) : undefined;
+  };
+  const beside = isSideBySide ? steeringAt(whole.y) : undefined;
+  // Where the rules need more height than the stage has, the pods may use it too.
+  const floor = Math.max(floorOf(left), beside ? bottom(beside.rules[0]) : 0);
+  const running = shown.running ? runningHalf(context, filter, left, floor) : undefined;
   const runningEnd = Math.max(0, ...(running?.cards.map(([card]) => bottom(card)) ?? []));
-  const sideTop = running && !isSideBySide ? runningEnd + WIRED : whole.y;
-  const side = { x: whole.x + whole.width - rightWidth, y: sideTop, width: rightWidth };
-  const steering = shown.steering ? steeringHalf(context, filter, side, floorOf(side)) : undefined;
+  const steering = beside ?? steeringAt(running ? runningEnd + WIRED : whole.y);
   const end = Math.max(runningEnd, steering ? bottom(steering.rules[0]) : 0);
   const routes = shown.routes ? routesCard(context, { ...whole, y: end + WIRED }) : undefined;
   const area = rect(bar.x, top, bar.width, (routes ? bottom(routes[0]) : end) + GAP - top);

@@ -117,7 +117,11 @@ function pickerRules(context: NodeContext, sheet: Sheet, service: string, picker
   const ranked = [...new Set([...lines.filter(matters), ...lines.slice(0, 2), ...lines.slice(-1), ...lines])];
   const shown = new Set(ranked.slice(0, fold.shown));
   const height = (isRoomy && lines.length < ENDPOINTS_SHOWN) || options.met.length > 0 ? 40 : CONTROL_HEIGHT;
-  for (const line of lines.filter((one) => shown.has(one))) {
+  // The control stands where rules are first left out, so that the last rule does not seem to follow the first few.
+  const gap = lines.findIndex((one) => !shown.has(one));
+  for (const [i, line] of lines.entries()) {
+    if (i === gap) sheet.foldControl(fold, lines.length, 2 * INDENT);
+    if (!shown.has(line)) continue;
     const thickness = isTaken(line) ? 3 : 1.5;
     const isGone = line.now === undefined;
     sheet.marks.push(
@@ -125,7 +129,7 @@ function pickerRules(context: NodeContext, sheet: Sheet, service: string, picker
     );
     sheet.add([ruleBox(context, line, picker, columns, { ...sheet.next(2 * INDENT), height }, isNft)], 3);
   }
-  sheet.foldControl(fold, lines.length, 2 * INDENT);
+  if (gap < 0) sheet.foldControl(fold, lines.length, 2 * INDENT);
   const why = isNft ? WORDS.whyMap : WORDS.why;
   if (endpoints.length > 1) sheet.paragraph(why(endpoints.length), { colour: SOFT }, 3, 2 * INDENT);
 }
