@@ -18,7 +18,7 @@ export function summaryOf(lines: readonly HealthLine[]): Summary {
     const { fact } = lines.find(({ id }) => id === worst) ?? {};
     // When a zone fails, the number is the news.
     if (fact?.say === 'nodes-report' && fact.nodes - fact.reporting > 1 && state === 'degraded')
-      return { state, text: say(fact).replace(/\.$/, '') };
+      return { state, text: TEXT.silentNodes(fact.nodes - fact.reporting) };
     if (worst !== undefined) return { state, text: healthTrouble(worst, state) };
   }
   return { state: 'works', text: TEXT.allWorks };
