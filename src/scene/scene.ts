@@ -17,6 +17,13 @@ export interface Scene extends Size {
   readonly queries?: readonly Query[];
   /** While `Focus.lens` is null the scene has no lens. This draws it for a node, without running the view again. */
   readonly lensOn?: (node: string | undefined) => Pick<Scene, 'boxes' | 'wires'>;
+  readonly situation?: Situation;
+}
+
+/** Two sentences about the picture as a whole. The band shows them while no story is told. */
+export interface Situation {
+  readonly lead: string;
+  readonly rest: string;
 }
 
 /** A CSS colour that follows the theme: see colours.ts. */

@@ -80,6 +80,10 @@ describe('a cluster of 54 workers in three zones', () => {
     const legend = textOf(boxOf(fleetView(state, {}, SIZE), 'fleet/legend'));
     expect(legend).toContain('filled with the pods of web, up to 4');
     expect(legend).toContain('54 pods of no-such-tag (new) 81 pods of 1.27 (old) pods that fail');
+    expect(fleetView(state, {}, SIZE).situation).toEqual({
+      lead: 'web is being rolled out to version no-such-tag.',
+      rest: 'It has 54 new pods and 81 old ones.',
+    });
     expectNoFlaws(watched);
   });
 
@@ -113,6 +117,42 @@ it('large tiles count down to their evictions, which are ten seconds apart and c
   expect(leaving()).toBe(0);
   cluster.advance(2_000);
   expect([leaving(), countdowns()]).toEqual([1, [9, 19]]);
+});
+
+describe('the situation', () => {
+  function told(options: ClusterOptions, percent: number, seconds: number) {
+    const { cluster, state } = withWeb({ controlPlanes: 0, zones: ['a', 'b'], addons: false, ...options }, 24);
+    const said = new Set<string>();
+    cluster.inject({ kind: 'zone-outage', target: 'b', percent });
+    for (let at = 0; at < seconds; at += 5) {
+      cluster.advance(5_000);
+      const { lead, rest } = fleetView(state, {}, SIZE).situation ?? {};
+      said.add(`${lead} ${rest}`);
+    }
+    return { cluster, state, said: [...said] };
+  }
+
+  it('follows a zone from its outage to its last eviction, and ends when the power is back', () => {
+    const { cluster, state, said } = told({ workers: 8 }, 100, 420);
+    expect(said).toEqual([
+      'b has no power. The cluster has not noticed yet, so the nodes still count as Ready.',
+      'b has no power. The node controller taints one node every 10 s. The pods stay for now.',
+      'b has no power. The nodes are tainted, and their pods stay until their tolerations end.',
+      'b has no power. The pods are being evicted, but slowly: one node every 10 s.',
+      'b has no power. The pods have been evicted, and stay Terminating until their nodes return.',
+    ]);
+    const off = state.machineNames().find((name) => state.machine(name)?.zone === 'b');
+    expect(textOf(boxOf(fleetView(state, { lens: off }, SIZE), `node/${off}`))).toMatch(/ 3 terminating$/);
+    for (const { id } of state.faults) cluster.heal(id);
+    cluster.advance(1_000);
+    expect(fleetView(state, {}, SIZE).situation).toBeUndefined();
+  });
+
+  it('says that a small zone with most of its nodes down is not tainted', () => {
+    expect(told({ workers: 10 }, 80, 90).said.at(-1)).toBe(
+      '4 nodes in b have no power. With so many nodes silent, the node controller stops tainting them.',
+    );
+  });
 });
 
 it.each<ClusterOptions>([

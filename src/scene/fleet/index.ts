@@ -14,6 +14,7 @@ import { Evictions } from './evictions.ts';
 import { type FleetLayout, fleetLayout, GAP, leastHeight, ZONE_HEADING } from './layout.ts';
 import { legendBox } from './legend.ts';
 import { lensBoxes, lensNode } from './lens.ts';
+import { situationOf } from './situation.ts';
 import { appAlone, podsAcross, scaleAlone, scaleOf, tileMaker } from './tile.ts';
 import { zoneBoxes, zoneId } from './zone.ts';
 
@@ -27,18 +28,21 @@ export const fleetView: View = (state, focus, size) => {
   if (zones.length === 0) return machinesView(state, focus, size);
   const most = Math.max(...zones.map(({ nodes }) => nodes.length));
   const layout = layoutOf(context, size, (width) => leastHeight(zones.length, most, width));
-  let lensOn: Scene['lensOn'];
+  let extras: Extras = {};
   const scene = aroundNodes(context, layout, (hub) => {
     const { workers: area, balancer } = layout;
     if (area === undefined) return { boxes: [], wires: [], nodes: [] };
     const server = (balancer && addressOf(state, 'load-balancer')) ?? 'apiserver';
     const root = point(centre(hub).x, bottom(balancer ?? hub));
-    const drawn = fleet(context, zones, alone, fleetLayout(zones.length, most, area), { area, server, root });
-    lensOn = drawn.lensOn;
-    return { ...drawn, nodes: [] };
+    const around = { area, server, root };
+    const { boxes, wires, ...rest } = fleet(context, zones, alone, fleetLayout(zones.length, most, area), around);
+    extras = rest;
+    return { boxes, wires, nodes: [] };
   });
-  return lensOn === undefined ? scene : { ...scene, lensOn };
+  return { ...scene, ...extras };
 };
+
+type Extras = Pick<Scene, 'lensOn' | 'situation'>;
 
 /** The frame of the worker nodes, and the box and the point at which their trunk ends. */
 interface Surroundings {
@@ -53,7 +57,7 @@ function fleet(
   app: App | undefined,
   layout: FleetLayout,
   around: Surroundings,
-): Drawing & Pick<Scene, 'lensOn'> {
+): Drawing & Extras {
   const { pitch, columns, tilesX, legend, chart } = layout;
   const all = zones.flatMap(({ nodes }) => nodes);
   const across = podsAcross(all.length, pitch, scaleOf(zones));
@@ -87,6 +91,7 @@ function fleet(
     ],
     wires: [...branches(zones, layout, around), ...(fixed?.wires ?? [])],
     ...(lens === undefined && { lensOn }),
+    situation: situationOf(zones, evictions, app),
   };
 }
 

@@ -17,6 +17,8 @@ const SAMPLE = 18;
 /** Where the words do not fit, the shorter ones stand. */
 type Line = readonly [isSeen: boolean, Look, words: string, shorter?: string];
 
+const isEmptied = ({ isTainted, total, shares }: FleetNode): boolean => isTainted && total === 0 && shares.length > 0;
+
 export function legendBox(
   { state, users, app, apps, showsSystem }: Context,
   zones: readonly Zone[],
@@ -61,11 +63,12 @@ export function legendBox(
     [entry !== undefined, { isEntry: true }, words.entry(entry?.name ?? '', entry?.powered === true)],
     [some(({ isOn }) => !isOn), { isOff: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] }, words.off],
     [
-      some(({ isTainted }) => isTainted),
-      { isOff: true, isTainted: true },
+      some((node) => node.isTainted && (scale === undefined || !isEmptied(node))),
+      { isOff: true, isTainted: true, layers: scale === undefined ? [] : [[OFF_PODS, 0.6]] },
       countdown === undefined ? words.tainted : words.taintedUntil(countdown),
       countdown === undefined ? words.taintedShort : WORDS.eviction.next(countdown),
     ],
+    [scale !== undefined && some(isEmptied), { isOff: true, isTainted: true }, words.evicted],
     ...versions,
     [has('failing'), { layers: [[BAD, 0.4]] }, words.failing],
     [some(({ isOn, isReady, isBroken }) => isOn && (!isReady || isBroken)), { outline: BAD }, words.notReady],

@@ -74,7 +74,7 @@ export function lensBoxes(context: Context, node: FleetNode, countdown: string |
       12,
       hasControls ? way.x - area.x - 6 : area.width - 10,
       41,
-      isWhole ? [optional(2, text(TEXT.pods(pods.length), { size: SMALL })), eviction, ...agents] : [],
+      isWhole ? [optional(2, text(countOf(pods), { size: SMALL })), eviction, ...agents] : [],
       [],
       10,
     ),
@@ -105,6 +105,14 @@ export function lensBoxes(context: Context, node: FleetNode, countdown: string |
     ),
   ];
   return [card, ...(hasControls ? controls.slice(0, isWhole ? 2 : 1) : []), ...podBoxes(context, pods, room, name)];
+}
+
+function countOf(pods: readonly Pod[]): string {
+  const leaving = pods.filter(({ metadata }) => metadata.deletionTimestamp !== undefined).length;
+  if (leaving === 0) return TEXT.pods(pods.length);
+  return [leaving < pods.length && TEXT.pods(pods.length - leaving), TEXT.terminating(leaving)]
+    .filter(Boolean)
+    .join(', ');
 }
 
 const [NAMED_WIDTH, NAMED_HEIGHT] = [64, 17];

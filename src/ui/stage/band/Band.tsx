@@ -14,6 +14,7 @@ import { type Sentence, whileMoving } from '../sentence.ts';
 import { TEXT } from '../text.ts';
 import { useSentence } from '../use-sentence.ts';
 import styles from './Band.module.css';
+import { situationStore } from './situation.ts';
 
 interface BandProps {
   /** An embed has buttons of its own that lead through the story. */
@@ -30,6 +31,8 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
   const sentence = useSentence();
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
+  const { lead, rest } = useStore(situationStore(session));
+  const isSilent = !sentence && !isTelling;
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band} data-embedded={isEmbedded}>
@@ -37,10 +40,10 @@ export function Band({ isEmbedded = false, isInert, controls, children }: BandPr
         <div className={styles.words}>
           {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
           {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence) : sentence} />}
-          {children}
-          {!sentence && !isTelling && !isEmbedded && (
+          {!(isSilent && lead) && children}
+          {isSilent && (lead || !isEmbedded) && (
             <p className={styles.idle}>
-              <b>{TEXT.idleLead}</b> <span>{TEXT.idleRest}</span>
+              <b>{lead ?? TEXT.idleLead}</b> <span>{rest ?? TEXT.idleRest}</span>
             </p>
           )}
         </div>

@@ -21,6 +21,7 @@ import { useSession } from '../../session/context.ts';
 import { pointingStore } from '../../session/pointing.ts';
 import { useView } from '../../session/selectors.ts';
 import { openView, select, selectedNode } from '../../session/view.ts';
+import { situationStore } from '../band/situation.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import type { Camera } from '../use-camera.ts';
 import { MovingLens } from './MovingLens.tsx';
@@ -29,6 +30,7 @@ import styles from './TileLayer.module.css';
 
 export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
   const pointing = pointingStore(useSession());
+  useSituation(scene);
   const selected = useView(({ selection }) => selectedNode(selection));
   // The lens keeps the node that was pointed at last, until another one is selected.
   useEffect(() => {
@@ -42,6 +44,15 @@ export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly c
       {lensOn && <MovingLens lensOn={lensOn} />}
     </>
   );
+}
+
+function useSituation({ situation }: Scene): void {
+  const store = situationStore(useSession());
+  const { lead, rest } = situation ?? {};
+  useEffect(() => {
+    store.setState({ lead, rest });
+    return () => store.setState({ lead: undefined, rest: undefined });
+  }, [store, lead, rest]);
 }
 
 /** The lens's boxes reach React Flow over a few frames, and its picture covers them meanwhile. */
