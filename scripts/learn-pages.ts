@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
 import { COURSE, type LessonGroup } from '../src/lessons/course.ts';
-import { LESSON_SCHEMA, schemaJson } from '../src/lessons/schema.ts';
+import { LESSON_SCHEMA, schemaJson } from '../src/lessons/schema/lesson.ts';
 import type { PageData } from '../src/ui/pages/learn/catalogue.ts';
 import { lessonAt } from './lesson-files.ts';
 

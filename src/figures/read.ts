@@ -2,7 +2,7 @@
 import { parseYaml } from '../engine/api/yaml.ts';
 import { type Complaint, complaintsOf } from '../lessons/check.ts';
 import { lineIn, readLesson } from '../lessons/read.ts';
-import { typeOf } from '../lessons/schema.ts';
+import { typeOf } from '../lessons/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { type Figure, type FigureMistake, MAX_FIGURE_BYTES } from '../model/figures/figure.ts';
 import { partsIn } from '../model/figures/size.ts';

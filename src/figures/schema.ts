@@ -1,5 +1,6 @@
 /** What a figure may say, once its short forms are spelled out. Acts and conditions are those of a lesson. */
-import { LESSON_SCHEMA, type Schema } from '../lessons/schema.ts';
+import type { Schema } from '../lessons/schema/forms.ts';
+import { LESSON_SCHEMA } from '../lessons/schema/lesson.ts';
 
 type Fields = Readonly<Record<string, Schema>>;
 

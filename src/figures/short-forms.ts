@@ -1,6 +1,6 @@
 /** Spells out a figure's short forms, so that the schema of lessons can check the rest. */
 import type { Complaint } from '../lessons/check.ts';
-import { typeOf } from '../lessons/schema.ts';
+import { typeOf } from '../lessons/schema/forms.ts';
 import { COUNTERS, conditionOf, counterOf } from './phrases.ts';
 import { TEXT } from './text.ts';
 

@@ -1,4 +1,4 @@
-import { fieldOf, formOf, type Schema, typeOf } from './schema.ts';
+import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { TEXT } from './text.ts';
 
 /** What is wrong at a path such as `stops[2].until`. */

@@ -1,4 +1,5 @@
-import { fieldOf, formOf, LESSON_SCHEMA, type Schema } from './schema.ts';
+import { fieldOf, formOf, type Schema } from './schema/forms.ts';
+import { LESSON_SCHEMA } from './schema/lesson.ts';
 import { keysAtEnd } from './yaml-keys.ts';
 
 export interface Offer {

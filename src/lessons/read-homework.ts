@@ -2,7 +2,7 @@ import type { Homework } from '../model/lessons/homework.ts';
 import { MAX_LESSON_BYTES } from '../model/lessons/lesson.ts';
 import { complaintsOf } from './check.ts';
 import { TEXT } from './homework-text.ts';
-import { LESSON_SCHEMA } from './schema.ts';
+import { LESSON_SCHEMA } from './schema/lesson.ts';
 
 /** Where homework lacks what a lesson has to have. */
 const LEFT_OUT = /\[(hints|solution|happens|any)\]$|\[answers\]\[\d+\]$/;

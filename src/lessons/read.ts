@@ -14,7 +14,8 @@ import {
 import { variablesOf } from '../model/lessons/variation.ts';
 import { type Complaint, complaintsOf } from './check.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
-import { LESSON_SCHEMA, typeOf } from './schema.ts';
+import { typeOf } from './schema/forms.ts';
+import { LESSON_SCHEMA } from './schema/lesson.ts';
 import { TEXT } from './text.ts';
 
 const MOST_MISTAKES = 12;

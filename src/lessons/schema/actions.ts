@@ -1,0 +1,71 @@
+/** The cluster that a lesson begins with, and what it can do to it. */
+import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
+import { conditions } from './conditions.ts';
+import { choice, either, type Fields, fields, list, map, number, oneOf, type Schema, text, whole } from './forms.ts';
+
+const SIDE = either(
+  'A machine, a part (scheduler, kubelet@kind-worker), a pod (default/web) or an image.',
+  { type: 'string' },
+  list('Several.', { type: 'string' }),
+);
+
+const USERS = fields(
+  'Users begin to send requests.',
+  {
+    to: text('Service/default/web, http://HOST:PORT/PATH or dns:NAME.'),
+    name: text('Their name, where there are several groups.'),
+    from: text('outside, a machine, or Pod/default/client.'),
+    via: text('The node at which their requests arrive.'),
+    perSecond: number('Requests a second.', 0.01, 1_000),
+    times: whole('They stop after this many requests.', 1, 1e9),
+    keepAlive: { type: 'boolean', description: 'All requests over one connection.' },
+    waits: { type: 'boolean', description: 'They begin when the Service has a ready endpoint.' },
+    host: text('The Host header.'),
+    patienceMs: number('How long they wait for an answer.', 1, 600_000),
+  },
+  'to',
+);
+
+const ACTS: Fields = {
+  apply: text('A manifest, or the name of a file.'),
+  write: map('Writes files on the laptop: the text of each, by its name.', { type: 'string' }),
+  break: {
+    ...fields(
+      'A fault, with its options.',
+      { kind: choice('What breaks.', Object.keys(FAULT_KINDS)), target: SIDE, to: SIDE },
+      'kind',
+    ),
+    additionalProperties: true,
+  },
+  heal: choice('Ends all faults, or those of one kind.', ['all', ...Object.keys(FAULT_KINDS)]),
+  users: either('Users begin to send requests, or stop.', USERS, choice('They stop.', ['stop'])),
+  act: { ...map('Any action, in the format of saved runs.', true), required: ['act'] },
+};
+
+const stepsOf = (description: string, kinds: Fields): Schema =>
+  list(
+    description,
+    either('One action.', text('A command line.'), { ...fields('One action.', kinds), ...oneOf(Object.keys(kinds)) }),
+  );
+export const acts = (description: string): Schema => stepsOf(description, ACTS);
+export const steps = (description: string): Schema =>
+  stepsOf(description, { ...ACTS, wait: conditions('Waits until this condition holds.') });
+
+export const CLUSTER = fields('The cluster to begin with.', {
+  seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud']),
+  controlPlanes: whole('Control-plane nodes.', 0, 7),
+  workers: whole('Worker nodes.', 0, 200),
+  etcdMembers: whole('Members of etcd.', 1, 7),
+  zones: list('Names of zones.', { type: 'string' }),
+  addons: { type: 'boolean', description: 'Whether CoreDNS, kube-proxy and kindnet run.' },
+  bare: { type: 'boolean', description: 'True: machines on which nobody has run kubeadm yet.' },
+  machines: list('Machines, one by one.', { ...map('A machine.', true), required: ['name', 'role'] }),
+  nodeResources: fields('The size of each node.', { cpu: text('"4"'), memory: text('8Gi'), pods: text('"110"') }),
+  cloudController: { type: 'boolean', description: 'False: a cloud without its controller manager.' },
+  podSubnet: text('Addresses for pods.'),
+  serviceSubnet: text('Addresses for Services.'),
+  schedulerConfig: map('A KubeSchedulerConfiguration.', true),
+  proxyConfig: map('A KubeProxyConfiguration.', true),
+  ready: { type: 'boolean', description: 'False: the cluster still has to boot.' },
+});

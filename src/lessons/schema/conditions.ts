@@ -1,0 +1,105 @@
+/** What a lesson can ask about a cluster. */
+import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
+import { MEASURES, POD_STATES } from '../../model/lessons/lesson.ts';
+import {
+  bound,
+  choice,
+  either,
+  type Fields,
+  fields,
+  list,
+  map,
+  oneOf,
+  range,
+  SCALARS,
+  type Schema,
+  scalar,
+  scalars,
+  text,
+} from './forms.ts';
+
+/** Conditions and `where` contain themselves, so their fields are completed after they are defined. */
+const FIELD_TEST: Record<string, Schema> = {
+  is: scalar('Exactly this value, in the same case.'),
+  not: scalar('Any other value, or none.'),
+  oneOf: list('One of these values.', scalar('A value.')),
+  atLeast: bound('A number or a quantity (250m, 64Mi).'),
+  atMost: bound('A number or a quantity.'),
+  above: bound('A number or a quantity.'),
+  below: bound('A number or a quantity.'),
+  exists: { type: 'boolean', description: 'Whether the field is set.' },
+  contains: scalars('Part of a text, an item of a list, or a key of a map.'),
+  length: range('How many items the list or map has.'),
+};
+export const WHERE = map(
+  'Only objects with these fields (status.phase: Running). In a path, * is any item of a list.',
+  either('A value, "*" for any value, or a test.', ...SCALARS, fields('A test of the field.', FIELD_TEST)),
+);
+FIELD_TEST.has = WHERE;
+
+const COUNTED: Fields = {
+  pods: text('Pods with these labels (app=web), or of this name. Terminating pods count only when asked for.'),
+  restarts: text('Restarts of the containers of these pods.'),
+  containers: text('Containers of these pods that really run, whatever the API says.'),
+  objects: text('Objects of a kind (Node), or one of them (Deployment/web).'),
+  writes: text('How often this object (Lease/kind-worker) was written during the stop.'),
+  endpoints: text('Ready endpoints of this Service.'),
+  rules: text('Pods that the rules for this Service lead to, on the node that has the fewest.'),
+  requests: choice('Requests of users during the stop; pods: how many pods answered them.', [
+    'ended',
+    'answered',
+    'unanswered',
+    'pods',
+  ]),
+  messages: {
+    ...text('Messages from one part to another during the stop, heartbeats and probes aside.'),
+    pattern: '^\\S+ to \\S+$',
+    examples: ['kubelet to apiserver'],
+  },
+  running: text('Running processes of this part (scheduler).'),
+  faults: choice('Active faults of this kind.', Object.keys(FAULT_KINDS)),
+  output: text('Lines with this text that any terminal has printed during the stop.'),
+  ran: text('Commands with these words (kubectl get pods) that were run without an error during the stop.'),
+  latest: { type: 'boolean', description: '"output" and "ran" look only at the last command of each terminal.' },
+  logs: text('Lines in the logs of these pods.'),
+  file: text('A file on the laptop, on a "node", or "in" the containers of some pods.'),
+  reaches: text('How many of ten test requests this address answers; all ten, if "count" is left out.'),
+  connects: text('How many of ten TCP connections this address accepts; all ten, if "count" is left out.'),
+  can: text('1 if the user in "as" may do this (list pods), and 0 if not.'),
+  succeeds: text('1 if this command succeeds in a copy of the cluster, and 0 if it fails.'),
+  are: choice('Only pods in this state. "new" means created during the stop.', POD_STATES),
+  node: text('Only on this node.'),
+  namespace: text('Where to count, if not in default; "*" is everywhere.'),
+  where: WHERE,
+  in: text('The pods that hold the file, by label or by name.'),
+  container: text('The container of the file or the log, if not the first.'),
+  from: text('Who sends the test requests: pods by label or by name, a node, or outside (the default).'),
+  host: text('The Host header of the test requests.'),
+  status: range('The HTTP status that counts as an answer, if not 200..399.'),
+  as: text('A user, or system:serviceaccount:NAMESPACE:NAME.'),
+  contains: scalars('Text that the answer, the file, the log line or the output has to contain.'),
+  count: range('How many there have to be; at least one, if it is left out.'),
+};
+
+export const counted = (more: Fields = {}, optional: Fields = {}): Schema => ({
+  ...fields('Something that is counted.', { ...COUNTED, ...more, ...optional }, ...Object.keys(more)),
+  ...oneOf(MEASURES),
+});
+const CONDITION_FIELDS: Record<string, Schema> = { ...COUNTED };
+export const CONDITION: Schema = {
+  ...fields('Something that is counted.', CONDITION_FIELDS),
+  ...oneOf([...MEASURES, 'any', 'not']),
+};
+export const conditions = (description: string, one = CONDITION): Schema =>
+  either(description, one, list('All of these.', one));
+CONDITION_FIELDS.any = list('How many of these hold.', conditions('A condition, or a list that holds together.'));
+CONDITION_FIELDS.not = conditions('Holds when this does not.');
+
+/** A stop never waits for seconds, but an answer may say how long it takes. */
+export const OUTCOME: Schema = {
+  ...fields('Something that is counted.', {
+    ...CONDITION_FIELDS,
+    seconds: range('How long the stop took in the cluster.'),
+  }),
+  ...oneOf([...MEASURES, 'any', 'not', 'seconds']),
+};

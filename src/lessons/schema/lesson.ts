@@ -1,0 +1,125 @@
+/** A lesson and its stops. */
+import { DIFFICULTIES, TOPICS } from '../../model/lessons/curriculum.ts';
+import { acts, CLUSTER, steps } from './actions.ts';
+import { CONDITION, conditions, counted, WHERE } from './conditions.ts';
+import { ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, TASK } from './exercises.ts';
+import {
+  choice,
+  either,
+  fields,
+  list,
+  map,
+  number,
+  type Schema,
+  sentence,
+  TEXT_OR_NUMBER,
+  text,
+  whole,
+} from './forms.ts';
+import { PART, PARTS, VIEW } from './picture.ts';
+
+const FILE_NAME: Schema = { type: 'string', pattern: '^\\w[\\w.-]*$', examples: ['web.yaml'] };
+
+const STOP = fields(
+  'A stop.',
+  {
+    name: sentence('Its heading.', 100),
+    prepare: steps('Done one after the other before the stop is shown.'),
+    let: map(
+      'Variables for values that are known only at run time, to be used as $name from here on.',
+      counted(
+        { take: text('The field of the first pod or object (spec.nodeName).') },
+        {
+          nth: whole(
+            'Takes the first, second or a later one that was created with the metadata.generateName in where.',
+            1,
+            1_000_000,
+          ),
+        },
+      ),
+    ),
+    intro: sentence('The text that is shown before the actions.', 800),
+    question: fields(
+      'A prediction, made before anything happens.',
+      { ask: sentence('The question.'), answers: list('One is right.', ANSWER, 2, 5), evidence: EVIDENCE },
+      'ask',
+      'answers',
+    ),
+    button: sentence('The button that starts the actions.', 60),
+    buttonAt: text('The part of the picture on which the button stands (node/kind-worker, scheduler).'),
+    typed: { type: 'boolean', description: 'The reader types the first command of "do".' },
+    do: acts('Actions that begin together; command lines run one after the other.'),
+    until: conditions('The condition that ends the stop. Without it, the stop shows all consequences of the actions.'),
+    say: sentence('The text that is shown at the end of the stop.'),
+    show: list('The parts that are drawn from here on.', PART),
+    look: list('The parts that are highlighted.', PART),
+    notes: sentence('Notes for the speaker.', 4_000),
+    view: VIEW,
+    control: CONTROL,
+    goal: GOAL,
+    exam: EXAM,
+    tasks: list('What the reader does in this stop. Each task is ticked off when its condition holds.', TASK, 1, 30),
+    request: text('The command line that the button "Send a request" runs in the terminal.'),
+    objects: list('Beside tasks, the picture shows only these objects from here on, with what they own.', {
+      type: 'string',
+      pattern: '^(all|[A-Z]\\w*(/\\S+)?)$',
+      examples: ['Service', 'Deployment/web', 'all'],
+    }),
+    edit: either(
+      'The file that the reader can edit beside the tasks. It starts as in "files", or empty.',
+      FILE_NAME,
+      list('Several files.', FILE_NAME, 1, 6),
+    ),
+  },
+  'name',
+);
+
+/** What a lesson file may say: for the reader, for the editor's completion, and as lesson.schema.json for other editors. */
+export const LESSON_SCHEMA: Schema = fields(
+  'A lesson for Orrery.',
+  {
+    lesson: { type: 'integer', description: 'The version of the format.', enum: [1] },
+    title: sentence('Its name.', 100),
+    tagline: sentence('The question that it answers.', 100),
+    description: sentence('What it is about.'),
+    minutes: number('About how long it takes.', 1, 600),
+    parts: list('The parts that it visits; the first gives it its colour.', choice('A part.', PARTS)),
+    topic: choice('What a challenge is about.', TOPICS),
+    difficulty: choice('How hard a challenge is.', DIFFICULTIES),
+    domains: list('The domains of the CKAD and CKA curricula that it practises.', DOMAIN),
+    explainedIn: list('Chapters of Learn that explain what happened underneath.', text('The name of one (kubelet).')),
+    cluster: CLUSTER,
+    vary: map(
+      'Variables that the seed chooses, to be used as $name.',
+      either(
+        'The values to choose from.',
+        { type: 'string', pattern: '^\\d{1,9}\\.\\.\\d{1,9}$', examples: ['8000..8999'] },
+        list(
+          'One of these.',
+          either(
+            'A value, or several variables that belong together.',
+            ...TEXT_OR_NUMBER,
+            map('Variables.', either('A value.', ...TEXT_OR_NUMBER)),
+          ),
+        ),
+      ),
+    ),
+    files: map('Manifests by name, for apply and for kubectl -f.', { type: 'string' }),
+    stops: list('Its stops, in order.', STOP),
+  },
+  'lesson',
+  'title',
+  'stops',
+);
+
+/** A schema as JSON for other editors, with references where it contains itself. */
+export function schemaJson(schema: Schema): string {
+  const shared = new Map<unknown, string>([
+    [CONDITION, 'condition'],
+    [WHERE, 'where'],
+  ]);
+  const definitions = { condition: { ...CONDITION }, where: { ...WHERE } };
+  return JSON.stringify({ $schema: 'http://json-schema.org/draft-07/schema#', ...schema, definitions }, (_, value) =>
+    shared.has(value) ? { $ref: `#/definitions/${shared.get(value)}` } : value,
+  );
+}
