@@ -7,6 +7,7 @@ import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
@@ -104,7 +105,18 @@ export function Embed({ show, options }: EmbedProps) {
 /** Going to another time takes seconds in a large cluster. */
 function Seeking() {
   const progress = usePlayback((state) => state.progress);
-  return progress && <progress className={styles.progress} value={progress.done} aria-label={TEXT.seeking} />;
+  const { source } = useSession();
+  if (progress === undefined) return null;
+  return (
+    <div className={styles.progress}>
+      <progress value={progress.done} aria-label={TEXT.seeking} />
+      {progress.of === 'time' && (
+        <Button small onClick={() => source.cancel?.()}>
+          {TEXT.cancel}
+        </Button>
+      )}
+    </div>
+  );
 }
 
 /** The arrows go from beat to beat, where no part of the diagram and no slider has taken them. */
