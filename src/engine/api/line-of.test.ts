@@ -28,6 +28,16 @@ test('a value of the wrong type', () => {
   );
 });
 
+test.each([
+  ['an entry of a list', ['        env:', '        - {name: A, value: b}', '        - B=c']],
+  ['a field of a later entry', ['        ports:', '        - containerPort: 80', '        - containerPort: "81"']],
+  ['a map in place of a list', ['        env: [{name: A}]', '      - name: d', '        env: {A: b}']],
+  ['a value of a map', ['      nodeSelector:', '        disk: ssd', '        cores: 4']],
+])('a wrong type below a list or a map: %s', (_, wrong) => {
+  const lines = [...HEAD, '  selector: {matchLabels: {app: web}}', ...TEMPLATE, '        image: nginx', ...wrong];
+  expect(refusedAt(lines)).toBe(2 + lines.length);
+});
+
 test('a quantity that is none', () => {
   const container = ['        image: nginx', '        resources:', '          requests:', '            cpu: 100m'];
   const lines = [...HEAD, '  selector: {matchLabels: {app: web}}', ...TEMPLATE, ...container];

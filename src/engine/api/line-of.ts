@@ -26,24 +26,37 @@ export function lineOf({ status, warnings }: ApplyResult, source: YamlDocument |
   const field =
     details?.causes?.[0]?.field ??
     /unknown field "([^"]+)"/.exec(message)?.[1] ??
-    /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ??
-    (message.includes('quantities must match') ? badQuantity(source.value, '') : undefined);
+    wrongType(source.value, message) ??
+    (message.includes('quantities must match') ? pathWhere(source.value, isBadQuantity) : undefined);
   return lineOfField(source, field ?? '');
 }
 
-/** The path of the first quantity that is none: the decoder's sentence does not name it. */
-function badQuantity(value: unknown, path: string): string | undefined {
+/** The decoder's path has no indexes and no keys of maps, so the value is found by its type. */
+function wrongType(document: unknown, message: string): string | undefined {
+  const [, found = '', field, wanted = ''] =
+    /unmarshal (\w+).* Go struct field \w+\.(\S+) of type (\S+)/.exec(message) ?? [];
+  const isIt: Test = (item, names, isInList) =>
+    (Array.isArray(item) ? 'array' : typeof item).startsWith(found) &&
+    (names.join('.') === field
+      ? !(isInList && wanted.startsWith('[]'))
+      : wanted === 'string' && names.slice(0, -1).join('.') === field);
+  return field && (pathWhere(document, isIt) ?? field);
+}
+
+const isBadQuantity: Test = (item, names) =>
+  QUANTITIES.has(names.at(-2) ?? '') && typeof item === 'string' && !QUANTITY.test(item);
+
+/** `names`: the keys that lead to the item, without the indexes of lists. */
+type Test = (item: unknown, names: readonly string[], isInList: boolean) => boolean;
+
+/** The path of the first item that passes the test. */
+function pathWhere(value: unknown, test: Test, above: readonly string[] = []): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
+  const isList = Array.isArray(value);
   for (const [key, item] of Object.entries(value)) {
-    const at = Array.isArray(value) ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
-    const bad = QUANTITIES.has(key) && isRecord(item) ? Object.keys(item).find((name) => isBad(item[name])) : undefined;
-    const found = bad === undefined ? badQuantity(item, at) : `${at}[${bad}]`;
-    if (found !== undefined) return found;
+    const names = isList ? above : [...above, key];
+    const rest = test(item, names, isList) ? '' : pathWhere(item, test, names);
+    if (rest !== undefined) return `[${key}]${rest}`;
   }
   return undefined;
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const isBad = (quantity: unknown): boolean => typeof quantity === 'string' && !QUANTITY.test(quantity);
