@@ -67,8 +67,10 @@ for (const [colorScheme, width, height] of [
     await page.keyboard.press('y');
     await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeVisible();
     expect(await findings(page)).toEqual([]);
-    // Once to leave the editor, once to close what it is in.
     await page.keyboard.press('Escape');
+    await expect(page.getByRole('textbox', { name: 'Manifest' })).toBeFocused();
+    // Tab leaves the editor, and Escape then closes what it is in.
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Scheduler,/ }).click();
     await page.getByRole('heading', { name: 'Scheduler' }).hover();

@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/keys.ts';
 import { Badge } from '../../kit/Badge.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
@@ -55,10 +56,19 @@ function Waiting() {
   const session = useSession();
   const isPaused = usePlayback((state) => !state.playing && state.rate === 0);
   const hasNext = useStore(editorStore(session), (state) => state.next !== undefined);
+  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
+  const { source } = session;
   return (
-    <p role="status">
-      {isPaused ? TEXT.paused : TEXT.applying} {hasNext && TEXT.next}
-    </p>
+    <>
+      <p role="status">
+        {isPaused ? TEXT.paused : TEXT.applying} {!isPaused && isTelling && TEXT.telling} {hasNext && TEXT.next}
+      </p>
+      {(isPaused || isTelling) && (
+        <Button small onClick={() => (isPaused ? source.play() : source.runUntilIdle())}>
+          {isPaused ? TEXT.play : TEXT.skip}
+        </Button>
+      )}
+    </>
   );
 }
 

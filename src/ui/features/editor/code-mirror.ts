@@ -75,6 +75,9 @@ export function replaceText(session: Session, view: EditorView, text: string): v
   view.scrollDOM.scrollTop = 0;
 }
 
+/** After Escape, Tab leaves the editor for this long, or until another key is pressed. */
+const TAB_LEAVES_MS = 60_000;
+
 function extensions(session: Session, { apply, changed, beginner }: Hooks): Extension {
   const applyKey = {
     key: 'Mod-Enter',
@@ -83,11 +86,11 @@ function extensions(session: Session, { apply, changed, beginner }: Hooks): Exte
       return true;
     },
   };
-  // The keys of the page work again, from here on.
+  // People press Escape to close a list that may have closed already. If it left the editor, their next letters would be shortcuts.
   const leaveKey = {
     key: 'Escape',
     run: (view: EditorView) => {
-      view.contentDOM.blur();
+      view.setTabFocusMode(TAB_LEAVES_MS);
       return true;
     },
   };

@@ -113,6 +113,8 @@ export const theme = EditorView.theme({
   '.cm-line[data-count]::after': {
     content: 'attr(data-count)',
     float: 'right',
+    position: 'sticky',
+    right: 'var(--space-2)',
     marginRight: 'var(--space-2)',
     color: 'var(--focus)',
     font: '550 var(--text-s) / 1.65 var(--font)',
