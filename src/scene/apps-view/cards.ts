@@ -7,7 +7,8 @@ import { acting, CARD, ground } from '../drawing/boxes.ts';
 import { code, either, type Item, optional, pod as podItem, row, SMALL, text } from '../drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../geometry.ts';
 import { podBox, statusOf } from '../machines/pods.ts';
-import type { Box, Paint } from '../scene.ts';
+import type { Box, Colour, Paint } from '../scene.ts';
+import type { Summary } from '../summaries.ts';
 import { TEXT } from '../text.ts';
 import { type CallGraph, callText, isServed } from './calls.ts';
 import { changeChip } from './changes.ts';
@@ -84,7 +85,7 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
     0,
     app.pods.length > fitting ? fitting - 2 : trouble && app.pods.length > 2 ? fitting : undefined,
   );
-  const colour = trouble === undefined ? FAINT : BAD;
+  const colour = colourOfCounts(summary, trouble);
   const counts = summary && either(2, note(summary.long, colour), note(summary.short, colour));
   const card = workloadBox(context, unit, app, graph, area, [
     ...row(10, size.card - 6, 15, [nameOf(metadata.name, size.card > 180 ? 14 : 13)]),
@@ -119,6 +120,12 @@ export function closedCard(context: AppsContext, unit: Unit, app: App, graph: Ca
     y += LINE_HEIGHT + 3;
   }
   return withFlaws(context, unit, graph, { width: right(area), height: y, boxes, wires: [] });
+}
+
+/** "3 of 3 ready" is not what is wrong, even while the pods of a new version fail. */
+export function colourOfCounts(summary: Summary | undefined, trouble: string | undefined): Colour {
+  const { actual = 0, desired = 1 } = summary?.counts ?? {};
+  return trouble !== undefined && actual < desired ? BAD : FAINT;
 }
 
 function podsNote({ pods, revisions }: App, shown: number, trouble: string | undefined): Item {

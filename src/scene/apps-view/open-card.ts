@@ -1,13 +1,13 @@
 /** Close up: ownership is nesting. What guards a workload stands above it, and what its pods use below or beside it. */
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { App } from '../apps.ts';
-import { BAD, FAINT } from '../colours.ts';
+import { BAD } from '../colours.ts';
 import { ground, INSET } from '../drawing/boxes.ts';
 import { optional, row } from '../drawing/row.ts';
 import { bottom, centre, columns, point, type Rect, rect, right } from '../geometry.ts';
 import type { Box, Wire } from '../scene.ts';
 import type { CallGraph } from './calls.ts';
-import { troubleOf, workloadBox } from './cards.ts';
+import { colourOfCounts, troubleOf, workloadBox } from './cards.ts';
 import { changeChip } from './changes.ts';
 import { type AppsContext, summaryIn } from './context.ts';
 import { type Figure, LINE_HEIGHT, nameOf, note, problemBoxes, TILE_HEIGHT, tileBox, toggle } from './figure.ts';
@@ -82,7 +82,7 @@ export function openCard(context: AppsContext, unit: Unit, app: App, graph: Call
 function headMarks(context: AppsContext, app: App, width: number): Box['marks'] {
   const { kind, metadata } = app.object;
   const summary = kind === 'Pod' ? undefined : summaryIn(context, app.object);
-  const counts = summary && optional(1, note(summary.long, troubleOf(context, app) === undefined ? FAINT : BAD));
+  const counts = summary && optional(1, note(summary.long, colourOfCounts(summary, troubleOf(context, app))));
   // Beside a lesson's tasks, a strategy that nobody has chosen is noise.
   const isDefault = (app.object as Deployment).spec?.strategy?.rollingUpdate?.maxSurge === '25%';
   const strategy =

@@ -55,7 +55,8 @@ export function unitsOf(
     for (const [i, { id, ports }] of selected.entries())
       ports.push({ id: i === 0 ? key : `${key}#${id}`, key, service });
     if (selected.length > 0) continue;
-    const near = workloads.find(({ app }) => nearMiss(service, app) !== undefined);
+    const misses = workloads.filter(({ app }) => nearMiss(service, app) !== undefined);
+    const near = misses.find(({ object }) => object.metadata.name === service.metadata.name) ?? misses[0];
     if (near === undefined) alone.push({ id: key, object: service, ports: [{ id: key, key, service }] });
     else near.ports.push({ id: key, key, service, differsIn: nearMiss(service, near.app) });
   }

@@ -30,7 +30,7 @@ describe('health', () => {
   it('is told aloud only where it has changed, the bad first', () => {
     const before = [line('nodes', 'works'), line('pods', 'stopped'), line('way', 'works')];
     const after = [line('nodes', 'works'), line('pods', 'works'), line('way', 'stopped')];
-    expect(newsOf(before, after)).toBe('Load balancer stopped: way it is. Running pods works: pods it is.');
+    expect(newsOf(before, after)).toBe('Load balancer: stopped. way it is. Running pods: works. pods it is.');
     expect(newsOf(after, after)).toBe('');
   });
 });

@@ -30,6 +30,6 @@ export function newsOf(before: readonly HealthLine[], after: readonly HealthLine
   const order = { stopped: 0, degraded: 1, works: 2 };
   return changed
     .toSorted((a, b) => order[a.state] - order[b.state])
-    .map(({ id, state, fact }) => `${healthTitle(id)} ${TEXT.states[state]}: ${say(fact)}`)
+    .map(({ id, state, fact }) => `${healthTitle(id)}: ${TEXT.states[state]}. ${say(fact)}`)
     .join(' ');
 }

@@ -90,6 +90,19 @@ describe('the apps', () => {
     ]);
   });
 
+  it('lead from a Service to the app of its name, not to a label that looks more alike', () => {
+    const text = app('shop', 'image: nginx') + app('stock', 'image: nginx') + service('shop', 'app: store');
+    expect(seenIn(30, text)[0]?.[2]).toContain('Pods with app=shop exist.');
+  });
+
+  it('name what stops the newest version, not the fault that it has fixed', () => {
+    const probe = 'image: nginx, readinessProbe: { httpGet: { port: 81 } }';
+    expect(seenIn(30, app('web', `${probe}, envFrom: [{ configMapRef: { name: nope } }]`, 2))[0]?.[2]).toContain(
+      'nope',
+    );
+    expect(seenIn(30, app('web', probe, 2))[0]?.[2]).toContain('its probe says');
+  });
+
   it('are short of what runs on a node that is not heard of, and lead there', () => {
     seenIn(30, app('web', 'image: nginx', 3));
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
@@ -124,7 +137,7 @@ describe('the apps', () => {
     seenIn(30, app('web', 'image: nginx', 3));
     expect(seenIn(1, app('web', 'image: nginx:1.27', 3))[0]).toEqual([
       'starts',
-      'web changes its version',
+      'web is being updated',
       'Its pods are on their way.',
     ]);
     expect(seenIn(60, '')).toEqual([]);

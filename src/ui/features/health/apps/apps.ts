@@ -102,10 +102,18 @@ const keyed = (pods: readonly Pod[]): Pods =>
     .map((pod) => [keyOf('Pod', pod.metadata.namespace, pod.metadata.name), pod] as const)
     .sort(([one], [other]) => (one < other ? -1 : 1));
 
-/** Of those that a workload has made, or its ReplicaSets: all of a small one, and a sample of each state of a large one. */
+const revisionOf = ({ metadata }: KubernetesObject): number =>
+  Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
+
+/**
+ * The pods of a workload: all of a small one, and a sample of each state of a large one. While a Deployment's newest
+ * pods are not ready, the older ones are left out, because their fault may be the one that was just fixed.
+ */
 function podsOf(owner: KubernetesObject, mirror: Mirror): Pods {
   if (owner.kind !== 'Deployment') return keyed(sampleOf(podsOwnedBy(mirror, owner)));
-  return objectsOf(mirror, mirror.ownedBy(owner.metadata.uid ?? '')).flatMap((set) => podsOf(set, mirror));
+  const sets = objectsOf(mirror, mirror.ownedBy(owner.metadata.uid ?? ''));
+  const bySet = sets.toSorted((a, b) => revisionOf(b) - revisionOf(a)).map((set) => podsOf(set, mirror));
+  return bySet[0]?.some(([, pod]) => !isReady(pod) && !pod.metadata.deletionTimestamp) ? bySet[0] : bySet.flat();
 }
 
 function lineOf(

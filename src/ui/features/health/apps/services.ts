@@ -29,12 +29,12 @@ export function whyAlone({ metadata, spec }: Service, mirror: Mirror): AppFact |
   if (isPromised) return undefined;
   const elsewhere = pods.find(isMeant);
   const text = textOf(selector);
+  const neighbours = pods.filter((pod) => pod.metadata.namespace === namespace);
+  // A Service is most likely meant for the app of its own name.
+  const namesakes = neighbours.filter((pod) => pod.metadata.name.startsWith(`${name}-`));
   const near = elsewhere
     ? { label: text, namespace: elsewhere.metadata.namespace }
-    : nearest(
-        selector,
-        pods.filter((pod) => pod.metadata.namespace === namespace),
-      );
+    : nearest(selector, namesakes.length > 0 ? namesakes : neighbours);
   return { say: 'selector-meets-none', selector: text, ...(near !== undefined && { near }) };
 }
 
