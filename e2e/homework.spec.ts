@@ -62,6 +62,12 @@ test('homework is set, done across a reload, handed in and marked', async ({ pag
   await student.reload();
   await expect(student.getByText('The goal is met.')).toBeVisible(SLOW);
   await expect(student.getByRole('log')).toContainText('selector updated');
+  const second = await student.context().newPage();
+  await second.goto(student.url());
+  await expect(student.getByText(/opened in another tab/)).toBeVisible();
+  await expect(second.getByText('The goal is met.')).toBeVisible(SLOW);
+  await expect(second.getByText('Saved in this browser')).toBeVisible();
+  await second.close();
   await press(student, 'Hand in');
   await student.getByLabel('Your name').fill('=Zoë');
   const { name, bytes } = await download(student, 'Save the file');

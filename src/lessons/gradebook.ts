@@ -37,8 +37,18 @@ export function rowsOf(
 function checked(lesson: Lesson, work: HandIn): Pick<Row, 'work' | 'notes'> {
   const own = signatureOf(lesson);
   const same = (['title', 'stops', 'setup'] as const).filter((part) => own[part] === work.of[part]);
-  if (same.length < 2) return { notes: [TEXT.file.otherLesson(plainName(work.of.title))] };
-  return { work, notes: same.includes('setup') ? [] : [TEXT.notes.changed] };
+  const hasSameSetup = same.includes('setup');
+  if (same.length < 2)
+    return { notes: [TEXT.file.otherLesson(plainName(work.of.title)), ...(hasSameSetup ? [TEXT.file.renamed] : [])] };
+  const notes = hasSameSetup ? [] : [TEXT.notes.changed];
+  const stops = work.stops.map((stop, i) => {
+    const answers = lesson.stops[i]?.question?.answers;
+    if (stop.answerText === undefined || answers === undefined) return stop;
+    const answer = answers.findIndex(({ text }) => text === stop.answerText);
+    if (answer < 0) notes.push(TEXT.notes.reworded(i + 1));
+    return answer < 0 ? stop : { ...stop, answer };
+  });
+  return { work: { ...work, stops }, notes };
 }
 
 /** Two students never type the same keys at the same milliseconds. */

@@ -17,7 +17,8 @@ interface Place {
 export function handInOf({ of, lesson }: Homework, run: Run, { answers, visits }: Place, student: string): HandIn {
   const stops = visits.map(({ at, stopRun }, i): StopWork => {
     const stop = lesson.stops[i];
-    if (stop === undefined || !isWorkedOn(stop)) return { answer: answers[i], isPlayed: stopRun && true };
+    const answerText = stop?.question?.answers[answers[i] ?? -1]?.text;
+    if (stop === undefined || !isWorkedOn(stop)) return { answer: answers[i], answerText, isPlayed: stopRun && true };
     const end = visits[i + 1]?.from ?? run.until.at;
     // The files of the next stop are written at the very moment at which this one is left.
     const isOwn = (one: RunInput): boolean =>

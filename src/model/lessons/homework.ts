@@ -34,6 +34,8 @@ export interface HandIn {
 
 export interface StopWork {
   readonly answer?: number;
+  /** What that answer said, so that it is found again after the teacher has changed the order. */
+  readonly answerText?: string;
   /** The student has started the stop's own actions. */
   readonly isPlayed?: boolean;
   readonly inputs?: readonly StudentInput[];

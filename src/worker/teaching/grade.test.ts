@@ -2,11 +2,14 @@ import { expect, it } from 'vitest';
 import { csvOf, rowsOf, withGrade } from '../../lessons/gradebook.ts';
 import { COMPLETE_EXAMPLE, EXAMPLE, lessonOf } from '../../lessons/test-example.ts';
 import type { HandIn } from '../../model/lessons/homework.ts';
+import type { Lesson, Question } from '../../model/lessons/lesson.ts';
 import { digestOf } from '../digest.ts';
 import { flawsOf } from '../lessons/proof.ts';
 import { open } from '../runs/test-runs.ts';
 import { gradeOf } from './grade.ts';
 import { Student } from './test-student.ts';
+
+type Answers = Question['answers'];
 
 const lesson = lessonOf(COMPLETE_EXAMPLE);
 
@@ -139,6 +142,22 @@ it('a corrected lesson still marks its homework, and a copied file is noticed', 
   expect(rowsOf(corrected, files).map(({ work, notes }) => [work?.student, notes])).toEqual([
     ['Ada', ['It begins with the same keys at the same times as Bob.']],
     ['Bob', ['It begins with the same keys at the same times as Ada.']],
+  ]);
+});
+
+it('an answer is marked by its text when the order has changed, and by its position when it was reworded', () => {
+  const withAnswers = (change: (answers: Answers) => Answers): Lesson => ({
+    ...lesson,
+    stops: lesson.stops.map(({ question, ...stop }) =>
+      question ? { ...stop, question: { ...question, answers: change(question.answers) } } : stop,
+    ),
+  });
+  const marked = (of: Lesson) => rowOf(unfixed, of);
+  expect(marked(lesson)?.points?.[2]).toBe(0);
+  const rightFirst = withAnswers((answers) => answers.toSorted((a, b) => Number(!a.right) - Number(!b.right)));
+  expect(marked(rightFirst)).toMatchObject({ points: [2, 1, 0, 0], notes: [] });
+  expect(marked(withAnswers((answers) => answers.map((one) => ({ ...one, text: `${one.text}!` }))))?.notes).toEqual([
+    'The answer that was chosen in step 2 has been reworded, so it was marked by its position.',
   ]);
 });
 

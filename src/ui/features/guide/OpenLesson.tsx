@@ -24,6 +24,8 @@ const TasksInGuide = lazy(() =>
   import('../tasks/TasksInGuide.tsx').then(({ TasksInGuide }) => ({ default: TasksInGuide })),
 );
 
+const ShownWork = lazy(() => import('../homework/ShownWork.tsx').then(({ ShownWork }) => ({ default: ShownWork })));
+
 /** Any lesson beside the full stage, and what a teacher does with its file. */
 export function OpenLesson() {
   const session = useSession();
@@ -46,6 +48,9 @@ export function OpenLesson() {
         onClose={() => leaveLesson(session)}
       />
       <Problems />
+      <Boundary>
+        <ShownWork />
+      </Boundary>
       <ol className={styles.steps} aria-label={TEXT.panel.steps}>
         {[...(lesson?.stops.keys() ?? [])].map((place) => (
           <Step

@@ -1,6 +1,6 @@
 import { readHandIn } from '../../../lessons/hand-in.ts';
 import type { HandIn, LessonSignature } from '../../../model/lessons/homework.ts';
-import { stored } from '../../kit/stored.ts';
+import { store, stored } from '../../kit/stored.ts';
 
 export interface Standing {
   readonly earned: number;
@@ -17,6 +17,13 @@ export interface Keeper {
   save(work: HandIn, standing: Standing): Promise<boolean>;
   /** The key in the browser's storage, which another tab would write too. */
   readonly key: string;
+}
+
+/** Tells the other tabs of this homework to stop saving. `onLoss` is called when a later tab does the same. */
+export function takeOver({ key }: Keeper, onLoss: () => void, signal: AbortSignal): void {
+  const claim = `${key} (tab)`;
+  store('localStorage', claim, String(Math.random()));
+  addEventListener('storage', (event) => event.key === claim && onLoss(), { signal });
 }
 
 export function workIn(text: string | undefined): HandIn | undefined {

@@ -110,7 +110,7 @@ const withoutClock = ({ stops }: HandIn): StopWork[] => stops.map((stop) => ({ .
 
 /** As much of the work as fits: without the versions of a file that were saved over at once, then without its last steps. */
 async function payloadOf(work: HandIn): Promise<string> {
-  const stops = work.stops.map(({ inputs, ...stop }) => ({
+  const stops = work.stops.map(({ inputs, answerText: _, ...stop }) => ({
     ...stop,
     inputs: inputs?.filter((input, i) => !('save' in input && (inputs[i + 1] as typeof input)?.save === input.save)),
   }));

@@ -13,7 +13,7 @@ import { TEXT } from '../homework/text.ts';
 import { openLesson } from '../lesson/runner.ts';
 import { type LessonState, lessonStore, stopOf } from '../lesson/store.ts';
 import { saveFiles } from '../tasks/files.ts';
-import { browserKeeper, type Keeper, type Standing } from './keeper.ts';
+import { browserKeeper, type Keeper, type Standing, takeOver } from './keeper.ts';
 import { findApi, LmsKeeper } from './scorm.ts';
 
 interface Work {
@@ -51,7 +51,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
   const lms = api && new LmsKeeper(api, homework.of);
   const keeper = lms ?? browserKeeper(homework.of);
   addEventListener('pagehide', () => lms?.close(), { signal });
-  addEventListener('storage', ({ key }) => key === keeper.key && store.setState({ keeping: 'other-tab' }), { signal });
+  takeOver(keeper, () => store.setState({ keeping: 'other-tab' }), signal);
   const saved = await keeper.load();
   document.title = homework.lesson.title;
   store.setState({

@@ -8,7 +8,6 @@ import { createImmerStore } from '../../kit/immer-store.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
-import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';
 import { type BackgroundEngine, openBackgroundEngine } from '../lesson/background.ts';
@@ -28,6 +27,8 @@ interface Marking {
   /** Those that are at work; none when marking is over or cancelled. */
   readonly engines: readonly BackgroundEngine[];
   readonly problem?: string;
+  /** The file whose run was opened last, and the number of that run. */
+  readonly shown?: { readonly file: string; readonly run: number };
 }
 
 export const markingStore = perSession(() => createImmerStore<Marking>({ files: [], rows: [], engines: [] }));
@@ -124,7 +125,7 @@ export function clear(session: Session): void {
 }
 
 /** Shows a student's run in place of the page's cluster. Marking goes on meanwhile. */
-export async function openRow(session: Session, { work, student, file }: Row): Promise<void> {
+export async function openRow(session: Session, { work, file }: Row): Promise<void> {
   const { of } = markingStore(session).getState();
   if (of === undefined || work === undefined) return;
   try {
@@ -136,5 +137,5 @@ export async function openRow(session: Session, { work, student, file }: Row): P
   session.view.setState({ dialog: null });
   preferences.setState({ leftOpen: true });
   showTab(session, 'terminal');
-  say(session, TEXT.mark.opened(student || file));
+  markingStore(session).setState({ shown: { file, run: session.mirror.run } });
 }

@@ -1,0 +1,28 @@
+/** Says whose work the page shows, and what it did not earn. */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { possibleOf, totalOf } from '../../../lessons/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
+import { itemsOf } from '../../../model/lessons/homework.ts';
+import { useSession } from '../../session/context.ts';
+import { useMirror } from '../../session/selectors.ts';
+import styles from './homework.module.css';
+import { markingStore } from './marking.ts';
+import { TEXT } from './text.ts';
+
+export function ShownWork(): ReactNode {
+  const session = useSession();
+  const { of, rows, shown } = useStore(markingStore(session));
+  const run = useMirror('place', () => session.mirror.run);
+  const row = rows.find(({ file }) => file === shown?.file);
+  if (of === undefined || row === undefined || shown?.run !== run) return null;
+  const { student, file, points } = row;
+  const items = itemsOf(of.lesson);
+  const missed = items.filter((item, i) => points?.[i] === 0 && item.points > 0);
+  return (
+    <p role="status" className={styles.shownWork}>
+      <b>{TEXT.mark.opened(student || file)}</b> {points && TEXT.mark.earned(totalOf(points), possibleOf(items))}{' '}
+      {missed.length > 0 && TEXT.mark.missed(missed.map(({ kind, label }) => HOMEWORK.items[kind](label)).join(', '))}
+    </p>
+  );
+}
