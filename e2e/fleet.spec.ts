@@ -91,9 +91,25 @@ test('the lens follows the pointer; the keyboard reaches a node of a fleet, look
   await expect(zone.getByRole('option', { selected: true })).toBeAttached();
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-view="node/kind-worker5"]')).toContainText(/looks after|kubelet/);
+  await expect(page.locator('[data-part="node/kind-worker5"]')).toBeFocused();
   await page.getByRole('navigation').getByRole('button').first().click();
   await page.getByRole('button', { name: 'Cut the power of zone-b' }).press('Enter');
   await expect(page.getByRole('button', { name: /^zone-b, 18 nodes, No power/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Restore the power of zone-b' }).press('Enter');
+  const restore = page.getByRole('button', { name: 'Restore the power of zone-b' });
+  await expect(restore).toHaveAttribute('tabindex', '0');
+  await restore.press('Enter');
   await expect(page.getByRole('button', { name: /^zone-b, 18 nodes, All Ready/ })).toBeVisible();
+});
+
+test('a slow double click opens the tile that was clicked first, although the details have moved it', async ({
+  page,
+}) => {
+  await page.goto('index.html?paused&seed=1&workers=54&zones=3&pods=54');
+  await page.getByRole('listbox', { name: /^Nodes of zone-c/ }).click({ position: { x: 4, y: 4 }, timeout: 60_000 });
+  await expect(page.getByRole('heading', { name: 'kind-worker3' })).toBeVisible();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(page.locator('[data-view="node/kind-worker3"]')).toBeVisible();
+  await page.getByRole('navigation').getByRole('button').first().click();
+  await expect(page.getByRole('listbox', { name: /^Nodes of zone-c/ })).toBeVisible();
 });

@@ -11,8 +11,9 @@ import { selectionId } from '../session/view.ts';
 export const tabStopStore = perSession(() => createImmerStore({ id: 'apiserver' }));
 
 /** Buttons are reached by Tab as they are anywhere else, except those of which every node or wire has one. */
-export const hasOwnTabStop = ({ action, marks }: Box): boolean =>
-  action !== undefined && marks.length > 0 && action.do !== 'power' && action.do !== 'heal';
+export const hasOwnTabStop = ({ id, action, marks }: Box): boolean =>
+  id.startsWith('plug/zone/') ||
+  (action !== undefined && marks.length > 0 && action.do !== 'power' && action.do !== 'heal');
 
 /** The boxes between which the arrow keys move. A slider needs those keys itself. */
 export const isWalkable = ({ label, action }: Box): boolean => label !== undefined && action?.do !== 'scale';

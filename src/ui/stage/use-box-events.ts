@@ -11,6 +11,7 @@ import { type LineTo, openView, select } from '../session/view.ts';
 import { putOnSide } from './cutting/put-on-side.ts';
 import { wireAt } from './cutting/wires.ts';
 import { handleOf, isShownBy, isWalkable, neighbour, objectKeyOf, tabStopStore } from './keyboard.ts';
+import { onSecondClick } from './second-click.ts';
 import type { Camera } from './use-camera.ts';
 
 interface BoxEvents {
@@ -62,6 +63,7 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
       // Enter selects a box, and a second Enter goes into it.
       else if (!(event.detail === 0 && isShownBy(box, session.view.getState().selection) && open(box)))
         select(session, box.selects ?? null);
+      if (event.detail === 1 && box.opens !== undefined) onSecondClick(() => open(box));
     },
     onDoubleClick: (event) => void open(boxAt(event)),
     onContextMenu(event) {

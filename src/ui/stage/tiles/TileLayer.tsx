@@ -23,6 +23,7 @@ import { useView } from '../../session/selectors.ts';
 import { openView, select, selectedNode } from '../../session/view.ts';
 import { situationStore } from '../band/situation.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
+import { onSecondClick } from '../second-click.ts';
 import type { Camera } from '../use-camera.ts';
 import { MovingLens } from './MovingLens.tsx';
 import { TilePainter } from './painter.ts';
@@ -133,8 +134,10 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       const next = cellAt(tiles, nodes[to] === undefined ? index : to);
       pointAt(nodes[to] ?? current);
       camera.reveal(rect(box.x + next.x, box.y + next.y, pitch, pitch));
-    } else if (key === 'Enter' && current === selected) openView(session, `node/${current}`);
-    else if (key === 'Enter') choose(current);
+    } else if (key === 'Enter' && current === selected) {
+      focusSoon(currentTarget.closest('[data-stage]'), `node/${current}`);
+      openView(session, `node/${current}`);
+    } else if (key === 'Enter') choose(current);
     else if (key === 'b' || key === 'ContextMenu') {
       const { left, bottom } = (currentTarget.lastElementChild as Element).getBoundingClientRect();
       openMenu(current, { x: left, y: bottom }, key === 'b');
@@ -154,7 +157,10 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       onPointerMove={(event) => pointAt(nodeAt(event) ?? lens, event.pointerType !== 'touch')}
       onPointerLeave={() => pointAt(selected === undefined ? lens : undefined)}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAt(current)}
-      onClick={onNode(choose)}
+      onClick={onNode((node) => {
+        choose(node);
+        onSecondClick(() => openView(session, `node/${node}`));
+      })}
       onDoubleClick={onNode((node) => openView(session, `node/${node}`))}
       onContextMenu={onNode((node, { clientX, clientY }) => openMenu(node, { x: clientX, y: clientY }))}
       onKeyDown={onKeyDown}
@@ -179,6 +185,20 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       />
     </div>
   );
+}
+
+/** The boxes of another view arrive over several frames. */
+const ARRIVAL_MS = 3_000;
+
+/** Gives the focus, which is lost with the tiles, to a box of the view that follows. */
+function focusSoon(stage: Element | null, id: string): void {
+  const end = performance.now() + ARRIVAL_MS;
+  const look = (): void => {
+    if (document.activeElement === document.body)
+      stage?.querySelector<HTMLElement>(`[data-part="${CSS.escape(id)}"]`)?.focus({ preventScroll: true });
+    if (performance.now() < end) requestAnimationFrame(look);
+  };
+  look();
 }
 
 function usePainter(tiles: Tiles): RefObject<HTMLCanvasElement | null> {
