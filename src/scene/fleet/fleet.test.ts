@@ -132,7 +132,7 @@ describe('the situation', () => {
     return { cluster, state, said: [...said] };
   }
 
-  it('follows a zone from its outage to its last eviction, and ends when the power is back', () => {
+  it('follows a zone from its outage to its last eviction, and says that it stays empty when the power is back', () => {
     const { cluster, state, said } = told({ workers: 8 }, 100, 420);
     expect(said).toEqual([
       'b has no power. The cluster has not noticed yet, so the nodes still count as Ready.',
@@ -144,7 +144,10 @@ describe('the situation', () => {
     const off = state.machineNames().find((name) => state.machine(name)?.zone === 'b');
     expect(textOf(boxOf(fleetView(state, { lens: off }, SIZE), `node/${off}`))).toMatch(/ 3 terminating$/);
     for (const { id } of state.faults) cluster.heal(id);
-    cluster.advance(1_000);
+    cluster.advance(60_000);
+    expect(fleetView(state, {}, SIZE).situation?.lead).toBe('b works, but has none of your pods.');
+    cluster.apply(manifestsOf({ name: 'web', replicas: 48 }));
+    cluster.advance(10_000);
     expect(fleetView(state, {}, SIZE).situation).toBeUndefined();
   });
 

@@ -8,7 +8,16 @@ import { WORDS } from './text.ts';
 /** A zone that is failing comes before a rollout. */
 export function situationOf(zones: readonly Zone[], evictions: Evictions, app: App | undefined): Situation | undefined {
   const failing = zones.filter(({ outages }) => outages.length > 0);
-  return failing.length > 0 ? ofOutage(failing, evictions) : app && ofRollout(app);
+  if (failing.length > 0) return ofOutage(failing, evictions);
+  return (app && ofRollout(app)) ?? ofEmptyZone(zones);
+}
+
+/** As after an outage: every node of the other zones has pods, and a zone that works has none. */
+function ofEmptyZone(zones: readonly Zone[]): Situation | undefined {
+  const empty = zones.find(({ nodes }) => nodes.every(({ isReady, total }) => isReady && total === 0));
+  const others = zones.filter((zone) => zone !== empty).flatMap(({ nodes }) => nodes);
+  if (!empty?.name || others.length === 0 || others.some(({ total }) => total === 0)) return undefined;
+  return { lead: WORDS.situation.empty(empty.name), rest: WORDS.situation.noMoves };
 }
 
 function ofOutage(zones: readonly Zone[], evictions: Evictions): Situation | undefined {
@@ -29,7 +38,9 @@ function ofOutage(zones: readonly Zone[], evictions: Evictions): Situation | und
   if (qps === 0) return { lead, rest: words.suspended };
   const seconds = Math.round(1 / qps);
   if (hasEvicted && isDue) return { lead, rest: words.evicting(seconds) };
-  if (off.some(({ isTainted }) => !isTainted)) return { lead, rest: words.tainting(seconds) };
+  const isSlowed = evictions.rateIn(zones[0] as Zone)?.state === 'PartialDisruption';
+  if (off.some(({ isTainted }) => !isTainted))
+    return { lead, rest: isSlowed ? words.slowed(seconds) : words.tainting(seconds) };
   return { lead, rest: isDue ? words.tainted : words.notReady };
 }
 

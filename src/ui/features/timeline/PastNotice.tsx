@@ -4,7 +4,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { returnToNewest } from '../../session/seek.ts';
-import { useIsPast, useNow, usePast, usePlayback } from '../../session/selectors.ts';
+import { useIsPast, useNow, usePast, usePlayback, usePreferences } from '../../session/selectors.ts';
 import { isNewestStory } from '../../session/story.ts';
 import styles from './PastNotice.module.css';
 import { TEXT } from './text.ts';
@@ -13,8 +13,9 @@ import { TEXT } from './text.ts';
 export function PastNotice() {
   const isPast = useIsPast();
   const isAtBeat = useIsAtBeat();
+  const isDockOpen = usePreferences(({ dockOpen }) => dockOpen);
   return (
-    <div className={styles.notices}>
+    <div className={styles.notices} data-over-band={!isDockOpen}>
       <Begun />
       {isPast && !isAtBeat && <InThePast />}
     </div>
