@@ -99,6 +99,8 @@ export interface LessonFailure {
   readonly what: string;
   /** How many there were in the end. */
   readonly found?: number;
+  /** What the cluster has instead, for the author of the lesson. */
+  readonly instead?: string;
 }
 
 /** A stop for something that was done in a run, still without its sentences. */

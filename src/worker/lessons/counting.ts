@@ -17,6 +17,16 @@ export function objectsOf(
     .filter((object) => (name === undefined || object.metadata.name === name) && hasFields(object, where));
 }
 
+/** Why a condition finds no object: its kind is unknown, or a field has another value. */
+export function whyNone(cluster: SimulatedCluster, { objects, namespace, where = {} }: Condition): string | undefined {
+  if (objects === undefined) return undefined;
+  if (!/^[A-Z]/.test(objects)) return 'Write the kind as in a manifest, such as Service.';
+  const [first] = objectsOf(cluster, objects, { namespace });
+  const [path] = Object.entries(where).find(([path, wanted]) => !hasFields(first, { [path]: wanted })) ?? [];
+  if (first === undefined || path === undefined) return undefined;
+  return `In ${first.metadata.name}, ${path} is ${JSON.stringify(fieldAt(first, path))?.slice(0, 80) ?? 'not set'}.`;
+}
+
 /** Pods by labels, by name, or `all`; `old` has the uids of those that are not new. */
 export function podsOf(
   cluster: SimulatedCluster,

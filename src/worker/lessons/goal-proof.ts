@@ -30,7 +30,7 @@ export function flawsOfGoal(lessonHost: LessonHost, stopData: StopData): Flaw[] 
       flaws.push([path, 'This wrong fix meets the goal. Rule it out with a condition in "also".']);
   }
   if (isMetAfter(lessonHost, [], 'goal', LEFT_ALONE_MS))
-    return [['goal', 'The goal is met without a move. Break the cluster in "prepare".']];
+    return [['goal', 'The goal is met without a move. Break the cluster in "prepare", or ask for more in "until".']];
   if (!isMetAfter(lessonHost, goal.solution, 'goal.solution', PATIENCE_MS))
     flaws.push(['goal.solution', `The solution does not meet the goal. ${whyUnmet(lessonHost.cluster, start, goal)}`]);
   return flaws;

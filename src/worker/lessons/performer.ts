@@ -10,6 +10,7 @@ import { LessonError } from '../../model/lessons/calls.ts';
 import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
 import { writeFileAct } from '../../model/lessons/tasks.ts';
 import { refusalOf } from '../playhead.ts';
+import { whyNone } from './counting.ts';
 import { TERMINAL, Watch } from './watch.ts';
 
 /** What has not happened after so much virtual time, or so many messages, is taken never to happen. */
@@ -107,7 +108,13 @@ export class Performer {
     const unmet = watch.unmet(conditions);
     if (unmet === undefined) return new LessonError({ why: 'never', path, what: watch.commands.join('; ') });
     const what = JSON.stringify(unmet).replaceAll('"', '').replace(/[:,]/g, '$& ');
-    return new LessonError({ why: 'never', path, what, found: watch.count(unmet) });
+    return new LessonError({
+      why: 'never',
+      path,
+      what,
+      found: watch.count(unmet),
+      instead: whyNone(watch.cluster, unmet),
+    });
   }
 
   untilQuiet(): void {

@@ -70,7 +70,7 @@ const ofAnswers = ({ question }: Stop, { happened }: StopRun): Flaw[] =>
     return [[`question.answers[${i}].happens`, `${what} Change its "happens", or which answer is right.`]];
   });
 
-export function ofSetback({ why, path, what, found }: LessonFailure): Flaw {
+export function ofSetback({ why, path, what, found, instead }: LessonFailure): Flaw {
   if (why === 'refused') return [path, `The cluster refuses this: ${what}`];
   if (why === 'not-found')
     return [path, `Nothing in the cluster matches ${what}. Create it earlier, or change the condition.`];
@@ -78,6 +78,6 @@ export function ofSetback({ why, path, what, found }: LessonFailure): Flaw {
     return [path, `This command never ends: ${what}. End it with "timeout", or use one that ends.`];
   return [
     path,
-    `${what} does not happen within 15 simulated minutes: the count ends at ${found}. Change the condition, or the actions before it.`,
+    `${what} does not happen within 15 simulated minutes: the count ends at ${found}. ${instead ?? 'Change the condition, or the actions before it.'}`,
   ];
 }

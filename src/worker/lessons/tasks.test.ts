@@ -73,3 +73,23 @@ it('proves that tasks are open at first and that their solutions work', () => {
     ['stops[0].tasks[1].until', expect.stringContaining('does not happen')],
   ]);
 });
+
+it('lets the reader edit a file as its author wrote it, also after the lesson has applied it', () => {
+  loadAllParts();
+  const { stops, files = {} } = lessonOf(
+    TEXT.replace('    tasks:', '    prepare: [{ apply: map.yaml }, ls]\n    tasks:'),
+  );
+  const host = groundOf(createCluster({ workers: 1 }));
+  enter(host, { stop: stops[0] as Stop, files, names: {} });
+  expect(host.cluster.laptopFile('map.yaml')).toBe(files['map.yaml']);
+});
+
+it.each([
+  ['objects: ConfigMap/look, where: { data.color: blue }', 'In look, data.color is not set.'],
+  ['objects: ConfigMap/look, where: { data.colour: green }', 'In look, data.colour is "blue".'],
+  ['objects: cm/look', 'Write the kind as in a manifest, such as Service.'],
+])('the check says why { %s } never holds', (condition, why) => {
+  loadAllParts();
+  const text = TEXT.replace('objects: ConfigMap/look, where: { data.colour: blue }', condition);
+  expect(JSON.stringify(flawsOf(lessonOf(text)))).toContain(JSON.stringify(why).slice(1, -1));
+});

@@ -35,15 +35,30 @@ const mistakeIn = (watch: Watch): CommonMistake | undefined =>
 export function provideFiles(lessonHost: LessonHost, { stop, files, names }: StopData): void {
   if (stop.tasks === undefined && stop.edit === undefined) return;
   const mentioned = JSON.stringify([stop.intro, stop.tasks]);
-  const missing = [...editedIn(stop), ...Object.keys(files).filter((name) => mentioned.includes(name))].filter(
-    (name) => lessonHost.cluster.laptopFile(name) === undefined,
+  const textOf = (name: string): string => filled(files[name] ?? '', names);
+  const missing = [...editedIn(stop), ...Object.keys(files).filter((name) => mentioned.includes(name))].filter((name) =>
+    isMissing(lessonHost, name, textOf(name)),
   );
-  const write = Object.fromEntries(missing.map((name) => [name, filled(files[name] ?? '', names)]));
+  const write = Object.fromEntries(missing.map((name) => [name, textOf(name)]));
   if (missing.length === 0) return;
   const performer = new Performer(lessonHost, {});
   performer.pass(APART_MS);
   performer.inTurn([{ write }], 'edit');
 }
+
+/** Whether the laptop lacks the file, or has only the copy that an `apply` leaves, without comments and in another order. */
+function isMissing({ cluster }: LessonHost, name: string, text: string): boolean {
+  const present = cluster.laptopFile(name);
+  if (present === undefined) return true;
+  const [own, wanted] = [cluster.parse(present), cluster.parse(text)];
+  if (present.trim() === text.trim() || 'error' in own || 'error' in wanted) return false;
+  return wanted.objects.length > 0 && inKeyOrder(own.objects) === inKeyOrder(wanted.objects);
+}
+
+const inKeyOrder = (value: unknown): string =>
+  JSON.stringify(value, (_, item) =>
+    item?.constructor === Object ? Object.entries(item).sort(([one], [other]) => (one < other ? -1 : 1)) : item,
+  );
 
 /**
  * Plays the solution of each task that is not done yet, and waits until it is. Throws a `LessonError` if a solution is
