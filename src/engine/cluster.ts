@@ -175,7 +175,7 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     const isCommand = this.terminal(terminal).waitsFor === 'command';
     const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) });
     const [command = ''] = text.trim().split('\n');
-    if (isCommand && command !== '')
+    if (isCommand && command !== '' && command !== '\x03')
       this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId: id });
   }
 
