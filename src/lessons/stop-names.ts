@@ -100,6 +100,9 @@ const RENAMED: ReadonlyMap<string, string> = new Map([
   ['In through any node', 'A node without the pod'],
   ['Jeder Node führt hinein', 'A node without the pod'],
   ['Por cualquier nodo', 'A node without the pod'],
+  ['One pod at a time', 'Set the pace'],
+  ['Ein Pod nach dem anderen', 'Set the pace'],
+  ['Pod a pod', 'Set the pace'],
 ]);
 
 /** The index of a stop that is counted from 1, or named in English or in the page's language; -1 if there is none. */

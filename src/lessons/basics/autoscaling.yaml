@@ -115,7 +115,7 @@ stops:
       - wait: { rules: shop, count: 2 }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 40 }
       - sleep 60
-    intro: Customers are sending 40 requests a second. A HorizontalPodAutoscaler changes `replicas` so that the pods use a set share of their CPU request, which is `20m` here. It gets its figures from metrics-server, which is installed.
+    intro: Customers are sending 40 requests a second. A HorizontalPodAutoscaler changes `replicas` so that the pods use a set share of their CPU request. Each of them requests `20m`. It gets its figures from metrics-server, which is installed.
     tasks:
       - text: See what the pods use, with `kubectl top pods`.
         until: { ran: kubectl top pods }

@@ -318,6 +318,8 @@ stops:
             text: The pods run, but they do not use the ConfigMap yet. The container needs `envFrom`.
           - when: [{ objects: Service/outlet }, { endpoints: outlet, count: 0 }]
             text: The Service has found no pods. Its selector needs the label from the Deployment's template.
+          - when: [{ objects: Service/outlet, where: { spec.selector.app: shop } }, { pods: app=outlet }]
+            text: 'The Service selects the first shop''s pods. Its selector needs the label from the outlet''s template.'
           - when: { endpoints: outlet, count: 3.. }
             text: The Service selects the first shop's pods too. Give the outlet a label of its own.
           - when: { objects: Service/outlet, where: { spec.ports.0.targetPort: { not: 8080 } } }
@@ -365,4 +367,4 @@ stops:
                     - port: 80
                       targetPort: 8080
           - kubectl apply -f outlet.yaml
-    say: A Deployment, a Service and a ConfigMap are all that many apps need. You have written them from nothing.
+    say: A Deployment, a Service and a ConfigMap are all that many apps need. To try yours without a `client` pod, run `kubectl port-forward service/outlet 8080:80 &` and `curl localhost:8080`.

@@ -392,8 +392,10 @@ stops:
     intro: This is the last step of the course. The challenges under "Practise" have many more clusters to fix.
     tasks:
       - text: Get the shop to answer again.
-        until: [{ endpoints: shop }, { reaches: 'http://shop', from: client }]
+        until: [{ endpoints: shop }, { reaches: 'http://shop', from: client, contains: pod shop- }]
         hints:
+          - when: { objects: Service/shop, where: { spec.selector.app: stock } }
+            text: 'The Service now leads to the pods of the stock service. The shop''s pods have another label.'
           - when: { endpoints: shop }
             text: The Service has endpoints now. If they do not answer, what else can be wrong?
           - text: Compare the Service's selector with the pods' labels, and its `targetPort` with the port in the logs.

@@ -151,7 +151,7 @@ stops:
         hints:
           - text: It works like `kubectl get pods`. The short name is `rs`.
         solution: [kubectl get replicasets]
-    say: Each version of the template has its own ReplicaSet. The old one is kept with zero pods, so that you can go back to it.
+    say: Each version of the template has its own ReplicaSet. After the rollout the old one is kept with zero pods, so that you can go back to it.
 
   - name: The selector and the labels
     edit: stock.yaml

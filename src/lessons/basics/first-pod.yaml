@@ -20,7 +20,7 @@ stops:
           - text: The terminal is the panel with the `$` prompt. Click into it first.
         solution: [kubectl get nodes]
       - text: Start the shop with `kubectl run shop --image=orrery/shop:1.0`. This is your `docker run -d --name shop`.
-        until: { pods: shop, are: ready, where: { spec.containers.0.image: { contains: orrery/shop } } }
+        until: { pods: shop, are: ready, where: { spec.containers.0.image: { contains: 'orrery/shop:1.0' } } }
         hints:
           - when: { pods: shop, where: { spec.containers.0.image: { not: 'orrery/shop:1.0' } } }
             text: This pod's image is not `orrery/shop:1.0`. Remove it with `kubectl delete pod shop`, and run it again.

@@ -168,6 +168,8 @@ stops:
           - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, backend.service.name: stock } } } }
           - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots }
         hints:
+          - when: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { backend.service.port.number: 8080 } } } }
+            text: 'A backend''s `port` is that of the Service, which is 80.'
           - text: Copy the entry of `paths`, and change its `path` and the Service's `name`.
         solution:
           - write:
@@ -261,7 +263,7 @@ stops:
       - text: Apply `gateway.yaml`.
         until: { objects: Gateway/public }
         solution: [kubectl apply -f gateway.yaml]
-      - text: Give the route `rules`, whose `backendRefs` name the Service `shop` and its `port`.
+      - text: Give the route a list `rules`. Its entry has a list `backendRefs`, with the `name` and the `port` of the Service `shop`.
         until: [{ objects: HTTPRoute/shop }, { reaches: Gateway/default/public, host: shop.test, contains: version }]
         hints:
           - when: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.0.port: { exists: true, not: 80 } } }

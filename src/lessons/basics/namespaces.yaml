@@ -117,7 +117,7 @@ stops:
                       - configMapRef:
                           name: shop-config
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-    intro: A name has to be unique only within a namespace. So far everything was in the namespace `default`. The option `-n NAME` makes kubectl work in another one, and `-A` lists all of them.
+    intro: A name has to be unique only within a namespace. So far everything was in the namespace `default`. The option `-n NAME` makes kubectl work in another one, and `-A` lists the objects of all namespaces.
     tasks:
       - text: List the pods of all namespaces.
         until: { ran: kubectl get pods, contains: coredns }

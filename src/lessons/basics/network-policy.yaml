@@ -21,7 +21,7 @@ files:
 stops:
   - name: Close the door
     view: apps
-    objects: [Deployment, Service, NetworkPolicy]
+    objects: [Deployment, Service, NetworkPolicy, Pod/client]
     edit: policy.yaml
     request: kubectl exec client -- curl -sS -m 3 stock
     prepare:
@@ -106,13 +106,16 @@ stops:
                         memory: 128Mi
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - wait: { pods: all, are: ready, count: 4 }
-    intro: By default every pod can connect to every other one. Once a NetworkPolicy selects a pod, only what a policy allows gets through. Here "Ingress" means incoming connections.
+    intro: By default every pod can connect to every other one. Once a NetworkPolicy selects a pod, only what a policy allows gets through. Here `Ingress` means incoming connections.
     tasks:
       - text: Send a request from `client` straight to the stock service.
         until: { ran: curl stock }
         solution: [kubectl exec client -- curl -sS -m 3 stock]
       - text: Apply the policy, which allows nothing, and send the request again.
         until: [{ objects: NetworkPolicy/stock }, { output: 'curl: (28)' }]
+        hints:
+          - when: { objects: NetworkPolicy/stock }
+            text: The policy is in place. Press "Send a request", which gives up after three seconds.
         solution: [kubectl apply -f policy.yaml, sleep 3, kubectl exec client -- curl -sS -m 3 stock]
     say: The request timed out, because its packets are dropped without an answer. The shop is now locked out too.
 

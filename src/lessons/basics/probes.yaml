@@ -103,7 +103,7 @@ stops:
                           name: shop-config
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - wait: { pods: all, are: ready, count: 4 }
-    intro: Version 2.0 of the shop loads its catalogue for 15 seconds before it listens.
+    intro: Version 2.0 of the shop loads its catalogue for 15 seconds before it listens. It has no probe, which is a check of whether a container works.
     question:
       ask: We roll out an app that takes 15 seconds to start listening, and has no probes. What do its callers see?
       answers:
@@ -128,11 +128,13 @@ stops:
     request: kubectl exec client -- curl -sS -m 3 shop
     intro: A `readinessProbe` is a check that the kubelet repeats, like Docker's `HEALTHCHECK`. While it fails, the pod gets no requests and a rollout waits. The shop answers at `/healthz` on port 8080.
     tasks:
-      - text: Give the container a `readinessProbe` with `httpGet`, and wait until the new pods are ready.
-        until: { pods: app=shop, are: ready, count: 2, where: { spec.containers.0.readinessProbe.httpGet: { exists: true } } }
+      - text: Give the container a `readinessProbe` whose `httpGet` has that `path` and `port`, and wait until the new pods are ready.
+        until: { pods: app=shop, are: ready, count: 2, where: { spec.containers.0.readinessProbe.httpGet.path: /healthz } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.port: { exists: true, not: 8080 } } }
             text: The probe goes straight to the container, so it needs the container's port 8080 and not the Service's.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.path: { exists: true, not: /healthz } } }
+            text: 'The probe asks for another path. The shop reports its health at `/healthz`.'
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: true } } }
             text: The new pod is running but not ready, and the old ones keep answering. "Wait 30 s" shortens the wait.
           - text: '`readinessProbe` lines up with `image`. Its `httpGet` has a `path` and a `port`.'

@@ -167,6 +167,8 @@ stops:
         hints:
           - when: { objects: Role/support, where: { rules.*.verbs: { contains: create } } }
             text: Whoever may create pods can mount any Secret of the namespace. Remove that verb.
+          - when: { objects: Role/support, where: { rules.*.verbs: { contains: '*' } } }
+            text: 'A `*` allows everything, which includes creating pods. List only what support needs.'
           - text: Add `pods/log` to `resources`, and `delete` to `verbs`.
         solution:
           - write:

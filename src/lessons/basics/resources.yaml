@@ -87,7 +87,7 @@ stops:
               - port: 80
                 targetPort: 8080
       - apply: shop.yaml
-    intro: A container's `resources` has two parts. `requests` is what is reserved for it when a node is chosen. `limits` is the most that it may use, like `docker run --memory`. `100m` is a tenth of a CPU core.
+    intro: A container's `resources` has two parts. `requests` is what is reserved for it when a node is chosen. `limits` is the most that it may use, like `docker run --memory`. `100m` is a tenth of a CPU core. Memory is written in `Mi`, because `m` always means a thousandth.
     tasks:
       - text: Request `100m` of `cpu` and `64Mi` of `memory`, and limit the memory to `128Mi`.
         until: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 100m, spec.containers.0.resources.requests.memory: 64Mi, spec.containers.0.resources.limits.memory: 128Mi } }
@@ -183,7 +183,7 @@ stops:
 
   - name: Make it fit
     edit: report.yaml
-    intro: The events of a pending pod say why each node was ruled out.
+    intro: The events of a pending pod say why each node was ruled out. One node has a taint, which reserves it for the control plane, so look at what the other two lack.
     tasks:
       - text: Find the reason in the pod's events.
         until: { output: Insufficient cpu }
@@ -225,7 +225,7 @@ stops:
 
   - name: Over the limit
     objects: [Deployment/shop]
-    intro: The shop needs about 40 MiB of memory.
+    intro: The shop needs about 40 MiB of memory, and we limit it to 16 MiB.
     prepare: [kubectl delete deployment report --ignore-not-found]
     question:
       ask: A container needs more memory than its limit allows. What happens?

@@ -34,7 +34,7 @@ files:
                   port: 8080
                 periodSeconds: 5
 stops:
-  - name: One pod at a time
+  - name: Set the pace
     view: apps
     objects: [Deployment/shop, Service/shop]
     edit: shop.yaml
@@ -90,7 +90,7 @@ stops:
       - apply: shop.yaml
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - wait: { endpoints: shop, count: 3 }
-    intro: '`strategy.rollingUpdate` sets the pace of a rollout. `maxSurge` is how many extra pods there may be, and `maxUnavailable` is how many may be missing.'
+    intro: '`strategy.rollingUpdate` stands beside `replicas`, and sets the pace of a rollout. `maxSurge` is how many extra pods there may be, and `maxUnavailable` is how many may be missing.'
     tasks:
       - text: Release `orrery/shop:2.0`, with a `maxSurge` of 3 and a `maxUnavailable` of 0.
         until: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0', spec.strategy.rollingUpdate.maxSurge: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } }
@@ -135,7 +135,7 @@ stops:
         afterPrevious: true
         until: { output: successfully rolled out, latest: true }
         solution: [kubectl rollout status deployment shop]
-    say: All three new pods started at once, and the old ones answered until those were ready. A pipeline uses `rollout status` to find out whether a release has worked.
+    say: With this strategy all three new pods start at once, and the old ones answer until those are ready. A pipeline uses `rollout status` to find out whether a release has worked.
 
   - name: A broken release
     intro: Version 3.0 crashes when it starts. The Deployment has a readiness probe.

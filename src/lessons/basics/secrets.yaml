@@ -122,11 +122,13 @@ stops:
     edit: shop.yaml
     intro: 'A Secret can become variables with `envFrom` and `secretRef`, or files, one for each key. Files take two steps: the pod lists the Secret under `volumes`, and the container names that volume under `volumeMounts`.'
     tasks:
-      - text: Mount the Secret `payment` at `/etc/payment`. A volume has a `name`, and `secret` with a `secretName`.
+      - text: Mount the Secret `payment` at `/etc/payment`. A volume has a `name`, and `secret` with a `secretName`. Its mount has the same `name`, and a `mountPath`.
         until:
           - { pods: app=shop, are: ready, where: { spec.volumes.*.secret.secretName: payment, spec.containers.0.volumeMounts.*.mountPath: /etc/payment } }
           - { pods: app=shop, are: old, count: 0 }
         hints:
+          - when: { output: 'volumeMounts[0].', latest: true }
+            text: 'The entry of `volumeMounts` has the volume''s `name` and a `mountPath`.'
           - when: { output: unknown field, latest: true }
             text: '`volumes` belongs to the pod and lines up with `containers`. `volumeMounts` belongs to the container and lines up with `image`.'
           - when: { objects: Deployment/shop, where: { spec.template.spec.volumes: { exists: true }, spec.template.spec.containers.0.volumeMounts: { exists: false } } }

@@ -97,8 +97,10 @@ stops:
         until: [{ objects: Service/shop }, { ran: kubectl exec curl }]
         solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
       - text: The shop listens on port 8080. Fix the Service, and press "Send a request" again. It runs `curl shop` inside a pod named `client`, because only pods know that name.
-        until: [{ objects: Service/shop }, { reaches: 'http://shop', from: client }]
+        until: [{ objects: Service/shop }, { output: pod shop- }, { reaches: 'http://shop', from: client }]
         hints:
+          - when: [{ objects: Service/shop }, { reaches: 'http://shop', from: client }]
+            text: 'The Service works now. Press "Send a request" to see the answer.'
           - when: { objects: Service/shop, where: { spec.ports.0.port: { not: 80 } } }
             text: '`curl shop` calls port 80, so `port` has to stay 80. The port of the pods is `targetPort`.'
           - when: { objects: Service/shop, where: { spec.ports.0.targetPort: { not: 8080 } } }
@@ -119,6 +121,7 @@ stops:
                     - port: 80
                       targetPort: 8080
           - kubectl apply -f service.yaml
+          - sleep 3; kubectl exec client -- curl -sS -m 3 shop
     say: Send a few more requests. Each goes to one of the pods, chosen at random. The EndpointSlice lists their addresses, and the cluster keeps it up to date.
 
   - name: A Service finds pods by their labels
@@ -185,7 +188,7 @@ stops:
         - text: It is accepted, and the old pods keep answering
           misconception: A Service remembers the pods that it once selected.
           happens: { endpoints: shop }
-      evidence: { text: The EndpointSlice is empty., look: [Service/default/shop], mark: 'curl:' }
+      evidence: { text: The outlined Service has no endpoints., look: [Service/default/shop], mark: 'curl:' }
     do:
       - kubectl patch service shop -p '{"spec":{"selector":{"app":"shpo"}}}'
       - sleep 3; kubectl exec client -- curl -sS -m 3 shop

@@ -198,7 +198,7 @@ stops:
       - text: Apply `claim.yaml`.
         until: { objects: PersistentVolumeClaim/notes }
         solution: [kubectl apply -f claim.yaml]
-      - text: In `notes.yaml`, replace `emptyDir` with a `persistentVolumeClaim` that names it.
+      - text: In `notes.yaml`, replace `emptyDir` with a `persistentVolumeClaim` whose `claimName` names it.
         until:
           - { pods: app=notes, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: notes } }
           - { pods: app=notes, count: 1 }
@@ -238,6 +238,8 @@ stops:
         afterPrevious: true
         until: [{ ran: kubectl delete pod }, { succeeds: kubectl exec deployment/notes -- sh -c 'ls /data | grep .' }]
         hints:
+          - when: { output: nonexistent directory, latest: true }
+            text: 'A `>` is carried out by the shell on your computer, and not in the pod. Use `touch` instead.'
           - text: '`kubectl exec deployment/notes -- touch /data/hello`, and `kubectl delete pod -l app=notes`.'
         solution:
           - sleep 5; kubectl exec deployment/notes -- touch /data/hello

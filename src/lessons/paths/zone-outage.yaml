@@ -162,7 +162,7 @@ stops:
         - { label: A second node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 2.. }
         - { label: A third node is tainted, objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 3.. }
     question:
-      ask: In a zone of 51 nodes, 31 fail. How many have a NoExecute taint four minutes later?
+      ask: In a zone of 51 nodes, 31 fail. How many have a NoExecute taint four and a half minutes later?
       answers:
         - text: All 31
           misconception: The pods of a failed node are always evicted after five minutes.
