@@ -47,9 +47,11 @@ it('only the components that docs/decisions/0003 names change their state in pla
     'containerd',
     'controller-manager',
     'etcd',
+    'kindnet',
     'kube-proxy',
     'kubelet',
     'load-balancer',
+    'machine',
     'scheduler',
   ]);
 });

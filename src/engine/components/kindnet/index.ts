@@ -4,6 +4,7 @@ import { step, view } from './step.ts';
 
 export const definition: ComponentDefinition<KindnetState, never, KindnetConfig> = {
   component: 'kindnet',
+  inPlace: true,
   create: createKindnet,
   step: step as never,
   peers: (state) => [state.client.server],

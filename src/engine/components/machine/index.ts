@@ -1,3 +1,4 @@
+import { freeze } from 'immer';
 import type { SystemView } from '../../../model/views/node.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import { endpointsIn } from '../network/packet-filter.ts';
@@ -8,8 +9,10 @@ import { step } from './step.ts';
 
 export const definition: ComponentDefinition<MachineState, never, MachineConfig> = {
   component: 'machine',
+  inPlace: true,
   create: (config) => ({
-    config,
+    // The kubelet and containerd get it too, and moments share only what is frozen.
+    config: freeze(config, true),
     booted: false,
     agentsStarted: false,
     services: { containerd: 'inactive', kubelet: 'inactive' },
@@ -22,7 +25,7 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
   step,
   view: ({ booted, services, packetFilter, packetFilterAt, routes, config }): SystemView => ({
     booted,
-    services,
+    services: { ...services },
     packetFilterAt,
     ...(packetFilter && { endpoints: endpointsIn(packetFilter) }),
     ...(routes.size > 0 && { routes: [...routes.values()].map(routeText).sort() }),
