@@ -37,15 +37,25 @@ export function put<Value extends object, Key extends keyof Value>(value: Value,
   return field === undefined ? without(value, key as string) : (extended(value, { [key]: field }) as Value);
 }
 
+/**
+ * Like `list.map`. Once V8 has optimized its caller, that returns another kind of array than before, and all code that
+ * reads the result has to be compiled again.
+ */
+export function mapped<Item, Result>(list: readonly Item[], map: (item: Item, index: number) => Result): Result[] {
+  const out: unknown[] = list.slice();
+  for (let index = 0; index < out.length; index++) out[index] = map(list[index] as Item, index);
+  return out as Result[];
+}
+
 /** The list with every item mapped. */
 export function mapShared<Item>(list: Item[], map: (item: Item, index: number) => Item): Item[] {
   let out: Item[] | undefined;
   for (let index = 0; index < list.length; index++) {
     const item = list[index] as Item;
-    const mapped = map(item, index);
-    if (mapped === item) continue;
+    const result = map(item, index);
+    if (result === item) continue;
     out ??= list.slice();
-    out[index] = mapped;
+    out[index] = result;
   }
   return out ?? list;
 }

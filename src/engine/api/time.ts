@@ -11,11 +11,14 @@ export let EPOCH_SECONDS = 1_767_225_600;
 export function setEpoch(seconds: number): void {
   EPOCH_SECONDS = seconds - (seconds % 60);
   lastSecond = Number.NaN;
+  lastRead = NOTHING_READ;
 }
 
 const DAY_SECONDS = 86_400;
 let lastSecond = Number.NaN;
 let lastText = '';
+const NOTHING_READ = { text: '', ms: Number.NaN };
+let lastRead = NOTHING_READ;
 
 /** RFC 3339 with whole seconds, as in most times of an API object; fractions are cut off. */
 export function toRFC3339(ms: number): string {
@@ -43,8 +46,9 @@ export const NO_TIME = -63_902_822_400_000;
  */
 export function timeOf(text: string | null | undefined): number | undefined {
   if (typeof text !== 'string') return undefined;
-  const ms = fromRFC3339(text);
-  return Number.isNaN(ms) ? undefined : nearestTick(ms);
+  // Pods that start together have the same times.
+  if (text !== lastRead.text) lastRead = { text, ms: fromRFC3339(text) };
+  return Number.isNaN(lastRead.ms) ? undefined : nearestTick(lastRead.ms);
 }
 
 /** Virtual milliseconds of an RFC 3339 text with or without fractions and zone offset; NaN if it is not one. */

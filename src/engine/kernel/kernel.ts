@@ -8,7 +8,6 @@ import {
   hostOf,
   isRequest,
   type Message,
-  type Process,
   type ProcessExitedBody,
 } from './types.ts';
 
@@ -36,19 +35,46 @@ export class Kernel extends Machines {
    */
   advanceTo(target: number, stop?: (message: Message) => boolean): boolean {
     for (;;) {
-      const next = this.agenda.next();
-      if (next === undefined || next.dueAt > target) break;
-      this.take(next);
-      if (stop?.(next)) return false;
+      const message = this.deliverNext(target);
+      if (message === undefined) break;
+      if (stop?.(message)) return false;
     }
     this.passTo(target);
     return true;
   }
 
-  /** Delivers exactly one message, moving time to it; undefined when nothing is on its way. */
-  deliverNext(): Message | undefined {
+  /**
+   * Delivers exactly one message, moving time to it; undefined when none is due by the end. As one long function it is
+   * compiled once, whereas V8 would copy short ones into every loop that advances a cluster.
+   */
+  deliverNext(end = Number.POSITIVE_INFINITY): Message | undefined {
     const message = this.agenda.next();
-    if (message !== undefined) this.take(message);
+    if (message === undefined || message.dueAt > end) return undefined;
+    this.agenda.take(message);
+    this.passTo(message.dueAt);
+    this.atOnce++;
+    this.delivered++;
+    this.current = message.id;
+    this.log.atHand = message;
+    const { connections } = this;
+    if (!this.cutWires?.stops(message) && !connections.isOld(message)) {
+      const process = this.processes.get(message.to);
+      if (process === undefined) this.refuse(message);
+      else if (connections.dialling.size === 0 || !connections.connects(message)) {
+        try {
+          if (message.id === this.fatal) {
+            this.atOnce = 0;
+            crash(this, process, message);
+          } else if (this.atOnce > MAX_MESSAGES_AT_ONCE && this.atOnce > MAX_AT_ONCE_PER_PROCESS * this.processes.size)
+            throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
+          else runStep(this, process, message);
+        } catch (error) {
+          throw new ComponentError(message, error);
+        }
+        this.tap?.(message);
+      }
+    }
+    this.current = 0;
     return message;
   }
 
@@ -57,45 +83,6 @@ export class Kernel extends Machines {
     if (at <= this.now) return;
     this.now = at;
     this.atOnce = 0;
-  }
-
-  /** Delivers what the agenda has next. */
-  private take(message: Message): void {
-    this.agenda.take(message);
-    this.passTo(message.dueAt);
-    this.atOnce++;
-    this.current = message.id;
-    this.log.atHand = message;
-    this.deliver(message);
-    this.current = 0;
-  }
-
-  private deliver(message: Message): void {
-    this.delivered++;
-    if (this.cutWires?.stops(message) || this.connections.isOld(message)) return;
-    const process = this.processes.get(message.to);
-    if (process === undefined) {
-      this.refuse(message);
-      return;
-    }
-    if (this.connections.dialling.size > 0 && this.connections.connects(message)) return;
-    this.handle(process, message);
-    this.tap?.(message);
-  }
-
-  private handle(process: Process, message: Message): void {
-    try {
-      if (message.id === this.fatal) {
-        this.atOnce = 0;
-        crash(this, process, message);
-        return;
-      }
-      if (this.atOnce > MAX_MESSAGES_AT_ONCE && this.atOnce > MAX_AT_ONCE_PER_PROCESS * this.processes.size)
-        throw new EngineError(`more than ${MAX_MESSAGES_AT_ONCE} messages while time stands still`);
-      runStep(this, process, message);
-    } catch (error) {
-      throw new ComponentError(message, error);
-    }
   }
 
   private refuse(message: Message): void {

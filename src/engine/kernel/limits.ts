@@ -10,6 +10,8 @@ export const MAX_CAUSES = 400_000;
 export const MANY_MACHINES = 64;
 /** So many messages without an act or a pause between them are a flood. Heartbeats do not count. */
 export const FLOOD_MESSAGES = 20_000;
+/** Nobody has asked for the boot, so less of it is kept: about as much as the control plane needs. */
+export const BOOT_MESSAGES = 2_000;
 export const FLOOD_ENDS_AFTER_MS = 2_000;
 /** Heartbeats of the past that can still be looked at. */
 export const MAX_HEARTBEATS = 16_384;

@@ -62,7 +62,7 @@ export class Machines extends Traffic {
     if (machine.powered) return;
     machine.powered = true;
     machine.boots++;
-    this.spawn('machine', name, { ...machine.config, boots: machine.boots }, undefined, '');
+    this.spawn('machine', name, Object.assign({}, machine.config, { boots: machine.boots }), undefined, '');
     machine.booting = true;
   }
 

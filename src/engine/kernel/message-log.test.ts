@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { FLOOD_ENDS_AFTER_MS, FLOOD_MESSAGES, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
+import {
+  BOOT_MESSAGES,
+  FLOOD_ENDS_AFTER_MS,
+  FLOOD_MESSAGES,
+  MAX_CAUSES,
+  MAX_HEARTBEATS,
+  MAX_HISTORY,
+} from './limits.ts';
 import { MessageLog } from './message-log.ts';
 import type { Body, Message } from './types.ts';
 
@@ -30,6 +37,14 @@ describe('the log of messages', () => {
     expect(log.skips(tick(0, 0), skipped.length)).toBe(true);
     end(log);
     expect(log.skips(message(0, 0), skipped.length + pauseMs)).toBe(false);
+  });
+
+  it('keeps less of a boot, whose pauses do not end the flood', () => {
+    const log = new MessageLog();
+    const timeOf = (id: number): number => (id - 2 * BOOT_MESSAGES) * FLOOD_ENDS_AFTER_MS;
+    const skipped = Array.from({ length: BOOT_MESSAGES + 10 }, (_, id) => log.skips(message(id, 0), timeOf(id)));
+    expect([skipped.indexOf(true), skipped.lastIndexOf(false)]).toEqual([BOOT_MESSAGES, BOOT_MESSAGES - 1]);
+    expect(log.skips(message(0, 0), 0)).toBe(false);
   });
 
   it('keeps news whole while it is new, then small, then not at all', () => {

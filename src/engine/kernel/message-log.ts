@@ -1,4 +1,12 @@
-import { FLOOD_ENDS_AFTER_MS, FLOOD_MESSAGES, MAX_ACTS, MAX_CAUSES, MAX_HEARTBEATS, MAX_HISTORY } from './limits.ts';
+import {
+  BOOT_MESSAGES,
+  FLOOD_ENDS_AFTER_MS,
+  FLOOD_MESSAGES,
+  MAX_ACTS,
+  MAX_CAUSES,
+  MAX_HEARTBEATS,
+  MAX_HISTORY,
+} from './limits.ts';
 import type { Body, Message, MessageOf } from './types.ts';
 
 /**
@@ -46,7 +54,7 @@ export class MessageLog {
   private newestAt = 0;
   private chunks: Chunk[] = [];
   /** By id, in a ring. */
-  private readonly heartbeats: (Message | undefined)[] = [];
+  private readonly heartbeats = new Array<Message | undefined>(MAX_HEARTBEATS);
   private roots = new Map<number, Message>();
 
   /** A message of the past or on its way, while it is kept. */
@@ -79,20 +87,24 @@ export class MessageLog {
 
   /** Whether what is sent now in a large cluster would not be kept. */
   isFlooded(now: number): boolean {
-    return this.inARow > FLOOD_MESSAGES && !this.keepsFloods && now - this.newestAt < FLOOD_ENDS_AFTER_MS;
+    return !this.keepsFloods && !this.hasPaused(now) && this.inARow > (now < 0 ? BOOT_MESSAGES : FLOOD_MESSAGES);
   }
 
   /**
    * Counts a message of a large cluster, and tells whether to leave it out. Thousands of pods that start would only push
    * the act that they follow from out of the log, and keeping their messages costs a fifth of their time. So the log
-   * keeps the beginning of such a flood, and goes on after a pause or an act.
+   * keeps the beginning of such a flood, and goes on after a pause or an act. The whole boot is one flood.
    */
   skips({ periodic }: Message, now: number): boolean {
     if (!periodic) {
-      this.inARow = now - this.newestAt < FLOOD_ENDS_AFTER_MS ? this.inARow + 1 : 1;
+      this.inARow = this.hasPaused(now) ? 1 : this.inARow + 1;
       this.newestAt = now;
     }
     return this.isFlooded(now);
+  }
+
+  private hasPaused(now: number): boolean {
+    return now - Math.max(this.newestAt, 0) >= FLOOD_ENDS_AFTER_MS;
   }
 
   /** Takes note of a message when it is sent. */

@@ -78,7 +78,7 @@ export class Table<V> {
     this.kept = from;
     if (from === undefined || from.rows.size === 0) return;
     this.rows = new Map(from.rows);
-    this.indexed = from.indexed.map(copyOfIndex);
+    if (from.indexed.length > 0) this.indexed = Array.from(from.indexed, copyOfIndex);
   }
 
   /** What it holds now, for a moment that is kept; `made` is told when it had to be copied. */
@@ -112,22 +112,8 @@ export class Table<V> {
 
   set(key: string, row: V): void {
     const value = withoutDrafts(row);
-    const { indexOf } = this.kind;
     this.kept = undefined;
-    if (this.rows === NO_ROWS) this.allocate();
-    if (indexOf.length > 0) {
-      const old = this.rows.get(key);
-      for (let i = 0; i < indexOf.length; i++) {
-        const of = indexOf[i] as IndexOf<V>;
-        const after = of(value, key);
-        if (old !== undefined) {
-          const before = of(old, key);
-          if (before === after || isSameList(before, after)) continue;
-          this.unindex(i, before, key);
-        }
-        this.index(i, after, key);
-      }
-    }
+    if (this.rows === NO_ROWS || this.indexed !== NO_INDEXES) this.prepare(key, value);
     this.rows.set(key, value);
   }
 
@@ -135,8 +121,7 @@ export class Table<V> {
     const old = this.rows.get(key);
     if (old === undefined) return undefined;
     this.kept = undefined;
-    const { indexOf } = this.kind;
-    for (let i = 0; i < indexOf.length; i++) this.unindex(i, indexOf[i]?.(old, key), key);
+    if (this.indexed !== NO_INDEXES) this.prepare(key, undefined);
     this.rows.delete(key);
     return old;
   }
@@ -217,7 +202,7 @@ export class Table<V> {
 
   private allocate(): void {
     this.rows = new Map();
-    if (this.kind.indexOf.length > 0) this.indexed = this.kind.indexOf.map(() => new Map());
+    if (this.kind.indexOf.length > 0) this.indexed = Array.from(this.kind.indexOf, () => new Map());
   }
 
   private indexNumber(name: string): number {
@@ -226,18 +211,25 @@ export class Table<V> {
     return i;
   }
 
-  private index(i: number, values: string | readonly string[] | undefined, key: string): void {
-    if (values === undefined) return;
-    const index = this.indexed[i] as Index;
-    if (typeof values === 'string') add(index, values, key);
-    else for (const value of values) add(index, value, key);
-  }
-
-  private unindex(i: number, values: string | readonly string[] | undefined, key: string): void {
-    if (values === undefined) return;
-    const index = this.indexed[i] as Index;
-    if (typeof values === 'string') remove(index, values, key);
-    else for (const value of values) remove(index, value, key);
+  /**
+   * Brings the indexes up to date for a row that is about to be set or deleted. This is one long function, because V8
+   * compiles a copy of each short one into every caller, and a table has hundreds of those.
+   */
+  private prepare(key: string, value: V | undefined): void {
+    if (this.rows === NO_ROWS) this.allocate();
+    const { indexOf } = this.kind;
+    const old = this.rows.get(key);
+    for (let i = 0; i < indexOf.length; i++) {
+      const of = indexOf[i] as IndexOf<V>;
+      const before = old === undefined ? undefined : of(old, key);
+      const after = value === undefined ? undefined : of(value, key);
+      if (before === after || isSameList(before, after)) continue;
+      const index = this.indexed[i] as Index;
+      if (typeof before === 'string') remove(index, before, key);
+      else if (before !== undefined) for (const one of before) remove(index, one, key);
+      if (typeof after === 'string') add(index, after, key);
+      else if (after !== undefined) for (const one of after) add(index, one, key);
+    }
   }
 }
 

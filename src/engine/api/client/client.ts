@@ -35,7 +35,11 @@ export function newClient(
     pending: newPendingTable(),
     expiresAt: 0,
     informers: states,
-    ...(credentials && { credentials }),
+    // All clients have the same fields, so that the code which reads them is compiled only once.
+    credentials,
+    close: undefined,
+    follows: undefined,
+    leads: undefined,
   };
 }
 

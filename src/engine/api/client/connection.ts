@@ -1,5 +1,4 @@
 import type { Env } from '../../kernel/types.ts';
-import { extended } from '../share.ts';
 import type { ApiRequest, Call } from './messages.ts';
 import type { ClientState } from './state.ts';
 
@@ -19,13 +18,15 @@ export function requestOf(client: ClientState, requestId: number, user: string, 
     accept: undefined,
     body: undefined,
     credentials,
+    isFirstStatus: undefined,
+    close: client.close,
+    dial: client.close || client.dialled ? undefined : true,
+    dormant: undefined,
   };
   const body = Object.assign(fields, what) as ApiRequest;
   if (credentials) fields.credentials = credentials;
-  if (client.close) return extended(body, { close: true });
-  if (client.dialled) return body;
-  if (delayMs === 0) client.dialled = requestId;
-  return extended(body, { dial: true });
+  if (fields.dial && delayMs === 0) client.dialled = requestId;
+  return body;
 }
 
 /** Nobody took a request: if it was one of the present connection, there is none. */

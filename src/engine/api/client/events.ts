@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { withoutDrafts } from '../../kernel/draft.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
+import { extended } from '../share.ts';
 import { toRFC3339 } from '../time.ts';
 import { type CallOptions, call } from './client.ts';
 import { eventName, eventOf, type Involved, namespaceOfEvent, type Occurrence } from './event-objects.ts';
@@ -141,7 +142,7 @@ export function recordEvent(
   };
   // It may have expired, or never have come: then it is made anew.
   const ifMissing = creatingEvent(sent, seen.name, count, seen.firstTimestamp);
-  return call(client, env, patch, EVENT_TAG, { ...options, ifMissing });
+  return call(client, env, patch, EVENT_TAG, extended(options ?? {}, { ifMissing }));
 }
 
 function create(client: ClientState, env: Env, occurrence: Occurrence, options?: CallOptions): Effect[] {

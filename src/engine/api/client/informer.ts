@@ -1,6 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { extended } from '../share.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { failedToList } from './log-lines.ts';
 import { type Answer, type ApiRequest, PROTOBUF, type WatchEvent } from './messages.ts';
@@ -84,8 +83,8 @@ export function watchAgain(client: ClientState, informer: InformerState): ApiReq
 function request(client: ClientState, informer: InformerState, query: Record<string, string>): ApiRequest {
   const { requestId, path } = informer;
   const asked = requestOf(client, requestId, client.user, { method: 'GET', path, query, accept: PROTOBUF });
-  const dormant = carriedBy(client, informer).map((one) => one.path);
-  return dormant.length === 0 ? asked : extended(asked, { dormant });
+  const carried = carriedBy(client, informer);
+  return carried.length === 0 ? asked : Object.assign(asked, { dormant: carried.map((one) => one.path) });
 }
 
 /** The dormant informers that this one tells the server of. */

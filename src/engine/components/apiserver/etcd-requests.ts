@@ -1,4 +1,4 @@
-import { extended } from '../../api/share.ts';
+import { extended, mapped } from '../../api/share.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
 import type { Compare, TxnRequest } from '../etcd/messages.ts';
 import type { ApiServerState, Waiting } from './state.ts';
@@ -54,7 +54,7 @@ export function waitingFor(
   warnings: readonly string[],
   deleting = false,
 ): Waiting & { wait: 'txn' } {
-  return { wait: 'txn', from, request, attempt, since, write, read: write.compare.map(keyOf), warnings, deleting };
+  return { wait: 'txn', from, request, attempt, since, write, read: mapped(write.compare, keyOf), warnings, deleting };
 }
 
 const keyOf = ({ key }: Compare): string => key;
@@ -65,7 +65,7 @@ function txnOf(
   requestId: number,
 ): TxnRequest {
   const success = write.expires
-    ? write.operations.map((operation) => (operation.op === 'put' ? extended(operation, { lease }) : operation))
+    ? mapped(write.operations, (operation) => (operation.op === 'put' ? extended(operation, { lease }) : operation))
     : write.operations;
   return { type: 'txn', compare: write.compare, success, failure: read, requestId };
 }

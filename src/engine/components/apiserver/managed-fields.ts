@@ -58,10 +58,12 @@ function withDeferredStatus(
   type: FieldType,
   writer: Writer,
 ): ManagedFieldsEntry[] | undefined {
-  const [old, now] = [live as unknown as JsonObject, next as unknown as JsonObject];
+  const old = live as unknown as JsonObject;
+  const now = next as unknown as JsonObject;
   for (const name in now) if (now[name] !== old[name] && name !== 'status') return undefined;
   for (const name in old) if (now[name] === undefined) return undefined;
-  const [before, after] = [old.status, now.status];
+  const before = old.status;
+  const after = now.status;
   if (!setsAField(before, after, type.field?.('status')?.type)) return undefined;
   const entries: ManagedFieldsEntry[] = [];
   let own: ManagedFieldsEntry | undefined;
@@ -71,14 +73,31 @@ function withDeferredStatus(
       return undefined;
     else entries.push(entry);
   }
-  const depth = own === undefined ? 1 : depthOf(own) + 1;
-  if (depth > MAX_DEFERRED) return undefined;
+  if (own !== undefined && depthOf(own) >= MAX_DEFERRED) return undefined;
+  entries.push(statusEntry(before, after, type, writer, next.apiVersion, own));
+  return arranged(entries.slice());
+}
+
+/** The entry of the only writer of a status, with the fields of its `own` earlier entry. */
+export function statusEntry(
+  before: unknown,
+  after: unknown,
+  type: FieldType,
+  writer: Writer,
+  apiVersion: string,
+  own?: ManagedFieldsEntry,
+): ManagedFieldsEntry {
   const { reset } = writer;
   const fields = (): FieldSet => {
-    const { changed, removed } = compareObjects({ status: before }, { status: after }, type, reset);
+    const { changed, removed } = compareObjects(
+      { status: before } as JsonObject,
+      { status: after } as JsonObject,
+      type,
+      reset,
+    );
     return own === undefined ? changed : union(difference(own.fieldsV1 as FieldSet, removed), changed);
   };
-  return arranged(entries.concat(deferredEntry(writer, next.apiVersion, fields, depth)));
+  return deferredEntry(writer, apiVersion, fields, own === undefined ? 1 : depthOf(own) + 1);
 }
 
 const isOf = (entry: ManagedFieldsEntry, writer: Writer, apiVersion: string): boolean =>

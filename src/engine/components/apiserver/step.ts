@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { untypedError } from '../../api/status.ts';
 import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
+import { send } from '../../kernel/types.ts';
 import { administration } from '../../programs/laptop/administration.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { passBack } from './aggregator.ts';
@@ -285,7 +286,7 @@ function takeRead(
 function takeNewLease(state: ApiServerState, env: Env, { lease }: LeaseGrantResponse): Effect[] {
   return beginLease(state, env, lease).flatMap(({ from, request, cause, periodic, since }) =>
     serve(state, env, from, request, 0, NO_FRESH, since).map((effect) =>
-      effect.effect === 'send' ? { ...effect, cause, periodic } : effect,
+      effect.effect === 'send' ? send(effect.to, effect.body, { ...effect, cause, periodic }) : effect,
     ),
   );
 }

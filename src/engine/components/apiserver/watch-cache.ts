@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { KINDS, kinds } from '../../api/kinds/index.ts';
-import { extended } from '../../api/share.ts';
+import { extended, mapped } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
 import { isPolicy } from './authorization/rbac.ts';
@@ -124,7 +124,7 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
       prefix,
       batch,
       effects,
-      response.events.map(({ cause }) => cause),
+      mapped(response.events, ({ cause }) => cause),
     );
   if (response.revision > state.seen) state.seen = response.revision;
   // While a resource lags, the caches together are as old as it is.

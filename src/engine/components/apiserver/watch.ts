@@ -4,6 +4,7 @@ import { type ApiRequest, PROTOBUF, type WatchEvent } from '../../api/client/mes
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
+import { mapped } from '../../api/share.ts';
 import { withSkippedRenewal } from '../../api/skipped-renewals.ts';
 import { expired, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import { folderOf } from '../../api/storage-keys.ts';
@@ -172,7 +173,7 @@ export function fanOut(
   causes?: readonly number[],
 ): void {
   // Watches that see the same event share it.
-  const shared = rows.map((): Events => ({ ADDED: undefined, MODIFIED: undefined, DELETED: undefined }));
+  const shared = mapped(rows, (): Events => ({ ADDED: undefined, MODIFIED: undefined, DELETED: undefined }));
   const tell = (topic: string, from: number, to: number): void => {
     for (const watcher of state.watchers.by('topic', topic)) {
       let events: readonly WatchEvent[] | undefined;

@@ -2,7 +2,9 @@
  * A busy cluster's components write many objects of one kind at nearly the same time. Those writes travel to etcd in one
  * message, and come back in one (docs/decisions/0008-replicas-and-batches.md).
  */
+
 import { kinds } from '../../api/kinds/index.ts';
+import { mapped } from '../../api/share.ts';
 import { folderOf } from '../../api/storage-keys.ts';
 import { type Effect, send, timer } from '../../kernel/types.ts';
 import type { Compare, Operation, TxnRequest } from '../etcd/messages.ts';
@@ -60,8 +62,8 @@ export function sendBatch(state: ApiServerState): Effect[] {
     part.compare.push(waiting.write.compare[0] as Compare);
     part.success.push(operation);
   }
-  return all.map(({ writes, compare, success }) => {
-    const causes = writes.map(({ cause }) => cause);
+  return mapped(all, ({ writes, compare, success }) => {
+    const causes = mapped(writes, ({ cause }) => cause);
     const requestId = ask(state, { wait: 'batch', writes });
     const body: TxnRequest = { type: 'txn', compare, success, failure: [], requestId, causes };
     return send(etcdOf(state), body, { cause: causes[0], also: causes.slice(1) });

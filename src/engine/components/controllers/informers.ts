@@ -3,6 +3,7 @@ import { controllerOf, type KubernetesObject } from '../../../model/api/object.t
 import type { InformerSpec } from '../../api/client/state.ts';
 import { KINDS, kinds, type Plural } from '../../api/kinds/index.ts';
 import { collectionPath } from '../../api/resources.ts';
+import { mapped } from '../../api/share.ts';
 import { claimKeyOf } from '../../api/volume-matching.ts';
 import { defineTable, type IndexOf } from '../../kernel/table.ts';
 
@@ -21,7 +22,7 @@ export const byLabel = (object: KubernetesObject): readonly string[] | undefined
   if (labels === undefined) return undefined;
   let known = pairsOf.get(labels);
   if (known === undefined || known.namespace !== namespace) {
-    known = { namespace, pairs: Object.entries(labels).map(([key, value]) => `${namespace}/${key}=${value}`) };
+    known = { namespace, pairs: mapped(Object.keys(labels), (key) => `${namespace}/${key}=${labels[key]}`) };
     pairsOf.set(labels, known);
   }
   return known.pairs;

@@ -1,6 +1,7 @@
 import type { EndpointSlice, Node, Service } from '../../../model/api/generated/types.ts';
 import type { KubeProxyView } from '../../../model/views/node.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../../api/client/index.ts';
+import { extended } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, type Step, send, timer } from '../../kernel/types.ts';
 import { type ProxyNode, serviceFragments } from '../network/fragments.ts';
 import type { HealthCheck, HealthChecked } from '../network/messages.ts';
@@ -144,12 +145,11 @@ function sync(state: KubeProxyState, env: Env): Effect[] {
   state.writtenVersion = state.heardVersion;
   state.last = { at: env.now, full, services: set.length + remove.length, changes };
   state.restoring = state.nextRequestId++;
-  const rules: RuleChange = {
-    ...(full && { full: { config: state.rules, node } }),
+  const rules: RuleChange = extended(full ? { full: { config: state.rules, node } } : {}, {
     large: state.endpoints > LARGE_CLUSTER_ENDPOINTS,
     set,
     remove,
-  };
+  });
   const body: Body = {
     type: 'iptablesRestore',
     requestId: state.restoring,

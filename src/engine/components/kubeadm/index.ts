@@ -4,6 +4,7 @@ import { isSuccess } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { collectionPath, type Resource } from '../../api/resources.ts';
+import { extended } from '../../api/share.ts';
 import {
   type Address,
   type Body,
@@ -62,7 +63,7 @@ export const definition: ComponentDefinition<KubeadmState, never, KubeadmConfig>
   component: 'kubeadm',
   create: (config) => ({
     config,
-    client: { ...newClient(config.server, 'kubernetes-admin', 'kubeadm'), close: true },
+    client: extended(newClient(config.server, 'kubernetes-admin', 'kubeadm'), { close: true } as const),
     created: 0,
   }),
   step,

@@ -4,6 +4,7 @@ import { newClient } from '../../api/client/client.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiRequest, Call, StopWatch } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
+import { extended } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, BaseBody } from '../../kernel/types.ts';
 import type { Laptop } from '../../programs/laptop/state.ts';
@@ -112,7 +113,7 @@ const newAnsweredTable = defineTable<RawOutcome>('kubectl/answered');
 
 export function createKubectl({ server }: KubectlConfig): KubectlState {
   return {
-    client: { ...newClient(server, 'kubernetes-admin', 'kubectl'), close: true },
+    client: extended(newClient(server, 'kubernetes-admin', 'kubectl'), { close: true } as const),
     running: newRunningTable(),
     applied: newAppliedTable(),
     answered: newAnsweredTable(),

@@ -11,6 +11,7 @@ import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import { type Kubelet, syncAtRelist } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
+import { onceForReplicas } from './replicas.ts';
 import { containersOf, isCritical, podRequests, qosClass } from './resources.ts';
 import { EVICTED, NO_SUM, type PodWorker, type Verdict } from './state.ts';
 
@@ -122,8 +123,9 @@ function fulfils({ operator, values = [] }: NodeSelectorRequirement, value: stri
   }
 }
 
-const hostPorts = (pod: Pod): ContainerPort[] =>
-  containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort));
+const hostPorts = onceForReplicas((pod): ContainerPort[] =>
+  containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort)),
+);
 
 /** One port can be taken once for each address, or once for all. Source: kube-scheduler/framework (HostPortInfo) */
 function conflicts(a: ContainerPort, b: ContainerPort): boolean {
@@ -133,8 +135,8 @@ function conflicts(a: ContainerPort, b: ContainerPort): boolean {
 }
 
 function hasPortConflict({ state }: Kubelet, pod: Pod): boolean {
-  if (!containersOf(pod).some(({ ports }) => ports?.some(({ hostPort }) => hostPort))) return false;
   const wanted = hostPorts(pod);
+  if (wanted.length === 0) return false;
   for (const other of state.pods.values()) {
     if (other.uid === pod.metadata.uid || other.stage === 'terminated') continue;
     if (hostPorts(other.pod).some((port) => wanted.some((one) => conflicts(one, port)))) return true;

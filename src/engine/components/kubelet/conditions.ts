@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../../model/api/generated/types.ts';
-import { sharingEqual } from '../../api/share.ts';
+import { mapped, sharingEqual } from '../../api/share.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
 
 type Partial = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
@@ -29,7 +29,7 @@ export function podConditions(
     { type: 'PodScheduled', status: 'True' },
   ];
   const { generation } = pod.metadata;
-  return wanted.map((condition) => {
+  return mapped(wanted, (condition) => {
     const isAsAtFirst = condition.status === 'False' || (condition.type === 'Initialized' && init.length === 0);
     return keepOrMake(condition, old, generation, isAsAtFirst ? since : now);
   });

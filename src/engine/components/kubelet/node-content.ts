@@ -1,6 +1,6 @@
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
 import { bytes, subtractQuantities } from '../../../model/api/quantity.ts';
-import { extended, lastResultOf, sharingEqual } from '../../api/share.ts';
+import { extended, lastResultOf, mapped, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { goDuration } from './backoff.ts';
@@ -125,11 +125,9 @@ function fixedStatus(config: KubeletConfig): NodeStatus {
 
 function imageList(k: Kubelet): NonNullable<NodeStatus['images']> {
   const images = [...k.state.images.values()].sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1));
-  return images
-    .slice(0, MAX_IMAGES)
-    .map(({ id, repoDigests, repoTags, sizeBytes }) =>
-      sharedImage(id, { names: repoDigests.concat(repoTags), sizeBytes }),
-    );
+  return mapped(images.slice(0, MAX_IMAGES), ({ id, repoDigests, repoTags, sizeBytes }) =>
+    sharedImage(id, { names: repoDigests.concat(repoTags), sizeBytes }),
+  );
 }
 
 const sharedImage = sharingEqual<ContainerImage>();
@@ -176,7 +174,7 @@ function whyNotReady({ state, env }: Kubelet): string | undefined {
 
 function nodeConditions(k: Kubelet, old: readonly NodeCondition[]): NodeCondition[] {
   const now = toRFC3339(k.env.wallNow);
-  return wantedConditions(k).map(([type, status, reason, message]) => {
+  return mapped(wantedConditions(k), ([type, status, reason, message]) => {
     const before = old.find((condition) => condition.type === type);
     const lastTransitionTime = before?.status === status ? before.lastTransitionTime : now;
     return { type, status, lastHeartbeatTime: now, lastTransitionTime, reason, message };

@@ -1,10 +1,12 @@
 /** In a busy cluster, one call to the runtime starts a pod's first sandbox with its containers (docs/decisions/0007). */
+
 import type { Container } from '../../../model/api/generated/types.ts';
 import type { ContainerConfig, StartedContainer } from '../cri/messages.ts';
 import { pullPolicy, reportPresent } from './image-pulls.ts';
 import { type Kubelet, podEvent, update } from './kubelet.ts';
 import { containerOf } from './resources.ts';
-import { containerConfig, createdRun, rootProblem } from './start-container.ts';
+import { firstConfig } from './self-contained.ts';
+import { createdRun, rootProblem } from './start-container.ts';
 import type { PodWorker, Run, Sandbox } from './state.ts';
 import { NO_PLAN } from './work.ts';
 
@@ -15,7 +17,7 @@ export function containersForSandbox(k: Kubelet, worker: PodWorker): ContainerCo
   for (const name of (worker.plan ?? NO_PLAN).start) {
     const container = containerOf(worker.pod, name);
     if (container === undefined || needsOwnCalls(worker, container)) break;
-    const config = containerConfig(k, worker, container);
+    const config = firstConfig(k, worker, container);
     if (typeof config === 'string') break;
     configs.push(config);
   }

@@ -14,6 +14,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../cri/messages.ts';
 import type { MachineConfig } from '../machine/messages.ts';
+import { onceForReplicas } from './replicas.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */
 export type KubeletConfig = Pick<
@@ -350,7 +351,7 @@ const NO_NAMES: readonly string[] = [];
  * Informer names of what a pod uses: ConfigMaps and Secrets (`configmaps/ns/name`) and its RuntimeClass. The service account's own volume
  * is not among them: its content is the same everywhere.
  */
-export function objectNames({ spec, metadata }: Pod): readonly string[] {
+export const objectNames = onceForReplicas(({ spec, metadata }): readonly string[] => {
   const found = new Set<string>();
   const add = (plural: string, name: string | undefined): void => {
     if (name) found.add(`${plural}/${metadata.namespace}/${name}`);
@@ -376,7 +377,7 @@ export function objectNames({ spec, metadata }: Pod): readonly string[] {
   }
   if (spec?.runtimeClassName) found.add(`runtimeclasses/${spec.runtimeClassName}`);
   return found.size === 0 ? NO_NAMES : [...found];
-}
+});
 
 /** Memory of a fresh kubelet: it remembers nothing of the one before. */
 export function initialState(config: KubeletConfig): KubeletState {

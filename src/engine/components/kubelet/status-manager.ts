@@ -29,7 +29,7 @@ export function setStatus(k: Kubelet, worker: PodWorker, status: PodStatus): Pod
 }
 
 /** Sends what differs from what the API server has, one PATCH at a time; deletes the object of a pod that is done. */
-export function publish(k: Kubelet, worker: PodWorker): PodWorker {
+export function publish(k: Kubelet, worker: PodWorker, isFirstStatus?: true): PodWorker {
   if (worker.publishing || worker.gone) return worker;
   const target = worker.isStatic ? (k.state.mirrors.get(worker.key) as Pod | undefined) : worker.pod;
   if (target === undefined || worker.base === null) return worker;
@@ -42,7 +42,7 @@ export function publish(k: Kubelet, worker: PodWorker): PodWorker {
     const body = extended(target, { status: worker.status });
     ask(
       k,
-      { method: 'PUT', path: `${pathOf(target)}/status`, body },
+      { method: 'PUT', path: `${pathOf(target)}/status`, body, isFirstStatus },
       { to: 'status', uid: worker.uid, version: worker.baseVersion, status: worker.status },
     );
     return update(k, worker, { publishing: true });

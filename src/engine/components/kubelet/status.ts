@@ -7,7 +7,7 @@ import type {
   PodStatus,
   VolumeMountStatus,
 } from '../../../model/api/generated/types.ts';
-import { deepEqual, extended, sharingEqual } from '../../api/share.ts';
+import { deepEqual, extended, mapped, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { shouldStart } from './compute-pod-actions.ts';
 import { conditionOf, podConditions } from './conditions.ts';
@@ -40,8 +40,8 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   const old = worker.status;
   const terminal = worker.stage !== 'sync';
   const hasInit = initContainersOf(pod).length > 0;
-  const init = initContainersOf(pod).map((container) => containerStatus(worker, container, probes, hasInit, true));
-  const regular = containersOf(pod).map((container) => containerStatus(worker, container, probes, hasInit, false));
+  const init = mapped(initContainersOf(pod), (container) => containerStatus(worker, container, probes, hasInit, true));
+  const regular = mapped(containersOf(pod), (container) => containerStatus(worker, container, probes, hasInit, false));
   regular.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
   let phase = podPhase(pod, init, regular, terminal && !isAnyRunning(worker));
   // A pod that has ended never begins again.
@@ -134,7 +134,7 @@ function isAnyRunning({ runs }: Pick<PodWorker, 'runs'>): boolean {
   return false;
 }
 
-function sameList<Item>(old: Item[] | undefined, list: Item[]): Item[] {
+export function sameList<Item>(old: Item[] | undefined, list: Item[]): Item[] {
   if (old === undefined || old.length !== list.length) return list;
   for (let i = 0; i < list.length; i++) if (old[i] !== list[i]) return list;
   return old;
@@ -247,7 +247,7 @@ const same = <Value>(old: Value | undefined, value: Value): Value => (deepEqual(
 
 function mountStatuses({ volumeMounts }: Container): VolumeMountStatus[] | undefined {
   if (!volumeMounts?.length) return undefined;
-  return volumeMounts.map(({ mountPath, name, readOnly }) =>
+  return mapped(volumeMounts, ({ mountPath, name, readOnly }) =>
     readOnly ? { mountPath, name, readOnly: true, recursiveReadOnly: 'Disabled' } : { mountPath, name },
   );
 }

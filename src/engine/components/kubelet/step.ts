@@ -253,17 +253,16 @@ function afterList(k: Kubelet): void {
 const PROBE = 'probe/';
 
 function fire(k: Kubelet, key: string): void {
+  if (key === 'relist') relist(k);
+  else if (key.startsWith(PROBE)) probeDue(k, key.slice(PROBE.length));
+  else fireRare(k, key);
+}
+
+function fireRare(k: Kubelet, key: string): void {
   const { state } = k;
-  if (key.startsWith(PROBE)) {
-    probeDue(k, key.slice(PROBE.length));
-    return;
-  }
   const [name = '', uid = '', container = ''] = key.split('/');
   const worker = uid === '' ? undefined : state.pods.get(uid);
   switch (name) {
-    case 'relist':
-      relist(k);
-      break;
     case 'retry':
     case 'mount':
     case 'deadline':

@@ -1,4 +1,5 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
+import { extended } from '../../api/share.ts';
 import { CNI_ADD_MS, CREATE_MS, PAUSE_MS, START_MS } from '../cri/durations.ts';
 import type {
   DnsConfig,
@@ -19,10 +20,11 @@ import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
+import { firstStatus, hasJustStarted, precedentOf } from './self-contained.ts';
 import { containersForSandbox, withStarted } from './start-together.ts';
 import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
-import { isAboutToRun, refreshStatus } from './status-manager.ts';
+import { isAboutToRun, publish, refreshStatus } from './status-manager.ts';
 import { beginTermination, killContainers } from './termination.ts';
 import { mountProblem } from './volumes.ts';
 import { endSync, fail, NO_PLAN } from './work.ts';
@@ -42,11 +44,26 @@ export function syncPod(k: Kubelet, synced: PodWorker): void {
   // A status that would only be held back is not computed while the pod gets on with its start.
   const isStarting = synced.status.startTime === undefined && synced.sandbox === null && isAboutToRun(k, synced);
   const firstSyncAt = isStarting ? (synced.firstSyncAt ?? env.wallNow) : undefined;
+  const start = isStarting && isNew(k, synced) && precedentOf(synced.pod).start;
+  if (start) {
+    const plan = extended(NO_PLAN, { createSandbox: true, start });
+    runSandbox(k, update(k, synced, { again: false, syncedAt: env.now, plan, firstSyncAt }));
+    return;
+  }
+  if (synced.firstSyncAt !== undefined && hasJustStarted(synced)) {
+    const status = firstStatus(k, synced);
+    publish(k, update(k, synced, { again: false, syncedAt: env.now, endedAt: env.now, plan: null, status }), true);
+    return;
+  }
   const worker = update(k, allocate(k, synced), { again: false, syncedAt: env.now, plan: NO_PLAN, firstSyncAt });
   reconcile(k, isStarting ? worker : refreshStatus(k, worker));
   const left = isStarting ? state.pods.get(worker.uid) : undefined;
   if (left?.task === null) refreshStatus(k, left);
 }
+
+/** Nothing has been done for the pod yet, and the node is ready for it. */
+const isNew = ({ state }: Kubelet, { syncedAt, runs, resize }: PodWorker): boolean =>
+  syncedAt === 0 && !resize && state.node.networkReady && Object.keys(runs).length === 0;
 
 function reconcile(k: Kubelet, synced: PodWorker): void {
   const { state, env } = k;

@@ -91,7 +91,7 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
 }
 
 /** The volume that admission puts into each pod. */
-const isAccountVolume = ({ name, projected }: Volume): boolean =>
+export const isAccountVolume = ({ name, projected }: Volume): boolean =>
   projected !== undefined && name.startsWith('kube-api-access-');
 
 function keysOf(
@@ -137,7 +137,7 @@ const PLUGINS: readonly (readonly [keyof Volume, string])[] = [
   ['downwardAPI', 'downward-api'],
 ];
 
-function hostPathOf({ uid }: PodWorker, volume: Volume): string {
+export function hostPathOf({ uid }: PodWorker, volume: Volume): string {
   if (volume.hostPath) return volume.hostPath.path;
   const plugin = volume.projected ? 'projected' : (PLUGINS.find(([field]) => volume[field])?.[1] ?? 'csi');
   return joined('/var/lib/kubelet/pods/', uid, '/volumes/kubernetes.io~', plugin, '/', volume.name);

@@ -1,4 +1,5 @@
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import { extended } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type ProxyNode, serviceFragments } from './fragments.ts';
 
@@ -58,7 +59,7 @@ function nodePortsOf({ spec }: Service): readonly string[] | undefined {
 
 /** The filter after a restore. */
 export function restoreRules(old: PacketFilter | null, change: RuleChange): PacketFilter | null {
-  const filter = change.full ? { ...change.full, large: change.large, services: newServices() } : old;
+  const filter = change.full ? extended(change.full, { large: change.large, services: newServices() }) : old;
   if (!filter) return null;
   for (const key of change.remove) filter.services.delete(key);
   for (const [key, rules] of change.set) filter.services.set(key, rules);

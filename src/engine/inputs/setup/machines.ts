@@ -1,4 +1,5 @@
 import type { ClusterOptions, MachineSpec } from '../../../model/cluster.ts';
+import { extended } from '../../api/share.ts';
 import { DISK_DRIVER, LOCAL_PATH } from '../../api/volumes.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
@@ -64,8 +65,7 @@ export function planMachines(options: ClusterOptions): MachineLayout {
     const isControlPlane = spec.role === 'control-plane' && !options.bare;
     const taint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
     const etcd: EtcdFlags = { members: urls, isLocal: etcdHosts.includes(spec.name) };
-    return {
-      ...DEFAULT_SIZE,
+    return extended(DEFAULT_SIZE, {
       ...options.nodeResources,
       ...(spec.cpu && { cpu: spec.cpu }),
       ...(spec.memory && { memory: spec.memory }),
@@ -88,14 +88,14 @@ export function planMachines(options: ClusterOptions): MachineLayout {
       ...manyNodes,
       manifests: isControlPlane ? controlPlaneManifests(spec.name, internalIP, podSubnet, serviceSubnet, etcd) : [],
       kubeletVersion: KUBERNETES_VERSION,
-      ...(options.bare && { isBare: true }),
+      ...(options.bare && ({ isBare: true } as const)),
       podSubnet,
       serviceSubnet,
       proxyConfig: options.proxyConfig,
       ...(options.featureGates && { featureGates: options.featureGates }),
       schedulerConfig: options.schedulerConfig,
       ...(options.addons === false && { agents: agents(spec.name, internalIP, server, podSubnet, options, manyNodes) }),
-    };
+    });
   });
   const common = { ...DEFAULT_SIZE, apiServer: server, manifests: [], kubeletVersion: '', podSubnet, serviceSubnet };
   const peers = etcdHosts.map((name) => ({ name, host: name }));

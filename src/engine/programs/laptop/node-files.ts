@@ -1,4 +1,5 @@
 import { bytes } from '../../../model/api/quantity.ts';
+import { extended } from '../../api/share.ts';
 import { NODE_NAME_SERVER } from '../../components/network/outside-names.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import type { Env } from '../../kernel/types.ts';
@@ -32,7 +33,7 @@ declare module './administration.ts' {
 export function nodeDiskAt(env: Env, host: string): NodeDisk | undefined {
   const machine = env.machineAt?.(host);
   const runtime = machine?.diskOf('containerd') as { files: Disk } | undefined;
-  return machine && runtime && { ...runtime, config: machine.config as NodeSetup };
+  return machine && runtime && extended(runtime, { config: machine.config as NodeSetup });
 }
 
 /** The files of a node, which its shell, its kubelet and its hostPath volumes share. */

@@ -8,7 +8,7 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { randomSuffix } from '../../../../model/api/names.ts';
 import { kindNamed } from '../../../api/kinds/index.ts';
-import { extended } from '../../../api/share.ts';
+import { extended, mapped } from '../../../api/share.ts';
 import { forbidden } from '../../../api/status.ts';
 import type { Env } from '../../../kernel/types.ts';
 import { current, spokenName } from '../server.ts';
@@ -96,7 +96,7 @@ export function withNewToken(spec: PodSpec, env: Env): PodSpec {
   const mounted = (container: Container): Container =>
     extended(container, { volumeMounts: container.volumeMounts?.with(-1, mount) });
   const volumes = spec.volumes?.with(-1, { name, projected: PROJECTED });
-  const result = extended(spec, { containers: spec.containers.map(mounted), volumes });
-  if (spec.initContainers) result.initContainers = spec.initContainers.map(mounted);
+  const result = extended(spec, { containers: mapped(spec.containers, mounted), volumes });
+  if (spec.initContainers) result.initContainers = mapped(spec.initContainers, mounted);
   return result;
 }

@@ -1,4 +1,5 @@
 import type { Node, Taint } from '../../../../model/api/generated/types.ts';
+import { extended } from '../../../api/share.ts';
 import type { Plugin } from './plugin.ts';
 
 const NOT_READY: Taint = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' };
@@ -12,5 +13,5 @@ export const taintNodesByCondition: Plugin = (_handling, verb, object) => {
   const node = object as Node;
   const taints = node.spec?.taints ?? [];
   if (taints.some((taint) => taint.key === NOT_READY.key && taint.effect === NOT_READY.effect)) return { object };
-  return { object: { ...node, spec: { ...node.spec, taints: [...taints, NOT_READY] } } as Node };
+  return { object: extended(node, { spec: extended(node.spec, { taints: [...taints, NOT_READY] }) }) };
 };

@@ -197,7 +197,7 @@ function createBatch(writing: Writing, done: number, size: number): Outcome {
   const batch = Math.min(size, create.length - done);
   const template = podTemplate(set, hash);
   const calls = create.slice(done, done + batch).map((node) => {
-    const spec = { ...template.spec, affinity: affinityTo(template.spec?.affinity, node) };
+    const spec = extended(template.spec ?? {}, { affinity: affinityTo(template.spec?.affinity, node) });
     return createPodCall(set, podFromTemplate({ ...template, spec } as typeof template, set));
   });
   return { calls, progress: save({ stage: 'create', ...writing, done, batch }) };

@@ -49,13 +49,18 @@ export function interPodAffinity(args: InterPodAffinityArgs = {}): Plugin {
     name: NAME,
     preFilter(cycle) {
       const { cache, shape } = cycle;
-      existing = cache.groups
-        .termsMatching(shape)
+      const { requiredAffinity, requiredAntiAffinity } = shape;
+      const held = cache.groups.termsMatching(shape);
+      const hasOwn = requiredAffinity.length + requiredAntiAffinity.length > 0;
+      if (held.length === 0 && !hasOwn) {
+        existing = [];
+        return 'skip';
+      }
+      existing = held
         .filter(({ kind }) => kind === 'requiredAntiAffinity')
         .map(({ holders, term }) => domains(cache, holders, term))
         .filter(({ total }) => total > 0);
-      const { requiredAffinity, requiredAntiAffinity } = shape;
-      if (existing.length === 0 && requiredAffinity.length === 0 && requiredAntiAffinity.length === 0) return 'skip';
+      if (existing.length === 0 && !hasOwn) return 'skip';
       affinity = affinityTables(cache, requiredAffinity);
       isFirstOfItsKind =
         affinity.every(({ total }) => total === 0) &&

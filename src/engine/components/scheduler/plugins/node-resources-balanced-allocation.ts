@@ -16,7 +16,11 @@ export function nodeResourcesBalancedAllocation({ resources }: BalancedAllocatio
     name: 'NodeResourcesBalancedAllocation',
     isLocal: true,
     preScore({ cache, shape }) {
-      columns = names.map((name) => resourceColumn(cache, shape, name, false)).filter((c) => c !== undefined);
+      columns = [];
+      for (const name of names) {
+        const column = resourceColumn(cache, shape, name, false);
+        if (column) columns.push(column);
+      }
       return columns.some(({ podRequest }) => podRequest > 0);
     },
     score(_cycle, { slots, count }, out) {
