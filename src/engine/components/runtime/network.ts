@@ -113,7 +113,9 @@ export function networkAnswered(state: ContainerdState, requestId: number, heard
     const asked = askApiServer(state, requestId, { ...ask, question }, apiServer);
     return Array.isArray(asked) ? { effects: asked } : end(state, requestId, ask, asked);
   }
-  return end(state, requestId, ask, replyOf(ask, heard ?? { outcome: 'timeout', address: ask.address, ...ask.said }));
+  // A failed look-up is reported before the timer rings, so this request waits for a server that was found.
+  const address = ask.address ?? (question.for === 'http' ? question.url.host : undefined);
+  return end(state, requestId, ask, replyOf(ask, heard ?? { outcome: 'timeout', address, ...ask.said }));
 }
 
 /** An API server has answered a program's request; without `heard` it has not in time. */

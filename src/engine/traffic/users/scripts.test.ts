@@ -50,6 +50,19 @@ describe('scripts on the network', () => {
     expect(cluster.follow()?.failure?.because).toBe('policy');
   });
 
+  it('time out, and do not blame DNS, when the server waits for another one', () => {
+    const cluster = shop.fork();
+    const env = [{ name: 'STOCK_HOST', value: '192.0.2.10' }];
+    const spec = { podSelector: { matchLabels: { app: 'front' } }, policyTypes: ['Egress'] };
+    cluster.apply([
+      pod('front', { image: 'orrery/shop:1.0', env: [...env, { name: 'PORT', value: '80' }] }),
+      service('front', '10.96.20.7'),
+      { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec },
+    ]);
+    cluster.settle();
+    expect(outputOf('wget -T 2 -qO- http://front/stock', cluster)).toContain('download timed out');
+  });
+
   it('know the names of the world and no Service on the network of their machine', () => {
     const said = outputOf('nslookup example.com; wget -qO- web', shop.fork(), { hostNetwork: true });
     expect(said).toMatch(/Address: 192\.0\.2\.10.*bad address 'web'/s);
