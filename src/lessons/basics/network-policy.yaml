@@ -122,7 +122,7 @@ stops:
   - name: Let the shop in
     edit: policy.yaml
     request: kubectl exec client -- curl -sS -m 3 shop/stock
-    intro: '`ingress` is a list of rules. Each has a list `from`, whose entries can be a `podSelector`.'
+    intro: '`ingress` is a list of rules. Each has a list `from`, whose entries can be a `podSelector` with `matchLabels`.'
     tasks:
       - text: 'Let the pods with `app: shop` reach the stock service, and keep `client` out.'
         until:
@@ -132,6 +132,10 @@ stops:
         hints:
           - when: [{ objects: NetworkPolicy, where: { spec.ingress: { exists: true } } }, { reaches: 'http://stock', from: client }]
             text: '`client` gets in too. An empty rule or an empty selector matches everybody.'
+          - when: { objects: NetworkPolicy, where: { spec.ingress.*.ports.*.port: 80 } }
+            text: 'A policy sees the port of the pod, which is 8080, and not that of the Service.'
+          - when: { ran: curl shop/stock, contains: '(28)', latest: true }
+            text: 'The request has reached the shop, but the shop waits in vain for the stock service.'
           - text: Below `ingress:` come `- from:` and `- podSelector:`, with `matchLabels` as at the top of the file.
         solution:
           - write:

@@ -249,8 +249,10 @@ stops:
     intro: A `livenessProbe` has the same fields. When it fails three times in a row, the kubelet restarts the container.
     tasks:
       - text: Add a liveness probe for `/healthz`.
-        until: { pods: app=shop, are: ready, where: { spec.containers.0.livenessProbe: { exists: true } } }
+        until: { pods: app=shop, are: ready, where: { spec.containers.0.livenessProbe.httpGet.path: /healthz, spec.containers.0.livenessProbe.httpGet.port: 8080 } }
         hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.httpGet.port: { exists: true, not: 8080 } } }
+            text: 'The shop listens on port 8080. A liveness probe for another port always fails, and would restart healthy containers for ever.'
           - text: Copy the readiness probe, and rename the copy.
         solution:
           - write:
@@ -287,6 +289,7 @@ stops:
                             periodSeconds: 5
           - kubectl apply -f shop.yaml
       - text: Press "Wait 30 s" until a container has hung and been restarted.
-        until: { restarts: app=shop }
+        afterPrevious: true
+        until: { restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }
         solution: [sleep 90]
     say: 'A restart hides the bug but does not fix it. Take care with slow starters too: a liveness probe that begins too early kills them, and a `startupProbe` prevents that.'

@@ -21,7 +21,8 @@ export function Feedback({ className }: { readonly className?: string }) {
   const isDone = useLesson(({ phase }) => phase === 'reached');
   const isEarlier = usePlayback(isPast);
   const health = useSlowMirror('revision', () => {
-    const [line] = appsOf(mirror).lines;
+    // What became of a request that the reader has typed stands in the terminal, and may be from an earlier step.
+    const line = appsOf(mirror).lines.find(({ of }) => !of.startsWith('users Pod/'));
     return line && `${say(line.brief)}. ${say(line.why)}`;
   });
   const present = marks.findIndex((mark) => !mark.isDone);
