@@ -92,7 +92,9 @@ test('the lens follows the pointer; the keyboard reaches a node of a fleet, look
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-view="node/kind-worker5"]')).toContainText(/looks after|kubelet/);
   await expect(page.locator('[data-part="node/kind-worker5"]')).toBeFocused();
-  await page.getByRole('navigation').getByRole('button').first().click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-view="machines"] :focus')).toHaveCount(1);
+  await expect(zone.getByRole('option')).toHaveAccessibleName(/^Node kind-worker5,/);
   await page.getByRole('button', { name: 'Cut the power of zone-b' }).press('Enter');
   await expect(page.getByRole('button', { name: /^zone-b, 18 nodes, No power/ })).toBeVisible();
   const restore = page.getByRole('button', { name: 'Restore the power of zone-b' });

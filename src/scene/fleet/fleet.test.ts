@@ -145,7 +145,7 @@ describe('the situation', () => {
     expect(textOf(boxOf(fleetView(state, { lens: off }, SIZE), `node/${off}`))).toMatch(/ 3 terminating$/);
     for (const { id } of state.faults) cluster.heal(id);
     cluster.advance(60_000);
-    expect(fleetView(state, {}, SIZE).situation?.lead).toBe('b works, but has none of your pods.');
+    expect(fleetView(state, {}, SIZE).situation?.lead).toBe('4 working nodes in b have none of your pods.');
     cluster.apply(manifestsOf({ name: 'web', replicas: 48 }));
     cluster.advance(10_000);
     expect(fleetView(state, {}, SIZE).situation).toBeUndefined();

@@ -9,15 +9,15 @@ import { WORDS } from './text.ts';
 export function situationOf(zones: readonly Zone[], evictions: Evictions, app: App | undefined): Situation | undefined {
   const failing = zones.filter(({ outages }) => outages.length > 0);
   if (failing.length > 0) return ofOutage(failing, evictions);
-  return (app && ofRollout(app)) ?? ofEmptyZone(zones);
+  return (app && ofRollout(app)) ?? ofEmptyNodes(zones);
 }
 
-/** As after an outage: every node of the other zones has pods, and a zone that works has none. */
-function ofEmptyZone(zones: readonly Zone[]): Situation | undefined {
-  const empty = zones.find(({ nodes }) => nodes.every(({ isReady, total }) => isReady && total === 0));
-  const others = zones.filter((zone) => zone !== empty).flatMap(({ nodes }) => nodes);
-  if (!empty?.name || others.length === 0 || others.some(({ total }) => total === 0)) return undefined;
-  return { lead: WORDS.situation.empty(empty.name), rest: WORDS.situation.noMoves };
+/** As after an outage: one zone has working nodes without pods, while every node of the others has some. */
+function ofEmptyNodes(zones: readonly Zone[]): Situation | undefined {
+  const emptyIn = ({ nodes }: Zone): number => nodes.filter(({ isReady, total }) => isReady && total === 0).length;
+  const [zone, another] = zones.filter((one) => emptyIn(one) > 0);
+  if (!zone?.name || another !== undefined || zones.length === 1) return undefined;
+  return { lead: WORDS.situation.empty(zone.name, emptyIn(zone)), rest: WORDS.situation.noMoves };
 }
 
 function ofOutage(zones: readonly Zone[], evictions: Evictions): Situation | undefined {

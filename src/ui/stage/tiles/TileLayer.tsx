@@ -95,6 +95,10 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const current = nodes[index] as string;
   const cell = cellAt({ x: 0, y: 0, pitch, columns }, index);
   const canvas = usePainter(tiles);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the reader comes back out of a node.
+  useEffect(() => {
+    if (nodes.includes(lens ?? '')) focusSoon(() => canvas.current?.parentElement);
+  }, []);
   const pointAt = (node: string | undefined, isSweeping = false): void => {
     const before = pointing.getState();
     if (node !== before.lens || isSweeping !== before.isSweeping) pointing.setState({ lens: node, isSweeping });
@@ -135,7 +139,9 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       pointAt(nodes[to] ?? current);
       camera.reveal(rect(box.x + next.x, box.y + next.y, pitch, pitch));
     } else if (key === 'Enter' && current === selected) {
-      focusSoon(currentTarget.closest('[data-stage]'), `node/${current}`);
+      const stage = currentTarget.closest('[data-stage]');
+      focusSoon(() => stage?.querySelector(`[data-part="node/${current}"]`));
+      pointAt(current);
       openView(session, `node/${current}`);
     } else if (key === 'Enter') choose(current);
     else if (key === 'b' || key === 'ContextMenu') {
@@ -190,12 +196,11 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
 /** The boxes of another view arrive over several frames. */
 const ARRIVAL_MS = 3_000;
 
-/** Gives the focus, which is lost with the tiles, to a box of the view that follows. */
-function focusSoon(stage: Element | null, id: string): void {
+/** The focus is lost with the elements of a view. This gives it to one of the view that follows. */
+function focusSoon(find: () => HTMLElement | null | undefined): void {
   const end = performance.now() + ARRIVAL_MS;
   const look = (): void => {
-    if (document.activeElement === document.body)
-      stage?.querySelector<HTMLElement>(`[data-part="${CSS.escape(id)}"]`)?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) find()?.focus({ preventScroll: true });
     if (performance.now() < end) requestAnimationFrame(look);
   };
   look();
