@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
+import { costOfRequests } from './bench-requests.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pressDeploy, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
 
@@ -19,7 +20,8 @@ const FIGURES = {
   'page-frames-fleet': (page) => framesOfFleet(page, base),
   'page-longest-task': taskOfManyPods,
   'page-story-task': taskOfFirstStory,
-  'page-cpu-requests': costOfRequests,
+  'page-cpu-requests': () => costOfRequests(pageInOwnBrowser, base, 'page'),
+  'page-cpu-requests-all': () => costOfRequests(pageInOwnBrowser, base, 'all'),
   'embeds-20': memoryOfEmbeds,
   'page-cpu-rest': (page) => usage(page, ''),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
@@ -29,6 +31,7 @@ const OPENING_MS = 10_000;
 /** Real time that is watched: all 100 pods are up by then at 1×. */
 const WATCHED_MS = 12_000;
 const PATIENCE_MS = 120_000;
+const VIEWPORT = { width: 1600, height: 1000 };
 
 const measure = FIGURES[process.argv[2] ?? ''];
 if (measure === undefined) {
@@ -39,16 +42,20 @@ const server = await serve('dist');
 const base = `http://127.0.0.1:${server.address().port}/`;
 const options = launchOptions();
 // With a debugger attached, as Playwright is, V8 would parse all of React again for the stack of one Error that it makes.
-const browser = await chromium.launch({
-  ...options,
-  args: [...options.args, '--js-flags=--no-enable-lazy-source-positions'],
-});
+const launch = () =>
+  chromium.launch({ ...options, args: [...options.args, '--js-flags=--no-enable-lazy-source-positions'] });
+const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: 1600, height: 1000 } });
+  const page = await browser.newPage({ viewport: VIEWPORT });
   process.stdout.write(JSON.stringify(await measure(page)));
 } finally {
   await browser.close();
   server.close();
+}
+
+/** All that its browser does is for this page, which does not keep the files for offline use. */
+async function pageInOwnBrowser() {
+  return (await launch()).newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
 }
 
 /** The page with a manifest in the editor, not applied yet; `apply` applies it. */
@@ -175,47 +182,6 @@ async function usage(page, query) {
   const before = await used();
   await page.waitForTimeout(WATCHED_MS);
   return (((await used()) - before) * 100_000) / WATCHED_MS;
-}
-
-/** How much more the page's thread works for the beats of a new version while users ask ten times a second, in percent. */
-async function costOfRequests(page) {
-  const costs = [];
-  for (const hasUsers of [false, true]) {
-    // In the same tab the second visit would resume the first.
-    const visitor = await page.context().browser().newPage({ viewport: page.viewportSize() });
-    costs.push(await costOfRollout(visitor, hasUsers));
-    await visitor.close();
-  }
-  if (process.env.EACH) console.error(costs);
-  return (costs[1] / costs[0] - 1) * 100;
-}
-
-async function costOfRollout(page, hasUsers) {
-  const app = readFileSync('src/ui/features/examples/web.yaml', 'utf8');
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const used = async () =>
-    (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
-  const apply = async (text) => {
-    await page.keyboard.press('y');
-    await page.getByRole('textbox', { name: 'Manifest' }).fill(text);
-    for (const key of ['Control+Enter', 'Escape']) await page.keyboard.press(key);
-    await page.getByRole('button', { name: 'YAML' }).click();
-  };
-  await page.goto(new URL('index.html', base).href);
-  await shown(page, /API server, running/);
-  await apply(app);
-  await shown(page, /You apply web with 3 replicas/);
-  await page.keyboard.press('End');
-  await shown(page, /updates the packet filter/);
-  if (hasUsers) {
-    await page.getByRole('button', { name: 'Send requests' }).click();
-    await shown(page, /100% of the requests are answered/);
-  }
-  await apply(app.replace('nginx:1.27', 'nginx:1.28'));
-  const before = await used();
-  await shown(page, /is scaled down by 1 pod/);
-  return (await used()) - before;
 }
 
 /** MB that twenty embeds add to a page when three were played in turn: private memory of the browser's renderers, on Linux. */
