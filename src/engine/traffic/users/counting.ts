@@ -61,7 +61,6 @@ function countOf({ endpoints }: Users, endpoint: Endpoint): Count {
 /** Several tallies as one. */
 export function sumOf(counts: readonly (Count | undefined)[]): Count {
   const sum = newCount();
-  for (const count of counts)
-    for (const [what, number] of Object.entries(count ?? {})) sum[what as keyof Count] += number;
+  for (const count of counts) for (const what in count) sum[what as keyof Count] += count[what as keyof Count];
   return sum;
 }
