@@ -89,3 +89,52 @@ test('things are grabbed: the scale handle, a wire, a cut', async ({ page }) => 
     await expect(sides).toContainText('kind-worker3', { timeout: 500 });
   }).toPass();
 });
+
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('requests travel on their lanes, stand still with time, and follow the zoom', async ({ page }) => {
+    await deploy(page);
+    const canvas = page.locator('[data-requests] canvas');
+    /** The places on the screen of its painted pixels. */
+    const painted = (): Promise<number[][]> =>
+      canvas.evaluate((element: HTMLCanvasElement) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        if (width === 0) return [];
+        const context = new OffscreenCanvas(width, height).getContext('2d')!;
+        context.drawImage(element, 0, 0, width, height);
+        const { data } = context.getImageData(0, 0, width, height);
+        const places: number[][] = [];
+        for (let i = 0; i < width * height; i++)
+          if (data[4 * i + 3] === 255) places.push([x + (i % width), y + Math.floor(i / width)]);
+        return places;
+      });
+    const areOnLanes = async (): Promise<boolean> => {
+      const places = await painted();
+      const lanes = page.locator('.react-flow__edge[data-id^="requests "] > path:first-child');
+      const strays = await lanes.evaluateAll((paths: SVGPathElement[], all) => {
+        const along = paths.flatMap((path) =>
+          Array.from({ length: path.getTotalLength() / 2 }, (_, i) =>
+            path.getPointAtLength(2 * i).matrixTransform(path.getScreenCTM()!),
+          ),
+        );
+        return all.filter(([x = 0, y = 0]) => along.every((at) => Math.hypot(at.x - x, at.y - y) > 16)).length;
+      }, places);
+      return places.length > 200 && strays === 0;
+    };
+    await expect.poll(areOnLanes).toBe(true);
+    const first = String(await painted());
+    await expect.poll(async () => String(await painted())).not.toBe(first);
+    await button(page, /^Pause/).click();
+    let paused = '';
+    const standsStill = async (): Promise<boolean> => {
+      const before = paused;
+      paused = String(await painted());
+      return paused === before;
+    };
+    await expect.poll(standsStill).toBe(true);
+    await button(page, /^Zoom out/).click();
+    await expect.poll(async () => String(await painted())).not.toBe(paused);
+    await expect.poll(areOnLanes).toBe(true);
+  });
+});

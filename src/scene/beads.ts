@@ -25,10 +25,19 @@ export class Beads {
   #stations: readonly Rect[] = [];
   #paths = new Map<string, { readonly path: Path; readonly lane: Wire } | undefined>();
 
-  show({ wires, boxes }: Scene): void {
+  /** False if the lanes are the same as in the scene before, as they mostly are. */
+  show({ wires, boxes }: Scene): boolean {
+    const before = JSON.stringify(this.#lanes);
     this.#lanes = wires.filter(({ carries }) => carries === 'requests');
     this.#stations = boxes.filter(({ id }) => this.#lanes.some(({ from }) => from === id));
-    this.#paths = new Map();
+    const hasChanged = JSON.stringify(this.#lanes) !== before;
+    if (hasChanged) this.#paths = new Map();
+    return hasChanged;
+  }
+
+  /** No bead leaves the rectangle around these points. */
+  get corners(): Point[] {
+    return this.#lanes.flatMap(({ points }) => points);
   }
 
   hear({ users, now }: ClusterState): void {
@@ -44,8 +53,13 @@ export class Beads {
     }
   }
 
+  /** Whether any may be seen while time passes at this rate. */
+  areShown(rate: number): boolean {
+    return rate <= FASTEST && this.#flights.size > 0 && this.#lanes.length > 0;
+  }
+
   at(now: number, rate: number): Bead[] {
-    if (rate > FASTEST) return [];
+    if (!this.areShown(rate)) return [];
     return [...this.#flights.values()].flatMap(({ flight, pod }) => {
       const share = (now - flight.sentAt) / TRAVEL_MS;
       const way = share < 0 || share > 1 ? undefined : this.#wayOf(flight, pod);

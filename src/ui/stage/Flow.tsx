@@ -7,7 +7,7 @@ import type { Action, Scene } from '../../scene/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
 import { useSession } from '../session/context.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
-import { usePreferences, useView } from '../session/selectors.ts';
+import { useMirror, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
 import { Scissors } from './cutting/Scissors.tsx';
@@ -30,6 +30,9 @@ const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ de
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
 const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
+const RequestLayer = lazy(() =>
+  import('./motion/RequestLayer.tsx').then(({ RequestLayer }) => ({ default: RequestLayer })),
+);
 
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { wire: WireEdge };
@@ -59,6 +62,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
   const camera = useCamera(scene, scale);
   const events = useBoxEvents(scene, camera, perform);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected();
+  const hasUsers = useMirror('users', () => session.mirror.users.length > 0);
   const isDrawing = useIsDrawing();
   const outlined = useStore(session.direction, (direction) => direction.outlined);
   // React Flow derives element ids from it, and a page may have two diagrams.
@@ -121,6 +125,7 @@ function Picture({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNod
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
           {renderOver?.(scene)}
         </ViewportPortal>
+        <Boundary isFloating>{hasUsers && <RequestLayer scene={scene} />}</Boundary>
         <MotionLayer scene={scene} />
         {showsMap && <Overview scene={scene} />}
       </ReactFlow>

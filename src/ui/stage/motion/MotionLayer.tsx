@@ -9,19 +9,18 @@ import { selectMessage } from '../../session/view.ts';
 import styles from './MotionLayer.module.css';
 import { Painter } from './painter.ts';
 
-/** Everything that moves, on canvases over the diagram. It follows the viewport without a React render. */
+/** The messages on their way, on a canvas over the diagram. It follows the viewport without a React render. */
 export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
   const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const requests = useRef<HTMLCanvasElement>(null);
   const show = useRef<(scene: Scene) => void>(undefined);
   const flow = useStoreApi();
 
   useEffect(() => {
     const element = canvas.current;
     const stage = element?.closest<HTMLElement>('.react-flow');
-    if (!element || !requests.current || !stage) return;
-    const painter = new Painter(session, element, requests.current);
+    if (!element || !stage) return;
+    const painter = new Painter(session, element);
     let frame = 0;
     const wake = (): void => {
       if (frame !== 0 || !painter.needsPainting(performance.now())) return;
@@ -75,10 +74,5 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
 
   useEffect(() => show.current?.(scene), [scene]);
 
-  return (
-    <>
-      <canvas ref={requests} className={styles.layer} hidden />
-      <canvas ref={canvas} className={styles.layer} hidden />
-    </>
-  );
+  return <canvas ref={canvas} className={styles.layer} hidden />;
 }

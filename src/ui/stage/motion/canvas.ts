@@ -2,15 +2,16 @@ import { SURFACE } from '../../../scene/colours.ts';
 import type { Point } from '../../../scene/geometry.ts';
 import { colour } from '../../kit/colours.ts';
 
+type Surface = HTMLCanvasElement | OffscreenCanvas;
+
 export interface Screen {
   readonly transform: readonly [x: number, y: number, zoom: number];
   readonly width: number;
   readonly height: number;
 }
 
-/** The canvas begins and ends at multiples of so many pixels, so that it seldom has to move. */
-const GRID = 64;
-/** It shrinks when it is so many times larger than it has to be. */
+const LEAST_SIZE = 128;
+/** The canvas shrinks when it is so many times larger than it has to be. */
 const MOST_WASTE = 4;
 /** How far a dot with its halo reaches from its point, and a label above and below it. */
 const MARGIN = 12;
@@ -21,12 +22,20 @@ const MARGIN = 12;
  */
 export class MotionCanvas {
   readonly #element: HTMLCanvasElement;
+  readonly #grid: number;
+  readonly #surface: Surface;
   #area = { left: 0, top: 0, width: 0, height: 0 };
   #ratio = 1;
   #painted: { readonly content: unknown; readonly text?: string; readonly setting: string } | undefined;
 
-  constructor(element: HTMLCanvasElement) {
+  /**
+   * It begins and ends at multiples of `grid` pixels: the coarser that is, the less often it has to move. `surface` is what
+   * is painted on, if the element has handed that over.
+   */
+  constructor(element: HTMLCanvasElement, grid: number, surface: Surface = element) {
     this.#element = element;
+    this.#grid = grid;
+    this.#surface = surface;
   }
 
   /** Calls `draw` unless the canvas shows that `content` already. All of the content is near the `points`. */
@@ -52,8 +61,8 @@ export class MotionCanvas {
     const spanOf = (values: readonly number[], offset: number, room: number): readonly [number, number] => {
       const from = Math.max(0, (Math.min(...values) - MARGIN) * zoom + offset);
       const to = Math.min(room, (Math.max(...values) + MARGIN) * zoom + offset);
-      const start = Math.floor(from / GRID) * GRID;
-      return [start, Math.ceil(to / GRID) * GRID - start];
+      const start = Math.floor(from / this.#grid) * this.#grid;
+      return [start, Math.ceil(to / this.#grid) * this.#grid - start];
     };
     const [left, width] = spanOf(
       points.map((point) => point.x),
@@ -68,12 +77,13 @@ export class MotionCanvas {
     const element = this.#element;
     const isInSight = width > 0 && height > 0;
     if (element.hidden === isInSight) element.hidden = !isInSight;
-    if (!isInSight) return null;
-    this.#place(left, top, Math.max(width, 2 * GRID), Math.max(height, 2 * GRID));
-    const context = element.getContext('2d');
-    const ratio = this.#ratio;
+    if (isInSight) this.#place(left, top, Math.max(width, LEAST_SIZE), Math.max(height, LEAST_SIZE));
+    const surface = this.#surface;
+    const context = surface.getContext('2d') as CanvasRenderingContext2D | null;
     context?.resetTransform();
-    context?.clearRect(0, 0, element.width, element.height);
+    context?.clearRect(0, 0, surface.width, surface.height);
+    if (!isInSight) return null;
+    const ratio = this.#ratio;
     context?.setTransform(ratio * zoom, 0, 0, ratio * zoom, ratio * (x - left), ratio * (y - top));
     return context;
   }
@@ -85,7 +95,7 @@ export class MotionCanvas {
     const fits = width <= old.width && height <= old.height && old.width * old.height <= MOST_WASTE * width * height;
     const isResized = !fits || ratio !== this.#ratio;
     if (isResized) {
-      Object.assign(this.#element, { width: Math.round(width * ratio), height: Math.round(height * ratio) });
+      Object.assign(this.#surface, { width: Math.round(width * ratio), height: Math.round(height * ratio) });
       Object.assign(style, { width: `${width}px`, height: `${height}px` });
     }
     if (left !== old.left || top !== old.top) style.transform = `translate(${left}px, ${top}px)`;

@@ -1,19 +1,16 @@
-/** Paints the messages and requests that are on their way. It reads the session, and knows nothing of React. */
+/** Paints the messages that are on their way. It reads the session, and knows nothing of React. */
 import type { MessageView } from '../../../model/cluster.ts';
-import { type Bead, Beads } from '../../../scene/beads.ts';
-import { markShapes } from '../../../scene/drawing/shapes.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/geometry.ts';
-import { beadMarks, flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
+import { flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/motion.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import { colour } from '../../kit/colours.ts';
-import { paintShapes } from '../../kit/paint-shapes.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { MotionCanvas, type Screen } from './canvas.ts';
-import { drawLabel, drawLine } from './shapes.ts';
+import { drawLabel, drawLine, drawMarks } from './shapes.ts';
 
 /** Something to paint: a message as a dot at a share of its path, or the whole path lit up. */
 interface Stroke {
@@ -23,14 +20,10 @@ interface Stroke {
   readonly opacity?: number;
 }
 
+const GRID = 64;
 const REACH = 10;
 /** A flight that takes less real time than this cannot be seen, so its wire glows instead. */
 const UNSEEN_MS = 150;
-/** Requests are painted again once so much virtual time has passed, unless it passes quickly enough to see them move. */
-const BEAD_STEP_MS = 20;
-const BEADS_MOVE_FROM = 0.1;
-/** Real time between two pictures of them in a step that is about something else. */
-const BEADS_ASIDE_MS = 40;
 const GLOW_MS = 500;
 /** A glow fades in so many steps, so that busy wires need no new picture at each frame. */
 const GLOW_STEPS = 5;
@@ -40,38 +33,29 @@ const isEcho = ({ id }: MessageView): boolean => id < 0;
 const hueOfStroke = ({ message }: Stroke): string => colour(hueOfMessage(message));
 const textOf = (message: MessageView): string =>
   message.fact === undefined || isEcho(message) || !hasFactWords() ? message.label : messageLabel(message.fact);
-/** Messages and requests have no text. */
-const PALETTE = { colour, font: '', mono: '' };
 
 export class Painter {
   hovered: number | undefined;
   readonly #session: Session;
-  readonly #messages: MotionCanvas;
-  readonly #requests: MotionCanvas;
-  readonly #beads = new Beads();
+  readonly #canvas: MotionCanvas;
   readonly #glows = new Map<string, { readonly message: MessageView; readonly since: number }>();
   #pathBetween: (from: string, to: string) => Path | undefined = () => undefined;
   #strokes: readonly Stroke[] = [];
   #lastHeard: MessageView | undefined;
   #isBlank = true;
-  #placed: { readonly now: number; readonly wallMs: number; readonly beads: readonly Bead[] } | undefined;
 
-  constructor(session: Session, messages: HTMLCanvasElement, requests: HTMLCanvasElement) {
+  constructor(session: Session, canvas: HTMLCanvasElement) {
     this.#session = session;
-    this.#messages = new MotionCanvas(messages);
-    this.#requests = new MotionCanvas(requests);
+    this.#canvas = new MotionCanvas(canvas, GRID);
     this.#lastHeard = session.mirror.messages.at(-1);
   }
 
   show(scene: Scene): void {
     this.#pathBetween = pathsIn(scene);
-    this.#beads.show(scene);
-    if (this.#placed !== undefined) this.#place(this.#placed.now, this.#placed.wallMs);
   }
 
   hearFrame(wallMs: number): void {
     const { mirror, story } = this.#session;
-    this.#beads.hear(mirror);
     const { messages } = mirror;
     const known = messages.findLastIndex(({ id }) => id === this.#lastHeard?.id);
     this.#lastHeard = messages.at(-1);
@@ -99,22 +83,20 @@ export class Painter {
   }
 
   #collect(wallMs: number): {
-    readonly beads: readonly Bead[];
     readonly labelled: Stroke[];
     readonly isBlank: boolean;
   } {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
     this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
-    const beads = prefersReducedMotion() ? [] : this.#beadsAt(now, wallMs);
     const labelled = this.#labelled();
-    return { beads, labelled, isBlank: this.#strokes.length + beads.length + labelled.length === 0 };
+    return { labelled, isBlank: this.#strokes.length + labelled.length === 0 };
   }
 
   /** Paints one frame. True when the next one will look different. */
   paint(screen: Screen, wallMs: number): boolean {
     const playback = this.#session.playback.getState();
-    const { beads, labelled, isBlank } = this.#collect(wallMs);
+    const { labelled, isBlank } = this.#collect(wallMs);
     if (isBlank && this.#isBlank) return false;
     this.#isBlank = isBlank;
     const lines = this.#strokes.flatMap((stroke) =>
@@ -137,34 +119,12 @@ export class Painter {
       ...dots.map(({ at }) => at),
       ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
     ];
-    this.#messages.paint([lines, marks, labels], points, screen, (context) => {
+    this.#canvas.paint([lines, marks, labels], points, screen, (context) => {
       for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
-      paintShapes(context, marks.flatMap(markShapes), PALETTE);
+      drawMarks(context, marks);
       for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
     });
-    this.#requests.paint(beads, beads, screen, (context) =>
-      paintShapes(context, beads.map(beadMarks).flatMap(markShapes), PALETTE),
-    );
-    return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length + beads.length > 0);
-  }
-
-  /** Requests are spread over much of the stage, so their canvas is costly. In slow motion they all but stand still. */
-  #beadsAt(now: number, wallMs: number): readonly Bead[] {
-    const { playback, story } = this.#session;
-    const { rate } = playback.getState();
-    const last = this.#placed;
-    const isAside = story.getState().beat?.isOfRequests !== true && story.getState().told !== undefined;
-    const isDue =
-      last === undefined ||
-      (rate < BEADS_MOVE_FROM
-        ? Math.abs(now - last.now) >= BEAD_STEP_MS
-        : !isAside || wallMs - last.wallMs >= BEADS_ASIDE_MS);
-    return isDue ? this.#place(now, wallMs) : last.beads;
-  }
-
-  #place(now: number, wallMs: number): readonly Bead[] {
-    this.#placed = { now, wallMs, beads: this.#beads.at(now, this.#session.playback.getState().rate) };
-    return this.#placed.beads;
+    return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length > 0);
   }
 
   /** With thousands of pods at real time or faster, every wire is busy all the time, and dots would only flicker. */

@@ -1,5 +1,14 @@
+import { markShapes } from '../../../scene/drawing/shapes.ts';
 import type { Point } from '../../../scene/geometry.ts';
+import type { Mark } from '../../../scene/scene.ts';
 import { colour } from '../../kit/colours.ts';
+import { paintShapes } from '../../kit/paint-shapes.ts';
+
+/** Messages and requests have no text. */
+const PALETTE = { colour, font: '', mono: '' };
+
+export const drawMarks = (context: CanvasRenderingContext2D, marks: readonly Mark[]): void =>
+  paintShapes(context, marks.flatMap(markShapes), PALETTE);
 
 /** Lights up a wire. */
 export function drawLine(
