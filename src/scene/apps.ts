@@ -1,7 +1,7 @@
 /** Which workload each pod belongs to, with the colour and the version that every view gives it. */
 
 import type { ControllerRevision, Node, Pod, ReplicaSet, Service, StatefulSet } from '../model/api/generated/types.ts';
-import type { KubernetesObject } from '../model/api/object.ts';
+import { controllerOf, type KubernetesObject } from '../model/api/object.ts';
 import { type Template, templateOf } from '../model/api/pod-template.ts';
 import { type ClusterState, objectsOf } from '../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../model/keys.ts';
@@ -66,6 +66,8 @@ export class Apps {
   readonly all: readonly App[];
   readonly #state: ClusterState;
   readonly #byKey = new Map<string, App>();
+  /** By the UID of a pod's controller, which a thousand pods may share. */
+  readonly #byOwner = new Map<string | undefined, App | undefined>();
 
   constructor(state: ClusterState) {
     this.#state = state;
@@ -102,7 +104,13 @@ export class Apps {
   }
 
   ofPod(pod: Pod): App | undefined {
-    return this.#byKey.get(keyOfObject(this.#rootOf(pod)));
+    const owner = controllerOf(pod)?.uid;
+    const known = this.#byOwner.get(owner);
+    if (known && known.object.metadata.namespace === pod.metadata.namespace) return known;
+    const root = this.#rootOf(pod);
+    const app = this.#byKey.get(keyOfObject(root));
+    if (root !== pod) this.#byOwner.set(owner, app);
+    return app;
   }
 
   /** Undefined unless the pod's workload is in the middle of a rollout. */

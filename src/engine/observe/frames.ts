@@ -68,7 +68,7 @@ const BRIEF_MESSAGES = 24;
 const BRIEF_CAPTIONS = 4;
 const NONE: ReadonlySet<string> = new Set();
 
-/** The names of the nodes that a page's reader is looking at. An observer that has this gets only machines that changed. */
+/** The names of the nodes that a page's reader is looking at. An observer that has this gets only machines that changed, and no managed fields. */
 export type Inspected = () => readonly string[];
 
 interface MayLead {
@@ -218,7 +218,7 @@ export class FrameBuilder {
   }
 
   private objectOf(kv: KeyValue): KubernetesObject {
-    return this.isBrief ? briefObjectOf(kv) : objectOf(kv);
+    return this.inspected ? briefObjectOf(kv) : objectOf(kv);
   }
 
   private allObjects(): [string, KubernetesObject | null][] {

@@ -79,9 +79,12 @@ export function newestObjects(
   for (const key of keys) {
     const object = state.object(key);
     if (object === undefined) continue;
+    const written = Number(object.metadata.resourceVersion);
+    const least = newest.length === count ? (newest[0]?.rank ?? 0) : Number.NEGATIVE_INFINITY;
+    if (written <= least) continue;
     const isRoutine = !roles.concerns(key.replace('Node//', 'node/')) && (isSystemKey(key) || ROUTINE.test(key));
-    const rank = Number(object.metadata.resourceVersion) - (isRoutine ? 1e12 : 0);
-    if (newest.length === count && rank <= (newest[0]?.rank ?? 0)) continue;
+    const rank = written - (isRoutine ? 1e12 : 0);
+    if (rank <= least) continue;
     newest.push({ key, object, rank });
     newest.sort((one, other) => one.rank - other.rank);
     if (newest.length > count) newest.shift();

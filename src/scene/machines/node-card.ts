@@ -1,7 +1,7 @@
 /** A node, from the top: its name and status, its kubelet and runtime, its pods, and its packet filter. */
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey } from '../../model/keys.ts';
+import { isSystemNamespace } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { byAge } from '../apps.ts';
@@ -33,10 +33,9 @@ type Agent = 'kubelet' | 'containerd' | 'cni';
 
 /** The pods that a node's card draws, oldest first. */
 export const podsOn = ({ state, showsSystem }: Context, node: string): Pod[] =>
-  objectsOf<Pod>(
-    state,
-    state.podsOnNode(node).filter((key) => showsSystem || !isSystemKey(key)),
-  ).sort(byAge);
+  objectsOf<Pod>(state, state.podsOnNode(node))
+    .filter(({ metadata }) => showsSystem || !isSystemNamespace(metadata.namespace ?? ''))
+    .sort(byAge);
 
 export function nodeCard(context: Context, card: Card, pods: readonly Pod[], mostPods: number): NodeDrawing {
   const { has, shows } = context;
@@ -158,8 +157,9 @@ function agentBoxes(
 ): { boxes: Box[]; wires: Wire[] } {
   const gap = !hasWires ? 2 : area.width >= 240 ? 20 : 10;
   const cells = columns(area, agents.length, gap);
+  const activityOf = activitiesOn(context, node, pods);
   const boxes = agents.flatMap((agent, i) =>
-    context.shows(agent) ? agentBox(context, agent, node, pods, cells[i] as Rect) : [],
+    context.shows(agent) ? agentBox(context, agent, node, activityOf(agent), cells[i] as Rect) : [],
   );
   const wires = boxes.slice(1).flatMap((to, i): Wire[] => {
     const from = boxes[i] as Box;
@@ -183,7 +183,7 @@ function agentBoxes(
   return { boxes, wires };
 }
 
-function agentBox(context: Context, agent: Agent, node: string, pods: readonly Pod[], area: Rect): Box {
+function agentBox(context: Context, agent: Agent, node: string, activity: readonly string[], area: Rect): Box {
   const { state, roles, focus } = context;
   const address = `${agent}@${node}`;
   const machine = state.machine(node);
@@ -196,7 +196,7 @@ function agentBox(context: Context, agent: Agent, node: string, pods: readonly P
   const sign = icon(isRunning ? agent : 'warning', hue, isTall ? 16 : 13);
   const name = title(TERMS[agent], isTall ? 13 : SMALL, isRunning ? INK : BAD);
   const badge = number !== undefined && optional(3, stepNumber(number, hue, undefined, 16));
-  const says = isRunning ? activityOf(context, agent, node, pods) : [TEXT.notRunning, TEXT.down];
+  const says = isRunning ? activity : [TEXT.notRunning, TEXT.down];
   const [long, short] = says.map((one) =>
     text(one, { size: area.width >= 150 ? 13 : SMALL, colour: isRunning ? FAINT : BAD }),
   );
@@ -221,24 +221,26 @@ function agentBox(context: Context, agent: Agent, node: string, pods: readonly P
   };
 }
 
-/** What an agent is doing for the pods that the card shows, in a long and a short wording. */
-function activityOf({ state }: Context, agent: Agent, node: string, pods: readonly Pod[]): readonly string[] {
+/** What each agent is doing for the pods that the card shows, in a long and a short wording. */
+function activitiesOn({ state }: Context, node: string, pods: readonly Pod[]): (agent: Agent) => readonly string[] {
   const kubelet = viewOf(state.component(`kubelet@${node}`), 'kubelet');
   const keys = new Set(pods.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`));
   const own = kubelet?.pods.filter(({ key, stage }) => keys.has(key) && stage !== 'terminated') ?? [];
   const stopping = own.filter(({ stage }) => stage === 'terminating').length;
   const { agents: words } = TEXT;
-  if (agent === 'cni')
-    return [words.addresses(pods.filter(({ status, spec }) => status?.podIP && !spec.hostNetwork).length)];
-  if (agent === 'kubelet') {
-    const starting = pods.filter((pod) => ['pending', 'starting'].includes(podState(pod).look)).length;
-    if (stopping > 0) return [words.stops(stopping)];
-    return starting > 0 && own.length > 0
-      ? [words.starts(starting)]
-      : [words.looksAfter(own.length), TEXT.pods(own.length)];
-  }
-  if (kubelet === undefined) return [TEXT.running];
-  if (kubelet.pulls.some(({ pod }) => keys.has(pod))) return [words.pulls];
-  const running = own.flatMap(({ containers }) => containers).filter((one) => one.state === 'RUNNING').length;
-  return [words.runs(running), words.containers(running)];
+  return (agent) => {
+    if (agent === 'cni')
+      return [words.addresses(pods.filter(({ status, spec }) => status?.podIP && !spec.hostNetwork).length)];
+    if (agent === 'kubelet') {
+      const starting = pods.filter((pod) => ['pending', 'starting'].includes(podState(pod).look)).length;
+      if (stopping > 0) return [words.stops(stopping)];
+      return starting > 0 && own.length > 0
+        ? [words.starts(starting)]
+        : [words.looksAfter(own.length), TEXT.pods(own.length)];
+    }
+    if (kubelet === undefined) return [TEXT.running];
+    if (kubelet.pulls.some(({ pod }) => keys.has(pod))) return [words.pulls];
+    const running = own.flatMap(({ containers }) => containers).filter((one) => one.state === 'RUNNING').length;
+    return [words.runs(running), words.containers(running)];
+  };
 }
