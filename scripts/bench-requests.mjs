@@ -4,7 +4,7 @@ import { deflateRawSync } from 'node:zlib';
 import { median } from './bench-visits.mjs';
 
 /** One pair of pages for each. Every seed tells the rollout a little differently. */
-const SEEDS = (process.env.SEEDS ?? '1,2,3').split(',').map(Number);
+const SEEDS = (process.env.SEEDS ?? '1,2,3,4,5').split(',').map(Number);
 /** Virtual times at which the app is deployed and its users arrive. */
 const [DEPLOYED_AT, ASKED_AT] = [10_000, 57_500];
 /** After a step, pods travel to their places for so long at most. */
@@ -20,7 +20,7 @@ export async function costOfRequests(open, base, part) {
   for (const seed of SEEDS) {
     const asked = await reader(await open(), base, seed, { perSecond: 10 });
     const unasked = await reader(await open(), base, seed, { at: asked.now });
-    await tellInTurns(asked, unasked);
+    await tellTogether(asked, unasked);
     if (asked.sentences.join() !== unasked.sentences.join())
       throw new Error(`With seed ${seed}, requests have changed the steps of the rollout.`);
     if (process.env.EACH) console.error({ seed, with: asked.used, without: unasked.used });
@@ -29,13 +29,12 @@ export async function costOfRequests(open, base, part) {
   return median(extras);
 }
 
-/** The pages take turns step by step. So they never compete for a core, and a machine whose speed drifts slows both alike. */
-async function tellInTurns(asked, unasked) {
-  const readers = [asked, unasked];
-  for (const one of readers) await one.changeImage();
+/** Both pages tell each step at the same time, because the speed of a shared machine changes from second to second. */
+async function tellTogether(asked, unasked) {
+  await Promise.all([asked.changeImage(), unasked.changeImage()]);
   // Only the steps that both tell are compared. With users, one more sentence sums up what they have noticed.
-  while (await unasked.hasNext()) for (const one of readers.reverse()) await one.next();
-  for (const one of readers) await one.close();
+  while (await unasked.hasNext()) await Promise.all([asked.next(), unasked.next()]);
+  await Promise.all([asked.close(), unasked.close()]);
 }
 
 /**
