@@ -1,6 +1,7 @@
 // How smooth and how thrifty the page of the build in dist/ is, in a real Chromium: `npm run bench -- page-frames-1x` and
 // so on, or by itself: `node scripts/bench-page.mjs <name>` prints the figure. Frames and the first act are measured in
-// real time, so an otherwise quiet machine is needed; all else in processor time, which a busy one does not lengthen.
+// real time, and a busy machine would skip frames of the stories with requests, so these need an otherwise quiet one. All
+// else is processor time, which a busy machine does not lengthen.
 import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
@@ -103,15 +104,16 @@ async function framesWhile(page, query, replicas) {
   return gaps.sort((a, b) => a - b)[Math.floor(gaps.length * 0.95)];
 }
 
-/** While 1,000 pods start as fast as they can. */
+/** While 1,000 pods start as fast as they can, for a visitor with a slow processor. */
 async function taskOfManyPods(page) {
   const { apply } = await openWith(page, 'speed=1', 1000);
-  return longestTask(page, async () => {
+  const longest = await longestTask(page, async () => {
     await apply();
     await page.evaluate(() => document.activeElement?.blur());
     await page.keyboard.press('End');
     await shown(page, /1,000 of 1,000 ready/);
   });
+  return longest * SLOWER;
 }
 
 /**
