@@ -1,5 +1,5 @@
 // `kube-orrery check` from the source, with 100 seeds: `npm run lessons -- [--seeds 100] [--tell] [files]`.
-// Without files it checks all lessons that come with Orrery, seed by seed, and `--from N` begins with the Nth seed.
+// Without files it checks all lessons that come with Orrery. `--from N` begins with the Nth seed.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { run } from '../src/server/commands/check.ts';
@@ -43,7 +43,7 @@ function checkSeedBySeed(paths: readonly string[], from: number, seeds: number):
 const seeds = wholeNumber('seeds');
 const files = positionals.length > 0 ? positionals : lessonPaths();
 process.exitCode =
-  positionals.length > 0 || values.tell
+  (positionals.length > 0 && values.from === '1') || values.tell
     ? await run({ files, seeds, tell: values.tell })
     : checkSeedBySeed(files, wholeNumber('from'), seeds);
 console.log(JSON.stringify({ lessons: files.length, seeds, cpuSeconds: Math.round(process.cpuUsage().user / 1e6) }));
