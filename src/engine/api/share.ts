@@ -92,6 +92,12 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return count === 0;
 }
 
+/** Whether two objects agree in these fields. */
+export function agreeIn<Value extends object>(names: readonly (keyof Value)[], a: Value, b: Value): boolean {
+  for (const name of names) if (a[name] !== b[name] && !deepEqual(a[name], b[name])) return false;
+  return true;
+}
+
 /**
  * Makes a function that returns the last value which it was given under a key in place of an equal one, so that replicas
  * share what they have in common. Equal values must have their fields in the same order.

@@ -161,6 +161,11 @@ export class Table<V> {
     return set;
   }
 
+  /** Whether a row has this value in the index. */
+  hasAny(index: string, value: string): boolean {
+    return this.indexed[this.indexNumber(index)]?.has(value) === true;
+  }
+
   /** Rows whose value in the index is this one, as a fresh array. */
   by(index: string, value: string): V[] {
     const keys = this.indexed[this.indexNumber(index)]?.get(value);

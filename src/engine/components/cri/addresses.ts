@@ -24,7 +24,7 @@ export function reserveAddress(
   const base = numberOf(slash < 0 ? subnet : subnet.slice(0, slash));
   const size = 2 ** (32 - (slash < 0 ? 24 : Number(subnet.slice(slash + 1))));
   const key = joined('podIP ', namespace, '/', pod);
-  const isFree = (ip: string): boolean => state.addresses.keysBy('ip', ip).size === 0;
+  const isFree = (ip: string): boolean => !state.addresses.hasAny('ip', ip);
   const isUsable = (ip: string): boolean => {
     const n = numberOf(ip) - base;
     return n >= 2 && n < size - 1 && ip === numbered(base, n) && isFree(ip);

@@ -1,5 +1,5 @@
 /** Containers that are started alike do the same, so a thousand replicas read their image's configuration once. */
-import { deepEqual } from '../../api/share.ts';
+import { agreeIn } from '../../api/share.ts';
 import { HAS_LINKS } from '../../programs/shell/disk.ts';
 import type { ContainerConfig, Mount } from '../cri/messages.ts';
 import { filesOf, isFromImage } from './files.ts';
@@ -57,22 +57,28 @@ export function programOf(state: ContainerdState, container: Container): Behavio
 /** Whether no neighbour has a port that the program wants. One that exits may do so for that very reason. */
 function isUndisturbed(state: ContainerdState, container: Container, { component, kind, ports }: Behaviour): boolean {
   if (kind !== 'exit' && (component !== undefined || ports.length === 0)) return true;
+  const isOnHost = state.sandboxes.get(container.podSandboxId)?.config.hostNetwork;
+  if (!isOnHost && !state.containers.hasAny('sandbox', container.podSandboxId)) return true;
   const isInTheWay = ({ program }: Running): boolean =>
     kind === 'exit' || ports.some((port) => program.ports.includes(port));
   return !neighboursOf(state, container).some((other) => programsOf(other).some(isInTheWay));
 }
 
+const READ_AT_START = [
+  'description',
+  'workingDir',
+  'isTask',
+  'terminationMessagePath',
+  'command',
+  'args',
+  'ports',
+  'security',
+] as const;
+
 function isStartedAlike({ config: a, variables }: KnownProgram, b: ContainerConfig): boolean {
   return (
-    a.description === b.description &&
-    a.workingDir === b.workingDir &&
-    a.isTask === b.isTask &&
+    agreeIn(READ_AT_START, a, b) &&
     a.linux.memoryLimitBytes === b.linux.memoryLimitBytes &&
-    a.terminationMessagePath === b.terminationMessagePath &&
-    deepEqual(a.command, b.command) &&
-    deepEqual(a.args, b.args) &&
-    deepEqual(a.ports, b.ports) &&
-    deepEqual(a.security, b.security) &&
     a.mounts.length === b.mounts.length &&
     a.mounts.every((mount, i) => coversAlike(mount, b.mounts[i] as Mount)) &&
     (a.envs === b.envs || variables.every(([name, value]) => variableOf(b, name) === value))

@@ -59,7 +59,6 @@ export function neighboursOf(state: ContainerdState, container: Container): Cont
   const all = isOnHost(container)
     ? state.containers.by('running', 'yes').filter(isOnHost)
     : state.containers.by('sandbox', container.podSandboxId);
-  if (all.length === 0) return all;
   return all.map((one) => (one.id === container.id ? container : one)).filter((one) => one.state === 'RUNNING');
 }
 

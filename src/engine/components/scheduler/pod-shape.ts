@@ -6,7 +6,7 @@ import type {
   TopologySpreadConstraint,
 } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { deepEqual } from '../../api/share.ts';
+import { agreeIn, deepEqual } from '../../api/share.ts';
 import { claimKeysOf } from '../../api/volume-matching.ts';
 import { keyOfTolerations, type Placement, placementOf } from './placement.ts';
 import { type PodRequests, podRequests } from './requests.ts';
@@ -105,6 +105,9 @@ export class PodShapes {
   }
 }
 
+const PLACED_BY = ['tolerations', 'nodeSelector', 'topologySpreadConstraints', 'overhead', 'resources'] as const;
+const NEEDS = ['image', 'restartPolicy', 'resources', 'ports'] as const;
+
 /** The shape of a pod that differs from another of its controller at most in its node affinity, as a DaemonSet's do. */
 function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): PodShape | undefined {
   const a = pod.spec;
@@ -113,11 +116,7 @@ function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): 
     deepEqual(pod.metadata.labels, metadata.labels) &&
     haveSameNeeds(a.containers, b.containers) &&
     haveSameNeeds(a.initContainers, b.initContainers) &&
-    deepEqual(a.tolerations, b.tolerations) &&
-    deepEqual(a.nodeSelector, b.nodeSelector) &&
-    deepEqual(a.topologySpreadConstraints, b.topologySpreadConstraints) &&
-    deepEqual(a.overhead, b.overhead) &&
-    deepEqual(a.resources, b.resources) &&
+    agreeIn(PLACED_BY, a, b) &&
     deepEqual(a.affinity?.podAffinity, b.affinity?.podAffinity) &&
     deepEqual(a.affinity?.podAntiAffinity, b.affinity?.podAntiAffinity) &&
     claimKeysOf(pod).length > 0 === shape.hasClaims;
@@ -130,15 +129,7 @@ function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): 
 function haveSameNeeds(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || a.length !== b?.length) return false;
-  return a.every((one, i) => {
-    const { image, restartPolicy, resources, ports } = b[i]!;
-    return (
-      one.image === image &&
-      one.restartPolicy === restartPolicy &&
-      deepEqual(one.resources, resources) &&
-      deepEqual(one.ports, ports)
-    );
-  });
+  return a.every((one, i) => agreeIn(NEEDS, one, b[i]!));
 }
 
 /** Whether two versions of a pod share all the parts that `signatureOf` reads, as they do after a binding. */
