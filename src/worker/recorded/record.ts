@@ -33,8 +33,6 @@ export function record({ stops, files = {} }: Lesson): Recording {
     now = timer.at;
     timer.call();
   }
-  const objects = first.frame.objects
-    .filter(([key]) => !NOT_DRAWN.test(key))
-    .map(([key, one]) => [key, one && { ...one, metadata: { ...one.metadata, managedFields: undefined } }] as const);
+  const objects = first.frame.objects.filter(([key]) => !NOT_DRAWN.test(key));
   return { first: { ...first, frame: { ...first.frame, objects } }, act: actText(stopData), step: said };
 }

@@ -4,7 +4,7 @@ import type { FrameMessage, FromWorker } from '../protocol.ts';
 
 /** What the engine said during the build of how most visits begin: see docs/decisions/0005-recorded-first-frame.md. */
 export interface Recording {
-  /** The first frame of the default cluster, without the objects and fields that no diagram shows. */
+  /** The first frame of the default cluster, without the objects that no diagram shows. */
   readonly first: FrameMessage;
   /** The first act of the first visit, as `actText` writes it. */
   readonly act: string;
