@@ -1,5 +1,5 @@
 // Compares the working tree's engine with that of a commit: `npm run bench -- --against COMMIT [ROW ...]`.
-// A row is `create`, `idle`, `idle-ha` or NODESxPODSxSERVICES, and each is measured in a process of its own.
+// `ROWS` says what a row can be. Each is measured in a process of its own.
 // `--rows [ROW ...]` measures only the working tree, and `--profile FOLDER` keeps its CPU profiles and its bundle there.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
@@ -11,12 +11,19 @@ import { build } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const ROW_SCRIPT = 'scripts/bench-row.ts';
-const DEFAULT_ROWS = ['create', 'idle-ha', '10x1000x1', '200x4000x10', '1000x20000x20'];
+const ROWS =
+  'A row is create, idle, idle-ha, boutique-NAMESPACES, or NODESxPODSxSERVICES, with app- or stateful- before it for pods ' +
+  'that are not bare. -idle after a row with pods measures ten idle minutes instead of their start.';
+const DEFAULT_ROWS = [
+  ...['app-10x1000x1', 'app-200x4000x10', 'app-200x4000x10-idle', 'app-1000x20000x20', 'boutique-100'],
+  ...['create', 'idle-ha', '200x4000x10'],
+];
 /** The largest cluster has to fit into 4 GB with all that Node needs besides its heap. An old commit may need more. */
 const CURRENT_HEAP_MB = 3_500;
 const OLD_HEAP_MB = 8_192;
 const heapOf = (megabytes) => `--max-old-space-size=${megabytes}`;
-const isRow = (row) => /^(create|idle|idle-ha|[1-9]\d*x[1-9]\d*x[1-9]\d*)$/.test(row);
+const isRow = (row) =>
+  /^(create|idle|idle-ha|(boutique-[1-9]\d*|(app-|stateful-)?[1-9]\d*(x[1-9]\d*){2})(-idle)?)$/.test(row);
 
 const { against, profile, rows } = readArguments();
 const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
@@ -39,7 +46,7 @@ function readArguments() {
   try {
     const { values, positionals } = parseArgs({ options, allowPositionals: true });
     const wrong = positionals.find((row) => !isRow(row));
-    if (wrong) throw new Error(`No such row: ${wrong}. A row is create, idle, idle-ha or NODESxPODSxSERVICES.`);
+    if (wrong) throw new Error(`No such row: ${wrong}. ${ROWS}`);
     const { against, profile } = values;
     if (against && spawnSync('git', ['cat-file', '-e', `${against}^{commit}`], { cwd: root }).status !== 0)
       throw new Error(`This repository has no commit ${against}.`);
@@ -58,7 +65,7 @@ function checkOut(commit) {
   execFileSync('git', ['archive', '--output', archive, commit, 'src'], { cwd: root });
   execFileSync('tar', ['-xf', archive, '-C', tree]);
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction');
-  cpSync(join(root, ROW_SCRIPT), join(tree, ROW_SCRIPT));
+  for (const script of [ROW_SCRIPT, 'scripts/bench-apps.ts']) cpSync(join(root, script), join(tree, script));
   return tree;
 }
 
@@ -93,8 +100,7 @@ function measure(program, row, flags) {
     process.exitCode = 1;
     return undefined;
   }
-  const measured = JSON.parse(stdout);
-  const pods = Number(row.split('x')[1]);
+  const { pods, ...measured } = JSON.parse(stdout);
   if (pods) measured.msPerPod = (measured.seconds * 1000) / pods;
   return Object.fromEntries(Object.entries(measured).map(([name, value]) => [name, rounded(value)]));
 }

@@ -2,8 +2,11 @@
 // compared, so it may only use what the package has always exported.
 
 import { type Cluster, createCluster } from '../src/engine/index.ts';
+import { APPS, type App, boutique, type Manifest } from './bench-apps.ts';
 
 const IDLE_MS = 1_800_000;
+const SETTLE_MS = 120_000;
+const IDLE_PODS_MS = 600_000;
 /** The controller manager creates 20 pods a second, and the rest takes less than this. */
 const patienceSeconds = (pods: number): number => 600 + pods / 5;
 
@@ -22,43 +25,43 @@ function cpuSeconds(): () => number {
   };
 }
 
-/** From `createCluster` until all pods are ready. Each Service has a Deployment with an equal share of the pods. */
-function startPods(workers: number, pods: number, services: number) {
-  const stop = cpuSeconds();
+/** From `createCluster` until all pods are ready. With `thenIdle`, the ten minutes after the next two count instead. */
+function startPods(workers: number, manifests: readonly Manifest[], thenIdle: boolean) {
+  let stop = cpuSeconds();
   const cluster = createCluster({ seed: 1, workers });
   const createSeconds = stop();
-  const apps = Array.from({ length: services }, (_, i) => ({
-    name: `web-${i}`,
-    replicas: Math.floor((pods + i) / services),
-  }));
-  cluster.apply(apps.flatMap(({ name, replicas }) => manifests(name, replicas)));
+  const failed = cluster.apply(manifests).find(({ verb }) => verb === 'failed');
+  if (failed) throw new Error(failed.status?.message);
+  const starting = manifests.filter(({ spec }) => spec && 'replicas' in spec);
+  const pods = starting.reduce((sum, workload) => sum + replicasOf(workload), 0);
   // Asked once a virtual second: the question must not be what is measured.
-  while (!apps.every(({ name, replicas }) => readyReplicas(cluster, name) === replicas)) {
+  while (starting.length > 0) {
     if (cluster.now / 1000 > patienceSeconds(pods)) throw new Error('the pods did not get ready');
     sampleMemory();
-    cluster.advance(1_000);
+    if (isReady(cluster, starting.at(-1) as Manifest)) starting.pop();
+    else cluster.advance(1_000);
   }
-  return { seconds: stop(), createSeconds, virtualSeconds: cluster.now / 1000, messages: cluster.kernel.delivered };
+  if (!thenIdle)
+    return {
+      seconds: stop(),
+      createSeconds,
+      virtualSeconds: cluster.now / 1000,
+      messages: cluster.kernel.delivered,
+      pods,
+    };
+  cluster.advance(SETTLE_MS);
+  const before = cluster.kernel.delivered;
+  stop = cpuSeconds();
+  cluster.advance(IDLE_PODS_MS);
+  return { seconds: stop(), messages: cluster.kernel.delivered - before };
 }
 
-function readyReplicas(cluster: Cluster, name: string): number {
-  const deployment = cluster.get('Deployment', 'default', name) as { status?: { readyReplicas?: number } } | undefined;
-  return deployment?.status?.readyReplicas ?? 0;
-}
+const replicasOf = ({ spec }: Manifest): number => (spec as { replicas: number }).replicas;
 
-function manifests(name: string, replicas: number): object[] {
-  const labels = { app: name };
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
-  const metadata = { name, namespace: 'default' };
-  return [
-    {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata,
-      spec: { replicas, selector: { matchLabels: labels }, template },
-    },
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
-  ];
+function isReady(cluster: Cluster, workload: Manifest): boolean {
+  const { kind, metadata } = workload;
+  const stored = cluster.get(kind, metadata.namespace, metadata.name) as { status?: { readyReplicas?: number } };
+  return stored?.status?.readyReplicas === replicasOf(workload);
 }
 
 /** Half an hour of a cluster in which nothing happens, without its creation. */
@@ -81,8 +84,15 @@ function measure(row: string) {
   if (row === 'create') return create();
   if (row === 'idle') return idle('kind');
   if (row === 'idle-ha') return idle('ha');
-  const [workers, pods, services] = row.split('x').map(Number) as [number, number, number];
-  return startPods(workers, pods, services);
+  const [, shape = 'bare', size = '', thenIdle] = /^(?:([a-z]+)-)?([\dx]+)(-idle)?$/.exec(row) ?? [];
+  const [workers, pods, services] = size.split('x').map(Number) as [number, number, number];
+  const times = (length: number, make: (i: number) => Manifest[]) => Array.from({ length }, (_, i) => make(i)).flat();
+  // Each Service has a workload with an equal share of the pods. A shop has a node's worth of them.
+  const manifests =
+    shape === 'boutique'
+      ? times(workers, (i) => boutique(`shop-${i}`))
+      : times(services, (i) => (APPS[shape] as App)(`web-${i}`, Math.floor((pods + i) / services)));
+  return startPods(workers, manifests, thenIdle !== undefined);
 }
 
 const measured = measure(process.argv[2] as string);
