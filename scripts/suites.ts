@@ -36,6 +36,7 @@ export const LONG: readonly string[] = [
   'e2e/gateway.spec.ts',
   // Saved runs, replayed in full.
   'src/engine/inputs/setup/restart.test.ts',
+  'src/server/commands/released.test.ts',
   'src/server/commands/render.test.ts',
   'src/worker/run-file.test.ts',
   'src/worker/runs/loading.test.ts',

@@ -58,12 +58,25 @@ stops:
     expect(onEngine('more Events and more objects at the start', () => flawsOf(uncached))).toEqual([]);
   });
 
-  it('has the same acts in a link, an embed snippet and the session storage', async () => {
-    const { options, inputs } = readRun(released('dcb86e3/cloud-shop.json'));
-    for (const file of ['cloud-shop.link.txt', 'cloud-shop.embed.html'])
-      expect(await runFromPayload(payloadIn(released(`dcb86e3/${file}`)))).toMatchObject({ options, inputs });
-    const stored: string = JSON.parse(released('dcb86e3/storage.json')).sessionStorage['orrery.moment'];
-    expect(readRun(stored.slice(stored.indexOf('\n')))).toMatchObject({ options, inputs });
+  it.each([
+    ['dcb86e3', 'cloud-shop'],
+    ['dbdfc09f', 'helm-run'],
+  ])('has the same acts in a link, an embed snippet and the session storage: %s', async (version, name) => {
+    const { options, inputs } = readRun(released(`${version}/${name}.json`));
+    for (const file of [`${name}.link.txt`, `${name}.embed.html`])
+      expect(await runFromPayload(payloadIn(released(`${version}/${file}`)))).toMatchObject({ options, inputs });
+    const stored: string = JSON.parse(released(`${version}/storage.json`)).sessionStorage['orrery.moment'];
+    expect(readRun(stored.split('\n')[1] ?? '')).toMatchObject({ options, inputs });
+  });
+
+  it('has its Helm releases, from a dropped archive and from the built-in repository', () => {
+    const { cluster } = open(readRun(released('dbdfc09f/helm-run.json'))).player;
+    expect(cluster.terminal('1').text).toMatch(
+      /db .*cache-1\.0\.0.*\nhello\s+default\s+2\s.*web-1\.1\.0.*\nnote .*shop-1\.0\.0.*done4/s,
+    );
+    expect(cluster.list('Secret', 'default').filter(({ metadata }) => metadata.labels?.owner === 'helm')).toHaveLength(
+      4,
+    );
   });
 
   it('reaches every stop of a lesson that was made of a run', async () => {
