@@ -3,7 +3,7 @@
 // several runs removes what other programs add, and gives repeatable shares even on a busy machine. It also removes
 // most garbage collection, of which drafts cause more, so the shares are lower bounds.
 
-import { definitions } from '../src/engine/components/index.ts';
+import { definitions } from '../src/engine/components.ts';
 import type { SimulatedCluster } from '../src/engine/index.ts';
 import { componentOf } from '../src/model/address.ts';
 

@@ -8,7 +8,7 @@ import { readdirSync } from 'node:fs';
 export const LONG: readonly string[] = [
   // Many seeds, or random inputs.
   'src/engine/components/etcd/raft-simulation.test.ts',
-  'src/engine/programs/shell/random.test.ts',
+  'src/engine/os/shell/random.test.ts',
   'src/engine/testing/properties.test.ts',
   'src/engine/testing/simulation/',
   'src/scene/apps-view/layout.test.ts',
@@ -19,7 +19,7 @@ export const LONG: readonly string[] = [
   'src/worker/history.test.ts',
   'e2e/random-use.spec.ts',
   // Every story, example, lesson and kind of fault, played to its end.
-  'src/engine/administration/administration.test.ts',
+  'src/engine/nodes/administration.test.ts',
   'src/engine/inputs/faults/faults.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/ha.test.ts',
@@ -35,8 +35,8 @@ export const LONG: readonly string[] = [
   'e2e/homework.spec.ts',
   'e2e/gateway.spec.ts',
   // Saved runs, replayed in full.
-  'src/engine/inputs/setup/restart.test.ts',
   'src/server/commands/released.test.ts',
+  'src/engine/inputs/restart.test.ts',
   'src/server/commands/render.test.ts',
   'src/worker/run-file.test.ts',
   'src/worker/runs/loading.test.ts',

@@ -6,21 +6,21 @@ import { Calls } from './inputs/calls/calls.ts';
 import { type Crash, CrashRecovery } from './inputs/crash-recovery.ts';
 import { EventLoop, type Position } from './inputs/event-loop.ts';
 import { FaultScheduler } from './inputs/faults/fault-scheduler.ts';
-import type { MachineLayout } from './inputs/setup/machines.ts';
-import type { InputState } from './inputs/setup/parts.ts';
 import { SharedWatches } from './inputs/shared-watches/groups.ts';
+import type { InputState } from './inputs/state.ts';
+import { RequestRunner } from './inputs/users/request-runner.ts';
+import { newUsersState } from './inputs/users/state.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import type { Message as KernelMessage, MessageOf } from './kernel/types.ts';
 import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
-import { administration } from './programs/laptop/administration.ts';
+import { administration } from './os/node/administration.ts';
+import type { Site } from './packets/site.ts';
 import { hasLaptop, laptopPart } from './programs/laptop/part.ts';
-import type { Site } from './traffic/packets/site.ts';
-import { RequestRunner } from './traffic/users/request-runner.ts';
-import { newUsersState } from './traffic/users/state.ts';
+import type { MachineLayout } from './setup/machines.ts';
 
-declare module './programs/laptop/administration.ts' {
+declare module './os/node/administration.ts' {
   interface Administration {
     /** Does what a machine's operating system does beside its processes, such as watching their files. */
     delivered(site: Site, message: KernelMessage): void;

@@ -23,22 +23,22 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import { ClusterClock } from './cluster-clock.ts';
 import { KUBECTL } from './cluster-queries.ts';
-import { switchOn, takeShortcuts } from './components/kubeadm/bootstrap.ts';
-import type { Outcome as Applied, RawOutcome } from './components/kubectl/state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
 import { callOf, responseOf } from './inputs/acts/rest.ts';
-import { type ClusterParts, momentParts, newParts } from './inputs/setup/parts.ts';
+import { type ClusterParts, momentParts, newParts } from './inputs/state.ts';
+import { factOfUsers, type UsersAct } from './inputs/users/acts.ts';
+import { beginUsers, endUsers } from './inputs/users/begin.ts';
+import { newUsersState } from './inputs/users/state.ts';
 import type { Moment } from './kernel/moment.ts';
 import type { BaseBody, Message as KernelMessage } from './kernel/types.ts';
-import { administration } from './programs/laptop/administration.ts';
+import { administration } from './os/node/administration.ts';
+import type { Site } from './packets/site.ts';
+import { checkUsers, targetOf } from './packets/target.ts';
+import type { Outcome as Applied, RawOutcome } from './programs/api-client/state.ts';
 import { hasLaptop } from './programs/laptop/part.ts';
-import type { Site } from './traffic/packets/site.ts';
-import { factOfUsers, type UsersAct } from './traffic/users/acts.ts';
-import { beginUsers, endUsers } from './traffic/users/begin.ts';
-import { newUsersState } from './traffic/users/state.ts';
-import { checkUsers, targetOf } from './traffic/users/target.ts';
+import { switchOn, takeShortcuts } from './setup/bootstrap.ts';
 
 export type { Act, Outcome } from '../model/act.ts';
 export type { RestRequest, RestResponse } from '../model/api/rest.ts';
@@ -57,7 +57,6 @@ export type { Crash } from './inputs/crash-recovery.ts';
 export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
 export { randomFault } from './inputs/faults/chaos.ts';
-export { OptionsError } from './inputs/setup/options.ts';
 export { type Choice, choicesUpTo } from './kernel/choices.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
@@ -66,6 +65,7 @@ export { nearestTick } from './kernel/time.ts';
 export { controllerLoop } from './observe/controller-loop.ts';
 export { requestPath } from './observe/request-path.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
+export { OptionsError } from './setup/options.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */
 export type Message<B extends BaseBody = BaseBody> = KernelMessage<B>;
@@ -79,7 +79,7 @@ export interface TestedRequest {
   readonly lookUp?: { readonly records: readonly string[] };
 }
 
-declare module './programs/laptop/administration.ts' {
+declare module './os/node/administration.ts' {
   interface Administration {
     /** Throws a `Refusal`. Gives the machine's name, and the id of the message that its consequences follow from. */
     changeMachines(site: Site, command: MachineCommand): { name: string; messageId: number };

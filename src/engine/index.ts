@@ -23,9 +23,8 @@ import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
-import { takeShortcuts } from './components/kubeadm/bootstrap.ts';
-import { momentParts, newParts, snapshotParts } from './inputs/setup/parts.ts';
-import { restartedParts } from './inputs/setup/restart.ts';
+import { restartedParts } from './inputs/restart.ts';
+import { momentParts, newParts, snapshotParts } from './inputs/state.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { UnstoredObjects } from './observe/unstored-objects.ts';
@@ -44,6 +43,7 @@ import {
   trace,
   withSentence,
 } from './sentences.ts';
+import { takeShortcuts } from './setup/bootstrap.ts';
 
 export type { RelationType } from '../model/references.ts';
 export type { Relation, Relations } from '../model/relations.ts';

@@ -1,6 +1,6 @@
 import { lineOfField, parseYaml } from '../engine/api/yaml.ts';
 import { completed, FaultError } from '../engine/inputs/faults/catalogue.ts';
-import { checkOptions } from '../engine/inputs/setup/options.ts';
+import { checkOptions } from '../engine/setup/options.ts';
 import {
   type Control,
   type Files,

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { WatchEvents } from '../engine/api/client/messages.ts';
-import { definitions } from '../engine/components/index.ts';
+import { definitions } from '../engine/components.ts';
 import type { ComponentDefinition } from '../engine/kernel/types.ts';
 import { Host } from './host.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';

@@ -3,7 +3,7 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import type { WatchEvents } from '../api/client/messages.ts';
 import { type Crash, createCluster, type SimulatedCluster } from '../cluster.ts';
 import type { TxnRequest } from '../components/etcd/messages.ts';
-import { definitions } from '../components/index.ts';
+import { definitions } from '../components.ts';
 import { type Body, type Message, timer } from '../kernel/types.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -2,8 +2,8 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
 import type { Message } from '../kernel/types.ts';
 import type { ClusterReader } from '../observe/cluster-reader.ts';
-import type { RequestRunner } from '../traffic/users/request-runner.ts';
 import type { FaultScheduler, ScheduledEvent } from './faults/fault-scheduler.ts';
+import type { RequestRunner } from './users/request-runner.ts';
 
 /** In a cluster with fewer stored objects, `until` checks its condition after every message. */
 const SMALL_CLUSTER_KEYS = 2_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { definitions } from '../components/index.ts';
+import { definitions } from '../components.ts';
 import { stepOnDraft } from './draft.ts';
 import { defineTable } from './table.ts';
 import type { Effect, Process } from './types.ts';

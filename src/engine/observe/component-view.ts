@@ -1,7 +1,7 @@
 import type { ComponentView } from '../../model/views/components.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { type Address, componentOf, hostOf } from '../kernel/types.ts';
-import { fullState } from '../traffic/packets/shared-rules.ts';
+import { fullState } from '../packets/shared-rules.ts';
 
 /** A process as frames show it; undefined for a running component that has no view. */
 export function componentView(kernel: Kernel, address: Address): ComponentView | undefined {

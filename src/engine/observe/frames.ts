@@ -11,7 +11,7 @@ import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MAX_FRAME_HAPPENED, MAX_FRAME_IN_FLIGHT } from '../kernel/limits.ts';
 import { hostOf, type Message } from '../kernel/types.ts';
-import { sharersOf } from '../traffic/packets/shared-rules.ts';
+import { sharersOf } from '../packets/shared-rules.ts';
 import { componentView } from './component-view.ts';
 import { health } from './health.ts';
 import { viewMessage } from './labels.ts';

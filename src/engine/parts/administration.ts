@@ -1,16 +1,17 @@
-import { acceptRequest } from '../administration/accept-request.ts';
-import { admissionPlugins } from '../administration/admission.ts';
-import { openData } from '../administration/etcd-data.ts';
-import { fileAt } from '../administration/files.ts';
-import { answerKubeadm } from '../administration/kubeadm-orders.ts';
-import { launch } from '../administration/launch/index.ts';
-import { changeMachines } from '../administration/machines.ts';
-import { writeNetworkConfig } from '../administration/network-config.ts';
-import { startKubelet } from '../administration/start-kubelet.ts';
-import { forgetNewerVersion, syncStaticPods } from '../administration/static-pods.ts';
-import { delivered } from '../administration/watch.ts';
+import { acceptRequest } from '../components/apiserver/startup/accept-request.ts';
+import { admissionPlugins } from '../components/apiserver/startup/admission.ts';
+import { openData } from '../components/etcd/startup/data.ts';
+import { forgetNewerVersion, syncStaticPods } from '../components/kubelet/startup/manifest-files.ts';
+import { writeNetworkConfig } from '../components/runtime/network-config.ts';
+import { fileAt } from '../nodes/files.ts';
+import { launch } from '../nodes/launch.ts';
+import { changeMachines } from '../nodes/machines.ts';
+import { startKubelet } from '../nodes/start-kubelet.ts';
+import { delivered } from '../nodes/watch.ts';
+import { type Administration, administration } from '../os/node/administration.ts';
+import { addTools } from '../os/shell/builtins.ts';
 import { kubeadm } from '../programs/kubeadm/index.ts';
-import { type Administration, administration } from '../programs/laptop/administration.ts';
+import { answerKubeadm } from '../programs/kubeadm/orders.ts';
 import { hasLaptop } from '../programs/laptop/part.ts';
 import { endMemberCommand } from '../programs/node-tools/etcd-members.ts';
 import { ANSWERERS } from '../programs/node-tools/index.ts';
@@ -21,7 +22,6 @@ import { RUN_ON_NODE, restartMachine, runTool } from '../programs/node-tools/too
 import { answerShareKubeconfig, vagrant } from '../programs/node-tools/vagrant.ts';
 import { faketime } from '../programs/openssl/faketime.ts';
 import { openssl } from '../programs/openssl/index.ts';
-import { addTools } from '../programs/shell/builtins.ts';
 import * as terminal from './terminal.ts';
 
 /** Gives the nodes their files and their tools, and lets their processes read those files. */

@@ -1,11 +1,11 @@
 import { definition as gatewayController } from '../components/gateway/index.ts';
-import { addComponents } from '../components/index.ts';
 import { definition as ingressNginx } from '../components/ingress-nginx/index.ts';
 import { definition as metalLbController } from '../components/metallb/controller.ts';
 import { definition as metalLbSpeaker } from '../components/metallb/speaker.ts';
-import { answer } from '../components/network/http-proxy/answer.ts';
-import { type Routing, routing } from '../components/network/proxy-config.ts';
-import { announcerOf } from '../traffic/packets/announcers.ts';
+import { addComponents } from '../components.ts';
+import { answer } from '../os/network/http-proxy/answer.ts';
+import { type Routing, routing } from '../os/network/proxy-config.ts';
+import { announcerOf } from '../packets/announcers.ts';
 
 /** Puts into the engine what brings requests into a cluster: the controllers of Ingresses and Gateways, and MetalLB. */
 export function load(): void {

@@ -1,10 +1,16 @@
 import { corefiles } from '../components/coredns/corefile.ts';
-import { addCorefileReader } from '../components/network/corefile.ts';
+import { addCorefileReader } from '../os/network/corefile.ts';
+import { adminConfig, SERVER } from '../os/node/credentials.ts';
+import { NotModelled } from '../os/shell/assumptions.ts';
+import { addTools } from '../os/shell/builtins.ts';
+import { install } from '../os/shell/file-system.ts';
+import { quoted } from '../os/shell/state.ts';
+import { jq } from '../os/shell/tools/jq/index.ts';
+import type { Programs } from '../os/shell/world.ts';
 import { completions } from '../programs/kubectl/complete.ts';
 import { kubectlInPod } from '../programs/kubectl/in-cluster.ts';
 import { kubectl } from '../programs/kubectl/index.ts';
 import { keepApplied } from '../programs/laptop/copy-files.ts';
-import { adminConfig, SERVER } from '../programs/laptop/credentials.ts';
 import { examples } from '../programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from '../programs/laptop/files.ts';
 import { laptopWith } from '../programs/laptop/index.ts';
@@ -15,12 +21,6 @@ import { sshKeygen } from '../programs/laptop/programs/ssh-keygen.ts';
 import { type Laptop, newLaptop } from '../programs/laptop/state.ts';
 import type { Installed } from '../programs/laptop/step.ts';
 import { answerMachineRequest, filesSeenAt, nodeFile } from '../programs/node-tools/index.ts';
-import { NotModelled } from '../programs/shell/assumptions.ts';
-import { addTools } from '../programs/shell/builtins.ts';
-import { install } from '../programs/shell/file-system.ts';
-import { quoted } from '../programs/shell/state.ts';
-import { jq } from '../programs/shell/tools/jq/index.ts';
-import type { Programs } from '../programs/shell/world.ts';
 
 const everywhere: Programs<TerminalWorld> = {
   ...PROGRAMS,

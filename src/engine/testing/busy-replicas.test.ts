@@ -5,9 +5,9 @@ import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { ApiRequest } from '../api/client/messages.ts';
 import { timeOf } from '../api/time.ts';
 import { recordOf } from '../components/apiserver/record.ts';
-import type { ContainerConfig } from '../components/cri/messages.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
+import type { ContainerConfig } from '../os/cri/messages.ts';
 import { podsIn, service } from './workloads.ts';
 
 const NGINX = { name: 'c', image: 'nginx:1.27' };

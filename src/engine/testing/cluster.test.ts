@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Node, Pod, Service } from '../../model/api/generated/types.ts';
 import type { MachineState } from '../components/machine/state.ts';
-import { routeText } from '../components/network/routes.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
+import { routeText } from '../os/network/routes.ts';
 
 const nodes = (cluster: SimulatedCluster): Node[] => cluster.list('Node') as Node[];
 const isReady = ({ status }: Node | Pod): boolean =>

@@ -2,10 +2,10 @@ import type { EndpointSlice, Service } from '../../model/api/generated/types.ts'
 import { createKubeProxy } from '../components/kube-proxy/state.ts';
 import { step } from '../components/kube-proxy/step.ts';
 import type { IptablesRestore } from '../components/machine/messages.ts';
-import { type PacketFilter, restoreRules } from '../components/network/packet-filter.ts';
 import { createCluster } from '../index.ts';
 import type { Body, Env, Message } from '../kernel/types.ts';
-import { type FilterHost, Passage } from '../traffic/packets/filter.ts';
+import { type PacketFilter, restoreRules } from '../os/network/packet-filter.ts';
+import { type FilterHost, Passage } from '../packets/filter.ts';
 
 /** Starts a stopwatch; what it gives back says the CPU seconds since. */
 type Watch = () => () => number;

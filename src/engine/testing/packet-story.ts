@@ -1,7 +1,7 @@
 import { view as viewCloud } from '../components/cloud/view.ts';
 import type { FollowedRequest, SimulatedCluster, UsersView } from '../index.ts';
+import { cloudOf } from '../packets/cloud-network.ts';
 import { ruleSentence } from '../sentences.ts';
-import { cloudOf } from '../traffic/packets/cloud-network.ts';
 
 /** Between two requests, so that the order does not matter. */
 const EVERY_MS = 200;

@@ -2,17 +2,17 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ApiRequest, ApiResponse, WatchEvents } from '../api/client/index.ts';
 import { toRFC3339 } from '../api/time.ts';
+import { definition as kubelet } from '../components/kubelet/index.ts';
+import type { KubeletConfig, KubeletState } from '../components/kubelet/state.ts';
+import { Kernel } from '../kernel/kernel.ts';
+import { type Body, type ComponentDefinition, type Effect, send, type TimerBody, timer } from '../kernel/types.ts';
 import type {
   ContainerConfig,
   ContainerStatus,
   CriRequest,
   PodSandboxStatus,
   WriteVolume,
-} from '../components/cri/messages.ts';
-import { definition as kubelet } from '../components/kubelet/index.ts';
-import type { KubeletConfig, KubeletState } from '../components/kubelet/state.ts';
-import { Kernel } from '../kernel/kernel.ts';
-import { type Body, type ComponentDefinition, type Effect, send, type TimerBody, timer } from '../kernel/types.ts';
+} from '../os/cri/messages.ts';
 
 /**
  * A real kubelet on a real kernel, between an API server and a container runtime that only play their parts. For tests

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Lease, Node } from '../../model/api/generated/types.ts';
-import { type Certificate, certificatePem, certificatesIn } from '../administration/certificates.ts';
 import { timeOf } from '../api/time.ts';
 import { createCluster as createForPage } from '../cluster.ts';
 import { startServer } from '../components/apiserver/full-api/test-webhooks.ts';
 import type { EtcdState } from '../components/etcd/state.ts';
 import { createCluster, type Fault, ReadOnlyCall, restore, type SimulatedCluster } from '../index.ts';
+import { type Certificate, certificatePem, certificatesIn } from '../os/node/certificates.ts';
 import { servers, service } from './workloads.ts';
 
 const MINUTE = 60_000;

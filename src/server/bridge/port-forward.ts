@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import { NO_ANSWER } from '../../engine/programs/shell/network.ts';
+import { NO_ANSWER } from '../../engine/os/shell/network.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
 import { messageOf } from './refusal.ts';
 import { bytesOf } from './requests.ts';

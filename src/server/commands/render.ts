@@ -1,7 +1,7 @@
 /** `kube-orrery render`. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
-import { checkOptions } from '../../engine/inputs/setup/options.ts';
+import { checkOptions } from '../../engine/setup/options.ts';
 import { FONT_FACES } from '../../export/fonts.ts';
 import { StopError } from '../../export/steps.ts';
 import { type SvgFileOptions, svgOf } from '../../export/svg.ts';

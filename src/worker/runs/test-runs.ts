@@ -1,5 +1,5 @@
 import { type Act, createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import { definitions } from '../../engine/components/index.ts';
+import { definitions } from '../../engine/components.ts';
 import type { ComponentDefinition, Effect } from '../../engine/kernel/types.ts';
 import { loadAllParts } from '../../engine/parts/all.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';

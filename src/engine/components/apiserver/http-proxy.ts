@@ -3,7 +3,7 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { badRequest, notFound, serviceUnavailable } from '../../api/status.ts';
-import { NO_ANSWER } from '../../programs/shell/network.ts';
+import { NO_ANSWER } from '../../os/shell/network.ts';
 import { askPod } from './port-forward.ts';
 import { readyEndpoints } from './ready-endpoints.ts';
 import type { HttpResult } from './respond.ts';

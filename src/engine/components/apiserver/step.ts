@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../api/client/messages.ts';
 import { untypedError } from '../../api/status.ts';
 import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
 import { send } from '../../kernel/types.ts';
-import { administration } from '../../programs/laptop/administration.ts';
+import { administration } from '../../os/node/administration.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { passBack } from './aggregator.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
@@ -25,7 +25,7 @@ import { applyEvents, fillCache, sharedObject, stamped } from './watch-cache.ts'
 import type { Write } from './write.ts';
 import { forEachWrite } from './write-batches.ts';
 
-declare module '../../programs/laptop/administration.ts' {
+declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Checks the port and the certificates: gives the request as authenticated, or the response that ends it. */
     acceptRequest(state: ApiServerState, env: Env, from: Address, request: ApiRequest): ApiRequest | Effect;

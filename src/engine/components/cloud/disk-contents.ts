@@ -1,5 +1,5 @@
 import { type Address, type Effect, hostOf, send } from '../../kernel/types.ts';
-import type { DiskAccess, DiskRead } from '../cri/disks.ts';
+import type { DiskAccess, DiskRead } from '../../os/cri/disks.ts';
 import type { CloudState } from './state.ts';
 
 /** Only the machine that a disk is attached to reads and writes it. */

@@ -1,5 +1,5 @@
 import { type Effect, type Env, send, timer } from '../../kernel/types.ts';
-import type { HealthCheck, HealthChecked } from '../network/messages.ts';
+import type { HealthCheck, HealthChecked } from '../../os/network/messages.ts';
 import type { BackendChanged } from './messages.ts';
 import type { Check, CloudState } from './state.ts';
 

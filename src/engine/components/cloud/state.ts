@@ -3,8 +3,8 @@ import type { CloudRequest } from '../../api/client/cloud-api.ts';
 import { type Limiter, newLimiter } from '../../api/client/limiter.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { DiskContent } from '../cri/disks.ts';
-import { prefixOf } from '../network/routes.ts';
+import type { DiskContent } from '../../os/cri/disks.ts';
+import { prefixOf } from '../../os/network/routes.ts';
 import type { CloudConfig, Trouble } from './messages.ts';
 
 export interface Balancer {

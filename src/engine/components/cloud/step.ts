@@ -11,8 +11,8 @@ import {
   type TimerBody,
   timer,
 } from '../../kernel/types.ts';
-import type { DiskAccess } from '../cri/disks.ts';
-import type { HealthChecked } from '../network/messages.ts';
+import type { DiskAccess } from '../../os/cri/disks.ts';
+import type { HealthChecked } from '../../os/network/messages.ts';
 import { accessDisk } from './disk-contents.ts';
 import { CHECK_TIMER, checkAll, checked, planChecks } from './health-checks.ts';
 import type { FaultCloud, FaultRoute } from './messages.ts';

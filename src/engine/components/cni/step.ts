@@ -1,8 +1,8 @@
 import type { CniView } from '../../../model/views/node.ts';
 import { type Effect, type Step, send } from '../../kernel/types.ts';
-import { reserveAddress } from '../cri/addresses.ts';
-import type { CniResult } from '../cri/cni.ts';
-import { CNI_ADD_MS } from '../cri/durations.ts';
+import { reserveAddress } from '../../os/cri/addresses.ts';
+import type { CniResult } from '../../os/cri/cni.ts';
+import { CNI_ADD_MS } from '../../os/cri/durations.ts';
 import type { CniMessage, CniState } from './state.ts';
 
 const DEL_MS = 20;

@@ -1,8 +1,8 @@
 /** What CoreDNS does with a Corefile when it starts, and which of its servers takes a query. */
 
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import { isAddress } from '../../programs/shell/network.ts';
-import type { CorefileReader, CorefileStart, DnsAnswer, DnsQuery } from '../network/corefile.ts';
+import type { CorefileReader, CorefileStart, DnsAnswer, DnsQuery } from '../../os/network/corefile.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { isAddress } from '../../os/shell/network.ts';
 import { CorefileError, type Directive, parseCorefile, type ServerBlock } from './corefile-syntax.ts';
 import { answerWith, isIn, rewriteRule, upstreamOf } from './plugins.ts';
 

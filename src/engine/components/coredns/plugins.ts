@@ -1,9 +1,9 @@
 /** The plugins that answer a query, in the order of plugin.cfg. Source: each plugin's folder in coredns/coredns. */
 import { goRegex, PatternError } from '../../api/regex/go.ts';
 import { hash32 } from '../../kernel/random.ts';
-import { isAddress } from '../../programs/shell/network.ts';
-import type { DnsAnswer, DnsQuery } from '../network/corefile.ts';
-import { NODE_NAME_SERVER, outsideAddresses } from '../network/outside-names.ts';
+import type { DnsAnswer, DnsQuery } from '../../os/network/corefile.ts';
+import { NODE_NAME_SERVER, outsideAddresses } from '../../os/network/outside-names.ts';
+import { isAddress } from '../../os/shell/network.ts';
 import { type Directive, type ServerBlock, zoneOf } from './corefile-syntax.ts';
 
 /** Undefined: the next plugin is asked. */

@@ -1,7 +1,7 @@
 import type { EndpointSlice, Service, ServicePort } from '../../../model/api/generated/types.ts';
 import type { ClientState } from '../../api/client/index.ts';
-import type { RecordType } from '../network/messages.ts';
-import { outsideAddresses } from '../network/outside-names.ts';
+import type { RecordType } from '../../os/network/messages.ts';
+import { outsideAddresses } from '../../os/network/outside-names.ts';
 
 const ZONE = 'cluster.local';
 const REVERSE = '.in-addr.arpa';

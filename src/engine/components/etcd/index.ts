@@ -1,10 +1,10 @@
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import { administration } from '../../programs/laptop/administration.ts';
+import { administration } from '../../os/node/administration.ts';
 import { createEtcd, type EtcdConfig, type EtcdDisk, type EtcdState } from './state.ts';
 import { peers, save, step } from './step.ts';
 import { view } from './view.ts';
 
-declare module '../../programs/laptop/administration.ts' {
+declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Starts a member with the data in the directory that its flags name. */
     openData(config: EtcdConfig, disk: EtcdDisk | undefined, host: string): EtcdState;

@@ -2,7 +2,7 @@ import { GATEWAY_GROUP, type ObjectReference, type ReferenceGrant } from '../../
 import type { Condition } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ClientState } from '../../api/client/index.ts';
-import { listed } from '../network/add-on.ts';
+import { listed } from '../../os/network/add-on.ts';
 import type { Implementation } from './implementations.ts';
 
 /** One round of reconciling. */

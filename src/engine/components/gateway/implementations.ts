@@ -2,9 +2,9 @@
 import { GATEWAY_NAME_LABEL, type Gateway, OWNING_GATEWAY_LABEL } from '../../../model/api/gateway.ts';
 import type { Container, ServiceSpec } from '../../../model/api/generated/types.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
-import { flagOf } from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
-import type { ProxyConfig } from '../network/proxy-config.ts';
+import { flagOf } from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 
 /** What a GatewayClass or a Gateway may ask of its proxy, through a resource of the implementation. */
 export interface Parameters {

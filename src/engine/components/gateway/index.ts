@@ -24,10 +24,10 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
+import { addOnClient, cached, SERVICES_AND_SLICES, serviceOfSlice } from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 import type { MachineConfig } from '../machine/messages.ts';
-import { addOnClient, cached, SERVICES_AND_SLICES, serviceOfSlice } from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
-import type { ProxyConfig } from '../network/proxy-config.ts';
 import type { Context } from './context.ts';
 import { implementationOf } from './implementations.ts';
 import { creatingClass, proxiesOf, reconcile } from './reconcile.ts';

@@ -8,9 +8,9 @@ import {
   type RouteKind,
 } from '../../../model/api/gateway.ts';
 import type { Secret } from '../../../model/api/generated/types.ts';
-import { cached } from '../network/add-on.ts';
-import { certificateIn } from '../network/http-proxy/certificates.ts';
-import type { ProxyRule } from '../network/proxy-config.ts';
+import { cached } from '../../os/network/add-on.ts';
+import { certificateIn } from '../../os/network/http-proxy/certificates.ts';
+import type { ProxyRule } from '../../os/network/proxy-config.ts';
 import { type Context, conditionsOf, isPermitted, type Problem, targetOf, type Verdict } from './context.ts';
 
 /** A listener, with the routes that have been attached to it so far. */

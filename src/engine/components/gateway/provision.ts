@@ -5,7 +5,7 @@ import { controllerReference, type KubernetesObject } from '../../../model/api/o
 import { type Call, objectKey } from '../../api/client/index.ts';
 import { creating, deleting, replacing } from '../../api/client/writes.ts';
 import { deepEqual } from '../../api/share.ts';
-import { cached, listed } from '../network/add-on.ts';
+import { cached, listed } from '../../os/network/add-on.ts';
 import { type Context, type Problem, targetOf } from './context.ts';
 import type { Parameters } from './implementations.ts';
 import type { CheckedGateway } from './routes.ts';

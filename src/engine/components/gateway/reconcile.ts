@@ -3,9 +3,9 @@ import type { Endpoint, Node, Service } from '../../../model/api/generated/types
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Call, objectKey } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
-import { cached, listed, replacingStatus, slicesOf } from '../network/add-on.ts';
-import { byHostname } from '../network/http-proxy/matching.ts';
-import type { ProxyConfig, VirtualServer } from '../network/proxy-config.ts';
+import { cached, listed, replacingStatus, slicesOf } from '../../os/network/add-on.ts';
+import { byHostname } from '../../os/network/http-proxy/matching.ts';
+import type { ProxyConfig, VirtualServer } from '../../os/network/proxy-config.ts';
 import { type Context, conditionsOf, type Problem, type Verdict } from './context.ts';
 import { checkListener, listenerStatus } from './listeners.ts';
 import { OWN_BALANCER, parametersOf, provision, removeUnused } from './provision.ts';

@@ -14,9 +14,9 @@ import { selects } from '../../../model/api/selectors.ts';
 import { objectKey } from '../../api/client/index.ts';
 import { goRegex, PatternError } from '../../api/regex/go.ts';
 import { deepEqual } from '../../api/share.ts';
-import { cached, readyAddresses } from '../network/add-on.ts';
-import { byHostname, coversHost } from '../network/http-proxy/matching.ts';
-import type { ProxyBackend, ProxyRule } from '../network/proxy-config.ts';
+import { cached, readyAddresses } from '../../os/network/add-on.ts';
+import { byHostname, coversHost } from '../../os/network/http-proxy/matching.ts';
+import type { ProxyBackend, ProxyRule } from '../../os/network/proxy-config.ts';
 import { type Context, conditionsOf, isPermitted, type Problem, targetOf, type Verdict } from './context.ts';
 import type { CheckedListener } from './listeners.ts';
 

@@ -1,6 +1,6 @@
 import type { IngressLoadBalancerIngress, Pod, Service } from '../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
-import { flagOf } from '../network/add-on.ts';
+import { flagOf } from '../../os/network/add-on.ts';
 import type { IngressNginxState } from './state.ts';
 
 /** Labels that differ between the replicas of one controller. */

@@ -1,5 +1,5 @@
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import type { AddOnConfig } from '../network/messages.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
 import { createIngressNginx, type IngressNginxState } from './state.ts';
 import { step, view } from './step.ts';
 

@@ -7,13 +7,13 @@ import type {
   IngressClass,
   Secret,
 } from '../../../model/api/generated/types.ts';
-import { pem } from '../../programs/laptop/credentials.ts';
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import { cached, flagOf, listed, readyAddresses } from '../network/add-on.ts';
-import { certificateIn, isValidFor } from '../network/http-proxy/certificates.ts';
-import { byHostname } from '../network/http-proxy/matching.ts';
-import { upstreamName } from '../network/http-proxy/software.ts';
-import type { ProxyBackend, ProxyConfig, ProxyRule, VirtualServer } from '../network/proxy-config.ts';
+import { cached, flagOf, listed, readyAddresses } from '../../os/network/add-on.ts';
+import { certificateIn, isValidFor } from '../../os/network/http-proxy/certificates.ts';
+import { byHostname } from '../../os/network/http-proxy/matching.ts';
+import { upstreamName } from '../../os/network/http-proxy/software.ts';
+import type { ProxyBackend, ProxyConfig, ProxyRule, VirtualServer } from '../../os/network/proxy-config.ts';
+import { pem } from '../../os/node/credentials.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import type { IngressNginxState } from './state.ts';
 
 const PREFIX = 'nginx.ingress.kubernetes.io/';

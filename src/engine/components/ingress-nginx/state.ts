@@ -1,7 +1,7 @@
 import { type ClientState, newRecorder, type Recorder } from '../../api/client/index.ts';
-import { addOnClient, flagOf, SERVICES_AND_SLICES } from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
-import type { ProxyConfig } from '../network/proxy-config.ts';
+import { addOnClient, flagOf, SERVICES_AND_SLICES } from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 
 /** The NGINX Ingress Controller. */
 export interface IngressNginxState {

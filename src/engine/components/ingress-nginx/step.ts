@@ -13,8 +13,8 @@ import {
 import { replacing } from '../../api/client/writes.ts';
 import { deepEqual } from '../../api/share.ts';
 import { type Body, type Effect, type Env, log, type Step, send, timer } from '../../kernel/types.ts';
-import { flagOf, serviceOfSlice, watching } from '../network/add-on.ts';
-import type { ProxyConfig } from '../network/proxy-config.ts';
+import { flagOf, serviceOfSlice, watching } from '../../os/network/add-on.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 import { publishedAddresses } from './addresses.ts';
 import { ingressesOf, translate, whyIgnored } from './routes.ts';
 import { type IngressNginxState, leavesStatus } from './state.ts';

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClientState, newClient } from '../../api/client/index.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { NodeRoute } from '../network/routes.ts';
+import type { NodeRoute } from '../../os/network/routes.ts';
 
 export interface KindnetConfig {
   readonly server: Address;

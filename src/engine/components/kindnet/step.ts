@@ -2,9 +2,9 @@ import type { Node } from '../../../model/api/generated/types.ts';
 import type { KindnetView } from '../../../model/views/node.ts';
 import { receive, startInformers } from '../../api/client/index.ts';
 import { type Body, type Effect, type Env, type Step, send, timer } from '../../kernel/types.ts';
-import type { CniConfig } from '../cri/cni.ts';
-import type { ReplaceRoutes } from '../network/messages.ts';
-import { type NodeRoute, prefixOf, routeTo } from '../network/routes.ts';
+import type { CniConfig } from '../../os/cri/cni.ts';
+import type { ReplaceRoutes } from '../../os/network/messages.ts';
+import { type NodeRoute, prefixOf, routeTo } from '../../os/network/routes.ts';
 import type { KindnetState } from './state.ts';
 
 /** The loop over the nodes rests for so long. Source: kubernetes-sigs/kind images/kindnetd/cmd/kindnetd/main.go */

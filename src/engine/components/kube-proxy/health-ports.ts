@@ -1,5 +1,5 @@
 import { toRFC3339 } from '../../api/time.ts';
-import { serviceFragments } from '../network/fragments.ts';
+import { serviceFragments } from '../../os/network/fragments.ts';
 import { isCurrent, type KubeProxyState } from './state.ts';
 
 interface HttpAnswer {

@@ -1,7 +1,7 @@
 import { cidrContains } from '../../api/cidr.ts';
-import { formatDate } from '../../programs/shell/date.ts';
-import type { ProxyNode } from '../network/fragments.ts';
-import type { PacketFilter } from '../network/packet-filter.ts';
+import type { ProxyNode } from '../../os/network/fragments.ts';
+import type { PacketFilter } from '../../os/network/packet-filter.ts';
+import { formatDate } from '../../os/shell/date.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
 import { type Chain, DEFAULT_RULE_CONFIG, type Match, type PortRules, type Rule, type RuleConfig } from './rules.ts';
 

@@ -1,7 +1,7 @@
 import type { RuleFact } from '../../../words/facts.ts';
 import { sha256Base32 } from '../../kernel/sha256.ts';
-import { isExternallyAccessible, type PortFragment } from '../network/fragments.ts';
-import type { Endpoint, ServicePort } from '../network/service-ports.ts';
+import { isExternallyAccessible, type PortFragment } from '../../os/network/fragments.ts';
+import type { Endpoint, ServicePort } from '../../os/network/service-ports.ts';
 import type { Chain, Match, PortRules, Rule, RuleConfig } from './rules.ts';
 
 const HASH_LENGTH = 8;

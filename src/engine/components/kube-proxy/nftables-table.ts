@@ -1,5 +1,5 @@
 import { cidrContains } from '../../api/cidr.ts';
-import type { PacketFilter } from '../network/packet-filter.ts';
+import type { PacketFilter } from '../../os/network/packet-filter.ts';
 import { MASQUERADE, nft } from './nftables-rules.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
 import type { Chain, PortRules, Rule } from './rules.ts';

@@ -1,5 +1,5 @@
-import { type PortFragment, serviceFragments } from '../network/fragments.ts';
-import type { PacketFilter } from '../network/packet-filter.ts';
+import { type PortFragment, serviceFragments } from '../../os/network/fragments.ts';
+import type { PacketFilter } from '../../os/network/packet-filter.ts';
 import { nftRules } from './nftables-rules.ts';
 import { type Chain, type PortRules, portRules, type RuleConfig } from './rules.ts';
 

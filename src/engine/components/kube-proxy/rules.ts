@@ -1,7 +1,7 @@
 import type { RuleFact } from '../../../words/facts.ts';
-import { isExternallyAccessible, type PortFragment } from '../network/fragments.ts';
-import type { RuleConfig } from '../network/packet-filter.ts';
-import type { Endpoint, ServicePort } from '../network/service-ports.ts';
+import { isExternallyAccessible, type PortFragment } from '../../os/network/fragments.ts';
+import type { RuleConfig } from '../../os/network/packet-filter.ts';
+import type { Endpoint, ServicePort } from '../../os/network/service-ports.ts';
 import { clusterChain, endpointChain, externalChain, firewallChain, localChain } from './chains.ts';
 
 export type { RuleConfig };

@@ -3,9 +3,9 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClientState, newClient, newRecorder, type Recorder } from '../../api/client/index.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { ProxyNode } from '../network/fragments.ts';
-import type { RuleConfig, ServiceRules } from '../network/packet-filter.ts';
-import { LABEL_SERVICE_PROXY_NAME } from '../network/service-ports.ts';
+import type { ProxyNode } from '../../os/network/fragments.ts';
+import type { RuleConfig, ServiceRules } from '../../os/network/packet-filter.ts';
+import { LABEL_SERVICE_PROXY_NAME } from '../../os/network/service-ports.ts';
 
 export interface KubeProxyConfig {
   readonly server: Address;

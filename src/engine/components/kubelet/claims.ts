@@ -2,7 +2,7 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Volume } from '../.
 import type { Answer } from '../../api/client/index.ts';
 import { failureOf } from '../../api/client/writes.ts';
 import { claimNameOf, diskOf } from '../../api/volumes.ts';
-import { mountPointOf } from '../cri/disks.ts';
+import { mountPointOf } from '../../os/cri/disks.ts';
 import { matchesTerm } from './admission.ts';
 import { unmountIfUnused } from './disks.ts';
 import { hostPathProblem, localPathProblem } from './host-paths.ts';

@@ -1,6 +1,6 @@
 /** Source: pkg/kubelet/eviction (eviction_manager.go, helpers.go), with the default threshold `nodefs.available<10%`. */
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
-import { bytesBelow, type Disk, usedBytes } from '../../programs/shell/disk.ts';
+import { bytesBelow, type Disk, usedBytes } from '../../os/shell/disk.ts';
 import { firstVictim, PRESSURE_TRANSITION_MS } from './eviction.ts';
 import { type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';

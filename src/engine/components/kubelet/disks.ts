@@ -1,7 +1,7 @@
 import type { Node } from '../../../model/api/generated/types.ts';
 import { attachedNameOf, diskOf } from '../../api/volumes.ts';
 import { cancel, send } from '../../kernel/types.ts';
-import type { DiskMount, DiskMounted } from '../cri/disks.ts';
+import type { DiskMount, DiskMounted } from '../../os/cri/disks.ts';
 import { after, type Kubelet } from './kubelet.ts';
 import type { ClaimLookup, PodWorker } from './state.ts';
 import { syncSoon } from './work.ts';

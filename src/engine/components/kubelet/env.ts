@@ -1,7 +1,7 @@
 import type { Container, EnvVar, Pod, Service } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { sharingEqual } from '../../api/share.ts';
-import type { EnvVariable } from '../cri/messages.ts';
+import type { EnvVariable } from '../../os/cri/messages.ts';
 import type { Kubelet } from './kubelet.ts';
 import { allocatableMemory } from './node-content.ts';
 import { dataOf, storedObject } from './pod-objects.ts';

@@ -1,5 +1,5 @@
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
-import type { DiskUsage, ListPodStats, ListPodStatsResponse } from '../cri/messages.ts';
+import type { DiskUsage, ListPodStats, ListPodStatsResponse } from '../../os/cri/messages.ts';
 import { after, callRuntime, type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';
 import { containerOf, isCritical, MEMORY_THRESHOLD, podRequests } from './resources.ts';

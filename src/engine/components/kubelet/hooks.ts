@@ -1,6 +1,6 @@
 import type { Container, LifecycleHandler, Pod } from '../../../model/api/generated/types.ts';
 import { goQuoted } from '../../api/go-value.ts';
-import type { ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../cri/messages.ts';
+import type { ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { grpcError, podRef } from './kubelet.ts';
 
 /** Where a probe or hook goes, and what it says there. */

@@ -1,7 +1,7 @@
 import type { HostPathVolumeSource } from '../../../model/api/generated/types.ts';
 import type { Env } from '../../kernel/types.ts';
-import { isAdministered, KUBEADM_FILES } from '../../programs/laptop/administration.ts';
-import { nodeDiskAt, nodeFiles } from '../../programs/laptop/node-files.ts';
+import { isAdministered, KUBEADM_FILES } from '../../os/node/administration.ts';
+import { nodeDiskAt, nodeFiles } from '../../os/node/node-files.ts';
 
 /** What a node of kind has beyond the files that the model knows, by the type of a hostPath that asks for it. */
 const PRESENT: Readonly<Record<string, readonly [what: string, paths: RegExp]>> = {

@@ -1,6 +1,6 @@
 import type { Container, ContainerPort, Pod } from '../../../model/api/generated/types.ts';
 import { lastResultOf } from '../../api/share.ts';
-import { descriptionKey } from '../cri/image-description.ts';
+import { descriptionKey } from '../../os/cri/image-description.ts';
 
 // No code of an image runs, so the runtime is told what the pod says of it.
 

@@ -6,7 +6,7 @@ import type {
   PullImage,
   PullImageResponse,
   PullProgress,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
 import { backOffEnd, goDuration, nextBackOff } from './backoff.ts';
 import { descriptionOf } from './image-hints.ts';
 import { callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';

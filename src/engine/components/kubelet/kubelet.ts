@@ -2,7 +2,7 @@ import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import { type Call, call, type Involved, involvedOf, recordEvent, reserve } from '../../api/client/index.ts';
 import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, send, timer } from '../../kernel/types.ts';
-import type { CriRequest, CriResponse } from '../cri/messages.ts';
+import type { CriRequest, CriResponse } from '../../os/cri/messages.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
 /** One step of a kubelet: its state, the time, and where its effects go. */

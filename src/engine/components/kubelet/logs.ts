@@ -15,7 +15,7 @@ import type {
   PortForwardResponse,
   ReadLogs,
   ReadLogsResponse,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
 import { callRuntime, type Kubelet } from './kubelet.ts';
 import { containerOf, containersOf } from './resources.ts';
 import type { Caller, PodWorker, Run } from './state.ts';

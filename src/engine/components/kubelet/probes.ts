@@ -1,6 +1,6 @@
 import type { Container, HTTPGetAction, Probe } from '../../../model/api/generated/types.ts';
 import { cancel } from '../../kernel/types.ts';
-import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../cri/messages.ts';
+import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { goDuration } from './backoff.ts';
 import { connectionError, type NetworkTarget } from './hooks.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent } from './kubelet.ts';

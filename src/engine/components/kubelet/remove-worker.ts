@@ -1,6 +1,6 @@
 import type { Answer } from '../../api/client/index.ts';
 import { cancel } from '../../kernel/types.ts';
-import type { RemovePodSandbox } from '../cri/messages.ts';
+import type { RemovePodSandbox } from '../../os/cri/messages.ts';
 import { release } from './admission.ts';
 import { releaseClaims } from './claims.ts';
 import { callRuntime, type Kubelet, update } from './kubelet.ts';

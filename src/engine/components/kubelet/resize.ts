@@ -2,7 +2,7 @@ import type { Container, Pod, PodCondition } from '../../../model/api/generated/
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { goJson } from '../../api/go-json.ts';
 import { deepEqual, put } from '../../api/share.ts';
-import type { UpdateContainerResources } from '../cri/messages.ts';
+import type { UpdateContainerResources } from '../../os/cri/messages.ts';
 import { release, reserve } from './admission.ts';
 import { conditionOf, keepOrMake } from './conditions.ts';
 import { callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kubelet.ts';

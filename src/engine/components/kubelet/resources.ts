@@ -2,7 +2,7 @@ import type { Container, Pod, PodSpec } from '../../../model/api/generated/types
 import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity.ts';
 import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
 import { lastResultOf } from '../../api/share.ts';
-import type { ContainerConfig } from '../cri/messages.ts';
+import type { ContainerConfig } from '../../os/cri/messages.ts';
 import { onceForReplicas } from './replicas.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';

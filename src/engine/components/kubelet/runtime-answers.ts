@@ -1,6 +1,5 @@
 import type { Container } from '../../../model/api/generated/types.ts';
 import type { Body } from '../../kernel/types.ts';
-import { administration } from '../../programs/laptop/administration.ts';
 import type {
   ContainerEvent,
   ExecSyncResponse,
@@ -8,7 +7,8 @@ import type {
   NetworkProbeResponse,
   RemovePodSandbox,
   StopPodSandbox,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
+import { administration } from '../../os/node/administration.ts';
 import { statsMeasured } from './eviction.ts';
 import { hookError } from './hooks.ts';
 import { imageInspected, imagePulled } from './image-pulls.ts';

@@ -1,5 +1,11 @@
 import { cancel } from '../../kernel/types.ts';
-import type { GetContainerEvents, ListPods, RuntimeImage, RuntimeStatus, StatusRequest } from '../cri/messages.ts';
+import type {
+  GetContainerEvents,
+  ListPods,
+  RuntimeImage,
+  RuntimeStatus,
+  StatusRequest,
+} from '../../os/cri/messages.ts';
 import { after, callRuntime, type Kubelet } from './kubelet.ts';
 import { PLEG_THRESHOLD_MS, RUNTIME_WAIT_MS } from './node-content.ts';
 import { nodeChanged, UPDATE_MS } from './node-status.ts';

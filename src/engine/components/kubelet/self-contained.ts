@@ -9,7 +9,7 @@ import { kinds } from '../../api/kinds/index.ts';
 import { extended, mapped } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { assert } from '../../kernel/types.ts';
-import type { ContainerConfig } from '../cri/messages.ts';
+import type { ContainerConfig } from '../../os/cri/messages.ts';
 import { serviceEnvironment } from './env.ts';
 import { hashOf } from './hash.ts';
 import type { Kubelet } from './kubelet.ts';

@@ -9,7 +9,7 @@ import type {
   RuntimeImage,
   StartContainer,
   StartContainerResponse,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
 import { descriptionOf, portsOf } from './image-hints.ts';

@@ -1,7 +1,7 @@
 /** In a busy cluster, one call to the runtime starts a pod's first sandbox with its containers (docs/decisions/0007). */
 
 import type { Container } from '../../../model/api/generated/types.ts';
-import type { ContainerConfig, StartedContainer } from '../cri/messages.ts';
+import type { ContainerConfig, StartedContainer } from '../../os/cri/messages.ts';
 import { pullPolicy, reportPresent } from './image-pulls.ts';
 import { type Kubelet, podEvent, update } from './kubelet.ts';
 import { containerOf } from './resources.ts';

@@ -12,7 +12,7 @@ import {
 import type { Credentials } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { ContainerStatus, EnvVariable, RuntimeImage } from '../cri/messages.ts';
+import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
 import type { MachineConfig } from '../machine/messages.ts';
 import { onceForReplicas } from './replicas.ts';
 

@@ -2,7 +2,7 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Delta, EVENT_TAG, namespacedKey, receive, startInformers } from '../../api/client/index.ts';
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
-import { administration } from '../../programs/laptop/administration.ts';
+import { administration } from '../../os/node/administration.ts';
 import { claimAnswered } from './claims.ts';
 import { checkDisk, isDiskRoomy } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
@@ -57,7 +57,7 @@ declare module '../../kernel/types.ts' {
   }
 }
 
-declare module '../../programs/laptop/administration.ts' {
+declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Starts and ends static pods, and replaces their mirrors, until they match the manifests. */
     syncStaticPods(k: Kubelet): void;

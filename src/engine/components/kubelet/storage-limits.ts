@@ -1,6 +1,6 @@
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
-import type { DiskUsage } from '../cri/messages.ts';
+import type { DiskUsage } from '../../os/cri/messages.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
 
 const limitOf = ({ resources }: Container): string | undefined => resources?.limits?.['ephemeral-storage'];

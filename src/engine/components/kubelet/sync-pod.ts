@@ -1,13 +1,13 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
 import { extended } from '../../api/share.ts';
-import { CNI_ADD_MS, CREATE_MS, PAUSE_MS, START_MS } from '../cri/durations.ts';
+import { CNI_ADD_MS, CREATE_MS, PAUSE_MS, START_MS } from '../../os/cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
   PodSandboxStatusRequest,
   RunPodSandbox,
   RunPodSandboxResponse,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
 import { beginContainer } from './begin-container.ts';
 import { claimsAreKnown } from './claims.ts';
 import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';

@@ -1,6 +1,6 @@
 import type { LifecycleHandler, Pod } from '../../../model/api/generated/types.ts';
 import { cancel } from '../../kernel/types.ts';
-import type { ExecSync, NetworkProbe, RemoveContainer, StopContainer, StopPodSandbox } from '../cri/messages.ts';
+import type { ExecSync, NetworkProbe, RemoveContainer, StopContainer, StopPodSandbox } from '../../os/cri/messages.ts';
 import { release } from './admission.ts';
 import { releaseClaims } from './claims.ts';
 import type { Kill } from './compute-pod-actions.ts';

@@ -1,5 +1,5 @@
 import { type Body, type Message, send } from '../../kernel/types.ts';
-import type { ListUsage } from '../cri/usage.ts';
+import type { ListUsage } from '../../os/cri/usage.ts';
 import { callRuntime, type Kubelet } from './kubelet.ts';
 
 /** `/metrics/resource`: the kubelet asks its runtime. Source: pkg/kubelet/metrics/collectors/resource_metrics.go */

@@ -9,8 +9,8 @@ import type {
 import { bytes } from '../../../model/api/quantity.ts';
 import { joined } from '../../api/share.ts';
 import { send } from '../../kernel/types.ts';
-import type { ContainerConfig, Mount, WriteVolume } from '../cri/messages.ts';
-import { podToken, serviceAccountFiles } from '../cri/service-account.ts';
+import type { ContainerConfig, Mount, WriteVolume } from '../../os/cri/messages.ts';
+import { podToken, serviceAccountFiles } from '../../os/cri/service-account.ts';
 import { claimPathOf, claimProblem } from './claims.ts';
 import { expand, podField, resourceField } from './env.ts';
 import { hostPathProblem } from './host-paths.ts';

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MachineRole } from '../../../model/cluster.ts';
 import type { Address, BaseBody } from '../../kernel/types.ts';
-import type { RuleChange } from '../network/packet-filter.ts';
+import type { RuleChange } from '../../os/network/packet-filter.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */
 export interface MachineConfig {

@@ -1,6 +1,6 @@
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { PacketFilter, ServiceRules } from '../network/packet-filter.ts';
-import type { NodeRoute } from '../network/routes.ts';
+import type { PacketFilter, ServiceRules } from '../../os/network/packet-filter.ts';
+import type { NodeRoute } from '../../os/network/routes.ts';
 import type { MachineConfig, Service } from './messages.ts';
 
 export interface MachineState {

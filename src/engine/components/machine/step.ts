@@ -7,9 +7,9 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
-import { administration } from '../../programs/laptop/administration.ts';
-import { type RuleChange, restoreRules } from '../network/packet-filter.ts';
-import { prefixOf } from '../network/routes.ts';
+import { type RuleChange, restoreRules } from '../../os/network/packet-filter.ts';
+import { prefixOf } from '../../os/network/routes.ts';
+import { administration } from '../../os/node/administration.ts';
 import type { IptablesRestored, Service, ServiceRequest } from './messages.ts';
 import { type MachineState, newReplaced } from './state.ts';
 
@@ -94,7 +94,7 @@ function agentOf(state: MachineState, tag: string): Effect | undefined {
   return agent && { effect: 'startProcess', ...agent, tag };
 }
 
-declare module '../../programs/laptop/administration.ts' {
+declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Starts the kubelet as its unit and its configuration say; undefined on a node whose files nobody has changed. */
     startKubelet(state: MachineState, env: Env): Effect[] | undefined;

@@ -23,8 +23,8 @@ import {
   type Step,
   timer,
 } from '../../kernel/types.ts';
-import { addOnClient, listed, replacingStatus } from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
+import { addOnClient, listed, replacingStatus } from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
 import {
   addressOf,
   annotationOf,

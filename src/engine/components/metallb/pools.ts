@@ -3,8 +3,8 @@ import type { LabelSelector, Service } from '../../../model/api/generated/types.
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
 import { addressBits } from '../../api/cidr.ts';
-import { flagOf } from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
+import { flagOf } from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
 
 export interface IPAddressPool extends KubernetesObject {
   readonly spec: {

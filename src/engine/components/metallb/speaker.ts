@@ -22,8 +22,8 @@ import {
   SERVICES_AND_SLICES,
   serviceOfSlice,
   slicesOf,
-} from '../network/add-on.ts';
-import type { AddOnConfig } from '../network/messages.ts';
+} from '../../os/network/add-on.ts';
+import type { AddOnConfig } from '../../os/network/messages.ts';
 import {
   addressOf,
   contains,

@@ -7,7 +7,7 @@ import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
 import { METRICS_VERSION, metricsTarget, type NodeMetrics, type PodMetrics, type Usage } from '../../api/metrics.ts';
 import { badRequest, methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
 import { toRFC3339 } from '../../api/time.ts';
-import type { Amounts } from '../cri/usage.ts';
+import type { Amounts } from '../../os/cri/usage.ts';
 import type { MetricsServerState } from './state.ts';
 
 type Answered = Pick<ApiResponse, 'status' | 'body'>;

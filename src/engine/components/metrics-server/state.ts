@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClientState, newClient } from '../../api/client/index.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { NodeUsage } from '../cri/usage.ts';
+import type { NodeUsage } from '../../os/cri/usage.ts';
 
 export interface MetricsServerConfig {
   readonly server: Address;

@@ -2,9 +2,9 @@
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import { userOfToken } from '../../api/tokens.ts';
 import { hash32 } from '../../kernel/random.ts';
-import type { HttpReply } from '../../programs/shell/network.ts';
-import type { AddOnConfig, ConfigureProxy } from '../network/messages.ts';
-import { type ProxyConfig, routing } from '../network/proxy-config.ts';
+import type { AddOnConfig, ConfigureProxy } from '../../os/network/messages.ts';
+import { type ProxyConfig, routing } from '../../os/network/proxy-config.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
 import { filesOf } from './files.ts';
 import { appendLog } from './logs.ts';
 import { ACCOUNT } from './software/installers.ts';

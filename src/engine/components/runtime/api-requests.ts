@@ -2,9 +2,9 @@
 import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { userOfToken } from '../../api/tokens.ts';
 import { type Body, type Effect, send, timer } from '../../kernel/types.ts';
-import { apiCallOf, apiReplyOf, NEXT_PIECE, UNTRUSTED } from '../../programs/shell/api-http.ts';
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import type { HttpQuestion, HttpReply } from '../../programs/shell/network.ts';
+import { apiCallOf, apiReplyOf, NEXT_PIECE, UNTRUSTED } from '../../os/shell/api-http.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import type { HttpQuestion, HttpReply } from '../../os/shell/network.ts';
 import type { Ask, ContainerdState } from './state.ts';
 
 /** So long a request waits; a watch is then opened anew. The server gives up on other requests before that. */

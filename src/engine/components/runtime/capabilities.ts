@@ -1,4 +1,4 @@
-import type { ContainerConfig } from '../cri/messages.ts';
+import type { ContainerConfig } from '../../os/cri/messages.ts';
 
 /** In the order of their bits. Source: linux/include/uapi/linux/capability.h */
 const ALL =

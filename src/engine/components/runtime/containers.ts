@@ -1,12 +1,5 @@
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { administration, isAdministered } from '../../programs/laptop/administration.ts';
-import { removeTree } from '../../programs/shell/disk.ts';
-import { isInteractive, isInteractiveShell, startInteractive } from '../../programs/shell/interactive.ts';
-import { killedBy, signalNamed } from '../../programs/shell/jobs.ts';
-import { isQuestion } from '../../programs/shell/network.ts';
-import { startShell } from '../../programs/shell/state.ts';
-import type { Answer } from '../../programs/shell/world.ts';
-import { CREATE_MS, START_MS } from '../cri/durations.ts';
+import { CREATE_MS, START_MS } from '../../os/cri/durations.ts';
 import type {
   ContainerConfig,
   ContainerEvent,
@@ -17,7 +10,14 @@ import type {
   StartContainer,
   StartedContainer,
   StopContainer,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
+import { administration, isAdministered } from '../../os/node/administration.ts';
+import { removeTree } from '../../os/shell/disk.ts';
+import { isInteractive, isInteractiveShell, startInteractive } from '../../os/shell/interactive.ts';
+import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
+import { isQuestion } from '../../os/shell/network.ts';
+import { startShell } from '../../os/shell/state.ts';
+import type { Answer } from '../../os/shell/world.ts';
 import { addOnConfigOf, isAddOn } from './add-ons.ts';
 import { componentProcess } from './component-config.ts';
 import { reload } from './corefile-reload.ts';
@@ -187,7 +187,7 @@ export interface Launched {
   readonly effects?: readonly Effect[];
 }
 
-declare module '../../programs/laptop/administration.ts' {
+declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Undefined for a container that is not a part of the cluster. */
     launch(state: ContainerdState, container: Container, env: Env): Launched | undefined;

@@ -1,6 +1,6 @@
 /** CoreDNS's plugin `reload`: it looks at its Corefile every 30 s, and keeps the old one if the new one is wrong. */
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
-import { corefileReader, KUBEADM_COREFILE } from '../network/corefile.ts';
+import { corefileReader, KUBEADM_COREFILE } from '../../os/network/corefile.ts';
 import { filesOf } from './files.ts';
 import { appendLog } from './logs.ts';
 import { corefilePath } from './software/coredns.ts';

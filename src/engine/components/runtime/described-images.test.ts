@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { readDescription } from '../../os/cri/image-description.ts';
 import { typist } from '../../testing/typist.ts';
-import { readDescription } from '../cri/image-description.ts';
 
 const { cluster, run } = typist();
 const configMap = (name: string, data: Record<string, string>) =>

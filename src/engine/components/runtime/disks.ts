@@ -1,7 +1,6 @@
 import { CLOUD } from '../../api/client/cloud-api.ts';
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
-import { putFile, removeTree } from '../../programs/shell/disk.ts';
 import {
   type DiskAccess,
   type DiskContent,
@@ -9,7 +8,8 @@ import {
   type DiskMounted,
   type DiskRead,
   mountPointOf,
-} from '../cri/disks.ts';
+} from '../../os/cri/disks.ts';
+import { putFile, removeTree } from '../../os/shell/disk.ts';
 import type { ContainerdState } from './state.ts';
 
 /** Mounts a disk of the cloud among the machine's files, or takes it out. */

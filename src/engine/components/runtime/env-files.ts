@@ -1,5 +1,5 @@
-import { linesOf } from '../../programs/shell/tools/io.ts';
-import type { ContainerConfig, EnvVariable } from '../cri/messages.ts';
+import type { ContainerConfig, EnvVariable } from '../../os/cri/messages.ts';
+import { linesOf } from '../../os/shell/tools/io.ts';
 import type { ContainerdState } from './state.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { sendData } from '../../api/client/kubelet-api.ts';
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
-import type { MachineRequest, MachineResponse, ToolResult } from '../../programs/laptop/machine-requests.ts';
-import type { ExecSync, ExecSyncResponse } from '../cri/messages.ts';
+import type { ExecSync, ExecSyncResponse } from '../../os/cri/messages.ts';
+import type { MachineRequest, MachineResponse, ToolResult } from '../../os/node/machine-requests.ts';
 import type { ContainerdState } from './state.ts';
 
 /** etcdctl and etcdutl in etcd's own container are the tools that the node has; undefined for any other command. */

@@ -1,18 +1,13 @@
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import {
-  interruptShell,
-  isInteractive,
-  isInteractiveShell,
-  startInteractive,
-} from '../../programs/shell/interactive.ts';
-import { isQuestion } from '../../programs/shell/network.ts';
-import type { ShellResult } from '../../programs/shell/run.ts';
-import { type ShellState, type ShellWait, startShell } from '../../programs/shell/state.ts';
-import { APART, ERROR_MARK } from '../../programs/shell/streams.ts';
-import type { Answer } from '../../programs/shell/world.ts';
-import type { ExecSync } from '../cri/messages.ts';
+import type { ExecSync } from '../../os/cri/messages.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { interruptShell, isInteractive, isInteractiveShell, startInteractive } from '../../os/shell/interactive.ts';
+import { isQuestion } from '../../os/shell/network.ts';
+import type { ShellResult } from '../../os/shell/run.ts';
+import { type ShellState, type ShellWait, startShell } from '../../os/shell/state.ts';
+import { APART, ERROR_MARK } from '../../os/shell/streams.ts';
+import type { Answer } from '../../os/shell/world.ts';
 import { finish } from './containers.ts';
 import { filesOf } from './files.ts';
 import { newId } from './ids.ts';

@@ -1,7 +1,7 @@
 import { extended } from '../../api/share.ts';
-import type { Content } from '../../programs/shell/disk.ts';
-import { type FileSystem, fileSystem, type Place, type User } from '../../programs/shell/file-system.ts';
-import type { ContainerStatus, Mount } from '../cri/messages.ts';
+import type { ContainerStatus, Mount } from '../../os/cri/messages.ts';
+import type { Content } from '../../os/shell/disk.ts';
+import { type FileSystem, fileSystem, type Place, type User } from '../../os/shell/file-system.ts';
 import { canHave, imageTree } from './image-content.ts';
 import { imageFor } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';

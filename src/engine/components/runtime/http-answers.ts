@@ -1,7 +1,7 @@
 import { parseJson } from '../../api/json.ts';
-import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../programs/shell/network.ts';
-import type { Route } from '../cri/image-description.ts';
-import { WEBHOOK_AGENT } from '../network/messages.ts';
+import type { Route } from '../../os/cri/image-description.ts';
+import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
+import { CONNECT_ONLY, type HttpQuestion, type HttpReply, RAW, STAND_IN, urlOf } from '../../os/shell/network.ts';
 import { answerAsProxy } from './add-ons.ts';
 import { filesOf } from './files.ts';
 import { type Exchange, imagePrograms } from './image-programs.ts';

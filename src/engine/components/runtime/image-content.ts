@@ -1,12 +1,12 @@
-import { isTool } from '../../programs/shell/builtins.ts';
-import { directories, type Tree, treeOf } from '../../programs/shell/disk.ts';
-import { accountFiles, osRelease } from '../../programs/shell/operating-systems.ts';
-import { matchesPattern } from '../../programs/shell/regex.ts';
-import { isShell } from '../../programs/shell/shells.ts';
-import { baseName, wordsOf } from '../../programs/shell/tools/io.ts';
-import { CONNECT } from '../../programs/shell/tools/network.ts';
-import { runnerTools } from '../../programs/shell/tools/runners.ts';
-import type { Mount } from '../cri/messages.ts';
+import type { Mount } from '../../os/cri/messages.ts';
+import { isTool } from '../../os/shell/builtins.ts';
+import { directories, type Tree, treeOf } from '../../os/shell/disk.ts';
+import { accountFiles, osRelease } from '../../os/shell/operating-systems.ts';
+import { matchesPattern } from '../../os/shell/regex.ts';
+import { isShell } from '../../os/shell/shells.ts';
+import { baseName, wordsOf } from '../../os/shell/tools/io.ts';
+import { CONNECT } from '../../os/shell/tools/network.ts';
+import { runnerTools } from '../../os/shell/tools/runners.ts';
 import type { Image } from './image.ts';
 
 const COMMON = `

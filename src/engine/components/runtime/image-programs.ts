@@ -1,5 +1,5 @@
-import type { HttpReply } from '../../programs/shell/network.ts';
-import type { Program } from '../../programs/shell/world.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
+import type { Program } from '../../os/shell/world.ts';
 import type { Behaviour } from './software/behaviour.ts';
 import type { HttpAnswer } from './software/web-servers.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';

@@ -1,6 +1,6 @@
 import { lastResultOf, sharingEqual } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
-import type { RuntimeImage } from '../cri/messages.ts';
+import type { RuntimeImage } from '../../os/cri/messages.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
 

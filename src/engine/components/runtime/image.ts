@@ -1,4 +1,4 @@
-import type { ImageDescription } from '../cri/image-description.ts';
+import type { ImageDescription } from '../../os/cri/image-description.ts';
 /** What one image does when it runs: its description, with what only the catalogue can say. It is a model, not the image's content. */
 export interface Image
   extends Pick<ImageDescription, 'exitAfterMs' | 'exitCode' | 'leakMiBPerMinute' | 'routes' | 'startCpuMs'> {

@@ -1,7 +1,7 @@
 import { sha256Hex } from '../../kernel/sha256.ts';
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import { readDescription } from '../cri/image-description.ts';
-import { NODE_NAME_SERVER } from '../network/outside-names.ts';
+import { readDescription } from '../../os/cri/image-description.ts';
+import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
 import { SHOP_VERSIONS } from './course-images.ts';

@@ -1,7 +1,7 @@
 /** Containers that are started alike do the same, so a thousand replicas read their image's configuration once. */
 import { agreeIn } from '../../api/share.ts';
-import { HAS_LINKS } from '../../programs/shell/disk.ts';
-import type { ContainerConfig, Mount } from '../cri/messages.ts';
+import type { ContainerConfig, Mount } from '../../os/cri/messages.ts';
+import { HAS_LINKS } from '../../os/shell/disk.ts';
 import { filesOf, isFromImage } from './files.ts';
 import { freeDiskBytes } from './node-files.ts';
 import { neighboursOf, programsOf } from './processes.ts';

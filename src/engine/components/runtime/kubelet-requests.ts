@@ -1,5 +1,5 @@
 import { type Effect, type Env, send, timer } from '../../kernel/types.ts';
-import { type HttpReply, urlOf } from '../../programs/shell/network.ts';
+import { type HttpReply, urlOf } from '../../os/shell/network.ts';
 import { answerHttp, type HttpAnswer } from './http-answers.ts';
 import { askNetwork } from './network.ts';
 import type { Asker, Container, ContainerdState, Incoming } from './state.ts';

@@ -1,7 +1,7 @@
 import { toRFC3339Micro } from '../../api/time.ts';
-import { OWN_PREFIX, sentenceOf } from '../../programs/shell/assumptions.ts';
-import { formatDate } from '../../programs/shell/date.ts';
-import type { Assumption } from '../../programs/shell/world.ts';
+import { OWN_PREFIX, sentenceOf } from '../../os/shell/assumptions.ts';
+import { formatDate } from '../../os/shell/date.ts';
+import type { Assumption } from '../../os/shell/world.ts';
 import type { Container, ContainerdState, LogChunk, RepeatedLine } from './state.ts';
 import { filled, placeholdersOf } from './templates.ts';
 

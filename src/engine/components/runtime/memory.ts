@@ -1,6 +1,6 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import { type Effect, type Message, send, timer } from '../../kernel/types.ts';
-import type { ListPodStats, ListPodStatsResponse, MemoryNotification } from '../cri/messages.ts';
+import type { ListPodStats, ListPodStatsResponse, MemoryNotification } from '../../os/cri/messages.ts';
 import { imageFor } from './images.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';

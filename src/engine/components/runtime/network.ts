@@ -1,6 +1,7 @@
 import type { ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { cancel, type Effect, type Env, send, timer } from '../../kernel/types.ts';
-import { API_SERVER_AT } from '../../programs/shell/api-http.ts';
+import type { Connect, ConnectAnswer } from '../../os/network/messages.ts';
+import { API_SERVER_AT } from '../../os/shell/api-http.ts';
 import {
   CONNECT_ONLY,
   type HttpReply,
@@ -9,9 +10,8 @@ import {
   type LookupQuestion,
   type Question,
   type ReplyTo,
-} from '../../programs/shell/network.ts';
-import type { Answer } from '../../programs/shell/world.ts';
-import type { Connect, ConnectAnswer } from '../network/messages.ts';
+} from '../../os/shell/network.ts';
+import type { Answer } from '../../os/shell/world.ts';
 import { askApiServer, hangUp, replyFromApi } from './api-requests.ts';
 import { answerHttp } from './http-answers.ts';
 import { listenerOf, neighboursOf, serving } from './processes.ts';

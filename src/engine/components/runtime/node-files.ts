@@ -1,7 +1,7 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import { type Effect, send, timer } from '../../kernel/types.ts';
-import { bytesBelow, removeTree, usedBytes } from '../../programs/shell/disk.ts';
-import type { DiskUsage } from '../cri/messages.ts';
+import type { DiskUsage } from '../../os/cri/messages.ts';
+import { bytesBelow, removeTree, usedBytes } from '../../os/shell/disk.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 
 /** Volumes are measured once a minute, and the kubelet looks at the figures every 10 s: this is the middle of the wait. */

@@ -1,4 +1,4 @@
-import { directories } from '../../programs/shell/disk.ts';
+import { directories } from '../../os/shell/disk.ts';
 import { GO, type Row } from './image.ts';
 import { nginxFiles } from './software/nginx-files.ts';
 

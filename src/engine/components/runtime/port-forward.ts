@@ -1,5 +1,5 @@
 import { type Address, type Effect, type Env, send } from '../../kernel/types.ts';
-import type { PortForward } from '../cri/messages.ts';
+import type { PortForward } from '../../os/cri/messages.ts';
 import { answerKubelet } from './kubelet-requests.ts';
 import { listenerOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';

@@ -1,7 +1,7 @@
 import { lastResultOf } from '../../api/share.ts';
 import { type Address, type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
-import { CONNECT_ONLY, type HttpRequest } from '../../programs/shell/network.ts';
-import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../cri/messages.ts';
+import type { NetworkProbe, NetworkProbeResponse, ProbeKind } from '../../os/cri/messages.ts';
+import { CONNECT_ONLY, type HttpRequest } from '../../os/shell/network.ts';
 import { answerHttp } from './http-answers.ts';
 import { GRPC_CHECK } from './image-programs.ts';
 import { answerKubelet } from './kubelet-requests.ts';

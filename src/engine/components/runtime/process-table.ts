@@ -1,4 +1,4 @@
-import type { Process } from '../../programs/shell/world.ts';
+import type { Process } from '../../os/shell/world.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** A process as one container sees it, with the container that it is in and the id that it has there. */

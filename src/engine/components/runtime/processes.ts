@@ -1,6 +1,6 @@
-import { isRunning } from '../../programs/shell/jobs.ts';
-import type { Transport } from '../../programs/shell/network.ts';
-import { isLastCommand, type ShellState } from '../../programs/shell/state.ts';
+import { isRunning } from '../../os/shell/jobs.ts';
+import type { Transport } from '../../os/shell/network.ts';
+import { isLastCommand, type ShellState } from '../../os/shell/state.ts';
 import type { Container, ContainerdState, Running, ScriptProcess } from './state.ts';
 
 const ONE_CORE = 1000;

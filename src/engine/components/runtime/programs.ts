@@ -1,9 +1,9 @@
-import { isTool } from '../../programs/shell/builtins.ts';
-import type { FileSystem } from '../../programs/shell/file-system.ts';
-import { DEFAULT_PATH } from '../../programs/shell/state.ts';
-import { absolute } from '../../programs/shell/streams.ts';
-import { baseName } from '../../programs/shell/tools/io.ts';
-import { interpreterOf, scriptFile } from '../../programs/shell/tools/sh.ts';
+import { isTool } from '../../os/shell/builtins.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import { DEFAULT_PATH } from '../../os/shell/state.ts';
+import { absolute } from '../../os/shell/streams.ts';
+import { baseName } from '../../os/shell/tools/io.ts';
+import { interpreterOf, scriptFile } from '../../os/shell/tools/sh.ts';
 import { filesOf } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { imagePrograms } from './image-programs.ts';

@@ -1,5 +1,5 @@
 import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
-import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../cri/messages.ts';
+import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../../os/cri/messages.ts';
 import { parseImageReference } from './image-reference.ts';
 import { storeImage } from './image-store.ts';
 import { imageFor, pullError, registryDown } from './images.ts';

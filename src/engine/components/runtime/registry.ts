@@ -1,4 +1,4 @@
-import { wordsOf } from '../../programs/shell/tools/io.ts';
+import { wordsOf } from '../../os/shell/tools/io.ts';
 import type { Image } from './image.ts';
 
 /** Docker's official images, past and present. Source: the folders of docker-library/docs. */

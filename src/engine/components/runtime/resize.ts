@@ -1,5 +1,5 @@
 import { type Address, type Effect, send } from '../../kernel/types.ts';
-import type { UpdateContainerResources, UpdateContainerResourcesResponse } from '../cri/messages.ts';
+import type { UpdateContainerResources, UpdateContainerResourcesResponse } from '../../os/cri/messages.ts';
 import { memoryOf } from './processes.ts';
 import type { ContainerdState } from './state.ts';
 

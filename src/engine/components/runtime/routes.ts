@@ -1,4 +1,4 @@
-import type { Route } from '../cri/image-description.ts';
+import type { Route } from '../../os/cri/image-description.ts';
 
 // The HTTP answers that several images of the catalogue share. Source: what each prints in its own documentation.
 

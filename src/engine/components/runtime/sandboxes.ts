@@ -1,8 +1,8 @@
 import { extended, lastResultOf } from '../../api/share.ts';
 import { type Body, type Effect, type Env, type Message, send } from '../../kernel/types.ts';
-import { type AddressBook, reserveAddress } from '../cri/addresses.ts';
-import type { CniAdd, CniDel, CniResult } from '../cri/cni.ts';
-import { PAUSE_MS } from '../cri/durations.ts';
+import { type AddressBook, reserveAddress } from '../../os/cri/addresses.ts';
+import type { CniAdd, CniDel, CniResult } from '../../os/cri/cni.ts';
+import { PAUSE_MS } from '../../os/cri/durations.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -11,7 +11,7 @@ import type {
   RemovePodSandbox,
   RunPodSandbox,
   StopPodSandbox,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
 import { finish, forget, runContainers } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';

@@ -1,9 +1,9 @@
 import { deepEqual } from '../../api/share.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
-import { usedBytes } from '../../programs/shell/disk.ts';
-import { runShell, type ShellResult } from '../../programs/shell/run.ts';
-import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
-import type { Answer, Assumption } from '../../programs/shell/world.ts';
+import { usedBytes } from '../../os/shell/disk.ts';
+import { runShell, type ShellResult } from '../../os/shell/run.ts';
+import type { ShellState, ShellWait } from '../../os/shell/state.ts';
+import type { Answer, Assumption } from '../../os/shell/world.ts';
 import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
 import { freeDiskBytes, measureLater } from './node-files.ts';

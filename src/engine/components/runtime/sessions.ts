@@ -1,11 +1,11 @@
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Address, type Body, type Effect, type Env, send } from '../../kernel/types.ts';
-import { OWN_PREFIX } from '../../programs/shell/assumptions.ts';
-import { interruptShell, isInteractiveShell } from '../../programs/shell/interactive.ts';
-import { killedBy } from '../../programs/shell/jobs.ts';
-import { endForeground, signalShell } from '../../programs/shell/state.ts';
-import { baseName } from '../../programs/shell/tools/io.ts';
-import type { ReadLogs } from '../cri/messages.ts';
+import type { ReadLogs } from '../../os/cri/messages.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { interruptShell, isInteractiveShell } from '../../os/shell/interactive.ts';
+import { killedBy } from '../../os/shell/jobs.ts';
+import { endForeground, signalShell } from '../../os/shell/state.ts';
+import { baseName } from '../../os/shell/tools/io.ts';
 import { advance, finish } from './containers.ts';
 import { typeInto } from './exec.ts';
 import { linesAfter, readLog } from './logs.ts';

@@ -1,13 +1,7 @@
 import { type Effect, timer } from '../../kernel/types.ts';
-import { killedBy, signalJob } from '../../programs/shell/jobs.ts';
-import { isQuestion } from '../../programs/shell/network.ts';
-import {
-  endForeground,
-  isLastCommand,
-  type ShellState,
-  signalForeground,
-  signalShell,
-} from '../../programs/shell/state.ts';
+import { killedBy, signalJob } from '../../os/shell/jobs.ts';
+import { isQuestion } from '../../os/shell/network.ts';
+import { endForeground, isLastCommand, type ShellState, signalForeground, signalShell } from '../../os/shell/state.ts';
 import { afterEntrypoint, launchOf } from './programs.ts';
 import { setProcesses } from './scripts.ts';
 import { nginx } from './software/nginx.ts';

@@ -3,13 +3,9 @@ import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiResponse, WatchClosed, WatchEvents } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
-import type { MachineResponse } from '../../programs/laptop/machine-requests.ts';
-import { type Disk, defineDisk } from '../../programs/shell/disk.ts';
-import type { HttpRequest, Question } from '../../programs/shell/network.ts';
-import type { ShellState, ShellWait } from '../../programs/shell/state.ts';
-import type { CniConfig, CniResult } from '../cri/cni.ts';
-import type { DiskContent, DiskMount, DiskRead } from '../cri/disks.ts';
-import type { RuntimeFault } from '../cri/faults.ts';
+import type { CniConfig, CniResult } from '../../os/cri/cni.ts';
+import type { DiskContent, DiskMount, DiskRead } from '../../os/cri/disks.ts';
+import type { RuntimeFault } from '../../os/cri/faults.ts';
 import type {
   ContainerConfig,
   ContainerStatus,
@@ -17,10 +13,14 @@ import type {
   PodSandboxConfig,
   RuntimeImage,
   WriteVolume,
-} from '../cri/messages.ts';
+} from '../../os/cri/messages.ts';
+import type { ConfigureProxy, ConnectAnswer } from '../../os/network/messages.ts';
+import type { ProxyConfig } from '../../os/network/proxy-config.ts';
+import type { MachineResponse } from '../../os/node/machine-requests.ts';
+import { type Disk, defineDisk } from '../../os/shell/disk.ts';
+import type { HttpRequest, Question } from '../../os/shell/network.ts';
+import type { ShellState, ShellWait } from '../../os/shell/state.ts';
 import type { MachineConfig } from '../machine/messages.ts';
-import type { ConfigureProxy, ConnectAnswer } from '../network/messages.ts';
-import type { ProxyConfig } from '../network/proxy-config.ts';
 import { preloadedImages } from './image-store.ts';
 import type { Behaviour } from './software/behaviour.ts';
 

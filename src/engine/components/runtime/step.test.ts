@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { digestOf, restoreSnapshot, type Snapshot, takeSnapshot } from '../../kernel/snapshot.ts';
 import type { Body, ComponentDefinition } from '../../kernel/types.ts';
+import type { ListPodsResponse, Mount, PodSandboxStatus, RuntimeImage } from '../../os/cri/messages.ts';
 import { TestNode } from '../../testing/runtime-node.ts';
-import type { ListPodsResponse, Mount, PodSandboxStatus, RuntimeImage } from '../cri/messages.ts';
 
 const emptyDir: Mount = { containerPath: '/work-dir', hostPath: '/var/lib/kubelet/pods/x/workdir', readonly: false };
 const MIB = 1_048_576;

@@ -10,9 +10,9 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
-import { administration, isAdministered, reportChanges } from '../../programs/laptop/administration.ts';
-import type { HttpReply } from '../../programs/shell/network.ts';
-import type { RuntimeFault } from '../cri/faults.ts';
+import type { RuntimeFault } from '../../os/cri/faults.ts';
+import { administration, isAdministered, reportChanges } from '../../os/node/administration.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
 import { configureProxy } from './add-ons.ts';
 import {
   advance,

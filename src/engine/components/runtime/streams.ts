@@ -1,7 +1,7 @@
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
-import { isUnfinished } from '../../programs/shell/interactive.ts';
-import type { ShellState } from '../../programs/shell/state.ts';
-import type { Answer } from '../../programs/shell/world.ts';
+import { isUnfinished } from '../../os/shell/interactive.ts';
+import type { ShellState } from '../../os/shell/state.ts';
+import type { Answer } from '../../os/shell/world.ts';
 import { imageNamed } from './images.ts';
 import type { Line, Session } from './state.ts';
 

@@ -1,7 +1,7 @@
-import type { Content } from '../../programs/shell/disk.ts';
-import type { Program, ShellWorld } from '../../programs/shell/world.ts';
-import type { DnsConfig } from '../cri/messages.ts';
-import { NODE_NAME_SERVER } from '../network/outside-names.ts';
+import type { DnsConfig } from '../../os/cri/messages.ts';
+import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
+import type { Content } from '../../os/shell/disk.ts';
+import type { Program, ShellWorld } from '../../os/shell/world.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 
 /** What the kernel shows of itself. It is filled on first use (parts/procfs.ts). */

@@ -1,7 +1,7 @@
 import { cpuMillis } from '../../../model/api/quantity.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { type Effect, type Env, type Message, send } from '../../kernel/types.ts';
-import type { ContainerUsage, ListUsageResponse } from '../cri/usage.ts';
+import type { ContainerUsage, ListUsageResponse } from '../../os/cri/usage.ts';
 import { imageFor } from './images.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState, Meter } from './state.ts';

@@ -1,13 +1,13 @@
 import { deepEqual } from '../../api/share.ts';
 import { hash32 } from '../../kernel/random.ts';
-import { isAdministered, KUBEADM_FILES } from '../../programs/laptop/administration.ts';
-import { nodeFiles, placeOnNode } from '../../programs/laptop/node-files.ts';
-import { formatDate } from '../../programs/shell/date.ts';
-import { bytesBelow, HAS_LINKS, putFile } from '../../programs/shell/disk.ts';
-import { OutOfMemory } from '../../programs/shell/failure.ts';
-import type { Place, Stat } from '../../programs/shell/file-system.ts';
-import type { ContainerConfig, Mount } from '../cri/messages.ts';
-import { serviceAccountFiles } from '../cri/service-account.ts';
+import type { ContainerConfig, Mount } from '../../os/cri/messages.ts';
+import { serviceAccountFiles } from '../../os/cri/service-account.ts';
+import { isAdministered, KUBEADM_FILES } from '../../os/node/administration.ts';
+import { nodeFiles, placeOnNode } from '../../os/node/node-files.ts';
+import { formatDate } from '../../os/shell/date.ts';
+import { bytesBelow, HAS_LINKS, putFile } from '../../os/shell/disk.ts';
+import { OutOfMemory } from '../../os/shell/failure.ts';
+import type { Place, Stat } from '../../os/shell/file-system.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */

@@ -1,11 +1,11 @@
 import type { Env } from '../../kernel/types.ts';
-import { assumeOutput, NotModelled, warn } from '../../programs/shell/assumptions.ts';
-import { isTool } from '../../programs/shell/builtins.ts';
-import { Failure } from '../../programs/shell/failure.ts';
-import { quoted } from '../../programs/shell/state.ts';
-import { baseName, linesOf, print } from '../../programs/shell/tools/io.ts';
-import { macOf } from '../../programs/shell/tools/ip.ts';
-import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../programs/shell/world.ts';
+import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
+import { isTool } from '../../os/shell/builtins.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { quoted } from '../../os/shell/state.ts';
+import { baseName, linesOf, print } from '../../os/shell/tools/io.ts';
+import { macOf } from '../../os/shell/tools/ip.ts';
+import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../os/shell/world.ts';
 import { hasCapability } from './capabilities.ts';
 import { throttled } from './cpu-limits.ts';
 import { filesOf, userOf } from './files.ts';

@@ -7,7 +7,7 @@ import type { UsersSpec } from '../../../model/views/users.ts';
 import type { Call } from '../../api/client/messages.ts';
 import type { Manifests } from '../../api/manifests.ts';
 import type { YamlDocument } from '../../api/yaml.ts';
-import type { RawOutcome } from '../../components/kubectl/state.ts';
+import type { RawOutcome } from '../../programs/api-client/state.ts';
 
 /** What acts need of a cluster: methods that start an operation, and methods that take its result. */
 export interface ActTarget {

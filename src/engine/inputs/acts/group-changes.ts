@@ -6,7 +6,7 @@ import { type EtcdctlCommand, type EtcdctlState, offKey } from '../../components
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Address, Message } from '../../kernel/types.ts';
-import { etcdMachine, LAPTOP } from '../setup/machines.ts';
+import { etcdMachine, LAPTOP } from '../../setup/machines.ts';
 import { etcdctlLine } from './acts.ts';
 
 const ETCDCTL = `etcdctl@${LAPTOP}`;

@@ -2,7 +2,7 @@ import type { Status } from '../../../model/api/generated/types.ts';
 import type { RestRequest, RestResponse } from '../../../model/api/rest.ts';
 import type { ApiResponse, Call } from '../../api/client/messages.ts';
 import { badRequest } from '../../api/status.ts';
-import type { RawOutcome } from '../../components/kubectl/state.ts';
+import type { RawOutcome } from '../../programs/api-client/state.ts';
 
 /** The call that kubectl makes of a request; a Status where the address cannot be read. */
 export function callOf({ method, path, query, headers, body }: RestRequest): Call | Status {

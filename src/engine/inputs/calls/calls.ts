@@ -3,13 +3,13 @@ import type { RestRequest } from '../../../model/api/rest.ts';
 import type { Mark, MessageView } from '../../../model/cluster.ts';
 import type { Answer, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
 import { isFlagSet } from '../../api/strconv.ts';
-import type { RelayCommand } from '../../components/kubectl/state.ts';
-import { connectionStatus } from '../../components/kubectl/step.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Body, Message } from '../../kernel/types.ts';
 import { viewMessage } from '../../observe/labels.ts';
+import type { RelayCommand } from '../../programs/api-client/state.ts';
+import { connectionStatus } from '../../programs/api-client/step.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import { callOf, responseOf } from '../acts/rest.ts';
-import { LAPTOP } from '../setup/machines.ts';
 import { isLastPiece, type Piece, type PieceListener } from './pieces.ts';
 
 const KUBECTL = `kubectl@${LAPTOP}`;

@@ -6,7 +6,7 @@ import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { Effect, Env, Process } from '../../kernel/types.ts';
-import { LAPTOP } from '../setup/machines.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import { piecesOf, unanswered } from './calls.ts';
 import type { Piece } from './pieces.ts';
 

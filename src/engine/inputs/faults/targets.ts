@@ -6,7 +6,7 @@ import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Side } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
-import { LAPTOP } from '../setup/machines.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import { FaultError } from './catalogue.ts';
 
 /** Components by the names that people use for them. */

@@ -5,9 +5,9 @@ import { LARGE_CLUSTER_ENDPOINTS } from '../../components/kube-proxy/rules.ts';
 import { type KubeProxyState, nodeOf } from '../../components/kube-proxy/state.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { MachineState } from '../../components/machine/state.ts';
-import { restoreRules } from '../../components/network/packet-filter.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { MessageOf, Process } from '../../kernel/types.ts';
+import { restoreRules } from '../../os/network/packet-filter.ts';
 
 /** A process of a component that can share watches. Its state must be one that changes in place. */
 export interface Member<State = { readonly client: ClientState }> extends Process {

@@ -10,11 +10,11 @@ import type {
 } from '../../../model/node-details.ts';
 import { rulesFor, sharedChains } from '../../components/kube-proxy/port-rules.ts';
 import type { Rule } from '../../components/kube-proxy/rules.ts';
-import { type PortFragment, serviceFragments } from '../../components/network/fragments.ts';
-import type { PacketFilter, ServiceRules } from '../../components/network/packet-filter.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { type PortFragment, serviceFragments } from '../../os/network/fragments.ts';
+import type { PacketFilter, ServiceRules } from '../../os/network/packet-filter.ts';
+import { type MachineNetwork, networkOf } from '../../packets/machine-network.ts';
 import { routesOf, vethOf } from '../../programs/node-tools/devices.ts';
-import { type MachineNetwork, networkOf } from '../../traffic/packets/machine-network.ts';
 
 /** Undefined for a machine that does not exist or has no power. */
 export function poweredMachine(kernel: Kernel, node: string): MachineNetwork | undefined {

@@ -1,4 +1,4 @@
-import type { ImageStatusResponse, NetworkProbeResponse } from '../../components/cri/messages.ts';
+import type { ImageStatusResponse, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { answerTo, calls } from './call.ts';
 import { always, type MessageTypes } from './type.ts';
 

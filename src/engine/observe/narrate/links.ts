@@ -1,7 +1,7 @@
 import type { Fact, Speaker, Timer } from '../../../words/facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
+import { factOfUsers } from '../../inputs/users/acts.ts';
 import type { Message } from '../../kernel/types.ts';
-import { factOfUsers } from '../../traffic/users/acts.ts';
 import { meaningOf, typeOf } from '../message-types/index.ts';
 import { speakerAt } from './speakers.ts';
 

@@ -1,7 +1,7 @@
-import { CONNECT_ONLY, type HttpQuestion } from '../shell/network.ts';
-import { pause } from '../shell/tools/basics.ts';
-import { addressOf } from '../shell/tools/name-lookups.ts';
-import { directly } from '../shell/tools/network.ts';
+import { CONNECT_ONLY, type HttpQuestion } from '../../os/shell/network.ts';
+import { pause } from '../../os/shell/tools/basics.ts';
+import { addressOf } from '../../os/shell/tools/name-lookups.ts';
+import { directly } from '../../os/shell/tools/network.ts';
 import { message, noSuchHost, textOf } from './go-network.ts';
 import type { Subcommand } from './subcommand.ts';
 

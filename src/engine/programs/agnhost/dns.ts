@@ -1,4 +1,4 @@
-import { linesOf, print } from '../shell/tools/io.ts';
+import { linesOf, print } from '../../os/shell/tools/io.ts';
 import type { Call, Subcommand } from './subcommand.ts';
 
 export const dnsServerList: Subcommand = {

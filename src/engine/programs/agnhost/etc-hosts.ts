@@ -1,4 +1,4 @@
-import { print, read } from '../shell/tools/io.ts';
+import { print, read } from '../../os/shell/tools/io.ts';
 import type { Subcommand } from './subcommand.ts';
 
 export const etcHosts: Subcommand = {

@@ -1,6 +1,6 @@
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import type { FileSystem } from '../shell/file-system.ts';
-import { absolute } from '../shell/paths.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import { absolute } from '../../os/shell/paths.ts';
 import { NOT_FOUND, ok, queryUnescape } from './go.ts';
 import { serve } from './serve.ts';
 import type { Subcommand } from './subcommand.ts';

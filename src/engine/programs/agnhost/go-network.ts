@@ -1,7 +1,7 @@
 // How Go's packages net and net/http connect, and what they say when that fails.
 import { escapeHtmlInJson, withSortedKeys } from '../../api/json.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import { type HttpQuestion, type HttpReply, NO_ANSWER, RAW, type Transport } from '../shell/network.ts';
+import { type HttpQuestion, type HttpReply, NO_ANSWER, RAW, type Transport } from '../../os/shell/network.ts';
 import { httpError } from './go.ts';
 import type { Served } from './subcommand.ts';
 

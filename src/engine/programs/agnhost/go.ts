@@ -1,6 +1,6 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import type { Io } from '../shell/world.ts';
+import type { Io } from '../../os/shell/world.ts';
 
 // What Go's standard library and klog print.
 

@@ -1,7 +1,7 @@
 import { parseJson } from '../../api/json.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import { directly } from '../shell/tools/network.ts';
-import type { Run } from '../shell/world.ts';
+import { directly } from '../../os/shell/tools/network.ts';
+import type { Run } from '../../os/shell/world.ts';
 import { fatal, httpError, log, NOT_FOUND, ok } from './go.ts';
 import { getError, httpGet, marshal, noSuchHost, textOf } from './go-network.ts';
 import { running, serve, sleep } from './serve.ts';

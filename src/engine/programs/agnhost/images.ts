@@ -1,6 +1,6 @@
 import { GO, type Row } from '../../components/runtime/image.ts';
 import { APACHE_FILES, NGINX, SHELL_ONLY } from '../../components/runtime/official-images.ts';
-import { accountFiles } from '../shell/operating-systems.ts';
+import { accountFiles } from '../../os/shell/operating-systems.ts';
 
 const AGNHOST_USERS = { 'user-defined-in-image': 1000 };
 

@@ -1,6 +1,6 @@
 import { encodeBase64, fromUtf8 } from '../../api/base64.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
-import type { HttpReply } from '../shell/network.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
 import { fatal, klogLine } from './go.ts';
 import { running, sleep } from './serve.ts';
 import type { Subcommand } from './subcommand.ts';

@@ -1,5 +1,5 @@
 import { goDuration } from '../../components/kubelet/backoff.ts';
-import type { Io } from '../shell/world.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { klogLine } from './go.ts';
 import { running, sleep } from './serve.ts';
 import type { Subcommand } from './subcommand.ts';

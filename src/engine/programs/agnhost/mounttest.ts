@@ -1,6 +1,6 @@
 import { goQuoted } from '../../api/go-value.ts';
-import { exists, isDirectory, linesOf, NO_SUCH_FILE, print } from '../shell/tools/io.ts';
-import type { Io, Run } from '../shell/world.ts';
+import { exists, isDirectory, linesOf, NO_SUCH_FILE, print } from '../../os/shell/tools/io.ts';
+import type { Io, Run } from '../../os/shell/world.ts';
 import { running, sleep } from './serve.ts';
 import type { Call, Subcommand } from './subcommand.ts';
 

@@ -1,5 +1,5 @@
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import type { HttpReply } from '../shell/network.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
 import { httpError, ok } from './go.ts';
 import { getError, httpGet, marshal, message, noSuchHost, type Place, textOf } from './go-network.ts';
 import type { Served } from './subcommand.ts';

@@ -1,6 +1,6 @@
 import { toRFC3339Micro } from '../../api/time.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import { statusLine } from '../shell/network.ts';
+import { statusLine } from '../../os/shell/network.ts';
 import { fatal, httpError, log, ok, queryUnescape } from './go.ts';
 import { marshal, NOT_HTTP, SILENCE, tlsRefusal } from './go-network.ts';
 import { dial } from './netexec-dial.ts';

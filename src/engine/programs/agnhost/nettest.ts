@@ -1,4 +1,4 @@
-import { warn } from '../shell/assumptions.ts';
+import { warn } from '../../os/shell/assumptions.ts';
 import { log, NOT_FOUND, ok } from './go.ts';
 import { nextSignal, running, serve, sleep } from './serve.ts';
 import type { Served, Subcommand } from './subcommand.ts';

@@ -1,6 +1,6 @@
 import type { ImageProgram } from '../../components/runtime/image-programs.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Io } from '../shell/world.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { NOT_FOUND } from './go.ts';
 
 /** The program of the test image `nonewprivs`. Its file is setuid root, and it prints whom that has made it. */

@@ -1,4 +1,4 @@
-import { print } from '../shell/tools/io.ts';
+import { print } from '../../os/shell/tools/io.ts';
 import { nextSignal, running } from './serve.ts';
 import type { Subcommand } from './subcommand.ts';
 

@@ -1,9 +1,9 @@
 import { parseJson } from '../../api/json.ts';
 import { isRecord } from '../../api/scalars.ts';
-import { SERVED_CERTIFICATE, WEBHOOK_AGENT } from '../../components/network/messages.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
-import { NO_ANSWER } from '../shell/network.ts';
-import type { Run } from '../shell/world.ts';
+import { SERVED_CERTIFICATE, WEBHOOK_AGENT } from '../../os/network/messages.ts';
+import { NO_ANSWER } from '../../os/shell/network.ts';
+import type { Run } from '../../os/shell/world.ts';
 import { httpError, klogLine, NOT_FOUND, ok } from './go.ts';
 import { serve } from './serve.ts';
 import type { Call, Served } from './subcommand.ts';

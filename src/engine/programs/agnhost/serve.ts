@@ -1,7 +1,7 @@
 import { UNKNOWN_IMAGE } from '../../components/runtime/image.ts';
 import { type Behaviour, LEAST_BYTES, serves } from '../../components/runtime/software/behaviour.ts';
 import type { Running } from '../../components/runtime/state.ts';
-import type { Run } from '../shell/world.ts';
+import type { Run } from '../../os/shell/world.ts';
 import { fatal } from './go.ts';
 import type { Call } from './subcommand.ts';
 

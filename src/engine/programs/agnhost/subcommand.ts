@@ -2,10 +2,10 @@ import type { Exchange } from '../../components/runtime/image-programs.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import type { Incoming } from '../../components/runtime/state.ts';
 import type { ContainerWorld } from '../../components/runtime/world.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import type { HttpReply } from '../../os/shell/network.ts';
+import type { Io, Run } from '../../os/shell/world.ts';
 import type { Flags } from '../kubectl/flags.ts';
-import type { FileSystem } from '../shell/file-system.ts';
-import type { HttpReply } from '../shell/network.ts';
-import type { Io, Run } from '../shell/world.ts';
 
 /** One subcommand of agnhost. Source of each: test/images/agnhost in Kubernetes' repository. */
 export interface Subcommand {

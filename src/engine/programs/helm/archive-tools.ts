@@ -1,6 +1,6 @@
-import { Failure } from '../shell/failure.ts';
-import { archiveTools, type Entry, packed } from '../shell/tools/archives.ts';
-import type { Io, Program, Programs } from '../shell/world.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { archiveTools, type Entry, packed } from '../../os/shell/tools/archives.ts';
+import type { Io, Program, Programs } from '../../os/shell/world.ts';
 import { gunzip, isGzip, untar } from './archive.ts';
 import { bytesOf, textOf } from './encoding.ts';
 import { reasonOf } from './failure.ts';

@@ -1,6 +1,6 @@
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import { unpacked } from '../../os/shell/tools/archives.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
-import type { FileSystem } from '../shell/file-system.ts';
-import { unpacked } from '../shell/tools/archives.ts';
 import { type Allowance, type Files, gunzip, isGzip, MAX_UNPACKED, untar } from './archive.ts';
 import { asDict, bytesOf, readDict, readDocuments } from './encoding.ts';
 import { doing, fail } from './failure.ts';

@@ -1,10 +1,10 @@
 import type { Answer, Call } from '../../api/client/messages.ts';
+import { above, type FileSystem } from '../../os/shell/file-system.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { type Flags, parseFlags } from '../kubectl/flags.ts';
 import { Kubectl } from '../kubectl/kubectl.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Invocation, invocationOf, type Run, type TerminalWorld } from '../laptop/program.ts';
-import { above, type FileSystem } from '../shell/file-system.ts';
-import type { Io } from '../shell/world.ts';
 import { toJson, toYaml } from './encoding.ts';
 import { fail } from './failure.ts';
 import { asKubectlFlags } from './flags.ts';

@@ -1,7 +1,7 @@
+import { Failure as ShellFailure } from '../../os/shell/failure.ts';
+import type { Io } from '../../os/shell/world.ts';
 import type { Flag, Flags } from '../kubectl/flags.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
-import { Failure as ShellFailure } from '../shell/failure.ts';
-import type { Io } from '../shell/world.ts';
 import { ALIASES, COMMANDS, type Command } from './commands/table.ts';
 import { fail, reasonOf } from './failure.ts';
 import { GLOBAL_FLAGS, ownFlags, readFlags } from './flags.ts';

@@ -1,8 +1,8 @@
 import { indexAddress } from '../../../model/chart-index.ts';
+import { statusLine, urlOf } from '../../os/shell/network.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
 import type { Run } from '../laptop/program.ts';
 import { isOutside, transfer } from '../laptop/programs/transfer.ts';
-import { statusLine, urlOf } from '../shell/network.ts';
 import { type Chart, loadArchive, loadPath } from './chart.ts';
 import { BUILT_IN, builtInFile } from './charts/repository.ts';
 import { standInChart } from './charts/stand-ins.ts';

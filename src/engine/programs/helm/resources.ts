@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
-import { PatchError } from '../../components/kubectl/patch-type.ts';
-import { threeWayPatch } from '../../components/kubectl/three-way-patch.ts';
+import { PatchError } from '../api-client/patch-type.ts';
+import { threeWayPatch } from '../api-client/three-way-patch.ts';
 import { isDict } from '../go-template/values.ts';
 import { collectionOf, groupVersion, type Resource, resourceOf, resources } from '../kubectl/discovery.ts';
 import { pathOf } from '../kubectl/found.ts';

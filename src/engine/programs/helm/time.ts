@@ -1,6 +1,6 @@
 import { EPOCH_SECONDS, fromRFC3339, toRFC3339, toRFC3339Micro } from '../../api/time.ts';
 import { zoneOffsetMs } from '../../api/time-zones.ts';
-import { formatDate } from '../shell/date.ts';
+import { formatDate } from '../../os/shell/date.ts';
 import { quoteMeta } from './paths.ts';
 
 /** Go's layouts of times. Source: time/format.go of Go */

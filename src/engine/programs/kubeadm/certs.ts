@@ -1,12 +1,9 @@
 /** Source: cmd/kubeadm/app/phases/{certs,kubeconfig} and cmd/certs.go */
-import {
-  type Certificate,
-  certificatePem,
-  certificatesIn,
-  keyPem,
-  newKeyId,
-} from '../../administration/certificates.ts';
-import { StartError } from '../../administration/flags.ts';
+
+import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { type Certificate, certificatePem, certificatesIn, keyPem, newKeyId } from '../../os/node/certificates.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { PKI } from '../../os/node/manifests.ts';
 import {
   CERTIFICATES,
   contentOf,
@@ -16,11 +13,9 @@ import {
   kubeconfigText,
   pairFiles,
   serviceAccountFiles,
-} from '../../administration/pki.ts';
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
-import { PKI } from '../../components/kubeadm/manifests.ts';
+} from '../../os/node/pki.ts';
+import { formatDate } from '../../os/shell/date.ts';
 import { clockOf } from '../openssl/faketime.ts';
-import { formatDate } from '../shell/date.ts';
 import type { Session, Work } from './session.ts';
 import { endpointOf, type Settings } from './settings.ts';
 

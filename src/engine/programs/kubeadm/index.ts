@@ -1,10 +1,10 @@
-import { versionIn } from '../../administration/files.ts';
-import { Flags, ignoredLine, StartError } from '../../administration/flags.ts';
-import { COREDNS_IMAGE, ETCD_IMAGE } from '../../components/kubeadm/manifests.ts';
+import { versionIn } from '../../nodes/files.ts';
+import { Flags, ignoredLine, StartError } from '../../os/node/flags.ts';
+import { COREDNS_IMAGE, ETCD_IMAGE } from '../../os/node/manifests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import type { Io } from '../../os/shell/world.ts';
 import type { TerminalWorld } from '../laptop/program.ts';
 import { only } from '../node-tools/tool.ts';
-import { Failure } from '../shell/failure.ts';
-import type { Io } from '../shell/world.ts';
 import { checkExpiration, renewCommand } from './certs.ts';
 import { init, initPhase } from './init.ts';
 import { join, reset } from './join.ts';

@@ -1,14 +1,14 @@
 /** Source: cmd/kubeadm/app/cmd/{join,reset}.go, cmd/phases/{join,reset} and discovery/token */
 import type { CertificateSigningRequest, Node, Secret } from '../../../model/api/generated/types.ts';
-import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../administration/certificates.ts';
-import { MANIFESTS, manifestPath } from '../../administration/files.ts';
-import { StartError } from '../../administration/flags.ts';
-import { addressIn } from '../../administration/kubeconfig.ts';
-import { KUBECONFIGS, KUBERNETES_DIRECTORY, nodeSubject } from '../../administration/pki.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import { PKI } from '../../components/kubeadm/manifests.ts';
+import { MANIFESTS, manifestPath } from '../../nodes/files.ts';
+import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../os/node/certificates.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { addressIn } from '../../os/node/kubeconfig.ts';
+import { PKI } from '../../os/node/manifests.ts';
+import { KUBECONFIGS, KUBERNETES_DIRECTORY, nodeSubject } from '../../os/node/pki.ts';
+import { pause } from '../../os/shell/tools/basics.ts';
 import { confirm } from '../node-tools/confirm.ts';
-import { pause } from '../shell/tools/basics.ts';
 import { writeCertificates, writeKubeconfigs } from './certs.ts';
 import { checkAddress } from './init.ts';
 import {

@@ -1,12 +1,13 @@
 /** The phases that `init`, `join` and `upgrade` share. Source: cmd/kubeadm/app/{preflight,phases} */
-import type { Certificate } from '../../administration/certificates.ts';
-import { SECTIONS, withExtras } from '../../administration/component-extras.ts';
-import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../administration/files.ts';
-import { StartError } from '../../administration/flags.ts';
-import { kubeletCredentialFiles, nodeSubject } from '../../administration/pki.ts';
-import { usualManifests } from '../../administration/usual-manifests.ts';
-import { type EtcdFlags, KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
+
+import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../nodes/files.ts';
+import type { Certificate } from '../../os/node/certificates.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { type EtcdFlags, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { kubeletCredentialFiles, nodeSubject } from '../../os/node/pki.ts';
+import { usualManifests } from '../../os/node/usual-manifests.ts';
 import { issued } from './certs.ts';
+import { SECTIONS, withExtras } from './component-extras.ts';
 import type { Session, Work } from './session.ts';
 import type { Settings } from './settings.ts';
 

@@ -1,16 +1,16 @@
 /** What all commands of kubeadm share. */
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type Flags, StartError } from '../../administration/flags.ts';
-import type { NodeFacts, Order } from '../../administration/kubeadm-orders.ts';
-import { readKubeconfig } from '../../administration/kubeconfig.ts';
-import { KUBERNETES_DIRECTORY } from '../../administration/pki.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
-import { userIn } from '../laptop/credentials.ts';
+import { userIn } from '../../os/node/credentials.ts';
+import { type Flags, StartError } from '../../os/node/flags.ts';
+import { readKubeconfig } from '../../os/node/kubeconfig.ts';
+import { KUBERNETES_DIRECTORY } from '../../os/node/pki.ts';
+import { install } from '../../os/shell/file-system.ts';
+import { pause } from '../../os/shell/tools/basics.ts';
+import type { Io, Run } from '../../os/shell/world.ts';
 import { askMachine, type Identity, request, runCommand, type TerminalWorld } from '../laptop/program.ts';
-import { install } from '../shell/file-system.ts';
-import { pause } from '../shell/tools/basics.ts';
-import type { Io, Run } from '../shell/world.ts';
+import type { NodeFacts, Order } from './orders.ts';
 
 export type Work<Result = void> = Run<Result>;
 

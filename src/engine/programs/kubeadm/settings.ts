@@ -1,12 +1,12 @@
 /** The ClusterConfiguration. Source: cmd/kubeadm/app/apis/kubeadm/v1beta4 */
 import type { ConfigMap } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
-import { type ComponentExtras, EXTRAS_SHAPE } from '../../administration/component-extras.ts';
-import { checkShape, documentsIn, type Shape } from '../../administration/documents.ts';
-import { ignoredLine, readOrFail, StartError } from '../../administration/flags.ts';
-import { PKI } from '../../components/kubeadm/manifests.ts';
+import { checkShape, documentsIn, type Shape } from '../../os/node/documents.ts';
+import { ignoredLine, readOrFail, StartError } from '../../os/node/flags.ts';
+import { PKI } from '../../os/node/manifests.ts';
 import { NEWEST, VERSIONS } from '../node-tools/packages.ts';
 import { only } from '../node-tools/tool.ts';
+import { type ComponentExtras, EXTRAS_SHAPE } from './component-extras.ts';
 import type { Session, Work } from './session.ts';
 
 export interface Settings {

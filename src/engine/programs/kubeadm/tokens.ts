@@ -1,12 +1,12 @@
 /** Bootstrap tokens, and the certificates that control-plane nodes share. Source: cmd/kubeadm/app/cmd/token.go */
 import type { ConfigMap, Secret } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type Certificate, publicKeyHash } from '../../administration/certificates.ts';
-import { StartError } from '../../administration/flags.ts';
 import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
 import { rulesFrom } from '../../api/policy-rules.ts';
 import { fromRFC3339, toRFC3339 } from '../../api/time.ts';
-import { PKI } from '../../components/kubeadm/manifests.ts';
+import { type Certificate, publicKeyHash } from '../../os/node/certificates.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { PKI } from '../../os/node/manifests.ts';
 import { authority, columns, residual } from './certs.ts';
 import type { Session, Work } from './session.ts';
 

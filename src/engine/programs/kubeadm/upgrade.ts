@@ -1,9 +1,9 @@
 /** Source: cmd/kubeadm/app/cmd/upgrade and phases/upgrade */
 import type { Node } from '../../../model/api/generated/types.ts';
-import { manifestPath } from '../../administration/files.ts';
-import { StartError } from '../../administration/flags.ts';
-import { KUBERNETES_DIRECTORY } from '../../administration/pki.ts';
-import { COREDNS_IMAGE, ETCD_IMAGE } from '../../components/kubeadm/manifests.ts';
+import { manifestPath } from '../../nodes/files.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { COREDNS_IMAGE, ETCD_IMAGE } from '../../os/node/manifests.ts';
+import { KUBERNETES_DIRECTORY } from '../../os/node/pki.ts';
 import { confirm } from '../node-tools/confirm.ts';
 import { NEWEST, patchOf } from '../node-tools/packages.ts';
 import { columns, renew } from './certs.ts';

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { matches, parseSelector } from '../../../model/api/selectors.ts';
-import { remarksOn, writeFor } from '../../components/kubectl/apply.ts';
-import { withLastApplied } from '../../components/kubectl/last-applied.ts';
+import { remarksOn, writeFor } from '../api-client/apply.ts';
+import { withLastApplied } from '../api-client/last-applied.ts';
 import { type Run, sleep } from '../laptop/program.ts';
 import { removeOne, untilGone } from './delete.ts';
 import { Failure, joined, refusalOf, wrong } from './failure.ts';

@@ -1,12 +1,12 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import type { Site } from '../../traffic/packets/site.ts';
+import { builtins } from '../../os/shell/builtins.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import type { Site } from '../../packets/site.ts';
 import { HOME, laptopFiles } from '../laptop/files.ts';
 import { absolute } from '../laptop/paths.ts';
 import type { Laptop } from '../laptop/state.ts';
 import type { Installed } from '../laptop/step.ts';
-import { builtins } from '../shell/builtins.ts';
-import type { FileSystem } from '../shell/file-system.ts';
 import { commandOf, commandsUnder } from './commands.ts';
 import { listAt } from './describe/at.ts';
 import { WITHOUT_VALUE } from './flag-table.ts';

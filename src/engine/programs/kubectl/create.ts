@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { encodeBase64 } from '../../api/base64.ts';
 import { without } from '../../api/share.ts';
-import { withLastApplied } from '../../components/kubectl/last-applied.ts';
+import { withLastApplied } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { collectionOf, resourceOf } from './discovery.ts';
 import { editedCopy } from './edit.ts';

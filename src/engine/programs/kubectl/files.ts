@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { parseYaml, type YamlError } from '../../api/yaml.ts';
+import { statusLine, urlOf } from '../../os/shell/network.ts';
 import { NOT_FETCHED } from '../laptop/http.ts';
 import { absolute } from '../laptop/paths.ts';
 import { listDirectory, nextOrLine, type Run, readFile } from '../laptop/program.ts';
 import { transfer } from '../laptop/programs/transfer.ts';
-import { statusLine, urlOf } from '../shell/network.ts';
 import { type Resource, resourceOf } from './discovery.ts';
 import { Failure, wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';

@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Headers } from '../../os/shell/network.ts';
 import { next, type PortReply, type Run, random } from '../laptop/program.ts';
-import type { Headers } from '../shell/network.ts';
 import { wrong } from './failure.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { oneNamed, podsOf } from './pods.ts';

@@ -1,12 +1,12 @@
 /** kubectl in a container: the same program, whose calls go over the pod's network with the pod's token. */
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
 import { tokenOf } from '../../api/tokens.ts';
-import { SERVER } from '../laptop/credentials.ts';
+import { SERVER } from '../../os/node/credentials.ts';
+import { NEXT_PIECE } from '../../os/shell/api-http.ts';
+import { NotModelled } from '../../os/shell/assumptions.ts';
+import type { HttpQuestion, HttpReply, Page } from '../../os/shell/network.ts';
+import type { Io, Run } from '../../os/shell/world.ts';
 import type { Identity, LaptopCall, ProcessEvent, TerminalWorld } from '../laptop/program.ts';
-import { NEXT_PIECE } from '../shell/api-http.ts';
-import { NotModelled } from '../shell/assumptions.ts';
-import type { HttpQuestion, HttpReply, Page } from '../shell/network.ts';
-import type { Io, Run } from '../shell/world.ts';
 import { Failure } from './failure.ts';
 import { kubectl } from './index.ts';
 

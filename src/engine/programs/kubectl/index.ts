@@ -1,10 +1,10 @@
 import { JsonPathError } from '../../api/jsonpath.ts';
 import { JsonPatchError } from '../../api/patch/json-patch.ts';
 import { StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
-import { PatchError } from '../../components/kubectl/patch-type.ts';
+import { Failure as BadPattern } from '../../os/shell/failure.ts';
+import type { Io } from '../../os/shell/world.ts';
+import { PatchError } from '../api-client/patch-type.ts';
 import { invocationOf, type Run, type TerminalWorld } from '../laptop/program.ts';
-import { Failure as BadPattern } from '../shell/failure.ts';
-import type { Io } from '../shell/world.ts';
 import { commandOf } from './commands.ts';
 import { Failure, wrong } from './failure.ts';
 import { parseFlags } from './flags.ts';

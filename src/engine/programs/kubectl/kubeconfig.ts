@@ -1,6 +1,6 @@
 import { decodeBase64 } from '../../api/base64.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { ADMIN, FIRST_CA, pem, SERVER, userIn } from '../laptop/credentials.ts';
+import { ADMIN, FIRST_CA, pem, SERVER, userIn } from '../../os/node/credentials.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Identity, type Invocation, type Run, readFile } from '../laptop/program.ts';
 import { Failure, wrong } from './failure.ts';

@@ -1,7 +1,7 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Call, TLS_FAILED } from '../../api/client/messages.ts';
-import { isApiServer } from '../laptop/credentials.ts';
+import { isApiServer } from '../../os/node/credentials.ts';
 import { askMachine, type Identity, type Invocation, type Run, request } from '../laptop/program.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import type { Flags } from './flags.ts';

@@ -4,7 +4,7 @@ import type { Call } from '../../api/client/messages.ts';
 import { goJson } from '../../api/go-json.ts';
 import { parseJson } from '../../api/json.ts';
 import { deepEqual } from '../../api/share.ts';
-import { LAST_APPLIED, withLastApplied } from '../../components/kubectl/last-applied.ts';
+import { LAST_APPLIED, withLastApplied } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { editedCopy } from './edit.ts';
 import { wrong } from './failure.ts';

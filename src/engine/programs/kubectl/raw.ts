@@ -1,6 +1,6 @@
+import { apiCallOf } from '../../os/shell/api-http.ts';
 import type { Run } from '../laptop/program.ts';
 import { followApi } from '../laptop/programs/transfer.ts';
-import { apiCallOf } from '../shell/api-http.ts';
 import { refusalOf } from './failure.ts';
 import { objectsOf } from './files.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';

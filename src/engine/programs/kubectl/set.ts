@@ -1,10 +1,10 @@
 import type { Container, PodSpec } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { kindOf } from '../../api/kinds/index.ts';
-import type { JsonMap } from '../../components/kubectl/patch-type.ts';
-import { threeWayPatch } from '../../components/kubectl/three-way-patch.ts';
+import { matchesPattern } from '../../os/shell/regex.ts';
+import type { JsonMap } from '../api-client/patch-type.ts';
+import { threeWayPatch } from '../api-client/three-way-patch.ts';
 import type { Run } from '../laptop/program.ts';
-import { matchesPattern } from '../shell/regex.ts';
 import { Failure, joined, wrong } from './failure.ts';
 import { type Found, objectsFound, pathOf } from './found.ts';
 import { limitsOf } from './generate/policies.ts';

@@ -1,8 +1,8 @@
 import type { Answer, Call } from '../../api/client/messages.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
-import { SERVER } from '../laptop/credentials.ts';
+import { SERVER } from '../../os/node/credentials.ts';
+import { statusLine } from '../../os/shell/network.ts';
 import type { Invocation } from '../laptop/program.ts';
-import { statusLine } from '../shell/network.ts';
 import type { Flags } from './flags.ts';
 import { pathOf } from './kubeconfig.ts';
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Call } from '../../api/client/messages.ts';
-import { withLastApplied } from '../../components/kubectl/last-applied.ts';
+import { withLastApplied } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';

@@ -1,5 +1,5 @@
-import { install } from '../shell/file-system.ts';
-import { quoted } from '../shell/state.ts';
+import { install } from '../../os/shell/file-system.ts';
+import { quoted } from '../../os/shell/state.ts';
 import { yamlOf } from './examples/index.ts';
 import { HOME, laptopFiles } from './files.ts';
 import { promptOf } from './logins.ts';

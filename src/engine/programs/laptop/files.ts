@@ -1,9 +1,9 @@
 import type { Env } from '../../kernel/types.ts';
-import { directories, treeOf } from '../shell/disk.ts';
-import { Failure } from '../shell/failure.ts';
-import { type FileSystem, fileSystem, type Place, type User } from '../shell/file-system.ts';
-import { accountFiles } from '../shell/operating-systems.ts';
-import { type NodeSetup, nodeFiles, nodeFilesAt } from './node-files.ts';
+import { type NodeSetup, nodeFiles, nodeFilesAt } from '../../os/node/node-files.ts';
+import { directories, treeOf } from '../../os/shell/disk.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { type FileSystem, fileSystem, type Place, type User } from '../../os/shell/file-system.ts';
+import { accountFiles } from '../../os/shell/operating-systems.ts';
 import type { Laptop } from './state.ts';
 
 export const HOME = '/home/user';

@@ -1,7 +1,7 @@
 import { cancel, timer } from '../../kernel/types.ts';
-import { Failure } from '../shell/failure.ts';
-import type { ShellWait } from '../shell/state.ts';
-import type { Io } from '../shell/world.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import type { ShellWait } from '../../os/shell/state.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 import { type LaptopStep, SHELL_TIMER } from './step.ts';

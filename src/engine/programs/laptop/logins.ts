@@ -1,5 +1,5 @@
-import { startInteractive } from '../shell/interactive.ts';
-import { startShell } from '../shell/state.ts';
+import { startInteractive } from '../../os/shell/interactive.ts';
+import { startShell } from '../../os/shell/state.ts';
 import { HOME } from './files.ts';
 import type { Process, Shell } from './state.ts';
 import type { LaptopStep } from './step.ts';

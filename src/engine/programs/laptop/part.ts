@@ -2,7 +2,7 @@ import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import { assert, type Effect, type Env, type Message } from '../../kernel/types.ts';
-import type { Site } from '../../traffic/packets/site.ts';
+import type { Site } from '../../packets/site.ts';
 import type { Outside } from './foreground.ts';
 import type { Laptop } from './state.ts';
 

@@ -1,4 +1,4 @@
-import { absolute as fromRoot } from '../shell/streams.ts';
+import { absolute as fromRoot } from '../../os/shell/streams.ts';
 import type { Invocation } from './program.ts';
 
 /** A path as it was typed, from the root. */

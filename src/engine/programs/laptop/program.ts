@@ -1,8 +1,8 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
-import type { HttpReply, HttpRequest } from '../shell/network.ts';
-import type { Io, ShellWorld } from '../shell/world.ts';
-import type { MachineQueries, MachineQuery } from './machine-requests.ts';
+import type { MachineQueries, MachineQuery } from '../../os/node/machine-requests.ts';
+import type { HttpReply, HttpRequest } from '../../os/shell/network.ts';
+import type { Io, ShellWorld } from '../../os/shell/world.ts';
 
 /** A part of a program that waits only for the laptop's system calls. */
 export type Run<Result = number> = Generator<LaptopCall, Result, unknown>;

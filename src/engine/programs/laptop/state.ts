@@ -1,7 +1,7 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
-import { type Disk, defineDisk } from '../shell/disk.ts';
-import type { ShellState } from '../shell/state.ts';
+import { type Disk, defineDisk } from '../../os/shell/disk.ts';
+import type { ShellState } from '../../os/shell/state.ts';
 import type { LaptopCall, ProcessEvent } from './program.ts';
 
 /** The user's own computer: its files, its terminals and what runs in them. */

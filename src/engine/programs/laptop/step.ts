@@ -1,6 +1,6 @@
 import type { ClientState } from '../../api/client/state.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
-import type { Answer, Programs } from '../shell/world.ts';
+import type { Answer, Programs } from '../../os/shell/world.ts';
 import type { TerminalWorld } from './program.ts';
 import type { Laptop } from './state.ts';
 

@@ -1,9 +1,9 @@
 /** The one cluster that the laptop has at a time, as kind and minikube see it. */
 import type { Node } from '../../../model/api/generated/types.ts';
-import { adminConfig, SERVER } from '../laptop/credentials.ts';
+import { adminConfig, SERVER } from '../../os/node/credentials.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { HOME } from '../laptop/files.ts';
 import { askMachine, next, type Run, recall, remember, request } from '../laptop/program.ts';
-import type { Io } from '../shell/world.ts';
 import type { ClusterPlan, MachineSummary } from './machines.ts';
 
 export interface LocalCluster {

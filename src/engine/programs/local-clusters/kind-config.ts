@@ -1,8 +1,8 @@
 /** Reads the configuration file of kind. Source: kind's pkg/apis/config/v1alpha4 and pkg/internal/apis/config/validate.go */
 import type { ClusterOptions, MachineSpec } from '../../../model/cluster.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
-import { checkOptions, OptionsError } from '../../inputs/setup/options.ts';
+import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { checkOptions, OptionsError } from '../../setup/options.ts';
 import { componentsIn, type NodeExtras } from './kind-extras.ts';
 import type { ClusterPlan } from './machines.ts';
 

@@ -1,12 +1,12 @@
 /** What kind's `extraMounts` and `kubeadmConfigPatches` put on the nodes. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
-import { type ComponentExtras, EXTRAS_SHAPE, SECTIONS, withExtras } from '../../administration/component-extras.ts';
-import { checkShape, documentsIn, type Fields } from '../../administration/documents.ts';
 import { isRecord } from '../../api/scalars.ts';
+import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
+import { tree } from '../../os/shell/tools/io.ts';
+import type { Io } from '../../os/shell/world.ts';
+import { type ComponentExtras, EXTRAS_SHAPE, SECTIONS, withExtras } from '../kubeadm/component-extras.ts';
 import { askMachine, type Run } from '../laptop/program.ts';
-import { tree } from '../shell/tools/io.ts';
-import type { Io } from '../shell/world.ts';
 import { waitFor } from './cluster.ts';
 
 export interface NodeExtras {

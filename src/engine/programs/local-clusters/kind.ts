@@ -1,14 +1,15 @@
 /** Source: kubernetes-sigs/kind, pkg/cmd/kind and pkg/cluster/internal/create */
-import { StartError } from '../../administration/flags.ts';
-import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
-import { OptionsError } from '../../inputs/setup/options.ts';
-import { adminConfig, SERVER } from '../laptop/credentials.ts';
+
+import { adminConfig, SERVER } from '../../os/node/credentials.ts';
+import { StartError } from '../../os/node/flags.ts';
+import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Io } from '../../os/shell/world.ts';
+import { OptionsError } from '../../setup/options.ts';
 import { type Run, readFile } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
-import { Failure } from '../shell/failure.ts';
-import { print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
-import type { Io } from '../shell/world.ts';
 import {
   contextOf,
   currentCluster,

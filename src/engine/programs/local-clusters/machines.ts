@@ -1,14 +1,14 @@
 /** What kind and minikube do to the machines: one cluster takes the place of another, and the laptop stays. */
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { startKubeadm } from '../../components/kubeadm/bootstrap.ts';
-import type { KubectlState } from '../../components/kubectl/state.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
-import { LAPTOP, planMachines } from '../../inputs/setup/machines.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
-import { forgetNetworks } from '../../traffic/packets/machine-network.ts';
-import type { Site } from '../../traffic/packets/site.ts';
-import { forgetEntry } from '../../traffic/users/target.ts';
+import { forgetNetworks } from '../../packets/machine-network.ts';
+import type { Site } from '../../packets/site.ts';
+import { forgetEntry } from '../../packets/target.ts';
+import { startKubeadm } from '../../setup/bootstrap.ts';
+import { LAPTOP, planMachines } from '../../setup/machines.ts';
+import type { KubectlState } from '../api-client/state.ts';
 import type { Answerers } from '../node-tools/index.ts';
 
 export interface ClusterPlan {
@@ -21,7 +21,7 @@ export interface MachineSummary extends Pick<MachineConfig, 'name' | 'role' | 'i
   readonly isOn: boolean;
 }
 
-declare module '../laptop/machine-requests.ts' {
+declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists the machines, after switching them on or off if `power` is given. */
     readonly machines: { readonly asked: { readonly power?: boolean }; readonly result: readonly MachineSummary[] };

@@ -1,11 +1,11 @@
 import { ingressNginx, metalLb } from '../../../model/install-files/add-ons.ts';
 import { namespace, workload } from '../../../model/install-files/builders.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import type { Io, Run as ShellRun } from '../../os/shell/world.ts';
 import { yamlOf } from '../laptop/examples/index.ts';
 import { metricsServerRelease } from '../laptop/examples/metrics-server.ts';
 import { type Run, runCommand } from '../laptop/program.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Options } from '../shell/tools/options.ts';
-import type { Io, Run as ShellRun } from '../shell/world.ts';
 import { currentCluster, fail, type LocalCluster, noteCluster } from './cluster.ts';
 import { boxed } from './minikube-services.ts';
 

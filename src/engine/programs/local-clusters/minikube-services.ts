@@ -1,10 +1,10 @@
 /** The two ways from the laptop to a Service of minikube. Source: minikube's pkg/minikube/{service,tunnel} */
 import type { Service } from '../../../model/api/generated/types.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { TUNNEL_PORT, type TunnelRoute } from '../laptop/ports.ts';
 import { next, type Run, request } from '../laptop/program.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Options } from '../shell/tools/options.ts';
-import type { Io } from '../shell/world.ts';
 import { fail } from './cluster.ts';
 import type { MachineSummary } from './machines.ts';
 

@@ -2,14 +2,14 @@
 import type { MachineSpec } from '../../../model/cluster.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
 import { LOCAL_PATH, MINIKUBE_HOST_PATH } from '../../api/volumes.ts';
-import { KUBERNETES_VERSION } from '../../components/kubeadm/manifests.ts';
+import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { quoted } from '../../os/shell/state.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Io, Run } from '../../os/shell/world.ts';
 import { type Run as Calls, request } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
-import { Failure } from '../shell/failure.ts';
-import { quoted } from '../shell/state.ts';
-import { print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
-import type { Io, Run } from '../shell/world.ts';
 import {
   currentCluster,
   DEFAULT_ACCOUNT,

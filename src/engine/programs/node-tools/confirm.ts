@@ -1,5 +1,5 @@
+import type { Io } from '../../os/shell/world.ts';
 import { nextOrLine, type Run, type TerminalWorld } from '../laptop/program.ts';
-import type { Io } from '../shell/world.ts';
 
 /** Asks a question, and takes the answer from a pipe or from whoever types. `usual` is what an empty line means. */
 export function* confirm(io: Io<TerminalWorld>, question: string, usual = false): Run<boolean> {

@@ -1,12 +1,12 @@
-import { pidOf } from '../../administration/journal.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import type { Container, ContainerdState } from '../../components/runtime/state.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
+import { pidOf } from '../../os/node/journal.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Process } from '../../os/shell/world.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import { align } from '../kubectl/print/tab-writer.ts';
-import { print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
-import type { Process } from '../shell/world.ts';
 import { startOf, UNITS } from './journalctl.ts';
 import { commandLineOf } from './systemd.ts';
 import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';

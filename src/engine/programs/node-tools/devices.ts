@@ -1,8 +1,8 @@
-import { routeText } from '../../components/network/routes.ts';
 import type { Sandbox } from '../../components/runtime/state.ts';
-import type { MachineNetwork } from '../../traffic/packets/machine-network.ts';
-import { macOf } from '../shell/tools/ip.ts';
-import type { Device } from '../shell/world.ts';
+import { routeText } from '../../os/network/routes.ts';
+import { macOf } from '../../os/shell/tools/ip.ts';
+import type { Device } from '../../os/shell/world.ts';
+import type { MachineNetwork } from '../../packets/machine-network.ts';
 
 export const vethOf = ({ id }: Sandbox): string => `veth${id.slice(0, 8)}`;
 const byNumbers = (text: string): string => text.replace(/\d+/g, (number) => number.padStart(3, '0'));

@@ -1,12 +1,13 @@
 /** `etcdctl member` and `move-leader`, which go to the member as messages and end when it has answered. */
-import { addressIn } from '../../administration/kubeconfig.ts';
+
 import type { MemberRequest } from '../../components/etcd/messages.ts';
 import type { Raft } from '../../components/etcd/raft/state.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
 import type { BaseBody, Message } from '../../kernel/types.ts';
-import type { Site } from '../../traffic/packets/site.ts';
-import type { MachineRequest } from '../laptop/machine-requests.ts';
-import type { Options } from '../shell/tools/options.ts';
+import { addressIn } from '../../os/node/kubeconfig.ts';
+import type { MachineRequest } from '../../os/node/machine-requests.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import type { Site } from '../../packets/site.ts';
 import { CLUSTER_ID, hexOf, urlOf } from './etcd-output.ts';
 import { respondTo } from './index.ts';
 import { machineNamed } from './network.ts';

@@ -1,7 +1,7 @@
 import { hexOf } from '../../components/etcd/log-lines.ts';
 import type { Member } from '../../components/etcd/raft/state.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Options } from '../shell/tools/options.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
 import { machineNamed } from './network.ts';
 import { type NodeIo, type NodeWorld, only } from './tool.ts';
 

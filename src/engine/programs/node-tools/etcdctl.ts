@@ -1,14 +1,15 @@
 /** Source: etcd-io/etcd etcdctl/ctlv3/command at v3.6; failed connections recorded from v3.4.16 */
-import { pairProblem } from '../../administration/certificates.ts';
-import { dialEtcd, type EtcdClient } from '../../administration/etcd-clients.ts';
-import { snapshotOf, snapshotText } from '../../administration/etcd-data.ts';
-import { readOrFail, StartError } from '../../administration/flags.ts';
+
 import { toRFC3339Micro } from '../../api/time.ts';
 import type { Raft } from '../../components/etcd/raft/state.ts';
+import { snapshotOf, snapshotText } from '../../components/etcd/startup/data.ts';
 import type { EtcdState, Store } from '../../components/etcd/state.ts';
-import { OWN_PREFIX } from '../shell/assumptions.ts';
-import { print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
+import { dialEtcd, type EtcdClient } from '../../nodes/etcd-clients.ts';
+import { pairProblem } from '../../os/node/certificates.ts';
+import { readOrFail, StartError } from '../../os/node/flags.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
 import { changeMembers } from './etcd-members.ts';
 import { ETCD_VERSION, hexOf, rows, sizeText, urlOf } from './etcd-output.ts';
 import { etcdutl, UTL_OPTIONS } from './etcdutl.ts';

@@ -1,5 +1,6 @@
 /** Source: etcd-io/etcd etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go at v3.6 */
-import { newKeyId } from '../../administration/certificates.ts';
+
+import { toRFC3339 } from '../../api/time.ts';
 import {
   databasePath,
   dataFiles,
@@ -8,12 +9,12 @@ import {
   readSnapshot,
   type Snapshot,
   snapshotText,
-} from '../../administration/etcd-data.ts';
-import { addressIn } from '../../administration/kubeconfig.ts';
-import { toRFC3339 } from '../../api/time.ts';
-import { install } from '../shell/file-system.ts';
-import { print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
+} from '../../components/etcd/startup/data.ts';
+import { newKeyId } from '../../os/node/certificates.ts';
+import { addressIn } from '../../os/node/kubeconfig.ts';
+import { install } from '../../os/shell/file-system.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
 import { ETCD_VERSION, rows, sizeText } from './etcd-output.ts';
 import { machineNamed } from './network.ts';
 import { fail, type NodeIo, only } from './tool.ts';

@@ -1,17 +1,17 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
-import { machineFor } from '../../components/network/machine-names.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
-import type { Site } from '../../traffic/packets/site.ts';
+import { machineFor } from '../../os/network/machine-names.ts';
+import type { MachineQueries, MachineQuery, MachineRequest, MachineResponse } from '../../os/node/machine-requests.ts';
+import { nodeFiles } from '../../os/node/node-files.ts';
+import type { Disk } from '../../os/shell/disk.ts';
+import type { FileSystem } from '../../os/shell/file-system.ts';
+import { networkOf } from '../../packets/machine-network.ts';
+import type { Site } from '../../packets/site.ts';
 import { laptopFiles } from '../laptop/files.ts';
-import type { MachineQueries, MachineQuery, MachineRequest, MachineResponse } from '../laptop/machine-requests.ts';
-import { nodeFiles } from '../laptop/node-files.ts';
 import type { FilePlace } from '../laptop/part.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
-import type { Disk } from '../shell/disk.ts';
-import type { FileSystem } from '../shell/file-system.ts';
 import { askFrom, machineNamed } from './network.ts';
 
 /** A request as it arrives at a machine. */

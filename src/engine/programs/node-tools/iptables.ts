@@ -1,9 +1,9 @@
 import { iptablesSave, mangleSave } from '../../components/kube-proxy/iptables-save.ts';
 import { nftList } from '../../components/kube-proxy/nftables-table.ts';
-import { cniChains } from '../../traffic/packets/cni-rules.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
-import { linesOf, print } from '../shell/tools/io.ts';
-import { readOptions } from '../shell/tools/options.ts';
+import { linesOf, print } from '../../os/shell/tools/io.ts';
+import { readOptions } from '../../os/shell/tools/options.ts';
+import { cniChains } from '../../packets/cni-rules.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
 
 function saved({ kernel, config }: NodeWorld, table: string | undefined): string {

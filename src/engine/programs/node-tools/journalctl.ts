@@ -1,12 +1,12 @@
 import type { Event } from '../../../model/api/generated/types.ts';
-import { pidOf, readJournal } from '../../administration/journal.ts';
 import { timeOf } from '../../api/time.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { Service } from '../../components/machine/messages.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
-import { formatDate } from '../shell/date.ts';
-import { print } from '../shell/tools/io.ts';
-import { readOptions } from '../shell/tools/options.ts';
+import { pidOf, readJournal } from '../../os/node/journal.ts';
+import { formatDate } from '../../os/shell/date.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { readOptions } from '../../os/shell/tools/options.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import type { NodeIo, NodeWorld } from './tool.ts';
 
 export const UNITS: readonly Service[] = ['kubelet', 'containerd'];

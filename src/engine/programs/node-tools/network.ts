@@ -1,14 +1,7 @@
 import type { Packet } from '../../../model/packet.ts';
 import type { MachineConfig } from '../../components/machine/messages.ts';
-import { NODE_NAME_SERVER } from '../../components/network/outside-names.ts';
-import { routing } from '../../components/network/proxy-config.ts';
-import { isPublic } from '../../traffic/packets/cloud-network.ts';
-import { askNameServer, askOutside, type Question as NameQuestion } from '../../traffic/packets/name-server.ts';
-import { ping } from '../../traffic/packets/ping.ts';
-import { answerOf, connectFor, serverAt } from '../../traffic/packets/servers.ts';
-import type { Site } from '../../traffic/packets/site.ts';
-import { machineOf, openWay } from '../../traffic/packets/way.ts';
-import { DNS_PORT, targetOf } from '../../traffic/users/target.ts';
+import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
+import { routing } from '../../os/network/proxy-config.ts';
 import {
   type HttpQuestion,
   type HttpReply,
@@ -18,7 +11,14 @@ import {
   type LookupReply,
   type Question,
   type ReplyTo,
-} from '../shell/network.ts';
+} from '../../os/shell/network.ts';
+import { isPublic } from '../../packets/cloud-network.ts';
+import { askNameServer, askOutside, type Question as NameQuestion } from '../../packets/name-server.ts';
+import { ping } from '../../packets/ping.ts';
+import { answerOf, connectFor, serverAt } from '../../packets/servers.ts';
+import type { Site } from '../../packets/site.ts';
+import { DNS_PORT, targetOf } from '../../packets/target.ts';
+import { machineOf, openWay } from '../../packets/way.ts';
 
 /** Each request comes from another port: a load balancer chooses its node by that. */
 const FIRST_PORT = 49_152;

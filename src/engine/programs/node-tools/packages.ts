@@ -1,11 +1,11 @@
 /** apt and its relatives on a node. The repository has the patch releases of one minor version. */
-import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../administration/files.ts';
+import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../nodes/files.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { install } from '../../os/shell/file-system.ts';
+import { linesOf, print } from '../../os/shell/tools/io.ts';
+import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Io, Programs } from '../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
-import { OWN_PREFIX } from '../shell/assumptions.ts';
-import { install } from '../shell/file-system.ts';
-import { linesOf, print } from '../shell/tools/io.ts';
-import { type Options, readOptions } from '../shell/tools/options.ts';
-import type { Io, Programs } from '../shell/world.ts';
 import { confirm } from './confirm.ts';
 import { fail, only } from './tool.ts';
 

@@ -1,19 +1,19 @@
 import { hostOf } from '../../kernel/types.ts';
-import type { MachineQueries } from '../laptop/machine-requests.ts';
+import type { MachineQueries } from '../../os/node/machine-requests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { above, type FileSystem, install } from '../../os/shell/file-system.ts';
+import { absolute } from '../../os/shell/streams.ts';
+import { baseName } from '../../os/shell/tools/io.ts';
+import { readOptions } from '../../os/shell/tools/options.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
-import { Failure } from '../shell/failure.ts';
-import { above, type FileSystem, install } from '../shell/file-system.ts';
-import { absolute } from '../shell/streams.ts';
-import { baseName } from '../shell/tools/io.ts';
-import { readOptions } from '../shell/tools/options.ts';
-import type { Io } from '../shell/world.ts';
 import { type Arrival, filesOn } from './index.ts';
 import { tellOfChanges } from './tools.ts';
 
 /** A file, or a directory's files by their paths below it: `''` for the file itself. */
 type Copied = Readonly<Record<string, string>>;
 
-declare module '../laptop/machine-requests.ts' {
+declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Reads a path, or with `put` writes to it. A text is an error. */
     readonly scp: {

@@ -1,11 +1,11 @@
 /** The commands with which guides prepare a machine for kubeadm. */
-import { applySettings, settingFiles, settingPath } from '../../administration/kernel-settings.ts';
-import { OWN_PREFIX } from '../shell/assumptions.ts';
-import { Failure } from '../shell/failure.ts';
-import { install } from '../shell/file-system.ts';
-import { linesOf, print, read, tree, write } from '../shell/tools/io.ts';
-import { readOptions } from '../shell/tools/options.ts';
-import type { Io, Programs } from '../shell/world.ts';
+import { applySettings, settingFiles, settingPath } from '../../os/node/kernel-settings.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { install } from '../../os/shell/file-system.ts';
+import { linesOf, print, read, tree, write } from '../../os/shell/tools/io.ts';
+import { readOptions } from '../../os/shell/tools/options.ts';
+import type { Io, Programs } from '../../os/shell/world.ts';
 import { only } from './tool.ts';
 
 const MODULES = '/proc/modules';

@@ -1,6 +1,8 @@
-import { UNIT_FILE, wantedLink } from '../../administration/files.ts';
-import { pidOf, readJournal } from '../../administration/journal.ts';
-import type { AsStarted } from '../../administration/start-kubelet.ts';
+import { deepEqual } from '../../api/share.ts';
+import type { Service } from '../../components/machine/messages.ts';
+import type { MachineState } from '../../components/machine/state.ts';
+import { UNIT_FILE, wantedLink } from '../../nodes/files.ts';
+import type { AsStarted } from '../../nodes/start-kubelet.ts';
 import {
   commandOf,
   execStartOf,
@@ -8,14 +10,12 @@ import {
   readUnitFiles,
   type UnitFiles,
   unitProblem,
-} from '../../administration/unit.ts';
-import { deepEqual } from '../../api/share.ts';
-import type { Service } from '../../components/machine/messages.ts';
-import type { MachineState } from '../../components/machine/state.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
-import { formatDate } from '../shell/date.ts';
-import { print } from '../shell/tools/io.ts';
-import { readOptions } from '../shell/tools/options.ts';
+} from '../../nodes/unit.ts';
+import { pidOf, readJournal } from '../../os/node/journal.ts';
+import { formatDate } from '../../os/shell/date.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import { readOptions } from '../../os/shell/tools/options.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import { journalOf, startOf, TITLES, UNITS, unitNamed } from './journalctl.ts';
 import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
 

@@ -1,9 +1,9 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Body, Message } from '../../kernel/types.ts';
-import type { Site } from '../../traffic/packets/site.ts';
-import type { MachineRequest } from '../laptop/machine-requests.ts';
-import { Failure } from '../shell/failure.ts';
-import type { Io, ShellWorld } from '../shell/world.ts';
+import type { MachineRequest } from '../../os/node/machine-requests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import type { Io, ShellWorld } from '../../os/shell/world.ts';
+import type { Site } from '../../packets/site.ts';
 
 /** A machine as root sees it. */
 export interface NodeWorld extends ShellWorld {

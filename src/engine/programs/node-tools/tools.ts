@@ -1,23 +1,24 @@
 /** The programs that need to see a node's processes or its network, and so are run there. */
-import { versionIn } from '../../administration/files.ts';
-import { Host } from '../../administration/host.ts';
+
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import { inspect } from '../../components/runtime/procfs/inspect.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type BaseBody, hostOf, type Message } from '../../kernel/types.ts';
-import { networkOf } from '../../traffic/packets/machine-network.ts';
-import { reportChanges } from '../laptop/administration.ts';
-import type { MachineQueries, ToolResult } from '../laptop/machine-requests.ts';
+import { versionIn } from '../../nodes/files.ts';
+import { Host } from '../../nodes/host.ts';
+import { reportChanges } from '../../os/node/administration.ts';
+import type { MachineQueries, ToolResult } from '../../os/node/machine-requests.ts';
+import { NotModelled } from '../../os/shell/assumptions.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { ROOT } from '../../os/shell/file-system.ts';
+import { runShell } from '../../os/shell/run.ts';
+import { startShell } from '../../os/shell/state.ts';
+import { APART, ERROR_MARK } from '../../os/shell/streams.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Io, Programs } from '../../os/shell/world.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
-import { NotModelled } from '../shell/assumptions.ts';
-import { Failure } from '../shell/failure.ts';
-import { ROOT } from '../shell/file-system.ts';
-import { runShell } from '../shell/run.ts';
-import { startShell } from '../shell/state.ts';
-import { APART, ERROR_MARK } from '../shell/streams.ts';
-import { print } from '../shell/tools/io.ts';
-import type { Io, Programs } from '../shell/world.ts';
 import { crictl, processesOn } from './crictl.ts';
 import { devicesOf, routesOf } from './devices.ts';
 import { etcd, etcdctl } from './etcdctl.ts';

@@ -1,9 +1,9 @@
 import type { MachineConfig } from '../../components/machine/messages.ts';
 import { hostOf } from '../../kernel/types.ts';
+import { install } from '../../os/shell/file-system.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
 import { ssh } from '../laptop/programs/ssh.ts';
-import { install } from '../shell/file-system.ts';
-import type { Io } from '../shell/world.ts';
 import { type Arrival, filesOn } from './index.ts';
 import { only } from './tool.ts';
 
@@ -20,7 +20,7 @@ function* shareKubeconfig(io: Io<TerminalWorld>, name: string): Run<void> {
   if (host) yield* askMachine(io.world.wallNow, { kind: 'shareKubeconfig' }, host);
 }
 
-declare module '../laptop/machine-requests.ts' {
+declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     readonly shareKubeconfig: { readonly asked: object; readonly result: true };
   }

@@ -1,7 +1,8 @@
 /** What `openssl x509` and `openssl req` print. Recorded from OpenSSL 3.0.19 with certificates of kubeadm v1.34.3. */
-import { type Certificate, keyPem } from '../../administration/certificates.ts';
+
 import { sha256Hex } from '../../kernel/sha256.ts';
-import { formatDate } from '../shell/date.ts';
+import { type Certificate, keyPem } from '../../os/node/certificates.ts';
+import { formatDate } from '../../os/shell/date.ts';
 
 export const spaced = (name: string): string => name.replaceAll('=', ' = ').replaceAll(',', ', ');
 

@@ -1,8 +1,8 @@
-import { DAY_MS } from '../../administration/certificates.ts';
 import { timeOf } from '../../api/time.ts';
-import { Failure } from '../shell/failure.ts';
-import { quoted } from '../shell/state.ts';
-import type { Io, Program } from '../shell/world.ts';
+import { DAY_MS } from '../../os/node/certificates.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { quoted } from '../../os/shell/state.ts';
+import type { Io, Program } from '../../os/shell/world.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   second: 1000,

@@ -1,3 +1,5 @@
+import { encodeBase64 } from '../../api/base64.ts';
+import { sha256Hex } from '../../kernel/sha256.ts';
 import {
   authorityOf,
   type Certificate,
@@ -10,14 +12,12 @@ import {
   keyPem,
   newKeyId,
   requestIn,
-} from '../../administration/certificates.ts';
-import { encodeBase64 } from '../../api/base64.ts';
-import { sha256Hex } from '../../kernel/sha256.ts';
-import { NotModelled } from '../shell/assumptions.ts';
-import { Failure } from '../shell/failure.ts';
-import { print, read, write } from '../shell/tools/io.ts';
-import { amountOf } from '../shell/tools/options.ts';
-import type { Io } from '../shell/world.ts';
+} from '../../os/node/certificates.ts';
+import { NotModelled } from '../../os/shell/assumptions.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { print, read, write } from '../../os/shell/tools/io.ts';
+import { amountOf } from '../../os/shell/tools/options.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { describe, spaced } from './describe.ts';
 import { clockOf } from './faketime.ts';
 

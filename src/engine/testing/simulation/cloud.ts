@@ -1,7 +1,7 @@
 import type { Node, Service } from '../../../model/api/generated/types.ts';
 import { view } from '../../components/cloud/view.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { cloudOf } from '../../traffic/packets/cloud-network.ts';
+import { cloudOf } from '../../packets/cloud-network.ts';
 
 /** Where the cloud, if there is one, does not have just what the cluster needs of it, as sentences. */
 export function* wrongInCloud(cluster: SimulatedCluster): Generator<string> {

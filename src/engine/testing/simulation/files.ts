@@ -1,7 +1,7 @@
 /** Whatever is written into a node's files, the engine keeps going, and putting the files back heals the cluster. */
 import { encodeBase64 } from '../../api/base64.ts';
 import type { SimulatedCluster } from '../../index.ts';
-import { LAPTOP } from '../../inputs/setup/machines.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import type { RandomAction } from './acts.ts';
 import { Dice } from './dice.ts';
 

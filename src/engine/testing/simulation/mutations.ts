@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/mess
 import type { CniState } from '../../components/cni/state.ts';
 import type { Operation, RangeResponse, TxnRequest } from '../../components/etcd/messages.ts';
 import type { Store } from '../../components/etcd/state.ts';
-import { definitions } from '../../components/index.ts';
+import { definitions } from '../../components.ts';
 import type { Body, ComponentDefinition, Definitions, Effect, Message } from '../../kernel/types.ts';
 
 /** A rule broken on purpose, and what should be found to hold no longer. */

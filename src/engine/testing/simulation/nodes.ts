@@ -1,8 +1,8 @@
 import type { CniState } from '../../components/cni/state.ts';
-import type { CniAdd, CniDel, CniResult } from '../../components/cri/cni.ts';
-import type { RunPodSandbox } from '../../components/cri/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
+import type { CniAdd, CniDel, CniResult } from '../../os/cri/cni.ts';
+import type { RunPodSandbox } from '../../os/cri/messages.ts';
 import type { Objects } from './objects.ts';
 import { fail } from './violation.ts';
 

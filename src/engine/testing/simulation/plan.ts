@@ -1,7 +1,7 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../inputs/faults/catalogue.ts';
-import { planMachines } from '../../inputs/setup/machines.ts';
 import { hostOf } from '../../kernel/types.ts';
+import { planMachines } from '../../setup/machines.ts';
 import type { RandomAction } from './acts.ts';
 import { Dice } from './dice.ts';
 import { type Parts, randomFault } from './faults.ts';

@@ -1,10 +1,10 @@
-import { definitions as production } from '../../components/index.ts';
+import { definitions as production } from '../../components.ts';
 import { type ClusterOptions, createCluster, SimulatedCluster, type Snapshot } from '../../index.ts';
-import { planMachines } from '../../inputs/setup/machines.ts';
 import { continueMoment, type Moment } from '../../kernel/moment.ts';
 import { unpack } from '../../kernel/pack.ts';
 import { hash32 } from '../../kernel/random.ts';
 import { restoreSnapshot } from '../../kernel/snapshot.ts';
+import { planMachines } from '../../setup/machines.ts';
 
 const moments = new Map<string, Moment>();
 

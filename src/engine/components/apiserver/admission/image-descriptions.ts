@@ -1,7 +1,7 @@
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
 import { extended } from '../../../api/share.ts';
 import { forbidden } from '../../../api/status.ts';
-import { descriptionKey, IMAGES_CONFIG_MAP, readDescription } from '../../cri/image-description.ts';
+import { descriptionKey, IMAGES_CONFIG_MAP, readDescription } from '../../../os/cri/image-description.ts';
 import { current, spokenName } from '../server.ts';
 import type { Admission, Plugin } from './plugin.ts';
 

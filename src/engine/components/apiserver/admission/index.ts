@@ -1,7 +1,7 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { kinds } from '../../../api/kinds/index.ts';
-import { administration } from '../../../programs/laptop/administration.ts';
+import { administration } from '../../../os/node/administration.ts';
 import { fullApi } from '../full-api/entry-points.ts';
 import { enter, noteChange } from '../record.ts';
 import type { Handling } from '../server.ts';
@@ -63,7 +63,7 @@ const VALIDATING: Plugins = Object.entries({
   'CertificateApproval, CertificateSigning': signerPermissions,
 });
 
-declare module '../../../programs/laptop/administration.ts' {
+declare module '../../../os/node/administration.ts' {
   interface Administration {
     /** The plugins of one phase, as the server's flags have changed them. */
     admissionPlugins(config: ApiServerConfig, usual: Plugins, isMutating: boolean): Plugins;

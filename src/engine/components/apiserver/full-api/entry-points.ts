@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
 import type { Address, Effect, Env } from '../../../kernel/types.ts';
-import type { ConnectAnswer } from '../../network/messages.ts';
+import type { ConnectAnswer } from '../../../os/network/messages.ts';
 import type { Admission } from '../admission/plugin.ts';
 import type { Handling, Result } from '../server.ts';
 import type { ApiServerState, Progress, Watcher } from '../state.ts';

@@ -1,6 +1,6 @@
 import { kinds } from '../../../api/kinds/index.ts';
 import type { Effect, Env } from '../../../kernel/types.ts';
-import type { ConnectAnswer } from '../../network/messages.ts';
+import type { ConnectAnswer } from '../../../os/network/messages.ts';
 import { inStoredVersion } from '../conversion.ts';
 import { askEtcd, bodyOf } from '../etcd-requests.ts';
 import { watchDeadline } from '../etcd-trouble.ts';

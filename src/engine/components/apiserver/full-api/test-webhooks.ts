@@ -1,6 +1,6 @@
-import { certificatePem, keyPem } from '../../../administration/certificates.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
 import type { SimulatedCluster } from '../../../index.ts';
+import { certificatePem, keyPem } from '../../../os/node/certificates.ts';
 
 /** The refusal of a write, or what it has done, followed by its warnings. */
 export const applied = (cluster: SimulatedCluster, object: object): string =>

@@ -1,6 +1,6 @@
-import { certificatesIn, nameProblem, verificationProblem } from '../../../administration/certificates.ts';
 import { base64Bytes, decodeBase64 } from '../../../api/base64.ts';
 import { elementsOf, subjectOf } from '../../../api/certificate-subject.ts';
+import { certificatesIn, nameProblem, verificationProblem } from '../../../os/node/certificates.ts';
 import type { PendingCall } from '../state.ts';
 
 const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';

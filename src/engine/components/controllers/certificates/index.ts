@@ -2,7 +2,7 @@ import type { CertificateSigningRequest } from '../../../../model/api/generated/
 import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
 import { requestedSubject, signingStatus } from '../../../api/kinds/certificatesigningrequest.ts';
 import { timeOf } from '../../../api/time.ts';
-import { pem, subjectIn } from '../../../programs/laptop/credentials.ts';
+import { pem, subjectIn } from '../../../os/node/credentials.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { deleteCall, statusCall } from '../object-calls.ts';
 import { SIGNERS } from './signers.ts';
@@ -41,7 +41,7 @@ export const certificateController: Controller = {
 const YEAR_SECONDS = 31_536_000;
 const BACKDATE_MS = 300_000;
 
-/** In the form that src/engine/administration/certificates.ts reads. */
+/** In the form that src/engine/os/node/certificates.ts reads. */
 function certificateFor(request: CertificateSigningRequest, now: number): string {
   const { request: asked, expirationSeconds = YEAR_SECONDS, usages = [] } = request.spec;
   const { commonName, organizations, names } = requestedSubject(request);

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from '../../cri/messages.ts';
+import type { ContainerConfig } from '../../../os/cri/messages.ts';
 import { memoryOf } from '../processes.ts';
 import type { Container, ContainerdState, Sandbox } from '../state.ts';
 

@@ -1,14 +1,14 @@
-import { placeOnNode } from '../../../programs/laptop/node-files.ts';
-import { NotModelled } from '../../../programs/shell/assumptions.ts';
-import { isTool } from '../../../programs/shell/builtins.ts';
-import { Failure } from '../../../programs/shell/failure.ts';
-import { fileSystem } from '../../../programs/shell/file-system.ts';
-import { runShell, type ShellResult } from '../../../programs/shell/run.ts';
-import { type ShellState, startShell } from '../../../programs/shell/state.ts';
-import { APART, ERROR_MARK } from '../../../programs/shell/streams.ts';
-import { baseName } from '../../../programs/shell/tools/io.ts';
-import { readOptions } from '../../../programs/shell/tools/options.ts';
-import type { Answer, Io, Program, Run, ShellWorld } from '../../../programs/shell/world.ts';
+import { placeOnNode } from '../../../os/node/node-files.ts';
+import { NotModelled } from '../../../os/shell/assumptions.ts';
+import { isTool } from '../../../os/shell/builtins.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { fileSystem } from '../../../os/shell/file-system.ts';
+import { runShell, type ShellResult } from '../../../os/shell/run.ts';
+import { type ShellState, startShell } from '../../../os/shell/state.ts';
+import { APART, ERROR_MARK } from '../../../os/shell/streams.ts';
+import { baseName } from '../../../os/shell/tools/io.ts';
+import { readOptions } from '../../../os/shell/tools/options.ts';
+import type { Answer, Io, Program, Run, ShellWorld } from '../../../os/shell/world.ts';
 import type { Container, ContainerdState } from '../state.ts';
 import { resolved } from '../volumes.ts';
 

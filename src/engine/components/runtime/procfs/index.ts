@@ -1,6 +1,6 @@
 import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
-import type { Content } from '../../../programs/shell/disk.ts';
-import { baseName } from '../../../programs/shell/tools/io.ts';
+import type { Content } from '../../../os/shell/disk.ts';
+import { baseName } from '../../../os/shell/tools/io.ts';
 import { capabilitiesOf } from '../capabilities.ts';
 import { userOf } from '../files.ts';
 import { processTable, type SeenProcess } from '../process-table.ts';

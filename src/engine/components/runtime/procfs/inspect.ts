@@ -1,11 +1,11 @@
 import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
-import { NotModelled } from '../../../programs/shell/assumptions.ts';
-import { bytesBelow, usedBytes } from '../../../programs/shell/disk.ts';
-import { format } from '../../../programs/shell/tools/format.ts';
-import { baseName, print } from '../../../programs/shell/tools/io.ts';
-import { forHumans } from '../../../programs/shell/tools/listing.ts';
-import { type Options, readOptions } from '../../../programs/shell/tools/options.ts';
-import type { Io } from '../../../programs/shell/world.ts';
+import { NotModelled } from '../../../os/shell/assumptions.ts';
+import { bytesBelow, usedBytes } from '../../../os/shell/disk.ts';
+import { format } from '../../../os/shell/tools/format.ts';
+import { baseName, print } from '../../../os/shell/tools/io.ts';
+import { forHumans } from '../../../os/shell/tools/listing.ts';
+import { type Options, readOptions } from '../../../os/shell/tools/options.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import { neighboursOf, programsOf } from '../processes.ts';
 import type { Container, ContainerdState } from '../state.ts';
 import { mountTable } from './mounts.ts';

@@ -1,8 +1,8 @@
-import { NotModelled } from '../../../programs/shell/assumptions.ts';
-import { Failure } from '../../../programs/shell/failure.ts';
-import { each, isDirectory, print, tree } from '../../../programs/shell/tools/io.ts';
-import { readOptions } from '../../../programs/shell/tools/options.ts';
-import type { Io } from '../../../programs/shell/world.ts';
+import { NotModelled } from '../../../os/shell/assumptions.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { each, isDirectory, print, tree } from '../../../os/shell/tools/io.ts';
+import { readOptions } from '../../../os/shell/tools/options.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import type { Sandbox } from '../state.ts';
 
 /** The settings that a pod may change, as Linux has them at first. containerd sets the last two. */

@@ -1,7 +1,7 @@
-import { SUCCEEDS } from '../../../programs/shell/assumptions.ts';
-import type { Assumption } from '../../../programs/shell/world.ts';
-import type { Route } from '../../cri/image-description.ts';
-import type { ContainerConfig } from '../../cri/messages.ts';
+import type { Route } from '../../../os/cri/image-description.ts';
+import type { ContainerConfig } from '../../../os/cri/messages.ts';
+import { SUCCEEDS } from '../../../os/shell/assumptions.ts';
+import type { Assumption } from '../../../os/shell/world.ts';
 import type { HttpKind, Image } from '../image.ts';
 import type { Site } from './nginx-config.ts';
 

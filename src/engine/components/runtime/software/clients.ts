@@ -1,7 +1,7 @@
-import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
-import { baseName, print } from '../../../programs/shell/tools/io.ts';
-import { connect, directly } from '../../../programs/shell/tools/network.ts';
-import type { Io, Run } from '../../../programs/shell/world.ts';
+import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
+import { baseName, print } from '../../../os/shell/tools/io.ts';
+import { connect, directly } from '../../../os/shell/tools/network.ts';
+import type { Io, Run } from '../../../os/shell/world.ts';
 import { option, portOf } from './behaviour.ts';
 import { mysql, psql, redisCli, type Server } from './database-clients.ts';
 

@@ -1,4 +1,4 @@
-import { corefileReader, KUBEADM_COREFILE } from '../../network/corefile.ts';
+import { corefileReader, KUBEADM_COREFILE } from '../../../os/network/corefile.ts';
 import { type Behaviour, exits, type Launch, main, option } from './behaviour.ts';
 
 export const corefilePath = (argv: readonly string[]): string => option(argv, 'conf') ?? 'Corefile';

@@ -1,9 +1,9 @@
-import { assumeOutput, SUCCEEDS } from '../../../programs/shell/assumptions.ts';
-import { linesOf, print, read } from '../../../programs/shell/tools/io.ts';
-import { hostsEntry } from '../../../programs/shell/tools/name-lookups.ts';
-import { directly } from '../../../programs/shell/tools/network.ts';
-import { readOptions } from '../../../programs/shell/tools/options.ts';
-import type { Io, Run } from '../../../programs/shell/world.ts';
+import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
+import { linesOf, print, read } from '../../../os/shell/tools/io.ts';
+import { hostsEntry } from '../../../os/shell/tools/name-lookups.ts';
+import { directly } from '../../../os/shell/tools/network.ts';
+import { readOptions } from '../../../os/shell/tools/options.ts';
+import type { Io, Run } from '../../../os/shell/world.ts';
 import type { Command, Result } from './database-command.ts';
 import { COMMAND } from './database-command.ts';
 

@@ -1,4 +1,4 @@
-import type { FileSystem } from '../../../programs/shell/file-system.ts';
+import type { FileSystem } from '../../../os/shell/file-system.ts';
 
 /** The method of a request that carries a `Command`, as JSON. */
 export const COMMAND = 'COMMAND';

@@ -2,7 +2,7 @@ import type { Secret, ValidatingWebhookConfiguration } from '../../../../model/a
 import { encodeBase64 } from '../../../api/base64.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import { sha256Hex } from '../../../kernel/sha256.ts';
-import type { Io, Program, Programs, Run } from '../../../programs/shell/world.ts';
+import type { Io, Program, Programs, Run } from '../../../os/shell/world.ts';
 import { option } from './behaviour.ts';
 
 export const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';

@@ -1,4 +1,4 @@
-import { Failure } from '../../../programs/shell/failure.ts';
+import { Failure } from '../../../os/shell/failure.ts';
 
 /** What a `server` or a `location` says of its answers. */
 export interface Location {

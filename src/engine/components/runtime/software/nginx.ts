@@ -1,7 +1,7 @@
-import { Failure } from '../../../programs/shell/failure.ts';
-import { matchesPattern } from '../../../programs/shell/regex.ts';
-import { absolute } from '../../../programs/shell/streams.ts';
-import { baseName } from '../../../programs/shell/tools/io.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { matchesPattern } from '../../../os/shell/regex.ts';
+import { absolute } from '../../../os/shell/streams.ts';
+import { baseName } from '../../../os/shell/tools/io.ts';
 import { hasCapability } from '../capabilities.ts';
 import { type Behaviour, exits, isLoopback, type Launch, main, option, portOf } from './behaviour.ts';
 import { type Includes, readConfig, type Site, sitesOf } from './nginx-config.ts';

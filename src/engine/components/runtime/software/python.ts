@@ -1,5 +1,5 @@
-import { absolute } from '../../../programs/shell/streams.ts';
-import { baseName } from '../../../programs/shell/tools/io.ts';
+import { absolute } from '../../../os/shell/streams.ts';
+import { baseName } from '../../../os/shell/tools/io.ts';
 import { type Behaviour, exits, isLoopback, type Launch, option, portOf, serves, unknown } from './behaviour.ts';
 import { follow } from './script-follower.ts';
 

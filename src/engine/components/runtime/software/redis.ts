@@ -1,5 +1,5 @@
 import { parseJson } from '../../../api/json.ts';
-import { matchesPattern } from '../../../programs/shell/regex.ts';
+import { matchesPattern } from '../../../os/shell/regex.ts';
 import { option } from './behaviour.ts';
 import type { Command, DatabaseServer, Result } from './database-command.ts';
 import { setting } from './servers.ts';

@@ -1,6 +1,6 @@
-import { evaluate } from '../../../programs/shell/arithmetic.ts';
-import { Failure } from '../../../programs/shell/failure.ts';
-import { absolute } from '../../../programs/shell/streams.ts';
+import { evaluate } from '../../../os/shell/arithmetic.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { absolute } from '../../../os/shell/streams.ts';
 import type { Launch } from './behaviour.ts';
 
 /** What a script comes to, as far as its statements are understood. */

@@ -1,4 +1,4 @@
-import { absolute } from '../../../programs/shell/streams.ts';
+import { absolute } from '../../../os/shell/streams.ts';
 import {
   type Behaviour,
   type Behaviours,

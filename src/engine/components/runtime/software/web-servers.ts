@@ -1,10 +1,10 @@
 import type { Failure as RequestFailure } from '../../../../model/views/users.ts';
-import { sizeOf } from '../../../programs/shell/bulk.ts';
-import { formatDate } from '../../../programs/shell/date.ts';
-import { Failure } from '../../../programs/shell/failure.ts';
-import { type HttpQuestion, STAND_IN, statusLine } from '../../../programs/shell/network.ts';
-import { regex } from '../../../programs/shell/regex.ts';
-import { absolute } from '../../../programs/shell/streams.ts';
+import { sizeOf } from '../../../os/shell/bulk.ts';
+import { formatDate } from '../../../os/shell/date.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { type HttpQuestion, STAND_IN, statusLine } from '../../../os/shell/network.ts';
+import { regex } from '../../../os/shell/regex.ts';
+import { absolute } from '../../../os/shell/streams.ts';
 import { type Behaviour, portOf } from './behaviour.ts';
 import type { Location, Site } from './nginx-config.ts';
 

@@ -1,7 +1,7 @@
 import type { KubernetesObject, ObjectMeta } from '../../../../model/api/object.ts';
 import { humanDuration } from '../../../api/kinds/age.ts';
 import { timeOf } from '../../../api/time.ts';
-import { formatDate } from '../../shell/date.ts';
+import { formatDate } from '../../../os/shell/date.ts';
 import { align, DESCRIBE_TABS } from '../print/tab-writer.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

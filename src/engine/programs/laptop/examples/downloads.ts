@@ -1,6 +1,7 @@
 /** What guides download to prepare a machine. The machines have these programs already, so the files are placeholders. */
-import { packed } from '../../shell/tools/archives.ts';
-import { NO_KEY, pem } from '../credentials.ts';
+
+import { NO_KEY, pem } from '../../../os/node/credentials.ts';
+import { packed } from '../../../os/shell/tools/archives.ts';
 
 const program = (name: string, version: string): string => `\x7fELF ${name} ${version}\n`;
 

@@ -1,6 +1,6 @@
-import { Failure } from '../../shell/failure.ts';
-import { write } from '../../shell/tools/io.ts';
-import type { Io } from '../../shell/world.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { write } from '../../../os/shell/tools/io.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import { editText, type Run } from '../program.ts';
 
 /** `vi FILE` and its like: whoever shows the terminal shows the text, and lets somebody change it. */

@@ -1,9 +1,9 @@
 import { parseJson } from '../../../api/json.ts';
-import { OWN_PREFIX } from '../../shell/assumptions.ts';
-import { Failure } from '../../shell/failure.ts';
-import { install } from '../../shell/file-system.ts';
-import { readOptions } from '../../shell/tools/options.ts';
-import type { Io } from '../../shell/world.ts';
+import { OWN_PREFIX } from '../../../os/shell/assumptions.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { install } from '../../../os/shell/file-system.ts';
+import { readOptions } from '../../../os/shell/tools/options.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import { fetchByBrowser } from '../http.ts';
 import type { Run } from '../program.ts';
 

@@ -1,9 +1,9 @@
-import { Failure } from '../../shell/failure.ts';
-import { quoted } from '../../shell/state.ts';
-import { diagnosticTools } from '../../shell/tools/netcat.ts';
-import { networkTools } from '../../shell/tools/network.ts';
-import { CLEAR } from '../../shell/tools/watch.ts';
-import type { Program, Programs } from '../../shell/world.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { quoted } from '../../../os/shell/state.ts';
+import { diagnosticTools } from '../../../os/shell/tools/netcat.ts';
+import { networkTools } from '../../../os/shell/tools/network.ts';
+import { CLEAR } from '../../../os/shell/tools/watch.ts';
+import type { Program, Programs } from '../../../os/shell/world.ts';
 import { editor } from './editor.ts';
 import { git } from './git.ts';
 import { docker, NO_BUILDS, ssh } from './ssh.ts';

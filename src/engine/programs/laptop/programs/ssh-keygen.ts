@@ -1,8 +1,8 @@
 import { encodeBase64 } from '../../../api/base64.ts';
-import { print, write } from '../../shell/tools/io.ts';
-import { readOptions } from '../../shell/tools/options.ts';
-import type { Io } from '../../shell/world.ts';
-import { NO_KEY, pem } from '../credentials.ts';
+import { NO_KEY, pem } from '../../../os/node/credentials.ts';
+import { print, write } from '../../../os/shell/tools/io.ts';
+import { readOptions } from '../../../os/shell/tools/options.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import { nextOrLine, type Run } from '../program.ts';
 
 /** Makes the two files of a key pair, which people put into Secrets. They hold no key. */

@@ -1,6 +1,6 @@
-import { Failure } from '../../shell/failure.ts';
-import { quoted } from '../../shell/state.ts';
-import type { Io } from '../../shell/world.ts';
+import { Failure } from '../../../os/shell/failure.ts';
+import { quoted } from '../../../os/shell/state.ts';
+import type { Io } from '../../../os/shell/world.ts';
 import { askMachine, type Run, runCommand } from '../program.ts';
 
 /** `ssh NODE [COMMAND]`: a shell as root on one of the cluster's machines. */

@@ -1,5 +1,6 @@
 import type { Answer, Call } from '../../../api/client/messages.ts';
-import { API_SERVER_AT, apiCallOf, apiReplyOf, UNTRUSTED } from '../../shell/api-http.ts';
+import { isApiServer, userIn } from '../../../os/node/credentials.ts';
+import { API_SERVER_AT, apiCallOf, apiReplyOf, UNTRUSTED } from '../../../os/shell/api-http.ts';
 import {
   CONNECT_ONLY,
   type HttpQuestion,
@@ -10,10 +11,9 @@ import {
   type ReplyTo,
   STAND_IN,
   type Url,
-} from '../../shell/network.ts';
-import { pause } from '../../shell/tools/basics.ts';
-import type { Io, Network, Run as Waiting } from '../../shell/world.ts';
-import { isApiServer, userIn } from '../credentials.ts';
+} from '../../../os/shell/network.ts';
+import { pause } from '../../../os/shell/tools/basics.ts';
+import type { Io, Network, Run as Waiting } from '../../../os/shell/world.ts';
 import { download, NOT_FETCHED, type Output } from '../http.ts';
 import { TUNNEL_PORT, type TunnelRoute } from '../ports.ts';
 import {

@@ -1,0 +1,102 @@
+import { type ApiRequest, TLS_FAILED } from '../../../api/client/messages.ts';
+import { serviceUnavailable } from '../../../api/status.ts';
+import { type Address, type Effect, type Env, send } from '../../../kernel/types.ts';
+import { givenText } from '../../../nodes/files.ts';
+import { certificatesIn, expiryProblem, FIRST_CA_KEY, verificationProblem } from '../../../os/node/certificates.ts';
+import { FIRST_CA, userIn } from '../../../os/node/credentials.ts';
+import { PKI } from '../../../os/node/manifests.ts';
+import type { MachineConfig } from '../../machine/messages.ts';
+import { UNAUTHORIZED } from '../authorization/index.ts';
+import { VERSION } from '../discovery.ts';
+import { respond } from '../respond.ts';
+import type { ApiServerState, Serving } from '../state.ts';
+
+/** Those that have a certificate from the cluster's first authority, unless they have read another from their files. */
+const HOLDS_CERTIFICATE = /^system:(node:|kube-scheduler|kube-controller-manager)/;
+const TO_KUBELET = /\/pods\/[^/]+\/(log|exec|attach|portforward)$/;
+
+/** What happens before the API server looks at a request: the connection, the TLS handshake and authentication. */
+export function acceptRequest(
+  state: ApiServerState,
+  env: Env,
+  from: Address,
+  request: ApiRequest,
+): ApiRequest | Effect {
+  const { credentials, agent, requestId, path } = request;
+  const machine = env.machineAt?.(env.host)?.config as MachineConfig;
+  const serving = state.config.serving ?? firstServing(machine);
+  const answer = (code: number, body: unknown): Effect => respond(from, request, { code, body }, []);
+  // A real server listens only once it has reached etcd. A probe has found the port already.
+  const isListening = !(state.config.serving && state.phase === 'loading');
+  if (!isListening || (agent !== 'kube-probe' && (credentials?.port ?? 6443) !== serving.port))
+    return send(from, { type: 'connectionRefused', requestId, peer: env.self });
+  if (agent === 'kube-probe' || agent === 'haproxy')
+    return serving.refusesAnonymous ? answer(401, UNAUTHORIZED) : request;
+  if (env.heartbeats && expiresSoon([serving.certificate, serving.clientAuthorities, credentials?.certificate], env))
+    env.heartbeats.interrupt();
+  const problem = handshakeProblem(state, serving, request, machine, env.wallNow);
+  if (problem) return answer(TLS_FAILED, serviceUnavailable(`tls: failed to verify certificate: ${problem}`));
+  const user = userOf(serving, request, env.wallNow);
+  if (user === undefined || (user === '' && serving.refusesAnonymous)) return answer(401, UNAUTHORIZED);
+  const { kubeletClient } = serving;
+  const check = { now: env.wallNow, usage: 'client', trusted: serving.clientAuthorities } as const;
+  if (kubeletClient !== undefined && TO_KUBELET.test(path) && verificationProblem(kubeletClient, check))
+    return answer(401, { ...UNAUTHORIZED, message: 'the server has asked for the client to provide credentials' });
+  if (path === '/version' && state.config.version) return answer(200, { ...VERSION, gitVersion: state.config.version });
+  return serving.allowsAll
+    ? { ...request, user: `${user}\nsystem:masters` }
+    : user === request.user
+      ? request
+      : { ...request, user };
+}
+
+/** Longer than even the largest cluster skips a heartbeat. */
+const SOON_MS = 1_800_000;
+
+const expiresSoon = (texts: readonly (string | undefined)[], { wallNow }: Env): boolean =>
+  texts.some((text = '') => certificatesIn(text).some(({ until }) => until < wallNow + SOON_MS));
+
+/** A server that has not read its files has what they began with. A hosted one has a certificate for every name. */
+function firstServing(machine: MachineConfig): Serving {
+  const certificate = givenText(machine, `${PKI}/apiserver.crt`) ?? FIRST_CA;
+  return { port: 6443, certificate, clientAuthorities: givenText(machine, `${PKI}/ca.crt`) ?? FIRST_CA };
+}
+
+function handshakeProblem(
+  state: ApiServerState,
+  { certificate }: Serving,
+  { credentials, user }: ApiRequest,
+  machine: MachineConfig,
+  now: number,
+): string | undefined {
+  const [served] = certificatesIn(certificate);
+  if (credentials !== undefined && credentials.trusted === undefined) return undefined;
+  if (served === undefined) return 'x509: certificate signed by unknown authority';
+  const trusted = credentials?.trusted ?? (HOLDS_CERTIFICATE.test(user) ? FIRST_CA : undefined);
+  // Pods and the page trust whichever authority the cluster has.
+  if (trusted === undefined) return expiryProblem(served, now);
+  const host = credentials?.host;
+  // What a terminal sends to one of several servers may reach another.
+  const isOfPeer =
+    state.config.isOneOfMany && Object.entries(machine.hosts ?? {}).some((entry) => entry.includes(host ?? ''));
+  const isNamed = host !== undefined && !isOfPeer && certificate !== FIRST_CA;
+  return verificationProblem(certificate, { now, usage: 'server', trusted, ...(isNamed && { host }) });
+}
+
+/** Undefined if the client's certificate is not accepted. */
+function userOf(
+  { clientAuthorities: trusted }: Serving,
+  { credentials, user }: ApiRequest,
+  now: number,
+): string | undefined {
+  if (user.startsWith('system:serviceaccount:') || user.startsWith('system:bootstrap:')) return user;
+  if (credentials === undefined)
+    return HOLDS_CERTIFICATE.test(user) && !certificatesIn(trusted).some(({ key }) => key === FIRST_CA_KEY)
+      ? undefined
+      : user;
+  const { certificate } = credentials;
+  if (!certificate) return certificate === '' ? '' : user;
+  return verificationProblem(certificate, { now, usage: 'client', trusted })
+    ? undefined
+    : userIn(undefined, certificate);
+}

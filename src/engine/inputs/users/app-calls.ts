@@ -1,0 +1,164 @@
+/**
+ * The calls that a pod makes while it answers users, when `UsersSpec.followsCalls` is on. They are inferred from its
+ * spec, made all at once, and each goes through DNS, rules and policies like any other request.
+ */
+import type { Service } from '../../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { callId, type InferredCall, inferCalls, isCallMade, portOfCall } from '../../../model/calls.ts';
+import { keyOf, splitKey } from '../../../model/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import type { ObjectStore } from '../../../model/object-store.ts';
+import type { CallTally, Failure } from '../../../model/views/users.ts';
+import type { Site } from '../../packets/site.ts';
+import { NOWHERE, targetOf } from '../../packets/target.ts';
+import { newRequest } from './request.ts';
+import type { AppCall, Request, Users, UsersState } from './state.ts';
+
+/** After this many calls for one request, no call is repeated. Otherwise a dense app would make exponentially many. */
+const MOST_REPEATED = 64;
+/** A pod gives up a call this long before its own caller does, so that it can still answer with an error. */
+const MARGIN_MS = 50;
+/** How many of a call's latest results say whether it fails. */
+const RECENT = 10;
+
+export interface StartedCall {
+  readonly request: Request;
+  /** Why it cannot be sent. */
+  readonly failure?: Failure;
+}
+
+/** The calls for a request that a pod has just received. If there are any, the request waits among those under way. */
+export function startCalls(usersState: UsersState, site: Site, served: Request): StartedCall[] {
+  const users = usersState.users.find(({ id }) => id === served.users);
+  if (!users?.spec.followsCalls || served.calls !== undefined || !served.endpoint?.pod) return [];
+  const podKey = served.endpoint.pod;
+  const pod = objectAt(site, podKey);
+  if (pod === undefined) return [];
+  const from = workloadOf(site, pod);
+  const { root = served.id, callers = [] } = (served.outer ?? served).call ?? {};
+  // A circle of calls ends at the workload that is already waiting for it.
+  if (callers.includes(from)) return [];
+  const { underWay } = usersState;
+  const first = underWay.get(String(root));
+  const made = first?.madeCalls ?? [];
+  const wanted = callsOf(pod, site, users).filter((call) => {
+    const id = callId(from, call.service);
+    return isCallMade(users.spec, from, call) && (made.length < MOST_REPEATED || !made.includes(id));
+  });
+  const { now } = site.kernel;
+  const left = served.until - now;
+  const started = wanted.flatMap(({ service: to, host, ...call }): StartedCall[] => {
+    const service = serviceAt(site, users, to);
+    const port = portOfCall(call, service);
+    if (port === undefined) return [];
+    if (service !== undefined && users.calledServices?.[to] !== service)
+      users.calledServices = { ...users.calledServices, [to]: service };
+    const target = targetOf({ from: podKey, to: `http://${host}:${port}` }, site);
+    const isUnsent = 'because' in target;
+    const patienceMs = left - Math.min(MARGIN_MS, left / 5);
+    const request: Request = {
+      ...newRequest(usersState, undefined, isUnsent ? NOWHERE : target, now, patienceMs),
+      users: users.id,
+      call: { from, to, caller: served.id, root, callers: [...callers, from] },
+    };
+    return [{ request, ...(isUnsent && { failure: target }) }];
+  });
+  if (started.length === 0) return [];
+  const madeCalls = [...made, ...started.map(({ request }) => callId(from, (request.call as AppCall).to))];
+  if (first !== undefined) underWay.set(String(root), { ...first, madeCalls });
+  const waiting = { ...served, calls: [], openCalls: started.length };
+  underWay.set(String(served.id), first === undefined ? { ...waiting, madeCalls } : waiting);
+  return started;
+}
+
+/** Counts a call that is over. Returns the request that it was made for, once that waits for no other. */
+export function endCall(usersState: UsersState, ended: Request, call: AppCall): Request | undefined {
+  const users = usersState.users.find(({ id }) => id === ended.users);
+  if (users !== undefined) countCall(users, ended, call);
+  const key = String(call.caller);
+  const waiting = usersState.underWay.get(key) as Request;
+  const { calls = [], openCalls = 1 } = waiting;
+  const caller = { ...waiting, calls: [...calls, ended], openCalls: openCalls - 1 };
+  if (caller.openCalls > 0) {
+    usersState.underWay.set(key, caller);
+    return undefined;
+  }
+  usersState.underWay.delete(key);
+  return caller;
+}
+
+/** The first of a request's calls that failed. */
+export const failedCallOf = ({ calls }: Request): Request | undefined => calls?.find(({ end }) => end !== 'answered');
+
+function countCall(users: Users, { end, endsAt, failure, inner }: Request, { from, to }: AppCall): void {
+  const id = callId(from, to);
+  const { made = 0, failed = 0, recent = [], failure: before } = users.calls?.[id] ?? {};
+  const isFailed = end !== 'answered';
+  const latest = isFailed ? (inner?.failure ?? failure) : before;
+  users.calls ??= {};
+  users.calls[id] = {
+    ...{ from, to, made: made + 1, failed: failed + Number(isFailed), lastAt: endsAt ?? 0 },
+    recent: [...recent.slice(1 - RECENT), isFailed],
+    ...(latest && { failure: latest }),
+  };
+}
+
+/** Results older than this, and than a few of the users' intervals, no longer say how a call fares. */
+const STALE_MS = 10_000;
+
+export function talliesOfCalls({ calls = {}, spec }: Users, now: number): CallTally[] {
+  const since = now - Math.max(STALE_MS, (RECENT * 1_000) / (spec.perSecond ?? 1));
+  return Object.values(calls).map(({ recent, lastAt, failure, ...tally }) => {
+    const results = lastAt > since ? recent : [];
+    const lately = { made: results.length, failed: results.filter(Boolean).length };
+    return { ...tally, lately, ...(lately.failed > 0 && failure && { failure }) };
+  });
+}
+
+function objectAt(site: Site, key: string): KubernetesObject | undefined {
+  const { kind, namespace, name } = splitKey(key);
+  return site.get(kind, namespace, name);
+}
+
+/** A Service that was called before still counts after it is deleted: the app goes on calling it, and fails. */
+const serviceAt = (site: Site, users: Users, key: string): Service | undefined =>
+  (objectAt(site, key) as Service | undefined) ?? users.calledServices?.[key];
+
+/** The key of the outermost workload that owns a pod. */
+function workloadOf(site: Site, pod: KubernetesObject): string {
+  const { namespace = '' } = pod.metadata;
+  let object = pod;
+  // Owner references may form a circle.
+  for (let depth = 0; depth < WORKLOAD_KINDS.length; depth++) {
+    const { kind = '', name = '' } = controllerOf(object) ?? {};
+    const owner = WORKLOAD_KINDS.includes(kind) ? site.get(kind, namespace, name) : undefined;
+    if (owner === undefined) break;
+    object = owner;
+  }
+  return keyOf(object.kind, namespace, object.metadata.name);
+}
+
+interface Inference {
+  readonly calls: readonly InferredCall[];
+  /** The objects that were looked up for it, by key. It holds as long as they are the same. */
+  readonly read: ReadonlyMap<string, KubernetesObject | undefined>;
+}
+
+const inferences = new WeakMap<KubernetesObject, Inference>();
+
+function callsOf(pod: KubernetesObject, site: Site, users: Users): readonly InferredCall[] {
+  const find = (key: string) => (key.startsWith('Service/') ? serviceAt(site, users, key) : objectAt(site, key));
+  const known = inferences.get(pod);
+  if (known !== undefined && [...known.read].every(([key, object]) => find(key) === object)) return known.calls;
+  const read = new Map<string, KubernetesObject | undefined>();
+  const store: ObjectStore = {
+    list: site.list,
+    get(kind, namespace, name) {
+      const key = keyOf(kind, namespace, name);
+      return read.set(key, find(key)).get(key);
+    },
+  };
+  const calls = inferCalls(store, pod);
+  inferences.set(pod, { calls, read });
+  return calls;
+}

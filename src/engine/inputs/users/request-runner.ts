@@ -1,0 +1,394 @@
+import type { Obstacle, Packet } from '../../../model/packet.ts';
+import type { Failure } from '../../../model/views/users.ts';
+import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
+import { DueHeap } from '../../kernel/heap.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { nearestTick } from '../../kernel/time.ts';
+import type { Message } from '../../kernel/types.ts';
+import { hostOf } from '../../kernel/types.ts';
+import type { Connect } from '../../os/network/messages.ts';
+import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
+import { type HttpQuestion, type HttpReply, inReplyTo, NO_ANSWER } from '../../os/shell/network.ts';
+import { outageAt } from '../../packets/cloud-network.ts';
+import { askNameServer, askOutside, type Question } from '../../packets/name-server.ts';
+import { answerOf, connectFor, cpuWaitOf, isProxy, serverAt } from '../../packets/servers.ts';
+import type { Site } from '../../packets/site.ts';
+import { NOWHERE, type Target, targetOf } from '../../packets/target.ts';
+import { endpointOf, machineOf, openAgain, openWay, travel } from '../../packets/way.ts';
+import { isOn } from '../../packets/wires.ts';
+import { endCall, failedCallOf, startCalls } from './app-calls.ts';
+import { bootsOn, isTracked } from './connections.ts';
+import { countEnd, countEndpoint, countSent, countWait } from './counting.ts';
+import { answeredWith, arrivedAs, askedBy, isLookUp, newRequest, placesOf, TESTER } from './request.ts';
+import { answerPing, answerScript, replyTo, targetOfScript, usersOfScript } from './scripts.ts';
+import type { Due, Request, Users, UsersState } from './state.ts';
+import { isOpenFor } from './waiting.ts';
+
+/** A packet that was lost is sent again after a second, then after two, four ... (Linux: TCP_TIMEOUT_INIT). */
+const AGAIN_MS = 1_000;
+/** A resolver asks again after this (`options timeout`). */
+const ASK_AGAIN_MS = 5_000;
+/** The world outside takes so long to say an address. */
+const FORWARD_MS = 20;
+/** Whoever finds no address knows it after this. */
+const GIVEN_UP_MS = 1;
+/** What a process does for one answer. */
+const WORK_MS = 0.75;
+const PATIENCE_MS = 5_000;
+/** Users who wait look so often whether they can begin. */
+const LOOK_AGAIN_MS = 100;
+/** So many requests that are over can be looked at. */
+const OVER_KEPT = 1_000;
+
+/** Sends the users' requests when they are due, and runs each to its end in virtual time. */
+export class RequestRunner {
+  private readonly kernel: Kernel;
+  readonly usersState: UsersState;
+  private readonly site: Site;
+  private readonly queue: DueHeap<Due>;
+
+  constructor(usersState: UsersState, site: Site) {
+    this.kernel = site.kernel;
+    this.usersState = usersState;
+    this.site = site;
+    this.queue = new DueHeap(usersState.queue);
+    usersState.queue = this.queue.items;
+  }
+
+  /** When something happens next; undefined when nobody asks and nothing is on its way. */
+  get nextAt(): number | undefined {
+    let next = this.queue.peek()?.dueAt;
+    for (const { isAsking, nextAt } of this.usersState.users)
+      if (isAsking && (next === undefined || nextAt < next)) next = nextAt;
+    return next;
+  }
+
+  /** Does all that is due by now. */
+  run(): void {
+    const { now } = this.kernel;
+    for (const users of this.usersState.users) while (users.isAsking && users.nextAt <= now) this.ask(users);
+    for (let due = this.queue.peek(); due !== undefined && due.dueAt <= now; due = this.queue.peek()) {
+      this.queue.pop();
+      this.goOn(due);
+    }
+  }
+
+  private ask(users: Users): void {
+    const { now } = this.kernel;
+    const { spec, total } = users;
+    if (spec.waits && total.sent === 0) {
+      users.since = now;
+      users.nextAt = now + LOOK_AGAIN_MS;
+      if (!isOpenFor(spec, this.site)) return;
+    }
+    countSent(users, now);
+    users.nextAt = nearestTick(users.since + (total.sent * 1_000) / (spec.perSecond ?? 1));
+    if (spec.times !== undefined && total.sent >= spec.times) users.isAsking = false;
+    const target = targetOf(spec, this.site);
+    const isUnsent = 'because' in target;
+    const request = newRequest(
+      this.usersState,
+      users,
+      isUnsent ? NOWHERE : target,
+      now,
+      spec.patienceMs ?? PATIENCE_MS,
+    );
+    if (users.connection !== null && !isTracked(this.kernel, users.connection)) users.connection = null;
+    const { connection, known } = users;
+    if (isUnsent) this.refuse(request, target, GIVEN_UP_MS / 2);
+    else if (connection !== null) {
+      const { way, server, endpoint, packet } = connection;
+      const kept = { ...request, way, server, endpoint, packet, isOpen: true, isKept: true };
+      countEndpoint(users, kept, 'sent');
+      this.send(kept);
+    } else if (known !== undefined && known.until > now) this.goOnByName({ ...request, lookUp: known.lookUp });
+    else this.begin(request);
+  }
+
+  /** Sends a request that nobody counts. The function that it returns gives the request once that is over. */
+  test(target: Target, patienceMs: number): () => Request | undefined {
+    const request = { ...newRequest(this.usersState, undefined, target, this.kernel.now, patienceMs), users: TESTER };
+    this.begin(request);
+    return () => this.usersState.over.get(String(request.id));
+  }
+
+  /** A program in a container has handed its machine a request. */
+  take(message: Message<Connect>): void {
+    const { id: cause, periodic, body } = message;
+    if (body.isPing) {
+      answerPing(this.site, message);
+      return;
+    }
+    this.sendFromPod(hostOf(message.to), body, {
+      requestId: body.requestId,
+      cause,
+      periodic,
+      ...(body.webhook !== undefined && { replyTo: message.from }),
+    });
+  }
+
+  private sendFromPod(machine: string, body: Connect, script: NonNullable<Request['script']>): void {
+    const { now } = this.kernel;
+    const users = usersOfScript(this.usersState, body, now);
+    if (users) countSent(users, now);
+    const request = newRequest(this.usersState, users, targetOfScript(machine, body), now, body.patienceMs);
+    this.begin({ ...request, script: { ...script, ...(body.http && { sent: body.http.request }) } });
+  }
+
+  private begin(request: Request): void {
+    const { question } = request.target;
+    if (question?.server !== NODE_NAME_SERVER) this.send(request);
+    else this.later('named', FORWARD_MS, { ...request, lookUp: askOutside(question) });
+  }
+
+  private goOn({ what, id }: Due): void {
+    const request = this.usersState.underWay.delete(String(id)) as Request;
+    if (what === 'try') this.send({ ...request, tries: request.tries + 1 });
+    else if (what === 'named') this.goOnByName(request);
+    else if (what === 'serve') this.serve(request);
+    else this.finish(request);
+  }
+
+  private later(what: Due['what'], afterMs: number, request: Request): void {
+    const { id, until, isLost } = request;
+    if (!isLost && this.kernel.now + afterMs > until) {
+      this.giveUp(request);
+      return;
+    }
+    this.usersState.underWay.set(String(id), request);
+    this.queue.push({ dueAt: nearestTick(this.kernel.now + afterMs), id, what });
+  }
+
+  /** Sends the first packet of a connection, or the request itself over one that is open. */
+  private send(request: Request): void {
+    const { kernel } = this;
+    const { target, packet, tries, isOpen } = request;
+    if (isOpen) {
+      const outage = target.first === CLOUD_HOST ? outageAt(kernel, packet.destination) : undefined;
+      const ms = outage ?? travel(kernel, placesOf(request));
+      if (typeof ms !== 'number') this.lose(request, ms);
+      else if (isLookUp(request)) this.connect(request, ms);
+      else this.later('serve', ms, request);
+      return;
+    }
+    const sinceMs = kernel.now - request.beganAt;
+    const way =
+      tries === 1
+        ? openWay(this.site, packet, target.from, target.first)
+        : openAgain(this.site, packet, target.from, target.first, request.way, sinceMs);
+    const ms = (way.hops.at(-1)?.afterMs ?? sinceMs) - sinceMs;
+    const went =
+      target.portThen !== undefined && isLookUp(request) ? { ...request, way } : this.named({ ...request, way });
+    if (way.obstacle === undefined) this.connect(went, ms);
+    else if (way.obstacle.because === 'rejected' && !way.obstacle.isUntold) this.refuse(went, way.obstacle, ms);
+    else this.lose(went, way.obstacle);
+  }
+
+  /** Notes who is to answer, once that is known. */
+  private named(request: Request): Request {
+    const endpoint = endpointOf(this.kernel, request.way) ?? null;
+    if (endpoint?.address === request.endpoint?.address) return request;
+    const named = { ...request, endpoint };
+    const users = this.usersOf(request);
+    if (users === undefined) return named;
+    for (const what of request.isLost ? (['sent', 'lost'] as const) : (['sent'] as const)) {
+      countEndpoint(users, request, what, -1);
+      countEndpoint(users, named, what);
+    }
+    return named;
+  }
+
+  /** The packet has come to where it was to go: does anybody take it? */
+  private connect(request: Request, ms: number): void {
+    const machine = machineOf(request.way);
+    const { destination: address, port } = arrivedAs(request);
+    const isName = isLookUp(request);
+    const server = serverAt(this.kernel, machine, address, port, isName ? undefined : request.target.transport);
+    if (server === undefined) {
+      this.refuse(request, { because: 'nobody-listens', machine, address, port }, ms);
+      return;
+    }
+    const { way, endpoint, packet, target } = request;
+    const users = this.usersOf(request);
+    if (users?.spec.keepAlive && !(isName && target.portThen !== undefined))
+      users.connection ??= { way, server, endpoint, packet, boots: bootsOn(this.kernel, way) };
+    if (isName) this.lookUp(this.unlost(request), machine, ms);
+    // There, back, and there again with the request itself; a datagram needs no handshake.
+    else
+      this.later('serve', (packet.protocol === 'udp' ? 1 : 3) * ms, this.unlost({ ...request, server, isOpen: true }));
+  }
+
+  /** A name server has got the question. Each name of the search list is a question of its own. */
+  private lookUp(request: Request, machine: string, ms: number): void {
+    const { question } = request.target as { question: Question };
+    const answer = askNameServer(this.kernel, machine, question, arrivedAs(request));
+    if (answer === undefined) {
+      this.refuse(request, { because: 'nobody-listens', machine, address: question.server, port: 53 }, ms);
+      return;
+    }
+    this.later('named', 2 * ms * answer.queries + (answer.isForwarded ? FORWARD_MS : 0), {
+      ...request,
+      lookUp: answer,
+    });
+  }
+
+  /** The name is known: on to the address. */
+  private goOnByName(request: Request): void {
+    const { target, lookUp, packet } = request;
+    const [destination] = lookUp?.records ?? [];
+    const users = this.usersOf(request);
+    if (users?.spec.keepsNames && lookUp?.queries)
+      users.known = { lookUp: { ...lookUp, queries: 0 }, until: this.kernel.now + lookUp.ttl * 1000 };
+    if (target.portThen === undefined) this.finish({ ...request, end: 'answered' });
+    else if (destination === undefined) {
+      this.finish({ ...request, end: 'refused', failure: { because: 'no-name', name: target.host } });
+    } else {
+      const http: Packet = { ...packet, protocol: target.transport ?? 'tcp', destination, port: target.portThen };
+      this.send({ ...request, packet: http, way: { hops: [] }, tries: 1, beganAt: this.kernel.now });
+    }
+  }
+
+  /** `upstream` is what the server has heard from another one that it has asked for this request. */
+  private serve(request: Request, upstream?: HttpReply): void {
+    const { kernel } = this;
+    const machine = machineOf(request.way);
+    const back = isOn(kernel, machine)
+      ? travel(kernel, placesOf(request).reverse())
+      : ({ because: 'no-power', machine } as const);
+    if (typeof back !== 'number') {
+      this.lose(request, back);
+      return;
+    }
+    // A request whose pod has made calls, or has passed it on, comes here a second time for its answer.
+    const isFirst = request.calls === undefined && upstream?.turn === undefined;
+    const served = isFirst ? { ...request, servedAt: kernel.now } : request;
+    const asked = askedBy(request);
+    if (upstream === undefined && !isProxy(kernel, machine, request.server, asked.port) && this.makeCalls(served))
+      return;
+    const answer = answerOf(kernel, machine, request.server, asked, upstream);
+    const users = answer?.route === undefined ? undefined : this.usersOf(request);
+    if (users) users.route = answer?.route;
+    const service = failedCallOf(request)?.call?.to;
+    if (answer !== undefined && service !== undefined) {
+      const failed = answeredWith(this.unlost(served), 500, '');
+      this.endLater(WORK_MS + back, { ...failed, failure: { because: 'call-failed', service } });
+    } else if (answer?.forward?.turn !== undefined) this.relay(served, machine, answer.forward);
+    else if (answer?.forward) {
+      const connect = connectFor(kernel, machine, request.server, answer.forward);
+      const { carried } = answer.forward;
+      const script = { requestId: 0, cause: 0, periodic: true, waiting: served };
+      this.sendFromPod(machine, connect, carried === undefined ? script : { ...script, carried });
+    } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
+      const answered = answeredWith(this.unlost(served), answer.status, answer.body, answer.headers);
+      const workMs = WORK_MS + (answer.delayMs ?? 0) + cpuWaitOf(kernel, machine, request.server);
+      this.endLater(workMs + back, answer.failure ? { ...answered, failure: answer.failure } : answered);
+    } else this.refuse(served, { because: 'reset', machine, address: arrivedAs(request).destination }, back / 2);
+  }
+
+  /** Whether the pod first calls other apps. */
+  private makeCalls(served: Request): boolean {
+    const calls = startCalls(this.usersState, this.site, served);
+    for (const { request, failure } of calls)
+      if (failure === undefined) this.begin(request);
+      else this.refuse(request, failure, GIVEN_UP_MS / 2);
+    return calls.length > 0;
+  }
+
+  /** The proxy of an Ingress controller or a Gateway hands the request on to a pod, as a client of its own. */
+  private relay(request: Request, machine: string, { url, request: onward, timeoutMs = 0, turn }: HttpQuestion): void {
+    const { now } = this.kernel;
+    const { destination: source } = arrivedAs(request);
+    const { sender, host } = request.target;
+    // Without a method, the request of a user stands in no access log.
+    const { method: _, ...unlogged } = onward;
+    const sent = askedBy(request).method ? onward : unlogged;
+    const ends = { sender, from: machine, first: machine, source, destination: url.host, port: url.port };
+    const target = { ...ends, host: onward.headers.host?.split(':')[0] ?? host, path: url.path, sent, turn };
+    const inner = newRequest(this.usersState, undefined, target, now, Math.min(request.until - now, timeoutMs));
+    this.send({ ...inner, users: request.users, outer: request });
+  }
+
+  /** The proxy answers with what came of its own request. From now on the request counts for the pod behind it. */
+  private relayed({ outer: _, ...inner }: Request, outer: Request): void {
+    const passed = { ...outer, endpoint: inner.endpoint, inner };
+    const users = this.usersOf(outer);
+    if (users !== undefined && inner.endpoint !== null) {
+      countEndpoint(users, outer, 'sent', -1);
+      countEndpoint(users, passed, 'sent');
+    }
+    this.serve(passed, { ...replyTo(inner), turn: inner.target.turn });
+  }
+
+  /** Told at once that nobody takes it. */
+  private refuse(request: Request, failure: Failure, ms: number): void {
+    this.endLater(2 * ms, { ...this.unlost(request), failure, end: 'refused' });
+  }
+
+  private endLater(afterMs: number, request: Request): void {
+    this.later('end', afterMs, { ...this.unlost(request), endsAt: this.kernel.now + afterMs });
+  }
+
+  /** A packet was lost: whoever sent it hears nothing, and sends it again until nobody waits any longer. */
+  private lose(request: Request, failure: Obstacle): void {
+    const users = this.usersOf(request);
+    if (users && !request.isLost) countEnd(users, request, 'lost');
+    const lost: Request = { ...request, failure, isLost: true };
+    const again = request.packet.protocol === 'udp' ? Number.POSITIVE_INFINITY : AGAIN_MS * 2 ** (request.tries - 1);
+    const wait = isLookUp(request) ? ASK_AGAIN_MS : again;
+    const left = request.until - this.kernel.now;
+    if (wait < left) this.later('try', wait, lost);
+    else this.later('end', Math.max(0, left), { ...lost, end: 'lost', endsAt: request.until });
+  }
+
+  /** Whatever would come of it comes too late: nobody waits so long. */
+  private giveUp(request: Request): void {
+    const { until, sentAt } = request;
+    const users = this.usersOf(request);
+    if (users) countEnd(users, request, 'lost');
+    const failure: Failure = { because: 'too-late', patienceMs: until - sentAt };
+    const late: Request = { ...request, failure, isLost: true, end: 'lost', endsAt: until, status: null };
+    this.later('end', Math.max(0, until - this.kernel.now), late);
+  }
+
+  /** It got through after all. */
+  private unlost(request: Request): Request {
+    if (!request.isLost) return request;
+    const users = this.usersOf(request);
+    if (users) countEnd(users, request, 'lost', -1);
+    const { failure: _, ...rest } = request;
+    return { ...rest, isLost: false };
+  }
+
+  private finish(request: Request): void {
+    const { now } = this.kernel;
+    if (request.outer !== undefined) {
+      this.relayed({ ...request, endsAt: now }, request.outer);
+      return;
+    }
+    if (request.call !== undefined) {
+      const caller = endCall(this.usersState, { ...request, endsAt: now }, request.call);
+      if (caller !== undefined) this.serve(caller);
+      return;
+    }
+    const { server, isLost } = request;
+    const end = request.end ?? 'lost';
+    const users = this.usersOf(request);
+    if (users !== undefined) {
+      if (!isLost) countEnd(users, request, end);
+      if (end === 'answered' || end === 'failed') countWait(users, request, now - request.sentAt);
+      // Whoever was cut off, or has waited in vain, begins anew; a UDP socket stays the same.
+      else if (users.connection?.server === server && request.packet.protocol === 'tcp') users.connection = null;
+    }
+    answerScript(this.kernel, request, users);
+    if (request.script?.waiting) this.serve(request.script.waiting, inReplyTo(request.script, replyTo(request)));
+    if (request.users === 0) return;
+    const { over } = this.usersState;
+    over.set(String(request.id), { ...request, endsAt: now });
+    if (over.size > OVER_KEPT) over.delete(over.firstKey() as string);
+  }
+
+  /** Undefined for what an Ingress controller or another app asks, and when they have begun anew since. */
+  private usersOf({ users, outer, call }: Request): Users | undefined {
+    return outer !== undefined || call !== undefined ? undefined : this.usersState.users.find(({ id }) => id === users);
+  }
+}

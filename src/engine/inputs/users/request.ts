@@ -1,0 +1,85 @@
+import type { Hop, Packet } from '../../../model/packet.ts';
+import { CONNECT_ONLY } from '../../os/shell/network.ts';
+import type { Asked } from '../../packets/servers.ts';
+import type { Target } from '../../packets/target.ts';
+import { FIRST_PORT, type Request, type Users, type UsersState } from './state.ts';
+
+const LAST_PORT = 60_999;
+
+/** In place of the id of some users, for a request that only tests whether something answers. */
+export const TESTER = -1;
+
+/** A request before its first packet is sent. Without `users` nobody counts it. */
+export function newRequest(
+  usersState: UsersState,
+  users: Users | undefined,
+  target: Target,
+  now: number,
+  patienceMs: number,
+): Request {
+  const { source, destination, port, question } = target;
+  const id = usersState.nextId++;
+  const sourcePort = users ? nextPort(users) : FIRST_PORT + (id % (LAST_PORT - FIRST_PORT));
+  return {
+    id,
+    users: users?.id ?? 0,
+    sentAt: now,
+    until: now + patienceMs,
+    target,
+    packet: { protocol: question ? 'udp' : (target.transport ?? 'tcp'), source, sourcePort, destination, port },
+    way: { hops: [] },
+    isOpen: false,
+    isKept: false,
+    tries: 1,
+    beganAt: now,
+    endpoint: null,
+    server: '',
+    isLost: false,
+    // Present from the start: a copy that gains a field takes many times as long. Null, for a snapshot keeps it.
+    servedAt: null,
+    status: null,
+    end: null,
+    endsAt: null,
+  };
+}
+
+function nextPort(users: Users): number {
+  const port = users.nextPort;
+  users.nextPort = port === LAST_PORT ? FIRST_PORT : port + 1;
+  return port;
+}
+
+/** Whether its packet is a question to a name server. */
+export const isLookUp = ({ target, lookUp }: Request): boolean =>
+  target.question !== undefined && (target.portThen === undefined || !lookUp?.records.length);
+
+/** The packet as the last place of its way has got it. */
+export const arrivedAs = ({ way }: Request): Packet => (way.hops.at(-1) as Hop).goes;
+
+/** The request as the process that answers it sees it. */
+export function askedBy(request: Request): Asked {
+  const { source, sourcePort, port } = arrivedAs(request);
+  const asked = { host: request.target.host, path: request.target.path, port, client: `${source}:${sourcePort}` };
+  // Nothing is known of a call's protocol, so it succeeds when its connection is accepted.
+  if (request.call !== undefined) return { ...asked, method: CONNECT_ONLY };
+  const sent = request.target.sent ?? request.script?.sent;
+  return sent ? { ...sent, ...asked } : asked;
+}
+
+/** The places of its way, the sender's first. */
+export const placesOf = ({ target, way }: Request): string[] => [target.from, ...way.hops.map(({ place }) => place)];
+
+const isOfScript = ({ script, outer }: Request): boolean => (outer ? isOfScript(outer) : script !== undefined);
+
+/** The request with its answer; only a script and a test read the body. */
+export const answeredWith = (
+  request: Request,
+  status: number,
+  body: string,
+  headers?: Request['headers'],
+): Request => ({
+  ...request,
+  status,
+  end: status >= 500 ? 'failed' : 'answered',
+  ...((isOfScript(request) || request.users === TESTER) && { body, ...(headers && { headers }) }),
+});

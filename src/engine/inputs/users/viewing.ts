@@ -1,0 +1,93 @@
+import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
+import type { Site } from '../../packets/site.ts';
+import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';
+import { talliesOfCalls } from './app-calls.ts';
+import { sumOf } from './counting.ts';
+import { latencyOf } from './latency.ts';
+import { isAskingAt } from './scripts.ts';
+import type { Count, Request, Users, UsersState } from './state.ts';
+import { stopsOf } from './times.ts';
+
+/** What "lately" is. */
+const LATELY_MS = 10_000;
+/** Of each users so many requests are shown at most. */
+const MAX_FLIGHTS = 40;
+
+/** All users as the page sees them; `since` is when it was told last. */
+export function viewUsers(usersState: UsersState, site: Site, since: number): UsersView[] {
+  return usersState.users.map((users) => viewOf(users, usersState, site, since));
+}
+
+function viewOf(of: Users, { underWay, over }: UsersState, site: Site, since: number): UsersView {
+  const { id, name, spec, script, total, seconds } = of;
+  const { kernel } = site;
+  const service = script ? script.service : wantedBy(spec).service?.join('/');
+  const endpoints = endpointsOf(of, kernel.now);
+  const nodes: Record<string, Count> = {};
+  for (const { endpoint, count } of Object.values(of.endpoints))
+    nodes[endpoint.node] = sumOf([nodes[endpoint.node], count]);
+  const latency = latencyOf(of.took);
+  const entry = firstMachineOf(spec, site);
+  const ended: Request[] = [];
+  for (const request of over.values()) if ((request.endsAt ?? 0) > since && request.users === id) ended.push(request);
+  return {
+    name,
+    spec,
+    isAsking: isAskingAt(of, kernel.now),
+    ...(script && { isScript: true }),
+    since: of.since,
+    address: addressOfUsers(spec, site),
+    ...(service && { service: `Service/${service}` }),
+    ...(of.route !== undefined && { route: of.route }),
+    ...(entry && { entry }),
+    total: { ...total },
+    seconds: seconds.map(({ at, all, tookMs }) => ({
+      at,
+      ...all,
+      ...(tookMs > 0 && { meanMs: tookMs / (all.answered + all.failed) }),
+    })),
+    endpoints,
+    nodes,
+    ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
+    ...(latency && { latency }),
+    inFlight: [...underWay.values()]
+      .filter((request) => request.users === id && (request.outer ?? request).call === undefined)
+      .slice(-MAX_FLIGHTS)
+      .map(flightOf),
+    ended: ended.slice(-MAX_FLIGHTS).map(flightOf),
+  };
+}
+
+function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[] {
+  const recent = seconds.filter(({ at }) => at > now - LATELY_MS);
+  const tallies = Object.values(endpoints).map(({ endpoint, count }): EndpointTally => {
+    const { address, node, pod } = endpoint;
+    const lately = sumOf(recent.map(({ byEndpoint }) => byEndpoint[address]));
+    const last = seconds.findLast(({ byEndpoint }) => hasEnds(byEndpoint[address]));
+    const newest = last && { at: last.at, ...(last.byEndpoint[address] as Count) };
+    return { address, node, ...(pod && { pod }), ...count, lately, ...(newest && { newest }) };
+  });
+  // What an Ingress controller has handed on is its pod's no more.
+  return tallies.filter(({ sent }) => sent > 0).sort((a, b) => (a.address < b.address ? -1 : 1));
+}
+
+/** Where and when a request comes by: there within the time until it is served, and back until its end. */
+function flightOf(request: Request): Flight {
+  const { id, sentAt, endpoint, end, status, isLost, failure } = request;
+  const stoppedAt = failure === undefined ? undefined : 'to' in failure ? failure.to : placeOf(failure);
+  const known = end ?? (isLost ? 'lost' : undefined);
+  return {
+    id,
+    sentAt,
+    hops: stopsOf(request).map(({ place, at }) => ({ place, at })),
+    ...(stoppedAt && { stoppedAt }),
+    ...(endpoint && { endpoint: endpoint.address }),
+    ...(known && { end: known }),
+    ...(status !== null && { status }),
+  };
+}
+
+const hasEnds = (count: Count | undefined): boolean =>
+  count !== undefined && count.answered + count.failed + count.refused + count.lost > 0;
+
+const placeOf = (failure: Failure): string | undefined => ('machine' in failure ? failure.machine : undefined);

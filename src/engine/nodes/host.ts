@@ -1,0 +1,75 @@
+import type { MachineConfig } from '../components/machine/messages.ts';
+import type { MachineState } from '../components/machine/state.ts';
+import { appendLog, filledIn } from '../components/runtime/logs.ts';
+import type { ContainerdState } from '../components/runtime/state.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Body } from '../kernel/types.ts';
+import { isAdministered, type MachineNews } from '../os/node/administration.ts';
+import { nodeFiles } from '../os/node/node-files.ts';
+import type { FileSystem } from '../os/shell/file-system.ts';
+
+/** A node from the outside, for what its operating system does beside the processes. */
+export class Host {
+  readonly runtime: ContainerdState;
+  readonly files: FileSystem;
+
+  private constructor(
+    readonly kernel: Kernel,
+    readonly name: string,
+    disk: object,
+  ) {
+    // While containerd is stopped, its disk has all that is read here.
+    this.runtime =
+      kernel.state<ContainerdState>(`containerd@${name}`) ?? ({ ...disk, config: this.config } as ContainerdState);
+    this.files = nodeFiles(this.runtime, this.wallNow);
+  }
+
+  /** Undefined without power, and for a machine that has no containers. */
+  static named(kernel: Kernel, name: string): Host | undefined {
+    const machine = kernel.machines.get(name);
+    const disk = kernel.state<object>(`containerd@${name}`) ?? (machine?.disks.containerd as object | undefined);
+    return machine?.powered && disk ? new Host(kernel, name, disk) : undefined;
+  }
+
+  get config(): MachineConfig {
+    return this.kernel.machine(this.name).config as MachineConfig;
+  }
+
+  get wallNow(): number {
+    return this.kernel.wallNow(this.name);
+  }
+
+  get isAdministered(): boolean {
+    return isAdministered(this.config, this.runtime.files);
+  }
+
+  get system(): MachineState | undefined {
+    return this.stateOf('machine');
+  }
+
+  stateOf<State>(component: string): State | undefined {
+    return this.kernel.state<State>(`${component}@${this.name}`);
+  }
+
+  /** Says something to one of its processes, as a consequence of the message at hand. */
+  tell(component: string, body: Body, afterMs = 0): void {
+    const { kernel, name } = this;
+    kernel.post(`machine@${name}`, `${component}@${name}`, body, kernel.now + afterMs, kernel.current, false);
+  }
+
+  announce(news: Omit<MachineNews, 'type'>, afterMs = 0): void {
+    this.tell('machine', { type: 'machineNews', ...news }, afterMs);
+  }
+
+  /** Adds a line to the log of the running container of an image, such as `kube-apiserver`. */
+  log(component: string, line: string): void {
+    const { runtime, wallNow } = this;
+    for (const container of runtime.containers.by('component', component))
+      appendLog(runtime, container.id, wallNow, filledIn(runtime, container, [line], wallNow));
+  }
+}
+
+export function hasAdministeredNode(kernel: Kernel): boolean {
+  for (const name of kernel.machines.keys()) if (Host.named(kernel, name)?.isAdministered) return true;
+  return false;
+}

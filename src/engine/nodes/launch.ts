@@ -1,0 +1,121 @@
+import { apiServer } from '../components/apiserver/startup/launch.ts';
+import { controllerManager } from '../components/controllers/launch.ts';
+import { etcd } from '../components/etcd/startup/launch.ts';
+import { finish, type Launched } from '../components/runtime/containers.ts';
+import { filesOf } from '../components/runtime/files.ts';
+import { standsInFor } from '../components/runtime/network-config.ts';
+import { launchOf } from '../components/runtime/programs.ts';
+import { exits, serves } from '../components/runtime/software/behaviour.ts';
+import type { Container, ContainerdState } from '../components/runtime/state.ts';
+import { scheduler } from '../components/scheduler/launch.ts';
+import { type Effect, type Env, send } from '../kernel/types.ts';
+import { userIn } from '../os/node/credentials.ts';
+import { Flags, ignoredLine, StartError } from '../os/node/flags.ts';
+import { API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, ETCD_FLAGS, SCHEDULER_FLAGS } from '../os/node/known-flags.ts';
+import type { Settings, Start } from '../os/node/start.ts';
+import { usualManifests } from '../os/node/usual-manifests.ts';
+
+const PARTS: Readonly<Record<string, { readonly flags: string; read(start: Start): Settings }>> = {
+  etcd: { flags: ETCD_FLAGS, read: etcd },
+  'kube-apiserver': { flags: API_SERVER_FLAGS, read: apiServer },
+  'kube-controller-manager': { flags: CONTROLLER_MANAGER_FLAGS, read: controllerManager },
+  'kube-scheduler': { flags: SCHEDULER_FLAGS, read: scheduler },
+};
+
+/** The start of a container of the control plane, with its flags and the files that it sees. */
+export function startOf(runtime: ContainerdState, container: Container, now: number): Start {
+  const { component = '', argv } = container.program;
+  return {
+    flags: new Flags(argv.slice(1), PARTS[component]?.flags ?? ''),
+    files: filesOf(runtime, container, now),
+    machine: runtime.config,
+    containerId: container.id,
+    log: [],
+  };
+}
+
+/** A part of the control plane reads its flags and files, and runs with them or exits. */
+export function launch(runtime: ContainerdState, container: Container, env: Env): Launched | undefined {
+  const { program, image } = container;
+  const { component = '' } = program;
+  if (standsInFor(image)) return networkAddOn(runtime, container);
+  const part = PARTS[component];
+  if (part === undefined) return undefined;
+  const podOf = ({ podSandboxId }: Container) => runtime.sandboxes.get(podSandboxId)?.config.name;
+  const others = runtime.containers.by('component', component);
+  const rival = others.find((other) => podOf(other) !== podOf(container));
+  let log: readonly string[] = [];
+  try {
+    const start = startOf(runtime, container, env.wallNow);
+    log = start.log;
+    const { operands } = start.flags;
+    if (operands.length > 0 && component !== 'etcd')
+      throw new StartError(
+        `"${component}" does not take any arguments, got [${operands.map((one) => JSON.stringify(one)).join(' ')}]`,
+        true,
+      );
+    const { ports, config } = part.read(start);
+    const taken = ports.find((port) => rival?.program.ports.includes(port));
+    if (taken)
+      throw new StartError(
+        `failed to create listener: failed to listen on 0.0.0.0:${taken}: listen tcp 0.0.0.0:${taken}: bind: address already in use`,
+      );
+    const usual = usualManifests(runtime.config).find(({ metadata }) => metadata.name === component)?.spec.containers[0]
+      ?.command;
+    const ignored = start.flags.unasked(usual).map((flag) => ignoredLine(`the flag ${flag}`));
+    const running = {
+      ...program,
+      ports,
+      tls: component === 'etcd' ? [] : ports,
+      logs: [...program.logs, ...log, ...ignored],
+    };
+    if (rival) {
+      const assumption = { unknown: `a second ${component} on one node`, outcome: 'it runs and does nothing' };
+      return { program: { ...running, component: undefined, assumption } };
+    }
+    // A kubelet that was away while the manifest changed has left the earlier container running.
+    const effects = others.flatMap((other) => finish(runtime, other, 0, env));
+    return { program: running, config: { ...config, version: /:(v[\d.]+)/.exec(image)?.[1] }, effects };
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    return failure(runtime, container, error, log, env);
+  }
+}
+
+function failure(
+  runtime: ContainerdState,
+  container: Container,
+  error: StartError,
+  log: readonly string[],
+  env: Env,
+): Launched {
+  const { component = '' } = container.program;
+  const isEtcd = component === 'etcd';
+  const why = isEtcd ? error.message.replace(/^unknown flag: -/, 'flag provided but not defined: ') : error.message;
+  const quoted = JSON.stringify(why);
+  const usage = isEtcd ? why : `Error: ${why}`;
+  const fatal = isEtcd
+    ? `{"level":"fatal","ts":"{iso}","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":${quoted}}`
+    : `{klogError} run.go:72] "command failed" err=${quoted}`;
+  const program = exits(launchOf(runtime, container), isEtcd && error.isUsage ? 2 : 1, [
+    ...log,
+    error.isUsage ? usage : fatal,
+  ]);
+  const fact = { say: 'start-failed', program: component, host: env.host, why } as const;
+  const effects: Effect[] = [send(`machine@${env.host}`, { type: 'machineNews', fact }, { periodic: false })];
+  return { program, effects };
+}
+
+/** kindnet does the work of Flannel, Calico and Weave Net, with their service account. */
+function networkAddOn(runtime: ContainerdState, container: Container): Launched | undefined {
+  const isInstaller = container.config.command[0] === 'cp' || container.config.isTask;
+  if (isInstaller || runtime.containers.keysBy('component', 'kindnet').size > 0) return undefined;
+  const token = filesOf(runtime, container).readFile('/var/run/secrets/kubernetes.io/serviceaccount/token') ?? '';
+  const assumption = {
+    unknown: `the program of ${container.config.image}`,
+    outcome: "kindnet stands in for it, and gives pods the addresses of the node's podCIDR",
+  };
+  const program = { ...serves(launchOf(runtime, container)), component: 'kindnet', onTerm: 0, assumption };
+  const user = token.startsWith('system:') ? token : userIn(token, undefined);
+  return { program, config: { user, hasOwnRanges: !container.config.image.includes('flannel') } };
+}

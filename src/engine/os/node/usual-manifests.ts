@@ -1,0 +1,14 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { MachineConfig } from '../../components/machine/messages.ts';
+import { controlPlaneManifests, type EtcdFlags } from './manifests.ts';
+
+type Host = Pick<MachineConfig, 'name' | 'internalIP' | 'podSubnet' | 'serviceSubnet'>;
+
+/** The manifests that kubeadm writes on a node whose etcd member has these peers, or none. */
+export function usualManifests(
+  { name, internalIP, podSubnet, serviceSubnet }: Host,
+  peers: EtcdFlags['members'] = [],
+): Pod[] {
+  const members = [...peers, { name, ip: internalIP }];
+  return controlPlaneManifests(name, internalIP, podSubnet, serviceSubnet, { members, isLocal: true });
+}

@@ -1,0 +1,135 @@
+import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
+import type { KubeProxyState } from '../components/kube-proxy/state.ts';
+import { proxyConfigOf } from '../components/runtime/add-ons.ts';
+import { waitForCpu } from '../components/runtime/cpu-limits.ts';
+import { answerHttp, type HttpAnswer } from '../components/runtime/http-answers.ts';
+import { containersAt, requestOf } from '../components/runtime/network.ts';
+import { listenerOf } from '../components/runtime/processes.ts';
+import type { Container, ContainerdState, Sandbox } from '../components/runtime/state.ts';
+import { countAnswer } from '../components/runtime/usage.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { nearestTick } from '../kernel/time.ts';
+import type { MessageOf } from '../kernel/types.ts';
+import type { Connect } from '../os/network/messages.ts';
+import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
+import { API_SERVER_AT } from '../os/shell/api-http.ts';
+import { type HttpQuestion, type HttpReply, RAW, STAND_IN, type Transport } from '../os/shell/network.ts';
+import { networkOf } from './machine-network.ts';
+
+/** An HTTP request as a process gets it. */
+export interface Asked {
+  readonly host: string;
+  readonly path: string;
+  readonly port: number;
+  /** Where it comes from, as the process sees it. */
+  readonly client: string;
+  /** Of a program's request; those of users have none, and stand in no access log. */
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  readonly hops?: number | undefined;
+}
+
+/** The process on that machine that listens on the address: a container or kube-proxy, each with its start; undefined when none does. */
+export function serverAt(
+  kernel: Kernel,
+  machine: string,
+  address: string,
+  port: number,
+  transport?: Transport,
+): string | undefined {
+  if (address === WORLD_ADDRESS) return WEB_PORTS.has(port) && !transport ? WORLD : undefined;
+  const network = networkOf(kernel, machine);
+  const { runtime } = network;
+  const own = network.isLocal(address) ? network.address : address;
+  const container =
+    runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, address === '127.0.0.1', transport);
+  if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
+  if (transport) return undefined;
+  const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
+  if (apiServer) return `${API_SERVER} ${apiServer.startedAt} ${port}`;
+  const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
+  if (proxy === undefined || healthOfProxy(proxy.state as KubeProxyState, port, kernel.now) === undefined)
+    return undefined;
+  return `${PROXY} ${proxy.startedAt} ${port}`;
+}
+
+const idOf = (server: string): string => server.slice(0, server.indexOf(' '));
+
+const PROXY = 'kube-proxy';
+/** Of a managed control plane, which runs in no container. */
+const API_SERVER = 'apiserver';
+const API_PORT = 6443;
+/** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
+const WORLD = 'world';
+const OF_WORLD: HttpAnswer = {
+  status: 200,
+  body: '# A stand-in: this simulated cluster does not reach the internet.\n',
+  headers: STAND_IN,
+};
+
+const UNKNOWN_SPEECH: HttpAnswer = { ...OF_WORLD, body: '' };
+
+/** Whether that very process still runs. */
+export function isServing(kernel: Kernel, machine: string, server: string): boolean {
+  const [id = '', startedAt] = server.split(' ');
+  if (id === PROXY || id === API_SERVER)
+    return String(kernel.processes.get(`${id}@${machine}`)?.startedAt) === startedAt;
+  const container = networkOf(kernel, machine).runtime?.containers.get(id);
+  return container?.state === 'RUNNING' && String(container.startedAt) === startedAt;
+}
+
+const WEB_PORTS = new Set([80, 443]);
+
+/** Whether that process is the proxy of an Ingress controller or a Gateway, on this port. */
+export function isProxy(kernel: Kernel, machine: string, server: string, port: number): boolean {
+  const { runtime } = networkOf(kernel, machine);
+  const container = runtime?.containers.get(idOf(server));
+  return runtime !== undefined && container !== undefined && proxyConfigOf(runtime, container, port) !== undefined;
+}
+
+/** What it says to an HTTP request; undefined when it has ended. */
+export function answerOf(
+  kernel: Kernel,
+  machine: string,
+  server: string,
+  request: Asked,
+  upstream?: HttpReply,
+): HttpAnswer | undefined {
+  const isRaw = request.method === RAW;
+  if (server === WORLD) return isRaw ? UNKNOWN_SPEECH : OF_WORLD;
+  if (!isServing(kernel, machine, server)) return undefined;
+  const id = idOf(server);
+  if (id === PROXY)
+    return isRaw
+      ? UNKNOWN_SPEECH
+      : healthOfProxy(kernel.state(`kube-proxy@${machine}`) as KubeProxyState, request.port, kernel.now);
+  const runtime = networkOf(kernel, machine).runtime as ContainerdState;
+  if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
+    return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
+  if (!upstream) countAnswer(runtime, id);
+  const answer = answerHttp(runtime, runtime.containers.get(id) as Container, request, kernel.now, upstream);
+  if (answer.resumesAfterMs !== undefined) {
+    const [containerd, key] = [`containerd@${machine}`, `run/${id}`];
+    kernel.agenda.cancel(containerd, key);
+    const dueAt = nearestTick(kernel.now + answer.resumesAfterMs);
+    kernel.agenda.set(
+      kernel.post(containerd, containerd, { type: 'timer', key }, dueAt, 0, false) as MessageOf<'timer'>,
+    );
+  }
+  return answer;
+}
+
+/** How long that server's answer waits, because its container has used up its CPU limit. */
+export function cpuWaitOf(kernel: Kernel, machine: string, server: string): number {
+  const { runtime } = networkOf(kernel, machine);
+  const container = runtime?.containers.get(idOf(server));
+  return runtime && container ? waitForCpu(runtime, container, kernel.now) : 0;
+}
+
+/** The request that a server sends from its own pod before it answers. */
+export function connectFor(kernel: Kernel, machine: string, server: string, question: HttpQuestion): Connect {
+  const runtime = networkOf(kernel, machine).runtime as ContainerdState;
+  const { podSandboxId } = runtime.containers.get(idOf(server)) as Container;
+  return requestOf(runtime, runtime.sandboxes.get(podSandboxId) as Sandbox, question, 0);
+}

@@ -1,0 +1,297 @@
+import { Refusal } from '../../model/act.ts';
+import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
+import type { EndpointSlice, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import { MOST_WITH_CALLS } from '../../model/calls.ts';
+import type { Failure, UsersSpec } from '../../model/views/users.ts';
+import { CLOUD_HOST } from '../api/client/cloud-api.ts';
+import { candidates } from '../components/coredns/search-list.ts';
+import type { MachineConfig } from '../components/machine/messages.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { RecordType } from '../os/network/messages.ts';
+import { NODE_NAME_SERVER } from '../os/network/outside-names.ts';
+import { routing } from '../os/network/proxy-config.ts';
+import type { HttpRequest, Transport } from '../os/shell/network.ts';
+import { isPublic } from './cloud-network.ts';
+import { machineWith, networkOf } from './machine-network.ts';
+import type { Question } from './name-server.ts';
+import type { Site } from './site.ts';
+import { OUTSIDE } from './wires.ts';
+
+/** Where users outside the cluster are: the host of kind's machines. */
+const OUTSIDE_ADDRESS = '172.18.0.1';
+
+/** The same for a cloud: somewhere on the internet. */
+const INTERNET_ADDRESS = '192.0.2.44';
+
+const MAX_PER_SECOND = 1_000;
+const MAX_PATIENCE_MS = 600_000;
+const MAX_PORT = 65_535;
+
+/** What users ask for, as the text of `to` says it. */
+interface Wanted {
+  /** Of a look-up: the kind of record. */
+  readonly type?: RecordType;
+  /** Namespace and name, when it is a Service. */
+  readonly service?: readonly [namespace: string, name: string];
+  readonly gateway?: readonly [namespace: string, name: string];
+  readonly isTls?: boolean;
+  readonly host: string;
+  readonly port?: number;
+  readonly path: string;
+}
+
+/** The first leg of a request: who sends what to which machine. */
+export interface Target {
+  /** `outside`, a machine, or a pod as `Pod/namespace/name`. */
+  readonly sender: string;
+  /** `outside`, or the machine that it begins on. */
+  readonly from: string;
+  readonly first: string;
+  readonly source: string;
+  readonly destination: string;
+  readonly port: number;
+  readonly host: string;
+  readonly path: string;
+  /** A name that is to be looked up first; the destination is the name server then. */
+  readonly question?: Question;
+  /** The port for when the name is known; absent: the name is all that is asked for. */
+  readonly portThen?: number;
+  /** Of what is sent to the address; TCP if absent. */
+  readonly transport?: Transport;
+  /** What users or a proxy send beside host and path, and the turn in which a proxy has chosen the pod. */
+  readonly sent?: Partial<HttpRequest>;
+  readonly turn?: number | undefined;
+}
+
+/** The target of a request that cannot be sent. */
+export const NOWHERE: Target = {
+  sender: '',
+  from: '',
+  first: '',
+  source: '',
+  destination: '',
+  port: 0,
+  host: '',
+  path: '',
+};
+
+export function wantedBy(spec: Pick<UsersSpec, 'to'>): Wanted {
+  let wanted = read.get(spec);
+  if (wanted === undefined) {
+    wanted = readTo(spec);
+    read.set(spec, wanted);
+  }
+  return wanted;
+}
+
+const read = new WeakMap<Pick<UsersSpec, 'to'>, Wanted>();
+
+function readTo({ to }: Pick<UsersSpec, 'to'>): Wanted {
+  const [, wanted, type = 'A'] = /^dns:([^?/]+)(?:\?type=(A|AAAA|SRV|PTR))?$/.exec(to) ?? [];
+  if (wanted !== undefined) return { host: wanted, path: '', type: type as RecordType };
+  const [, kind, namespace, name, of, path = '/'] =
+    /^(Service|Gateway)\/([^/:]+)\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(to) ?? [];
+  if (namespace !== undefined && name !== undefined)
+    return {
+      [kind === 'Service' ? 'service' : 'gateway']: [namespace, name],
+      host: name,
+      path,
+      ...(of && { port: Number(of) }),
+    };
+  const [, secure, host, port = secure ? '443' : '80', rest = '/'] =
+    /^http(s)?:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(to) ?? [];
+  if (host === undefined)
+    throw new Refusal(
+      `to: "${to}" is none of http[s]://HOST[:PORT][/PATH], Service/NAMESPACE/NAME[:PORT][/PATH], Gateway/NAMESPACE/NAME[:PORT][/PATH] and dns:NAME[?type=SRV]`,
+    );
+  return { host, port: Number(port), path: rest, isTls: secure !== undefined };
+}
+
+/** Throws a `Refusal` that says what makes no sense. */
+export function checkUsers(spec: UsersSpec, kernel: Kernel): void {
+  const { port } = wantedBy(spec);
+  const within = (name: keyof UsersSpec, value: number | undefined, most: number, isWhole = true): void => {
+    if (value === undefined) return;
+    if (typeof value !== 'number' || !(value > 0 && value <= most) || (isWhole && !Number.isInteger(value)))
+      throw new Refusal(`${name}: ${value} is not ${isWhole ? 'a whole number ' : ''}above 0 and up to ${most}`);
+  };
+  within('to', port, MAX_PORT);
+  within('perSecond', spec.perSecond, MAX_PER_SECOND, false);
+  within('times', spec.times, Number.MAX_SAFE_INTEGER);
+  within('patienceMs', spec.patienceMs, MAX_PATIENCE_MS, false);
+  checkCalls(spec);
+  const { method = 'GET', headers = {} } = spec;
+  if (!/^[A-Z]+$/.test(method)) throw new Refusal(`method: "${method}" is not a method such as GET or POST`);
+  if (headers?.constructor !== Object || Object.values(headers).some((value) => typeof value !== 'string'))
+    throw new Refusal('headers has to map names to texts');
+  const { from = OUTSIDE, via } = spec;
+  const isPlace = from === OUTSIDE || /^Pod\/[^/]+\/[^/]+$/.test(from) || kernel.machines.has(from);
+  if (!isPlace) throw new Refusal(`from: "${from}" is neither outside, nor Pod/NAMESPACE/NAME, nor a machine`);
+  if (via !== undefined && !kernel.machines.has(via)) throw new Refusal(`via: there is no machine named ${via}`);
+}
+
+function checkCalls({ followsCalls = false, callSwitches = {}, perSecond = 1 }: UsersSpec): void {
+  if (typeof followsCalls !== 'boolean') throw new Refusal(`followsCalls: ${followsCalls} is neither true nor false`);
+  if (followsCalls && perSecond > MOST_WITH_CALLS)
+    throw new Refusal(`followsCalls: perSecond may be at most ${MOST_WITH_CALLS}, not ${perSecond}`);
+  for (const [id, isOn] of Object.entries(callSwitches ?? {}))
+    if (typeof isOn !== 'boolean' || !/^\w+\/[^/]+\/[^/]+>Service\/[^/]+\/[^/]+$/.test(id))
+      throw new Refusal(
+        `callSwitches: "${id}" has to be KIND/NAMESPACE/NAME>Service/NAMESPACE/NAME, set to true or false`,
+      );
+}
+
+/** The machine by whose address users come in when they name none: the second worker, if there is one. */
+function entryOf(kernel: Kernel): string {
+  let entry = entries.get(kernel);
+  if (entry === undefined) {
+    entry = chooseEntry(kernel);
+    entries.set(kernel, entry);
+  }
+  return entry;
+}
+
+const entries = new WeakMap<Kernel, string>();
+
+export const forgetEntry = (kernel: Kernel): boolean => entries.delete(kernel);
+
+function chooseEntry(kernel: Kernel): string {
+  const machines = [...kernel.machines.values()].map(({ config }) => config as MachineConfig);
+  const workers = machines.filter(({ role }) => role === 'worker');
+  return (workers[1] ?? workers[0] ?? machines.find(({ role }) => role === 'control-plane'))?.name ?? '';
+}
+
+/** The address of users, where they are. */
+export function addressOfUsers({ from = OUTSIDE }: UsersSpec, site: Site): string {
+  const sender = senderOf(from, site);
+  return 'because' in sender ? '' : sender.source;
+}
+
+/** The machine where the packets of users begin or come in. */
+export function firstMachineOf(spec: UsersSpec, site: Site): string | undefined {
+  const sender = senderOf(spec.from ?? OUTSIDE, site);
+  if ('because' in sender) return undefined;
+  if (sender.from !== OUTSIDE) return sender.from;
+  const target = targetOf(spec, site);
+  return 'because' in target ? (spec.via ?? entryOf(site.kernel)) : target.first;
+}
+
+type Sender = Pick<Target, 'sender' | 'from' | 'source'>;
+
+function senderOf(from: string, { kernel, get }: Site): Sender | Failure {
+  if (from === OUTSIDE)
+    return { sender: from, from, source: kernel.machines.has(CLOUD_HOST) ? INTERNET_ADDRESS : OUTSIDE_ADDRESS };
+  if (kernel.machines.has(from)) return { sender: from, from, source: addressOfMachine(kernel, from) };
+  const [, namespace = '', name = ''] = from.split('/');
+  const pod = get('Pod', namespace, name) as Pod | undefined;
+  const source = pod?.status?.podIP;
+  const machine = pod?.spec?.nodeName;
+  return source && machine ? { sender: from, from: machine, source } : { because: 'no-sender', name: from };
+}
+
+const addressOfMachine = (kernel: Kernel, name: string): string =>
+  (kernel.machine(name).config as MachineConfig).internalIP;
+
+/** Where a request that is sent now goes first, or why it cannot be sent. */
+export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
+  const wanted = resolved(spec, site);
+  if ('because' in wanted) return wanted;
+  const target = firstLegOf(spec, wanted, site);
+  const { method, headers } = spec;
+  if ('because' in target || !(wanted.isTls || method || headers)) return target;
+  const sent: Target['sent'] = {
+    ...(method && { method }),
+    headers: Object.fromEntries(Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])),
+    ...(wanted.isTls && { tls: { serverName: target.host, trusts: 'all' } }),
+  };
+  return { ...target, sent };
+}
+
+/** Who asks for a Gateway asks for the Service of its proxy, at the port of a listener. */
+export function resolved(spec: UsersSpec, site: Site): Wanted | Failure {
+  const wanted = wantedBy(spec);
+  const { gateway, port } = wanted;
+  if (gateway === undefined) return wanted;
+  const listener = (site.get('Gateway', ...gateway) as Gateway | undefined)?.spec.listeners.find(
+    (one) => one.port === (port ?? one.port),
+  );
+  const { namespace = '', name } =
+    site.list('Service').find((one) => gatewayServedBy(one) === gateway.join('/'))?.metadata ?? {};
+  if (listener === undefined || name === undefined)
+    return { because: 'no-address', name: `Gateway/${gateway.join('/')}` };
+  return { ...wanted, service: [namespace, name], port: listener.port, isTls: listener.protocol === 'HTTPS' };
+}
+
+/** Under the policy Local, only a node with a pod of the Service takes requests at the node port. */
+function nodeWithPod({ list }: Site, [namespace, name]: NonNullable<Wanted['service']>): string | undefined {
+  const slices = list('EndpointSlice', namespace) as EndpointSlice[];
+  const own = slices.find(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
+  return own?.endpoints?.find(({ conditions }) => conditions?.ready)?.nodeName;
+}
+
+function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failure {
+  const { kernel } = site;
+  const sender = senderOf(spec.from ?? OUTSIDE, site);
+  if ('because' in sender) return sender;
+  const isOutside = sender.from === OUTSIDE;
+  const { service, gateway, host, port = 80, path, type } = wanted;
+  const entry = isOutside
+    ? (spec.via ?? (gateway && service && nodeWithPod(site, service)) ?? entryOf(kernel))
+    : sender.from;
+  if (service === undefined) {
+    if (type !== undefined || !(kernel.machines.has(host) || ADDRESS.test(host)))
+      return named({ ...sender, first: entry, host: spec.host ?? host, path }, host, type, port, kernel);
+    const destination = kernel.machines.has(host) ? addressOfMachine(kernel, host) : host;
+    const owner = isPublic(kernel, destination)
+      ? CLOUD_HOST
+      : (machineWith(kernel, destination) ?? routing.announcerOf?.(kernel, destination));
+    const first = isOutside ? (spec.via ?? owner ?? entry) : entry;
+    return { ...sender, first, destination, port, host: spec.host ?? host, path };
+  }
+  const found = site.get('Service', ...service) as Service | undefined;
+  const asked = wanted.port;
+  const line = found?.spec?.ports?.find((one: ServicePort) => asked === undefined || one.port === asked);
+  const hasBalancer = found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
+  const balancer = found?.status?.loadBalancer?.ingress?.[0]?.ip;
+  const announcer = balancer && spec.via === undefined ? routing.announcerOf?.(kernel, balancer) : undefined;
+  const isBalanced =
+    isOutside && (spec.via === undefined ? hasBalancer || announcer !== undefined : spec.via === CLOUD_HOST);
+  const own = isBalanced ? balancer : found?.spec?.clusterIP;
+  const isByNodePort = isOutside && !isBalanced;
+  const destination = isByNodePort ? addressOfMachine(kernel, entry) : (own ?? '');
+  const at = isByNodePort ? line?.nodePort : line?.port;
+  if (!at || destination === '' || destination === 'None')
+    return { because: 'no-address', name: `Service/${service.join('/')}` };
+  return {
+    sender: sender.sender,
+    from: sender.from,
+    source: sender.source,
+    first: isBalanced ? (announcer ?? CLOUD_HOST) : entry,
+    destination,
+    port: at,
+    host: spec.host ?? destination,
+    path,
+  };
+}
+
+const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
+export const DNS_PORT = 53;
+
+/** A name is asked of the name server of the pod; outside of pods nobody knows the cluster's. */
+function named(
+  sender: Omit<Target, 'destination' | 'port'>,
+  name: string,
+  type: RecordType | undefined,
+  portThen: number,
+  kernel: Kernel,
+): Target | Failure {
+  const { from, source } = sender;
+  const resolver =
+    from === OUTSIDE
+      ? undefined
+      : (networkOf(kernel, from).resolverAt(source) ?? { server: NODE_NAME_SERVER, searches: [] });
+  if (resolver === undefined) return { because: 'no-name', name };
+  const question = { server: resolver.server, names: candidates(name, resolver.searches), type: type ?? 'A' };
+  const then = type === undefined && { portThen };
+  return { ...sender, destination: resolver.server, port: DNS_PORT, question, ...then };
+}

@@ -1,0 +1,43 @@
+/** What a ClusterConfiguration adds to the control plane's manifests. Source: cmd/kubeadm/app/phases/controlplane */
+import type { Pod } from '../../../model/api/generated/types.ts';
+
+export interface ComponentExtras {
+  readonly extraArgs?: readonly { readonly name: string; readonly value: string }[];
+  readonly extraVolumes?: readonly {
+    readonly name: string;
+    readonly hostPath: string;
+    readonly mountPath: string;
+    readonly readOnly?: boolean;
+    readonly pathType?: string;
+  }[];
+}
+
+export const EXTRAS_SHAPE = {
+  extraArgs: [{ name: 'string', value: 'string' }],
+  extraVolumes: [{ name: 'string', hostPath: 'string', mountPath: 'string', readOnly: 'bool', pathType: 'string' }],
+} as const;
+
+export const SECTIONS = {
+  'kube-apiserver': 'apiServer',
+  'kube-controller-manager': 'controllerManager',
+  'kube-scheduler': 'scheduler',
+} as const;
+
+export function withExtras(pod: Pod, { extraArgs = [], extraVolumes = [] }: ComponentExtras): Pod {
+  const containers = pod.spec.containers.map(({ command = [], volumeMounts = [], ...container }) => ({
+    ...container,
+    command: [
+      ...command.filter((flag) => !extraArgs.some(({ name }) => flag.startsWith(`--${name}=`))),
+      ...extraArgs.map(({ name, value }) => `--${name}=${value}`),
+    ],
+    volumeMounts: [
+      ...volumeMounts,
+      ...extraVolumes.map(({ name, mountPath, readOnly }) => ({ name, mountPath, ...(readOnly && { readOnly }) })),
+    ],
+  }));
+  const added = extraVolumes.map(({ name, hostPath: path, pathType: type }) => ({
+    name,
+    hostPath: { path, ...(type && { type }) },
+  }));
+  return { ...pod, spec: { ...pod.spec, containers, volumes: [...(pod.spec.volumes ?? []), ...added] } } as Pod;
+}

@@ -1,0 +1,82 @@
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { SavedChoices } from '../../model/choices.ts';
+import type { ClusterOptions } from '../../model/cluster.ts';
+import { isLarge } from '../../model/sizes.ts';
+import { localPathAddon } from '../api/local-path-addon.ts';
+import { Backlog } from '../kernel/backlog.ts';
+import { Choices } from '../kernel/choices.ts';
+import { Heartbeats } from '../kernel/heartbeats.ts';
+import { Kernel } from '../kernel/kernel.ts';
+import type { Definitions } from '../kernel/types.ts';
+import { accounts, addons, cloudAccounts } from './addons.ts';
+import { configMaps } from './config-maps.ts';
+import { dnsAddress, LAPTOP, type MachineLayout } from './machines.ts';
+import { proxyModeOf } from './options.ts';
+
+/** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
+const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
+
+/** By then an API server answers. */
+const CONTROL_PLANE_MS = 5_000;
+
+/**
+ * Builds the machines and switches them on; kubeadm creates the addons as soon as the API server answers. The cluster
+ * lives through this before now = 0. With `ready: false` the power comes on at 0.
+ */
+export function bootstrap(...given: Parameters<typeof switchOn>): Kernel {
+  const kernel = switchOn(...given);
+  if (kernel.now < 0) kernel.advanceTo(0);
+  return kernel;
+}
+
+/** The cluster at the moment at which the last of its machines get power. */
+export function switchOn(
+  definitions: Definitions,
+  layout: MachineLayout,
+  options: ClusterOptions,
+  saved?: SavedChoices,
+): Kernel {
+  const ready = options.ready ?? true;
+  const withAddons = options.addons ?? true;
+  const start = ready ? -lead(layout.machines.length, withAddons) : 0;
+  const kernel = new Kernel(definitions, options.seed ?? 1, start);
+  kernel.choices = new Choices(kernel, saved);
+  const { server } = layout;
+  kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
+  kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
+  if (!options.bare) startKubeadm(kernel, layout, options);
+  for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
+  if (isLarge(options) && options.shortcuts !== false) takeShortcuts(kernel, null);
+  if (ready && isLarge(options)) {
+    // Hundreds of workers would spend a tenth of their start on requests that nobody answers yet.
+    for (const { name, role } of layout.machines) if (role !== 'worker') kernel.powerOn(name);
+    kernel.advanceTo(start + CONTROL_PLANE_MS);
+  }
+  for (const machine of layout.machines) kernel.powerOn(machine.name);
+  return kernel;
+}
+
+/**
+ * From now on the cluster skips healthy heartbeats when it is quiet, and defers Events when it is busy. A small cluster
+ * does neither while it boots, so that it is the same at time 0 with and without shortcuts.
+ */
+export function takeShortcuts(kernel: Kernel, interruptedAt: number | null = kernel.now): void {
+  kernel.heartbeats ??= new Heartbeats(kernel, { interruptedAt });
+  kernel.backlog ??= new Backlog(kernel);
+}
+
+/** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */
+function installed({ server, podSubnet, serviceSubnet }: MachineLayout, options: ClusterOptions): KubernetesObject[] {
+  const dnsIP = dnsAddress(serviceSubnet);
+  return [
+    ...addons(podSubnet, dnsIP, proxyModeOf(options)),
+    ...configMaps({ endpoint: `${server.split('@')[1]}:6443`, podSubnet, serviceSubnet, dnsIP }),
+    ...(options.profile === 'cloud' ? [] : localPathAddon()),
+  ];
+}
+
+export function startKubeadm(kernel: Kernel, layout: MachineLayout, options: ClusterOptions): void {
+  const pods = (options.addons ?? true) ? installed(layout, options) : [];
+  const objects = [...accounts(), ...(options.profile === 'cloud' ? cloudAccounts() : []), ...pods];
+  kernel.spawn('kubeadm', LAPTOP, { server: layout.server, objects }, undefined, '');
+}

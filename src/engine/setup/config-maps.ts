@@ -1,0 +1,73 @@
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { encodeBase64 } from '../api/base64.ts';
+import { rulesFrom } from '../api/policy-rules.ts';
+import { ROOT_CA_BUNDLE } from '../api/tokens.ts';
+import { KUBERNETES_VERSION } from '../os/node/manifests.ts';
+
+const RBAC = 'rbac.authorization.k8s.io';
+
+export interface ClusterFacts {
+  /** `host:port` of the API server. */
+  readonly endpoint: string;
+  readonly podSubnet: string;
+  readonly serviceSubnet: string;
+  readonly dnsIP: string;
+}
+
+/**
+ * What kubeadm leaves for nodes that join later, with the roles that let them read it. The model does not read it.
+ * Source: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken/clusterinfo}
+ */
+export function configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }: ClusterFacts): KubernetesObject[] {
+  const ClusterConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
+certificatesDir: /etc/kubernetes/pki
+clusterName: kind
+controlPlaneEndpoint: ${endpoint}
+imageRepository: registry.k8s.io
+kind: ClusterConfiguration
+kubernetesVersion: ${KUBERNETES_VERSION}
+networking:
+  dnsDomain: cluster.local
+  podSubnet: ${podSubnet}
+  serviceSubnet: ${serviceSubnet}
+`;
+  const kubelet = `apiVersion: kubelet.config.k8s.io/v1beta1
+authorization:
+  mode: Webhook
+cgroupDriver: systemd
+clusterDNS:
+- ${dnsIP}
+clusterDomain: cluster.local
+healthzBindAddress: 127.0.0.1
+healthzPort: 10248
+kind: KubeletConfiguration
+staticPodPath: /etc/kubernetes/manifests
+`;
+  const kubeconfig = `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${encodeBase64(ROOT_CA_BUNDLE)}
+    server: https://${endpoint}
+  name: ""
+contexts: null
+current-context: ""
+kind: Config
+users: null
+`;
+  const nodes = { kind: 'Group', name: 'system:nodes' };
+  const anybody = { kind: 'User', name: 'system:anonymous' };
+  return [
+    ...readable('kube-system', 'kubeadm-config', { ClusterConfiguration }, 'kubeadm:nodes-kubeadm-config', nodes),
+    ...readable('kube-system', 'kubelet-config', { kubelet }, 'kubeadm:kubelet-config', nodes),
+    ...readable('kube-public', 'cluster-info', { kubeconfig }, 'kubeadm:bootstrap-signer-clusterinfo', anybody),
+  ] as KubernetesObject[];
+}
+
+function readable(namespace: string, name: string, data: object, role: string, subject: object): object[] {
+  const common = { apiVersion: `${RBAC}/v1`, metadata: { name: role, namespace } };
+  return [
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data },
+    { ...common, kind: 'Role', rules: rulesFrom(`g /configmaps=${name}`) },
+    { ...common, kind: 'RoleBinding', roleRef: { apiGroup: RBAC, kind: 'Role', name: role }, subjects: [subject] },
+  ];
+}

@@ -1,0 +1,93 @@
+import { checkSubdomain } from '../../model/api/names.ts';
+import { parseQuantity } from '../../model/api/quantity.ts';
+import type { ClusterOptions } from '../../model/cluster.ts';
+import { CLOUD_HOST } from '../api/client/cloud-api.ts';
+import { isCIDR } from '../api/ip.ts';
+
+/** Options of which no cluster can be made: which, and why, in one sentence. */
+export class OptionsError extends Error {
+  override name = 'OptionsError';
+}
+
+const PROFILES = ['kind', 'ha', 'cloud', 'large'];
+/** etcd's own advice; more members only make every write slower. */
+const MOST_MEMBERS = 7;
+/** What Kubernetes itself supports. */
+const MOST_NODES = 5_000;
+
+/** Throws an `OptionsError` for options that make no sense or would have no effect. */
+export function checkOptions(options: ClusterOptions): void {
+  const { profile, controlPlanes, workers, etcdMembers, machines = [], seed, nodeResources } = options;
+  if (options.cloudController !== undefined && profile !== 'cloud')
+    throw new OptionsError("cloudController needs a cloud: use profile 'cloud'");
+  if (profile !== undefined && !PROFILES.includes(profile)) {
+    throw new OptionsError(`there is no profile named ${String(profile)}; known are ${PROFILES.join(', ')}`);
+  }
+  checkCount('controlPlanes', controlPlanes, 0, MOST_MEMBERS);
+  checkCount('workers', workers, 0, MOST_NODES);
+  checkCount('etcdMembers', etcdMembers, 1, MOST_MEMBERS);
+  if (seed !== undefined && !Number.isSafeInteger(seed))
+    throw new OptionsError(`seed has to be a whole number, not ${String(seed)}`);
+  for (const name of ['podSubnet', 'serviceSubnet'] as const) {
+    const subnet = options[name];
+    if (subnet !== undefined && !isCIDR(subnet))
+      throw new OptionsError(`${name} has to be a network such as 10.244.0.0/16, not ${subnet}`);
+  }
+  checkProxyMode(proxyModeOf(options));
+  for (const [gate, isOn] of Object.entries(options.featureGates ?? {}))
+    if (gate !== 'MaxUnavailableStatefulSet' || typeof isOn !== 'boolean')
+      throw new OptionsError(`featureGates.${gate}: only MaxUnavailableStatefulSet can be set, to true or false`);
+  checkSizes('nodeResources', nodeResources);
+  const names = new Set<string>();
+  for (const [i, machine] of machines.entries()) {
+    const [complaint] = checkSubdomain(machine.name);
+    if (complaint !== undefined) throw new OptionsError(`machines[${i}].name: ${complaint}`);
+    if (names.has(machine.name)) throw new OptionsError(`machines[${i}].name: there is another ${machine.name}`);
+    if (machine.name === CLOUD_HOST)
+      throw new OptionsError(`machines[${i}].name: ${CLOUD_HOST} is the name of the cloud itself`);
+    names.add(machine.name);
+    checkSizes(`machines[${i}]`, machine);
+  }
+  const count = options.machines?.filter(({ role }) => role === 'control-plane').length ?? controlPlanes;
+  if (options.bare && (count === 0 || profile === 'cloud' || options.addons === false || etcdMembers !== undefined))
+    throw new OptionsError(
+      'bare needs a control-plane machine, and cannot be combined with a cloud, addons or etcdMembers',
+    );
+  if (count !== 0) return;
+  if (profile === 'ha')
+    throw new OptionsError("profile 'ha' needs at least one control-plane node: controlPlanes is 0");
+  if (etcdMembers !== undefined && etcdMembers !== 1) {
+    throw new OptionsError(`a control plane outside the cluster's nodes has one etcd member, not ${etcdMembers}`);
+  }
+}
+
+/** How kube-proxy is asked to write its rules. */
+export const proxyModeOf = ({ proxyConfig }: ClusterOptions): string =>
+  (proxyConfig as { mode?: string } | undefined)?.mode || 'iptables';
+
+function checkProxyMode(mode: string): void {
+  if (['iptables', 'nftables', 'ipvs'].includes(mode)) return;
+  const why = mode === 'userspace' ? 'userspace was removed in Kubernetes 1.26' : `there is no mode named ${mode}`;
+  throw new OptionsError(`proxyConfig.mode: ${why}; use iptables or nftables`);
+}
+
+function checkSizes(at: string, sizes: object | undefined): void {
+  for (const [name, value] of Object.entries(sizes ?? {})) {
+    if (!SIZES.has(name) || value === undefined) continue;
+    const wrong = typeof value === 'string' ? parseQuantity(value) : 'not a text';
+    if (typeof wrong === 'string') throw new OptionsError(`${at}.${name}: ${wrong}`);
+  }
+}
+
+const SIZES: ReadonlySet<string> = new Set(['cpu', 'memory', 'ephemeralStorage', 'pods']);
+
+function checkCount(name: string, value: unknown, least: number, most: number): void {
+  if (value === undefined) return;
+  if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most) return;
+  throw new OptionsError(`${name} has to be a whole number from ${least} to ${most}, not ${String(value)}`);
+}
+
+/** How many etcd members the options ask for: as many as given, else 3 in profile `ha`, else one on each control plane. */
+export function etcdMembersOf({ etcdMembers, profile }: ClusterOptions, controlPlanes: number): number {
+  return etcdMembers ?? (profile === 'ha' ? 3 : Math.max(1, controlPlanes));
+}
