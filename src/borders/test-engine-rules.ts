@@ -2,31 +2,23 @@
 
 import { type Import, isIn, type Rule } from './test-imports.ts';
 
-const COMPONENTS = [
-  'etcd',
-  'etcdctl',
-  'apiserver',
-  'scheduler',
-  'kubelet',
-  'runtime',
-  'kube-proxy',
-  'kubectl',
-  'controllers',
-  'kubeadm',
-  'load-balancer',
-  'machine',
-  'cloud',
-  'cni',
-  'kindnet',
-  'coredns',
-  'gateway',
-  'ingress-nginx',
-  'metallb',
-  'metrics-server',
+/**
+ * The folders of src/engine from the bottom up. Each may import itself and those before it. The files beside them,
+ * cluster.ts and its layers, are on top.
+ */
+const FLOORS = [
+  'kernel',
+  'api',
+  'os',
+  'components',
+  'setup',
+  'packets',
+  'nodes',
+  'programs',
+  'inputs',
+  'observe',
+  'parts',
 ];
-
-/** Folders that several components share. */
-const SHARED = ['cri', 'network', 'shell', 'laptop'];
 
 /** The types of facts, which are the same in every language. */
 const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', 'words/workload-facts']);
@@ -106,31 +98,22 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
     return isIn(target, 'engine/kernel') || ['model/address', 'model/choices'].includes(target)
       ? undefined
       : 'the kernel knows no Kubernetes';
-  return isIn(target, 'model') ? undefined : whyWrongBetweenParts(partOf(file), target, isType);
+  return isIn(target, 'model') ? undefined : whyWrongBetweenFolders(file, target, isType);
 }
 
-function whyWrongBetweenParts(from: string, target: string, isType: boolean): string | undefined {
-  const to = partOf(target);
-  if (to === from) return undefined;
-  if (COMPONENTS.includes(from)) {
-    // A component's messages are its interface: others may know their types, and nothing else.
-    if (isType && COMPONENTS.includes(to) && target.endsWith('/messages')) return undefined;
-    if (COMPONENTS.includes(to) || to === 'components' || /^engine(\/(index|cluster(-\w+)?))?$/.test(target))
-      return 'components do not import each other; they meet through messages';
-    if (to === 'observe') return 'a component does not know how it is observed';
-  }
-  if (SHARED.includes(from) && COMPONENTS.includes(to)) return `${from} is shared by components; it knows none of them`;
-  if (from === 'kinds' && to !== 'api') return 'a kind is data and functions on objects; it knows api and no more';
-  if (from === 'api' && to === 'kinds') return 'api is what kinds are made of; it knows no kind';
-  if (from === 'api' && to !== 'kernel') return 'api is objects and functions on them; it knows only the kernel';
-  if (from === 'client' && !['kernel', 'api', 'kinds'].includes(to))
-    return 'client is what components use; it knows only the kernel and the API';
-  return undefined;
-}
-
-/** The folder that a rule is about: `kubelet` for a file in engine/components/kubelet, `api` for a helper in engine/api. */
-function partOf(path: string): string {
-  const [, group = '', inner = '', file] = path.split('/');
-  if (group === 'api') return inner === 'kinds' || inner === 'client' ? inner : group;
-  return (group === 'components' || group === 'programs') && file !== undefined ? inner : group;
+function whyWrongBetweenFolders(file: string, target: string, isType: boolean): string | undefined {
+  const [, from = '', fromInner] = file.split('/');
+  const [, to = '', toInner] = target.split('/');
+  const height = (name: string, inner?: string): number => (inner === undefined ? FLOORS.length : FLOORS.indexOf(name));
+  if (height(from, fromInner) < 0 || height(to, toInner) < 0)
+    return `a folder that is no floor: use ${FLOORS.join(', ')}`;
+  if (from === 'parts' && target === 'engine/components') return undefined;
+  if (height(from, fromInner) < height(to, toInner)) return `${from} may not import ${to}, which lies above it`;
+  if (from !== to || fromInner === toInner) return undefined;
+  // A component's messages are its interface: others may know their types, and nothing else.
+  if (from === 'components' && !(isType && target.endsWith('/messages')))
+    return 'components do not import each other; they meet through messages';
+  if (from !== 'api' || fromInner === 'client') return undefined;
+  if (toInner === 'client') return 'api is objects and functions on objects; it knows no client';
+  return toInner === 'kinds' ? 'api is what kinds are made of; it knows no kind' : undefined;
 }

@@ -96,6 +96,9 @@ export function importsOf(file: string, source: string): Import[] {
       case 'ImportExpression':
         if (isNode(node.source)) add(node.source, false);
         break;
+      case 'TSModuleDeclaration':
+        if (isNode(node.id) && node.id.type === 'Literal') add(node.id, true);
+        break;
       case 'TSImportType':
         if (isNode(node.source)) add(node.source, true);
         break;

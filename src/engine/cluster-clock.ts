@@ -50,12 +50,13 @@ export class ClusterClock extends ClusterQueries {
       kernel,
       (mark) => this.mark(mark),
       (input) => this.recovery?.take(input) ?? input(),
+      (message) => this.reader.view(message),
     );
     this.faultScheduler = new FaultScheduler(kernel, inputs, {
       mark: (mark) => this.mark(mark),
       tell: (fact, messageId) => this.tell(fact, messageId),
     });
-    this.loop = new EventLoop(kernel, this.faultScheduler, this.reader);
+    this.loop = new EventLoop(kernel, this.faultScheduler, () => this.store());
     this.bringUsers();
     this.sharedWatches = new SharedWatches(kernel);
     kernel.listener = this.sharedWatches;

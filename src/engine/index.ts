@@ -23,12 +23,13 @@ import { type Relations, relations } from '../model/relations.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
+import { definitions } from './components.ts';
 import { restartedParts } from './inputs/restart.ts';
-import { momentParts, newParts, snapshotParts } from './inputs/state.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { UnstoredObjects } from './observe/unstored-objects.ts';
 import { loadAllParts } from './parts/all.ts';
+import { momentParts, newParts, snapshotParts } from './parts/cluster-state.ts';
 import {
   type ActiveFault,
   activeFault,
@@ -190,7 +191,7 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
  */
 export function restore(snapshot: PackedSnapshot): SimulatedCluster {
   const isForeign = snapshot.version === 2 && snapshot.engine !== ENGINE_ID;
-  return new SimulatedCluster(...(isForeign ? restartedParts(unpack(snapshot)) : snapshotParts(snapshot)));
+  return new SimulatedCluster(...(isForeign ? restartedParts(definitions, unpack(snapshot)) : snapshotParts(snapshot)));
 }
 
 /** Continues from a moment exactly as the original cluster would. */

@@ -1,7 +1,7 @@
+import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { nearestTick } from '../kernel/time.ts';
 import type { Message } from '../kernel/types.ts';
-import type { ClusterReader } from '../observe/cluster-reader.ts';
 import type { FaultScheduler, ScheduledEvent } from './faults/fault-scheduler.ts';
 import type { RequestRunner } from './users/request-runner.ts';
 
@@ -26,14 +26,14 @@ export interface Position {
 export class EventLoop {
   private readonly kernel: Kernel;
   private readonly faultScheduler: FaultScheduler;
-  private readonly reader: ClusterReader;
+  private readonly store: () => Store | undefined;
   /** Undefined as long as there are no users. */
   requestRunner: RequestRunner | undefined;
 
-  constructor(kernel: Kernel, faultScheduler: FaultScheduler, reader: ClusterReader) {
+  constructor(kernel: Kernel, faultScheduler: FaultScheduler, store: () => Store | undefined) {
     this.kernel = kernel;
     this.faultScheduler = faultScheduler;
-    this.reader = reader;
+    this.store = store;
   }
 
   private next(): ScheduledEvent | undefined {
@@ -114,16 +114,16 @@ export class EventLoop {
 
   /** Delivers messages until the condition holds. Returns false if it never did, and then all of `maxMs` has passed. */
   until(isThere: () => boolean, maxMs: number): boolean {
-    const { kernel, reader } = this;
+    const { kernel } = this;
     const end = nearestTick(kernel.now + maxMs);
     let done = isThere();
-    let asked = { at: kernel.now, revision: reader.store()?.revision };
+    let asked = { at: kernel.now, revision: this.store()?.revision };
     while (!done) {
       const due = kernel.agenda.next()?.dueAt;
       const eventAt = this.next()?.at;
       if ((due === undefined || due > end) && (eventAt === undefined || eventAt > end)) break;
       this.deliverNext(end);
-      const store = reader.store();
+      const store = this.store();
       // In a large cluster the question costs more than the message: there it is asked when an object has changed.
       const isSmall = (store?.keys.size ?? 0) < SMALL_CLUSTER_KEYS;
       if (!isSmall && asked.revision === store?.revision && kernel.now - asked.at < ASK_AGAIN_MS) continue;

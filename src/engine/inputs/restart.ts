@@ -3,14 +3,13 @@
  * format, so such a cluster comes back as after a power cut: every machine that was running boots again.
  */
 import type { Fault } from '../../model/cluster.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
-import { definitions } from '../components.ts';
 import { Backlog, type BacklogDump } from '../kernel/backlog.ts';
 import type { Disturbance } from '../kernel/disturbances.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { ForeignReader, type Snapshot } from '../kernel/snapshot.ts';
 import { nearestTick } from '../kernel/time.ts';
-import { componentOf, hostOf, type Machine, type Process } from '../kernel/types.ts';
+import { componentOf, type Definitions, hostOf, type Machine, type Process } from '../kernel/types.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
 import { laptopPart } from '../programs/laptop/part.ts';
 import { startKubeadm, takeShortcuts } from '../setup/bootstrap.ts';
@@ -19,7 +18,7 @@ import type { ClusterParts, InputState } from './state.ts';
 import { beginUsers } from './users/begin.ts';
 import { newUsersState } from './users/state.ts';
 
-export function restartedParts(snapshot: Snapshot): ClusterParts {
+export function restartedParts(definitions: Definitions, snapshot: Snapshot): ClusterParts {
   const reader = new ForeignReader(snapshot.shared);
   const old = reader.lazily<InputState>(snapshot.more);
   const layout = planMachines(old.options);
@@ -43,7 +42,7 @@ export function restartedParts(snapshot: Snapshot): ClusterParts {
   const states = new Map(
     snapshot.processes.map((dump) => [reader.lazily<Process>(dump).address, reader.field(dump, 'state')]),
   );
-  for (const [address, disk] of disksOf(snapshot, states, reader))
+  for (const [address, disk] of disksOf(definitions, snapshot, states, reader))
     kernel.machine(hostOf(address)).disks[componentOf(address)] = disk;
 
   for (const address of snapshot.failing) kernel.failing.add(address);
@@ -73,7 +72,12 @@ function continued(planned: object | undefined, old: MachineConfig): object {
 }
 
 /** What the running processes would have left on their disks. The first two releases did not write that down. */
-function disksOf(snapshot: Snapshot, states: Map<string, unknown>, reader: ForeignReader): [string, unknown][] {
+function disksOf(
+  definitions: Definitions,
+  snapshot: Snapshot,
+  states: Map<string, unknown>,
+  reader: ForeignReader,
+): [string, unknown][] {
   if (snapshot.disks !== undefined) return snapshot.disks.map(([address, dump]) => [address, reader.read(dump)]);
   return [...states].flatMap(([address, state]): [string, unknown][] => {
     const disk = definitions[componentOf(address)]?.save?.(reader.lazily(state));

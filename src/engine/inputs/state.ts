@@ -1,12 +1,6 @@
-import type { SavedChoices } from '../../model/choices.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
-import { definitions } from '../components.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { continueMoment, type Moment } from '../kernel/moment.ts';
-import { type PackedSnapshot, unpack } from '../kernel/pack.ts';
-import { restoreSnapshot } from '../kernel/snapshot.ts';
-import { bootstrap } from '../setup/bootstrap.ts';
-import { type MachineLayout, planMachines } from '../setup/machines.ts';
+import type { MachineLayout } from '../setup/machines.ts';
 import type { FaultState } from './faults/fault-scheduler.ts';
 import type { UsersState } from './users/state.ts';
 
@@ -22,22 +16,3 @@ export interface InputState extends FaultState {
 
 /** What a cluster is made of. */
 export type ClusterParts = [kernel: Kernel, layout: MachineLayout, inputs: InputState];
-
-/** The parts of a new cluster. */
-export function newParts(options: ClusterOptions, choices?: SavedChoices, begin = bootstrap): ClusterParts {
-  const layout = planMachines(options);
-  const kernel = begin(definitions, layout, options, choices);
-  return [kernel, layout, { options, nextCommand: 1, nextFault: 1, faults: [], planned: [], chaos: [] }];
-}
-
-/** The parts of a cluster that continues a snapshot. Throws an `EngineError` for a snapshot that it cannot read. */
-export const snapshotParts = (snapshot: PackedSnapshot): ClusterParts =>
-  continued(restoreSnapshot(definitions, unpack(snapshot)));
-
-/** The parts of a cluster that continues from a moment. */
-export const momentParts = (moment: Moment): ClusterParts => continued(continueMoment(definitions, moment));
-
-function continued({ kernel, more }: { kernel: Kernel; more: unknown }): ClusterParts {
-  const kept = more as InputState;
-  return [kernel, planMachines(kept.options), kept];
-}

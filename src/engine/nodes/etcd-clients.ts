@@ -1,20 +1,13 @@
 import type { ApiServerProcess } from '../components/apiserver/state.ts';
 import type { EtcdState, Serving } from '../components/etcd/state.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { machineFor } from '../os/network/machine-names.ts';
 import { verificationProblem } from '../os/node/certificates.ts';
+import type { MachineConfig } from '../os/node/config.ts';
+import { givenText } from '../os/node/given-files.ts';
 import { addressIn } from '../os/node/kubeconfig.ts';
 import { PKI } from '../os/node/manifests.ts';
-import { givenText } from './files.ts';
-
-/** How a client connects to etcd. Certificates are PEM texts. */
-export interface EtcdClient {
-  readonly urls: readonly string[];
-  /** Undefined if it does not verify the member. */
-  readonly trusted: string | undefined;
-  readonly certificate: string | undefined;
-}
+import type { EtcdClient } from '../os/node/start.ts';
 
 const configAt = (kernel: Kernel, host: string): MachineConfig => kernel.machine(host).config as MachineConfig;
 

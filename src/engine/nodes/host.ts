@@ -1,10 +1,10 @@
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { appendLog, filledIn } from '../components/runtime/logs.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Body } from '../kernel/types.ts';
 import { isAdministered, type MachineNews } from '../os/node/administration.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { nodeFiles } from '../os/node/node-files.ts';
 import type { FileSystem } from '../os/shell/file-system.ts';
 

@@ -1,14 +1,14 @@
 /** Machines come and go while the cluster runs. */
 import { type MachineCommand, Refusal } from '../../model/act.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { hostOf } from '../kernel/types.ts';
 import { certificatesIn } from '../os/node/certificates.ts';
+import type { MachineConfig } from '../os/node/config.ts';
+import { kubeletFiles } from '../os/node/given-files.ts';
 import { PKI } from '../os/node/manifests.ts';
 import { issue, kubeletCredentialFiles, nodeSubject } from '../os/node/pki.ts';
 import type { Site } from '../packets/site.ts';
 import { bareAddress, nodeAddress } from '../setup/machines.ts';
-import { kubeletFiles } from './files.ts';
 import { Host } from './host.ts';
 
 /** As many as the dialog for a new cluster allows. */

@@ -1,17 +1,17 @@
 import { readKubeletSettings } from '../components/kubelet/startup/config.ts';
 import { type Manifests, readManifests } from '../components/kubelet/startup/manifest-files.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { withoutDrafts } from '../kernel/draft.ts';
 import { cancel, type Effect, type Env, send, timer } from '../kernel/types.ts';
 import { isAdministered } from '../os/node/administration.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { StartError } from '../os/node/flags.ts';
+import { versionIn, wantedLink } from '../os/node/given-files.ts';
 import { addToJournal, kubeletLine, ownLine, pidOf } from '../os/node/journal.ts';
 import { applyKernelSettings } from '../os/node/kernel-settings.ts';
 import { nodeDiskAt, nodeFiles } from '../os/node/node-files.ts';
 import { OWN_PREFIX } from '../os/shell/assumptions.ts';
 import type { FileSystem } from '../os/shell/file-system.ts';
-import { versionIn, wantedLink } from './files.ts';
 import { commandOf, loadedUnitFiles, readUnitFiles, unitProblem } from './unit.ts';
 
 /** `RestartSec` of the unit. */

@@ -1,8 +1,9 @@
 /** The kubelet's unit, as systemd reads it. Source: systemd.unit(5), systemd.service(5), systemd.exec(5) */
-import type { MachineConfig } from '../components/machine/messages.ts';
+
 import type { MachineState } from '../components/machine/state.ts';
+import type { MachineConfig } from '../os/node/config.ts';
+import { givenText, UNIT_FILE } from '../os/node/given-files.ts';
 import type { FileSystem } from '../os/shell/file-system.ts';
-import { givenText, UNIT_FILE } from './files.ts';
 
 /** By path: the unit's own file first, then its drop-ins in the order in which they apply. */
 export type UnitFiles = Readonly<Record<string, string>>;

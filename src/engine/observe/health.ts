@@ -12,11 +12,11 @@ import { view as viewEtcd } from '../components/etcd/view.ts';
 import { leaseAgeMs } from '../components/kubelet/lease.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
 import type { LoadBalancerState } from '../components/load-balancer/state.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { SchedulerState } from '../components/scheduler/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { hostOf } from '../kernel/types.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 
 /** Silence that means something: leases are renewed every 2 s, a node's every 10 s. */
 const QUIET_MS = 5_000;

@@ -1,8 +1,8 @@
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 import type { MachineView } from '../../model/cluster.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine, Process } from '../kernel/types.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { LAPTOP } from '../setup/machines.ts';
 
 /** The machines as one observer last saw them. */

@@ -1,6 +1,5 @@
 import { cidrContains } from '../api/cidr.ts';
 import type { Chain } from '../components/kube-proxy/rules.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import {
   type ContainerdDisk,
@@ -11,6 +10,7 @@ import {
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../kernel/types.ts';
 import { prefixOf } from '../os/network/routes.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { cloudRouteTo } from './cloud-network.ts';
 import { hostPortChains } from './cni-rules.ts';
 import type { FilterHost } from './filter.ts';

@@ -2,8 +2,8 @@ import { acceptRequest } from '../components/apiserver/startup/accept-request.ts
 import { admissionPlugins } from '../components/apiserver/startup/admission.ts';
 import { openData } from '../components/etcd/startup/data.ts';
 import { forgetNewerVersion, syncStaticPods } from '../components/kubelet/startup/manifest-files.ts';
+import { fileAt } from '../components/runtime/given-files.ts';
 import { writeNetworkConfig } from '../components/runtime/network-config.ts';
-import { fileAt } from '../nodes/files.ts';
 import { launch } from '../nodes/launch.ts';
 import { changeMachines } from '../nodes/machines.ts';
 import { startKubelet } from '../nodes/start-kubelet.ts';

@@ -8,9 +8,10 @@ import { Choices } from '../kernel/choices.ts';
 import { Heartbeats } from '../kernel/heartbeats.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Definitions } from '../kernel/types.ts';
-import { accounts, addons, cloudAccounts } from './addons.ts';
+import { dnsAddress } from '../os/network/machine-names.ts';
+import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
-import { dnsAddress, LAPTOP, type MachineLayout } from './machines.ts';
+import { LAPTOP, type MachineLayout } from './machines.ts';
 import { proxyModeOf } from './options.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */

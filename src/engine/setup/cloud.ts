@@ -2,7 +2,7 @@ import { bytes } from '../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { Instance } from '../../model/views/cloud.ts';
 import { CLOUD_HOST, UNINITIALIZED } from '../api/client/cloud-api.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { cloudControllerManifest } from '../os/node/manifests.ts';
 
 export const CLOUD_ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];

@@ -1,9 +1,9 @@
 import type { ClusterOptions, MachineSpec } from '../../model/cluster.ts';
 import { extended } from '../api/share.ts';
 import { DISK_DRIVER, LOCAL_PATH } from '../api/volumes.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { MANY_MACHINES } from '../kernel/limits.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../os/node/manifests.ts';
 import { CLOUD_ZONES, inCloud } from './cloud.ts';
 import { checkOptions, etcdMembersOf } from './options.ts';
@@ -208,9 +208,3 @@ export function nodeAddress(i: number): string {
 
 /** Bare machines are on Vagrant's usual network, which leaves 172.18.0.0/16 to those who want it for their pods. */
 export const bareAddress = (i: number): string => `192.168.${56 + ((i + 10) >> 8)}.${(i + 10) & 255}`;
-
-/** The tenth address of a subnet: that of kube-dns. */
-export function dnsAddress(serviceSubnet: string): string {
-  const [base = ''] = serviceSubnet.split('/');
-  return base.replace(/\d+$/, '10');
-}

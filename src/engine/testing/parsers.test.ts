@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareQuantities, parseQuantity } from '../../model/api/quantity.ts';
 import { matches, parseSelector, selectorText } from '../../model/api/selectors.ts';
+import { durationMs } from '../api/go-duration.ts';
 import { parseJson } from '../api/json.ts';
 import { goDuration } from '../components/kubelet/backoff.ts';
 import { canonicalName, parseImageReference } from '../components/runtime/image-reference.ts';
-import { durationMs } from '../programs/kubectl/flags.ts';
 import { always, damaged, textOf } from './arbitrary-text.ts';
 
 test('a quantity is refused with a reason, or stored as a text of the same value', () => {

@@ -1,10 +1,10 @@
 import { definition as cni } from '../components/cni/index.ts';
 import { definition as machine } from '../components/machine/index.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
 import { definition as containerd } from '../components/runtime/index.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { BaseBody, Body, ComponentDefinition, Definitions, Effect } from '../kernel/types.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../os/cri/messages.ts';
+import type { MachineConfig } from '../os/node/config.ts';
 
 /** A machine with containerd, and in place of the kubelet a component that only writes down what it is told. */
 export class TestNode {

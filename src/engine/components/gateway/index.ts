@@ -27,7 +27,7 @@ import {
 import { addOnClient, cached, SERVICES_AND_SLICES, serviceOfSlice } from '../../os/network/add-on.ts';
 import type { AddOnConfig } from '../../os/network/messages.ts';
 import type { ProxyConfig } from '../../os/network/proxy-config.ts';
-import type { MachineConfig } from '../machine/messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import type { Context } from './context.ts';
 import { implementationOf } from './implementations.ts';
 import { creatingClass, proxiesOf, reconcile } from './reconcile.ts';

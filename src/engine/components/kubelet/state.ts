@@ -13,7 +13,7 @@ import type { Credentials } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
-import type { MachineConfig } from '../machine/messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { onceForReplicas } from './replicas.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */

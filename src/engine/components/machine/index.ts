@@ -3,7 +3,7 @@ import type { SystemView } from '../../../model/views/node.ts';
 import type { ComponentDefinition } from '../../kernel/types.ts';
 import { endpointsIn } from '../../os/network/packet-filter.ts';
 import { newRoutes, routeText } from '../../os/network/routes.ts';
-import type { MachineConfig } from './messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { type MachineState, newCounters, newRecent } from './state.ts';
 import { step } from './step.ts';
 

@@ -1,7 +1,8 @@
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { PacketFilter, ServiceRules } from '../../os/network/packet-filter.ts';
 import type { NodeRoute } from '../../os/network/routes.ts';
-import type { MachineConfig, Service } from './messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
+import type { Service } from './messages.ts';
 
 export interface MachineState {
   readonly config: MachineConfig;

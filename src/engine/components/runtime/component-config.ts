@@ -1,5 +1,5 @@
 import { DISK_DRIVER, LOCAL_PATH, LOCAL_PATH_ACCOUNT, LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
-import type { MachineConfig } from '../machine/messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 
 /**
  * The process of the engine behind an image of the cluster's own components, with the configuration that its flags and

@@ -1,5 +1,5 @@
 import type { ComponentDefinition } from '../../kernel/types.ts';
-import type { MachineConfig } from '../machine/messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { logComponentLine } from './logs.ts';
 import { tellFollowers } from './sessions.ts';
 import {

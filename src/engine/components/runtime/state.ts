@@ -16,11 +16,11 @@ import type {
 } from '../../os/cri/messages.ts';
 import type { ConfigureProxy, ConnectAnswer } from '../../os/network/messages.ts';
 import type { ProxyConfig } from '../../os/network/proxy-config.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineResponse } from '../../os/node/machine-requests.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
 import type { HttpRequest, Question } from '../../os/shell/network.ts';
 import type { ShellState, ShellWait } from '../../os/shell/state.ts';
-import type { MachineConfig } from '../machine/messages.ts';
 import { preloadedImages } from './image-store.ts';
 import type { Behaviour } from './software/behaviour.ts';
 

@@ -5,7 +5,6 @@ import type { Answer, Call, WatchEvent, WatchEvents } from '../../api/client/mes
 import { isFlagSet } from '../../api/strconv.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Body, Message } from '../../kernel/types.ts';
-import { viewMessage } from '../../observe/labels.ts';
 import type { RelayCommand } from '../../programs/api-client/state.ts';
 import { connectionStatus } from '../../programs/api-client/step.ts';
 import { LAPTOP } from '../../setup/machines.ts';
@@ -36,10 +35,17 @@ export class Calls {
   private readonly kernel: Kernel;
   private readonly mark: (mark: Mark) => void;
   private readonly take: (input: () => number) => number;
+  private readonly view: (message: Message) => MessageView;
   private readonly listeners = new Map<number, Listener>();
 
   /** `take` runs each input, and may run it again in a replay. */
-  constructor(kernel: Kernel, mark: (mark: Mark) => void, take: (input: () => number) => number) {
+  constructor(
+    kernel: Kernel,
+    mark: (mark: Mark) => void,
+    take: (input: () => number) => number,
+    view: (message: Message) => MessageView,
+  ) {
+    this.view = view;
     this.take = take;
     this.kernel = kernel;
     this.mark = mark;
@@ -102,7 +108,7 @@ export class Calls {
     const find = (cause: number): Message | undefined => this.kernel.message(cause);
     const way: MessageView[] = [];
     for (let one = this.listeners.get(id)?.last; one !== undefined && one.id > id - FIRST_ID; one = find(one.cause))
-      if (one.from !== one.to) way.unshift(viewMessage(one, find));
+      if (one.from !== one.to) way.unshift(this.view(one));
     return way;
   }
 

@@ -1,10 +1,10 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import { zonesOf } from '../../../model/zones.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { draw, hash32, type Stream } from '../../kernel/random.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { FAULT_KINDS, INJECTABLE } from './catalogue.ts';
 import { COMPONENTS as CRASHABLE, configsOf } from './targets.ts';
 

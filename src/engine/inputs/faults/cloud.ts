@@ -2,8 +2,8 @@ import type { Fault } from '../../../model/cluster.ts';
 import { CLOUD, CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import type { FaultCloud, FaultRoute, Trouble } from '../../components/cloud/messages.ts';
 import type { CloudState } from '../../components/cloud/state.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { FAULT_KINDS, FaultError } from './catalogue.ts';
 import { nodeOf, targetOf } from './targets.ts';
 

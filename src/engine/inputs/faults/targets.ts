@@ -1,11 +1,11 @@
 import type { Fault } from '../../../model/cluster.ts';
 import { hitByOutage, zonesOf } from '../../../model/zones.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Side } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { LAPTOP } from '../../setup/machines.ts';
 import { FaultError } from './catalogue.ts';
 

@@ -39,7 +39,7 @@ const kubelet: Sharing<KubeletState> = {
   },
 };
 
-/** A follower writes no rules. Those who look at its node find the leader's (traffic/packets/shared-rules.ts). */
+/** A follower writes no rules. Those who look at its node find the leader's (packets/shared-rules.ts). */
 const kubeProxy: Sharing<KubeProxyState> = {
   informers: ['services', 'endpointslices'],
   settingsOf: ({ state: { rules, minSyncMs, mode } }) => JSON.stringify([rules, minSyncMs, mode]),

@@ -1,7 +1,7 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import type { About, Failure, FollowedRequest, RequestLike, Stop } from '../../../model/views/users.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { OUTSIDE } from '../../packets/wires.ts';

@@ -24,3 +24,9 @@ export function machineFor(
   if (Object.hasOwn(hosts, address)) return hosts[address];
   return [config.name, hostOf(config.apiServer), ...Object.values(hosts)].find((name) => name === address);
 }
+
+/** The tenth address of a subnet: that of kube-dns. */
+export function dnsAddress(serviceSubnet: string): string {
+  const [base = ''] = serviceSubnet.split('/');
+  return base.replace(/\d+$/, '10');
+}

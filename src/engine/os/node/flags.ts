@@ -1,4 +1,4 @@
-import { durationMs } from '../../programs/kubectl/flags.ts';
+import { durationMs } from '../../api/go-duration.ts';
 import { OWN_PREFIX } from '../shell/assumptions.ts';
 import type { FileSystem } from '../shell/file-system.ts';
 

@@ -1,13 +1,13 @@
 import { decodeBase64 } from '../../api/base64.ts';
 import type { Credentials } from '../../api/client/messages.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { type Address, hostOf } from '../../kernel/types.ts';
-import type { Kubeconfig } from '../../programs/kubectl/kubeconfig.ts';
 import { machineFor } from '../network/machine-names.ts';
 import type { FileSystem } from '../shell/file-system.ts';
 import { certificatesIn, pairProblem } from './certificates.ts';
+import type { MachineConfig } from './config.ts';
 import { checkShape, documentsIn, type Shape } from './documents.ts';
 import { readOrFail, StartError, wrapped } from './flags.ts';
+import type { Kubeconfig } from './kubeconfig-types.ts';
 
 type Files = Pick<FileSystem, 'readFile' | 'list'>;
 

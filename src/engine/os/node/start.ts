@@ -1,7 +1,7 @@
 import type { Credentials } from '../../api/client/messages.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { FileSystem } from '../shell/file-system.ts';
 import { certificatesIn, keyIn, pairProblem } from './certificates.ts';
+import type { MachineConfig } from './config.ts';
 import { type Flags, ignoredLine, readOrFail, StartError, wrapped } from './flags.ts';
 import { connectionOf, NO_CONFIGURATION, readKubeconfig } from './kubeconfig.ts';
 
@@ -67,4 +67,12 @@ export function clientOf(start: Start, path: string | undefined): { server: stri
 
 export function noteIgnored({ log }: Start, what: string): void {
   log.push(ignoredLine(what));
+}
+
+/** How a client connects to etcd. Certificates are PEM texts. */
+export interface EtcdClient {
+  readonly urls: readonly string[];
+  /** Undefined if it does not verify the member. */
+  readonly trusted: string | undefined;
+  readonly certificate: string | undefined;
 }

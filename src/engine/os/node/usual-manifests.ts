@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
+import type { MachineConfig } from './config.ts';
 import { controlPlaneManifests, type EtcdFlags } from './manifests.ts';
 
 type Host = Pick<MachineConfig, 'name' | 'internalIP' | 'podSubnet' | 'serviceSubnet'>;

@@ -1,11 +1,12 @@
 // The endpoints of netexec that run or end a process.
+
+import { durationMs } from '../../api/go-duration.ts';
 import { environmentOf } from '../../components/runtime/programs.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import { worldOf } from '../../components/runtime/world.ts';
 import { hash32 } from '../../kernel/random.ts';
 import { runShell } from '../../os/shell/run.ts';
 import { endForeground, isLastCommand, type ShellState, startShell } from '../../os/shell/state.ts';
-import { durationMs } from '../kubectl/flags.ts';
 import { httpError, ok } from './go.ts';
 import { marshal, SILENCE } from './go-network.ts';
 import type { Served } from './subcommand.ts';

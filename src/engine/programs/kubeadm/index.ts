@@ -1,5 +1,5 @@
-import { versionIn } from '../../nodes/files.ts';
 import { Flags, ignoredLine, StartError } from '../../os/node/flags.ts';
+import { versionIn } from '../../os/node/given-files.ts';
 import { COREDNS_IMAGE, ETCD_IMAGE } from '../../os/node/manifests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import type { Io } from '../../os/shell/world.ts';

@@ -1,13 +1,13 @@
 /** Source: cmd/kubeadm/app/cmd/init.go and cmd/phases/init */
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import { manifestPath } from '../../nodes/files.ts';
+import { dnsAddress } from '../../os/network/machine-names.ts';
+import { accounts, addons } from '../../os/node/addons.ts';
 import { certificatePem } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
+import { manifestPath } from '../../os/node/given-files.ts';
 import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
-import { accounts, addons } from '../../setup/addons.ts';
 import { configMaps } from '../../setup/config-maps.ts';
-import { dnsAddress } from '../../setup/machines.ts';
 import { only } from '../node-tools/tool.ts';
 import { authority, writeCertificates, writeKubeconfigs } from './certs.ts';
 import {

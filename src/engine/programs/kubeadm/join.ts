@@ -1,9 +1,9 @@
 /** Source: cmd/kubeadm/app/cmd/{join,reset}.go, cmd/phases/{join,reset} and discovery/token */
 import type { CertificateSigningRequest, Node, Secret } from '../../../model/api/generated/types.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import { MANIFESTS, manifestPath } from '../../nodes/files.ts';
 import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
+import { MANIFESTS, manifestPath } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { PKI } from '../../os/node/manifests.ts';
 import { KUBECONFIGS, KUBERNETES_DIRECTORY, nodeSubject } from '../../os/node/pki.ts';

@@ -1,8 +1,8 @@
 /** The phases that `init`, `join` and `upgrade` share. Source: cmd/kubeadm/app/{preflight,phases} */
 
-import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../nodes/files.ts';
 import type { Certificate } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
+import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../os/node/given-files.ts';
 import { type EtcdFlags, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
 import { kubeletCredentialFiles, nodeSubject } from '../../os/node/pki.ts';
 import { usualManifests } from '../../os/node/usual-manifests.ts';

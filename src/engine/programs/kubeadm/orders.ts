@@ -1,14 +1,14 @@
 /** What kubeadm needs of the machine that it runs on, beyond files and programs. */
 
 import type { ApiServerProcess } from '../../components/apiserver/state.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { LAST_PHASE } from '../../nodes/changed-files.ts';
-import { givenText, manifestPath } from '../../nodes/files.ts';
 import { Host } from '../../nodes/host.ts';
 import { configsOf, reconfigure } from '../../nodes/machines.ts';
 import { machineFor } from '../../os/network/machine-names.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
+import { givenText, manifestPath } from '../../os/node/given-files.ts';
 import { PKI } from '../../os/node/manifests.ts';
 import { LAPTOP } from '../../setup/machines.ts';
 import type { KubectlState } from '../api-client/state.ts';

@@ -1,7 +1,7 @@
 /** Source: cmd/kubeadm/app/cmd/upgrade and phases/upgrade */
 import type { Node } from '../../../model/api/generated/types.ts';
-import { manifestPath } from '../../nodes/files.ts';
 import { StartError } from '../../os/node/flags.ts';
+import { manifestPath } from '../../os/node/given-files.ts';
 import { COREDNS_IMAGE, ETCD_IMAGE } from '../../os/node/manifests.ts';
 import { KUBERNETES_DIRECTORY } from '../../os/node/pki.ts';
 import { confirm } from '../node-tools/confirm.ts';

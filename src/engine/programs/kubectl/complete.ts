@@ -1,5 +1,6 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
+import type { Kubeconfig } from '../../os/node/kubeconfig-types.ts';
 import { builtins } from '../../os/shell/builtins.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import type { Site } from '../../packets/site.ts';
@@ -11,7 +12,6 @@ import { commandOf, commandsUnder } from './commands.ts';
 import { listAt } from './describe/at.ts';
 import { WITHOUT_VALUE } from './flag-table.ts';
 import { flagsOf } from './flags.ts';
-import type { Kubeconfig } from './kubeconfig.ts';
 
 /** Where somebody presses Tab. Completion only looks: it is no act, and sends no request. */
 interface Seat {

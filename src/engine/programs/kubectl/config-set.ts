@@ -1,10 +1,11 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { encodeBase64 } from '../../api/base64.ts';
+import type { Kubeconfig } from '../../os/node/kubeconfig-types.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Run, readFile, writeFile } from '../laptop/program.ts';
 import { configDelete } from './config.ts';
 import { wrong } from './failure.ts';
-import { type Kubeconfig, namedFile, pathOf, readKubeconfig } from './kubeconfig.ts';
+import { namedFile, pathOf, readKubeconfig } from './kubeconfig.ts';
 import type { Kubectl } from './kubectl.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,38 +1,11 @@
 import { decodeBase64 } from '../../api/base64.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { ADMIN, FIRST_CA, pem, SERVER, userIn } from '../../os/node/credentials.ts';
+import type { ClusterEntry, Kubeconfig, Named } from '../../os/node/kubeconfig-types.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Identity, type Invocation, type Run, readFile } from '../laptop/program.ts';
 import { Failure, wrong } from './failure.ts';
 import type { Flags } from './flags.ts';
-
-interface Named {
-  readonly name: string;
-}
-
-export interface ClusterEntry extends Named {
-  readonly cluster?: { readonly server?: string; readonly [field: string]: unknown };
-}
-
-export interface ContextEntry extends Named {
-  readonly context?: { readonly cluster?: string; readonly user?: string; readonly namespace?: string };
-}
-
-export interface UserEntry extends Named {
-  readonly user?: {
-    readonly token?: string;
-    readonly 'client-certificate-data'?: string;
-    readonly [field: string]: unknown;
-  };
-}
-
-export interface Kubeconfig {
-  readonly clusters?: readonly ClusterEntry[];
-  readonly contexts?: readonly ContextEntry[];
-  readonly users?: readonly UserEntry[];
-  readonly 'current-context'?: string;
-  readonly [field: string]: unknown;
-}
 
 /** Where a command finds the API server, and as whom it speaks. */
 export interface Access {

@@ -1,8 +1,8 @@
 /** What kind and minikube do to the machines: one cluster takes the place of another, and the laptop stays. */
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { forgetNetworks } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { forgetEntry } from '../../packets/target.ts';

@@ -1,16 +1,9 @@
 /** Source: etcd-io/etcd etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go at v3.6 */
 
 import { toRFC3339 } from '../../api/time.ts';
-import {
-  databasePath,
-  dataFiles,
-  hashOf,
-  readDatabase,
-  readSnapshot,
-  type Snapshot,
-  snapshotText,
-} from '../../components/etcd/startup/data.ts';
+import { hashOf, readDatabase, readSnapshot, type Snapshot, snapshotText } from '../../components/etcd/startup/data.ts';
 import { newKeyId } from '../../os/node/certificates.ts';
+import { databasePath, dataFiles } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { install } from '../../os/shell/file-system.ts';
 import { print } from '../../os/shell/tools/io.ts';

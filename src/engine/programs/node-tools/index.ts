@@ -1,8 +1,8 @@
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import { machineFor } from '../../os/network/machine-names.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineQueries, MachineQuery, MachineRequest, MachineResponse } from '../../os/node/machine-requests.ts';
 import { nodeFiles } from '../../os/node/node-files.ts';
 import type { Disk } from '../../os/shell/disk.ts';

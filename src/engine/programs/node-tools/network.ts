@@ -1,7 +1,7 @@
 import type { Packet } from '../../../model/packet.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { routing } from '../../os/network/proxy-config.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import {
   type HttpQuestion,
   type HttpReply,

@@ -1,5 +1,5 @@
 /** apt and its relatives on a node. The repository has the patch releases of one minor version. */
-import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../nodes/files.ts';
+import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../os/node/given-files.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { install } from '../../os/shell/file-system.ts';
 import { linesOf, print } from '../../os/shell/tools/io.ts';

@@ -1,7 +1,6 @@
 import { deepEqual } from '../../api/share.ts';
 import type { Service } from '../../components/machine/messages.ts';
 import type { MachineState } from '../../components/machine/state.ts';
-import { UNIT_FILE, wantedLink } from '../../nodes/files.ts';
 import type { AsStarted } from '../../nodes/start-kubelet.ts';
 import {
   commandOf,
@@ -11,6 +10,7 @@ import {
   type UnitFiles,
   unitProblem,
 } from '../../nodes/unit.ts';
+import { UNIT_FILE, wantedLink } from '../../os/node/given-files.ts';
 import { pidOf, readJournal } from '../../os/node/journal.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { print } from '../../os/shell/tools/io.ts';

@@ -1,5 +1,5 @@
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import type { Body, Message } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineRequest } from '../../os/node/machine-requests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import type { Io, ShellWorld } from '../../os/shell/world.ts';

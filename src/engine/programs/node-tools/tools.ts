@@ -1,13 +1,13 @@
 /** The programs that need to see a node's processes or its network, and so are run there. */
 
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import { inspect } from '../../components/runtime/procfs/inspect.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type BaseBody, hostOf, type Message } from '../../kernel/types.ts';
-import { versionIn } from '../../nodes/files.ts';
 import { Host } from '../../nodes/host.ts';
 import { reportChanges } from '../../os/node/administration.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
+import { versionIn } from '../../os/node/given-files.ts';
 import type { MachineQueries, ToolResult } from '../../os/node/machine-requests.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';

@@ -1,5 +1,5 @@
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { hostOf } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { install } from '../../os/shell/file-system.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';

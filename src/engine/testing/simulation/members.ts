@@ -2,10 +2,10 @@ import type { EtcdCommand } from '../../../model/cluster.ts';
 import type { Entry, Member, Raft } from '../../components/etcd/raft/state.ts';
 import type { EtcdDisk, EtcdState } from '../../components/etcd/state.ts';
 import type { EtcdctlState } from '../../components/etcdctl/index.ts';
-import type { MachineConfig } from '../../components/machine/messages.ts';
 import { GroupError, type SimulatedCluster } from '../../index.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 
 /** etcd's group as a careful user sees it: who belongs to it, and whose data are there. */
 interface Group {

@@ -1,11 +1,11 @@
 import { type ApiRequest, TLS_FAILED } from '../../../api/client/messages.ts';
 import { serviceUnavailable } from '../../../api/status.ts';
 import { type Address, type Effect, type Env, send } from '../../../kernel/types.ts';
-import { givenText } from '../../../nodes/files.ts';
 import { certificatesIn, expiryProblem, FIRST_CA_KEY, verificationProblem } from '../../../os/node/certificates.ts';
+import type { MachineConfig } from '../../../os/node/config.ts';
 import { FIRST_CA, userIn } from '../../../os/node/credentials.ts';
+import { givenText } from '../../../os/node/given-files.ts';
 import { PKI } from '../../../os/node/manifests.ts';
-import type { MachineConfig } from '../../machine/messages.ts';
 import { UNAUTHORIZED } from '../authorization/index.ts';
 import { VERSION } from '../discovery.ts';
 import { respond } from '../respond.ts';

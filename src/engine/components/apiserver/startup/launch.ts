@@ -1,9 +1,9 @@
 /** Source: cmd/kube-apiserver/app/options; errors recorded from v1.34.3 */
 import { isCIDR, isIP } from '../../../api/ip.ts';
-import type { EtcdClient } from '../../../nodes/etcd-clients.ts';
 import { machineFor } from '../../../os/network/machine-names.ts';
 import { readOrFail, StartError, wrapped } from '../../../os/node/flags.ts';
 import { addressIn } from '../../../os/node/kubeconfig.ts';
+import type { EtcdClient } from '../../../os/node/start.ts';
 import {
   authoritiesAt,
   checkKeyAt,

@@ -4,6 +4,7 @@
  */
 
 import { hash32 } from '../../../kernel/random.ts';
+import { FIRST_DATA } from '../../../os/node/given-files.ts';
 import type { KeyValue } from '../messages.ts';
 import { foundRaft } from '../raft/log.ts';
 import type { Member } from '../raft/state.ts';
@@ -18,8 +19,6 @@ import {
   type Store,
 } from '../state.ts';
 
-/** The id of the data that a cluster begins with. */
-export const FIRST_DATA = 'first';
 /** So many directories that are no longer in use keep their data. */
 const OTHERS_KEPT = 4;
 const CATCH_UP_ENTRIES = 5000;
@@ -59,13 +58,6 @@ export function readSnapshot(text: string): Snapshot | undefined {
   if (head !== `etcd snapshot ${hashOf(content)}`) return undefined;
   return JSON.parse(content);
 }
-
-export const databasePath = (directory: string): string => `${directory}/member/snap/db`;
-
-export const dataFiles = (directory: string, { id, snapshot = '' }: DataDirectory): Record<string, string> => ({
-  [databasePath(directory)]: `etcd data ${id}\n${snapshot}`,
-  [`${directory}/member/wal/0000000000000000-0000000000000000.wal`]: 'etcd write-ahead log\n',
-});
 
 /** Undefined if the text is not a database. */
 export function readDatabase(text: string): DataDirectory | undefined {

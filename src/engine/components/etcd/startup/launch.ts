@@ -2,11 +2,12 @@
 import { isIP } from '../../../api/ip.ts';
 import { machineFor } from '../../../os/network/machine-names.ts';
 import { StartError } from '../../../os/node/flags.ts';
+import { databasePath, dataFiles } from '../../../os/node/given-files.ts';
 import { addressIn } from '../../../os/node/kubeconfig.ts';
 import { authoritiesAt, pairAt, type Settings, type Start } from '../../../os/node/start.ts';
 import { install } from '../../../os/shell/file-system.ts';
 import type { EtcdConfig, Serving } from '../state.ts';
-import { databasePath, dataFiles, readDatabase } from './data.ts';
+import { readDatabase } from './data.ts';
 
 export function etcd(start: Start): Settings {
   const { flags, files, machine } = start;

@@ -3,14 +3,14 @@ import type { Credentials } from '../../../api/client/messages.ts';
 import { isIP } from '../../../api/ip.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { toRFC3339 } from '../../../api/time.ts';
-import { CONTAINERD_SOCKET, kubeletConfiguration } from '../../../nodes/files.ts';
 import { certificatesIn } from '../../../os/node/certificates.ts';
+import type { MachineConfig } from '../../../os/node/config.ts';
 import { anyFields, checkShape, configurationIn, type Fields, type Shape } from '../../../os/node/documents.ts';
 import { Flags, ignoredLine, readOrFail, StartError, wrapped } from '../../../os/node/flags.ts';
+import { CONTAINERD_SOCKET, kubeletConfiguration } from '../../../os/node/given-files.ts';
 import { KUBELET_FIELDS, KUBELET_FLAGS } from '../../../os/node/known-flags.ts';
 import { connectionOf, readKubeconfig } from '../../../os/node/kubeconfig.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
-import type { MachineConfig } from '../../machine/messages.ts';
 import type { KubeletConfig } from '../state.ts';
 
 export interface KubeletSettings extends Omit<KubeletConfig, 'manifests' | 'kubeletVersion'> {

@@ -1,11 +1,11 @@
 import { decodeBase64 } from '../../../api/base64.ts';
+import { durationMs } from '../../../api/go-duration.ts';
 import { EPOCH_SECONDS, NO_TIME } from '../../../api/time.ts';
 import { isTimeZone } from '../../../api/time-zones.ts';
 import { pem } from '../../../os/node/credentials.ts';
 import { refuse } from '../../go-template/builtins.ts';
 import { quote, sprint } from '../../go-template/format.ts';
 import { checkLength, countWork, type GoFunction, type GoFunctions, Struct } from '../../go-template/values.ts';
-import { durationMs } from '../../kubectl/flags.ts';
 import { base64Of } from '../encoding.ts';
 import { formatDuration, formatTime, parseTime, RFC3339_NANO, TIME_STRING, unixSeconds } from '../time.ts';
 import { MAX_ITEMS } from './collections.ts';

@@ -1,6 +1,6 @@
-import type { KubernetesObject } from '../../model/api/object.ts';
-import { KUBEADM_COREFILE } from '../os/network/corefile.ts';
-import { COREDNS_IMAGE, KINDNET_IMAGE, KUBERNETES_VERSION } from '../os/node/manifests.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { KUBEADM_COREFILE } from '../network/corefile.ts';
+import { COREDNS_IMAGE, KINDNET_IMAGE, KUBERNETES_VERSION } from './manifests.ts';
 
 /** Accounts of the node agents and of CoreDNS, and what they may do. Created also where no addon pods are. */
 export function accounts(): KubernetesObject[] {

@@ -1,14 +1,12 @@
 /** What the packages and kubeadm have put on a node before anybody changes it. */
-import type { Pod } from '../../model/api/generated/types.ts';
-import { goYaml } from '../../model/api/go-yaml.ts';
-import { dataFiles, FIRST_DATA } from '../components/etcd/startup/data.ts';
-import type { MachineConfig } from '../components/machine/messages.ts';
-import { logFileAt } from '../components/runtime/log-files.ts';
-import { CNI_DIRECTORY, KINDNET_FILE, networkConfigText } from '../components/runtime/network-config.ts';
-import type { ContainerdState } from '../components/runtime/state.ts';
-import { hostOf } from '../kernel/types.ts';
-import { type Certificate, SET_UP_AT } from '../os/node/certificates.ts';
-import type { NodeDisk } from '../os/node/node-files.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { goYaml } from '../../../model/api/go-yaml.ts';
+import { hostOf } from '../../kernel/types.ts';
+import { dnsAddress } from '../network/machine-names.ts';
+import { directories, type Tree, treeOf } from '../shell/disk.ts';
+import { accounts, addons } from './addons.ts';
+import { type Certificate, SET_UP_AT } from './certificates.ts';
+import type { MachineConfig } from './config.ts';
 import {
   CERTIFICATES,
   contentOf,
@@ -20,10 +18,7 @@ import {
   nodeSubject,
   pairFiles,
   serviceAccountFiles,
-} from '../os/node/pki.ts';
-import { type Content, directories, type Tree, treeOf } from '../os/shell/disk.ts';
-import { accounts, addons } from '../setup/addons.ts';
-import { dnsAddress } from '../setup/machines.ts';
+} from './pki.ts';
 
 export const MANIFESTS = `${KUBERNETES_DIRECTORY}/manifests`;
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
@@ -42,7 +37,6 @@ export const programText = (name: string, version: string): string => `\x7fELF $
 export const versionIn = (text: string | undefined, name: string): string | undefined =>
   new RegExp(`^\x7fELF ${name} (v\\d+\\.\\d+\\.\\d+)\n`).exec(text ?? '')?.[1];
 
-const OURS = /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
 const trees = new WeakMap<object, Tree>();
 
 export function givenFiles(config: MachineConfig): Tree {
@@ -55,17 +49,6 @@ export const givenText = (config: MachineConfig, path: string): string | undefin
   const content = givenFiles(config).get(path);
   return typeof content === 'string' ? content : undefined;
 };
-
-export function fileAt(node: NodeDisk, path: string): Content | undefined {
-  const runtime = node as Partial<ContainerdState>;
-  if (path.startsWith('/var/log/')) return runtime.containers && logFileAt(node as ContainerdState, path);
-  if (path === CNI_DIRECTORY || path === `${CNI_DIRECTORY}/${KINDNET_FILE}`) {
-    // A machine that was bare has only what its network add-on has really written.
-    if (!runtime.podSubnet || node.config.isBare) return undefined;
-    return path === CNI_DIRECTORY ? [KINDNET_FILE] : networkConfigText('kindnet', runtime.podSubnet);
-  }
-  return OURS.test(path) ? givenFiles(node.config as MachineConfig).get(path) : undefined;
-}
 
 function filesOf(config: MachineConfig): Record<string, string> {
   return {
@@ -197,3 +180,16 @@ function kindnetManifest(podSubnet: string): string {
   const objects = [...accounts(), ...addons(podSubnet, '', '')].filter(({ metadata }) => metadata.name === 'kindnet');
   return objects.map((object) => goYaml(object)).join('---\n');
 }
+
+/** The id of the data that a cluster begins with. */
+export const FIRST_DATA = 'first';
+
+export const databasePath = (directory: string): string => `${directory}/member/snap/db`;
+
+export const dataFiles = (
+  directory: string,
+  { id, snapshot = '' }: { readonly id: string; readonly snapshot?: string },
+): Record<string, string> => ({
+  [databasePath(directory)]: `etcd data ${id}\n${snapshot}`,
+  [`${directory}/member/wal/0000000000000000-0000000000000000.wal`]: 'etcd write-ahead log\n',
+});

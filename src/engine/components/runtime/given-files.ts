@@ -1,0 +1,20 @@
+import type { MachineConfig } from '../../os/node/config.ts';
+import { givenFiles } from '../../os/node/given-files.ts';
+import type { NodeDisk } from '../../os/node/node-files.ts';
+import type { Content } from '../../os/shell/disk.ts';
+import { logFileAt } from './log-files.ts';
+import { CNI_DIRECTORY, KINDNET_FILE, networkConfigText } from './network-config.ts';
+import type { ContainerdState } from './state.ts';
+
+const OURS = /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
+
+export function fileAt(node: NodeDisk, path: string): Content | undefined {
+  const runtime = node as Partial<ContainerdState>;
+  if (path.startsWith('/var/log/')) return runtime.containers && logFileAt(node as ContainerdState, path);
+  if (path === CNI_DIRECTORY || path === `${CNI_DIRECTORY}/${KINDNET_FILE}`) {
+    // A machine that was bare has only what its network add-on has really written.
+    if (!runtime.podSubnet || node.config.isBare) return undefined;
+    return path === CNI_DIRECTORY ? [KINDNET_FILE] : networkConfigText('kindnet', runtime.podSubnet);
+  }
+  return OURS.test(path) ? givenFiles(node.config as MachineConfig).get(path) : undefined;
+}
