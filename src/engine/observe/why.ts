@@ -7,7 +7,7 @@ import { isSameTimer, isTimer } from '../kernel/message-log.ts';
 import type { Message } from '../kernel/types.ts';
 import { viewMessage } from './labels.ts';
 import { isLight } from './light-body.ts';
-import { narrate, narrateEvent } from './narrate/index.ts';
+import { classifyWrite, narrate } from './narrate/index.ts';
 import { explain } from './narrate/links.ts';
 
 /** A chain longer than this is cut: a container that crashes for days makes one of some thousand links. */
@@ -71,7 +71,7 @@ export function causesOf(kernel: Kernel, id: number, event?: EtcdEvent): Cause[]
   if (event && chain[0]?.body.type === 'apiRequest') chain.unshift(...batchOf(kernel, id));
   const links = chain.map((message) => linkOf(kernel, message));
   const [first] = links;
-  const told = event && narrateEvent(event, kernel);
+  const told = event && classifyWrite(event, kernel)?.caption;
   if (first && told && chain[0]?.body.type !== 'apiRequest') links[0] = { ...first, fact: told, told: true };
   const last = links.at(-1);
   if (last === undefined) return [];

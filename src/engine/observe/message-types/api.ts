@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Change, MessageFact, Speaker } from '../../../words/facts.ts';
 import type { ApiRequest, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
 import { componentOf, type Message } from '../../kernel/types.ts';
-import { speakerOf } from '../narrate/speakers.ts';
+import { actorOf, BALANCER, speakerOf } from '../narrate/speakers.ts';
 import { splitPath } from '../path.ts';
 import { always, type Find, keyOf, type MessageTypes, MOST_NAMED, nameOf } from './type.ts';
 
@@ -83,12 +83,6 @@ function objectOfRequest(request: ApiRequest): string | undefined {
 
 /** From a request by way of etcd to its answer. */
 const MAX_HOPS = 6;
-const SERVICE_ACCOUNT = 'system:serviceaccount:kube-system:';
-
-/** Which controller of the controller manager speaks. */
-function actorOf(user: string): string | undefined {
-  return user.startsWith(SERVICE_ACCOUNT) ? user.slice(SERVICE_ACCOUNT.length) : undefined;
-}
 
 /** Whoever reads an object that is not there learns just that: kubectl and kubelets do so before they create. */
 function isRead(answer: Message, find: Find): boolean {
@@ -135,8 +129,6 @@ function asRequested({ body, from }: Message<ApiRequest>): MessageFact {
   const owner = verb === 'create' ? controllerIn(metadata?.ownerReferences) : undefined;
   return { say: 'object-wanted', who, verb, kind, resource, name, subresource, ...(owner && { owner }) };
 }
-
-const BALANCER = 'load-balancer';
 
 function answered(body: ApiResponse, who: Speaker, whom: Speaker): MessageFact {
   const { status, body: answer } = body;

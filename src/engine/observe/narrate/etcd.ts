@@ -1,34 +1,26 @@
 import type { Fact, MemberChange } from '../../../words/facts.ts';
 import type { RaftMessage } from '../../components/etcd/messages.ts';
 import { type Body, componentOf, hostOf, type Message } from '../../kernel/types.ts';
-
-/** Finds a message of the kept past by its id. */
-export interface Past {
-  message(id: number): Message | undefined;
-}
-
-export interface Told {
-  readonly component: string;
-  readonly fact: Fact;
-  readonly objects: readonly string[];
-}
+import type { Observation, Past } from './observation.ts';
 
 /** How far apart the ids of messages are that one step has sent to all members. */
 const SIBLINGS = 8;
 
-const told = (fact: Fact | undefined): Told[] => (fact === undefined ? [] : [{ component: 'etcd', fact, objects: [] }]);
+const told = (caption: Fact | undefined): Observation[] => (caption === undefined ? [] : [{ by: 'etcd', caption }]);
 
 /** What etcd's members say to each other and to clients when it is more than the beat of a group at rest. */
-export function tellEtcd(message: Message, past: Past): Told[] {
+export function tellEtcd(message: Message, past: Past): Observation[] {
   const fact = factOf(message);
-  return fact === undefined || isToldAlready(message, fact, past) ? [] : told(fact);
+  const caption = fact === undefined || isToldAlready(message, fact, past) ? undefined : fact;
+  if (fact?.say !== 'leader-elected') return told(caption);
+  return [{ what: 'etcd-led', caption, by: message.from, host: hostOf(message.from) }];
 }
 
 /** How many messages may lie between the answer to a change of the group and its request. */
 const HOPS = 16;
 
 /** A person's change of who is in the group: when it is asked for, and when a majority has it. */
-export function tellMembership({ cause, to, body }: Message, past: Past): Told[] {
+export function tellMembership({ cause, to, body }: Message, past: Past): Observation[] {
   const wanted = changeIn(body);
   if (wanted !== undefined) return told({ say: 'member-wanted', host: hostOf(to), ...wanted });
   const error = body.type === 'memberResponse' ? body.error : undefined;

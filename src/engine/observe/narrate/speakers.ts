@@ -20,13 +20,17 @@ const SINGLE: ReadonlySet<string> = new Set(['kubectl', 'cloud', 'load-balancer'
 const NODE = 'system:node:';
 const SERVICE_ACCOUNT = 'system:serviceaccount:kube-system:';
 
+export const BALANCER = 'load-balancer';
+
+/** Which controller a request's user is. */
+export const actorOf = (user: string): string | undefined =>
+  user.startsWith(SERVICE_ACCOUNT) ? user.slice(SERVICE_ACCOUNT.length) : undefined;
+
 /** Who asked: from the user that a request carries. */
 export function speakerOf(user: string, from: Address): Speaker {
   if (user.startsWith(NODE)) return `kubelet@${user.slice(NODE.length)}`;
   // Pods have accounts too: kube-proxy, kindnet and CoreDNS speak for themselves.
-  if (componentOf(from).endsWith('controller-manager') && user.startsWith(SERVICE_ACCOUNT))
-    return user.slice(SERVICE_ACCOUNT.length);
-  return speakerAt(from);
+  return (componentOf(from).endsWith('controller-manager') && actorOf(user)) || speakerAt(from);
 }
 
 /** A process, with its machine only where there is one on every machine: so what is said alike is one fact. */

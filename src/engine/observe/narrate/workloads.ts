@@ -3,19 +3,14 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Fact } from '../../../words/facts.ts';
 import { endOf } from '../../api/jobs.ts';
 import { deepEqual } from '../../api/share.ts';
+import type { Meaning, Write } from './write.ts';
 
 /** Of a write of the status only news is told; other writes are told as those of any kind. */
 function ofStatus<T extends KubernetesObject & { status?: object }>(news: (old: T, now: T) => Fact | false) {
-  return ({
-    before,
-    after,
-  }: {
-    readonly before?: KubernetesObject;
-    readonly after?: KubernetesObject;
-  }): Fact | 'quiet' | undefined => {
-    const [old, now] = [before, after] as (T | undefined)[];
-    return old && now && !deepEqual(old.status, now.status) ? news(old, now) || 'quiet' : undefined;
-  };
+  return ({ before, after }: Write<T>): Meaning | undefined =>
+    before && after && !deepEqual(before.status, after.status)
+      ? { caption: news(before, after) || undefined }
+      : undefined;
 }
 
 const members = ofStatus<StatefulSet>(
@@ -32,7 +27,11 @@ const members = ofStatus<StatefulSet>(
 /** Captions of these kinds' writes. */
 export const WORKLOAD_WRITES = {
   StatefulSet: members,
-  ReplicationController: members,
+  ReplicationController: (write: Write<StatefulSet>): Meaning | undefined =>
+    // Counts in its status follow from what a story tells anyway.
+    write.before?.metadata.generation === write.after?.metadata.generation
+      ? { ...members(write), what: undefined }
+      : undefined,
   Job: ofStatus<Job>((old, now) => {
     const job = now.metadata.name;
     const end = endOf(now);
@@ -57,6 +56,4 @@ export const WORKLOAD_WRITES = {
         desired: status?.desiredReplicas ?? 0,
       },
   ),
-  // Their slices say the same.
-  Endpoints: (): 'quiet' => 'quiet',
 };

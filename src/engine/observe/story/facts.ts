@@ -11,8 +11,9 @@ import type {
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
-import { factOfUsers } from '../../inputs/users/acts.ts';
 import { componentOf, hasType } from '../../kernel/types.ts';
+import { factOfUsers } from '../../inputs/users/acts.ts';
+import { imagesOf, statusesOf } from '../narrate/statuses.ts';
 import { readinessOf } from './apps.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
@@ -21,7 +22,6 @@ import { obstacleOfPod } from './obstacle.ts';
 import { isNewest, podsMade, replicaSetsOf, setOf } from './replicas.ts';
 import { type Scene, SERVICE_NAME } from './scene.ts';
 import type { CommonTopic, Topic } from './topic.ts';
-import { imagesOf, statusesOf } from './written.ts';
 
 type Say = (group: Group<Topic>, scene: Scene) => BeatFact | undefined;
 

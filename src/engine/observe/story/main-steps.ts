@@ -1,10 +1,10 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { componentOf } from '../../kernel/types.ts';
+import { statusesOf } from '../narrate/statuses.ts';
 import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { isWorkload, type Scene } from './scene.ts';
 import type { Topic } from './topic.ts';
-import { statusesOf } from './written.ts';
 
 /** By what happened; what is missing here is part of what is told anyway. */
 const TOPICS: Readonly<Partial<Record<What, Topic>>> = {

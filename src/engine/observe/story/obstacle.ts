@@ -1,7 +1,7 @@
 import type { ContainerStatus, Deployment, Event, Pod } from '../../../model/api/generated/types.ts';
 import type { Obstacle } from '../../../words/beat-facts.ts';
+import { condition, IMAGE_FAILURES, statusesOf } from '../narrate/statuses.ts';
 import type { App, Scene } from './scene.ts';
-import { condition, IMAGE_FAILURES, statusesOf } from './written.ts';
 
 /** Why an app lacks ready pods, as its pods' statuses and events say; undefined when they give no reason. */
 export function obstacleOf(app: App, scene: Scene): Obstacle | undefined {

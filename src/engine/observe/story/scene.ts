@@ -5,15 +5,15 @@ import { traitsOf } from '../../../model/kinds.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
-import { distinctKindOf } from '../../api/kinds/index.ts';
 import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+import { keyOf } from '../message-types/type.ts';
+import { condition, readyIn } from '../narrate/statuses.ts';
 import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
-import { condition, readyIn } from './written.ts';
 
 /** What a cluster can be asked while a story is made of it. */
 export interface Store {
@@ -263,8 +263,7 @@ export class Scene {
 /** Label of an EndpointSlice: the Service that it belongs to. */
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 
-export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
-  `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
+export { keyOf };
 
 const nameOf = (key: string): App => ({ key, name: key.slice(key.lastIndexOf('/') + 1) });
 

@@ -1,9 +1,9 @@
 import type { CronJob, Event, Job, Pod } from '../../../../model/api/generated/types.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { endOf, trueCondition } from '../../../api/jobs.ts';
+import { statusesOf } from '../../narrate/statuses.ts';
 import type { Happening, What } from '../happening.ts';
 import type { Scene } from '../scene.ts';
-import { statusesOf } from '../written.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 

@@ -1,6 +1,6 @@
 import type { Event, PersistentVolumeClaim } from '../../../../model/api/generated/types.ts';
 import { requestOf } from '../../../api/volumes.ts';
-import { type Milestone, milestoneOf } from '../../narrate/milestones.ts';
+import type { Milestone } from '../../narrate/milestones.ts';
 import type { Happening } from '../happening.ts';
 import type { Scene } from '../scene.ts';
 import type { Thread } from './thread.ts';
@@ -34,15 +34,13 @@ const RARE: readonly Milestone['say'][] = [
 ];
 const GAP_MS = 1100;
 
-const known = new WeakMap<Happening, Milestone | undefined>();
 const firstTimes = new WeakMap<Scene, Map<string, number>>();
 
 function milestoneIn(happening: Happening): Milestone | undefined {
   const { what, before, object } = happening;
   if (what === 'desired-state-stored' && !before && object?.kind === 'PersistentVolumeClaim')
     return { say: 'claim-wanted', claim: object.metadata.name, size: requestOf(object as PersistentVolumeClaim) ?? '' };
-  if (!known.has(happening)) known.set(happening, milestoneOf(before, object));
-  return known.get(happening);
+  return happening.milestone;
 }
 
 function isRepeated(say: string, { at }: Happening, scene: Scene): boolean {

@@ -1,9 +1,9 @@
 import type { Node, Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { firstOrdinal, isWanted, ordinalOf } from '../../../api/ordinals.ts';
+import { condition } from '../../narrate/statuses.ts';
 import type { Happening } from '../happening.ts';
 import type { Scene } from '../scene.ts';
-import { condition } from '../written.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';
 

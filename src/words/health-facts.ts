@@ -1,0 +1,115 @@
+import type { WorkloadAppFacts } from './workload-facts.ts';
+
+/** What a cluster does for its users, one line each. */
+export type HealthName =
+  | 'etcd'
+  | 'writes'
+  | 'reads'
+  | 'cache'
+  | 'way'
+  | 'scheduling'
+  | 'controllers'
+  | 'cloud'
+  | 'nodes'
+  | 'pods'
+  | 'services';
+
+/** How well it does each of them now. */
+export interface HealthFacts {
+  'etcd-down': object;
+  'etcd-electing': { running: number; voters: number };
+  /** `needed`: how many have to agree. */
+  'etcd-leaderless': { running: number; voters: number; needed: number };
+  /** `spare`: how many more may be lost. */
+  'etcd-in-touch': { inTouch: number; voters: number; spare: number };
+
+  'writes-work': object;
+  'writes-down': { because: 'no-server' | 'no-answer' };
+  'writes-wait': object;
+  'writes-partly': { able: number; servers: number };
+  'reads-work': object;
+  'reads-down': { because: 'no-server' | 'no-answer' };
+  /** Who is served, and whether what they see is old, or etcd has lost it. */
+  'cache-serves': { whom?: 'own-machines' | 'connected'; shows?: 'past' | 'lost' };
+  'cache-down': { because: 'no-server' | 'given-up' };
+  'balancer-works': { up: number; servers: number };
+  'balancer-down': object;
+
+  /** `standby`: how many others wait to lead. */
+  'leader-acts': { of: Elected; host: string; standby: number };
+  'leader-late': { of: Elected; host: string };
+  'leader-missing': { of: Elected; isRunning: boolean };
+
+  'nodes-report': { reporting: number; nodes: number };
+  /** Runtimes that work on so many nodes. */
+  'pods-run': { pods: number; runtimes: number; nodes: number };
+  'services-down': object;
+  'services-old': object;
+  /** `behind`: nodes whose rules are in place but get no news. */
+  'services-follow': { behind: number };
+}
+
+/** What a lease makes a leader of. */
+export type Elected = 'scheduling' | 'controllers' | 'cloud';
+
+/** What of the user's apps is not as asked for, in a few words; and why. */
+export interface AppFacts extends WorkloadAppFacts {
+  'app-starts': { app: string; ready: number; wanted: number };
+  /** Nothing of it answers, and something holds it up. */
+  'app-waits': { app: string; ready: number; wanted: number };
+  'app-short': { app: string; ready: number; wanted: number };
+  'service-alone': { service: string };
+  /** Its port leads nowhere. */
+  'service-closed': { service: string };
+  'rules-old': { nodes: readonly string[] };
+  /** Pods of another version are to take the place of those that are there. */
+  'app-changes': { app: string; isHeld: boolean };
+  /** Of requests to it, in percent. */
+  'app-answers': { app: string; percent: number };
+
+  'pods-start': object;
+  /** Nobody has made them yet, and nobody was refused. */
+  'pods-unmade': object;
+  /** The part that would go on with it does not work. */
+  'pods-left': { by: Elected };
+  'pods-refused': { message: string };
+  'quota-reached': { quota: string; what: string; used: string; limit: string };
+  /** `message`: what the kubelet says of a volume. */
+  'claim-missing': { claim: string; isEnding: boolean };
+  'claim-unbound': { claim: string; message: string };
+  'room-awaited': { pod: string; node: string };
+  'volume-missing': { message: string };
+  'pod-fits-nowhere': { pod: string; refusals: readonly NodeRefusal[] };
+  'image-missing': { image: string };
+  'container-ends': { container: string; exitCode?: number; reason?: string };
+  'container-unmade': { container: string; message: string };
+  'container-unready': { container: string; hasProbe: boolean };
+  'node-unheard': { node: string };
+  /** `near`: labels of pods that are there, one of which may have been meant. */
+  'selector-meets-none': { selector: string; near?: { readonly label: string; readonly namespace?: string } };
+  'port-meets-none': { port: string };
+  /** Where the requests that get no answer are sent, and who has that address. */
+  'requests-lost': { address?: string; node?: string };
+  'rules-unheard': { nodes: readonly string[] };
+}
+
+/** So many nodes do not take a pod, for this reason; `other` is the scheduler's own text. */
+export interface NodeRefusal {
+  readonly nodes: number;
+  readonly because: Refused | 'other';
+  readonly other?: string;
+}
+
+export type Refused =
+  | 'cpu'
+  | 'memory'
+  | 'storage'
+  | 'pods'
+  | 'taint'
+  | 'affinity'
+  | 'apart'
+  | 'spread'
+  | 'ports'
+  | 'cordoned'
+  | 'volume'
+  | 'claim';
