@@ -1,6 +1,6 @@
 import type { Fact, WrittenRules } from '../../../words/facts.ts';
-import type { RuleChange } from '../../os/network/packet-filter.ts';
 import { type BodyOf, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+import type { RuleChange } from '../../os/network/packet-filter.ts';
 import { cloudObjects } from '../message-types/cloud.ts';
 import { meaningOf } from '../message-types/index.ts';
 import { isClosed } from '../message-types/processes.ts';

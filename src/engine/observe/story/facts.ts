@@ -11,8 +11,8 @@ import type {
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
-import { componentOf, hasType } from '../../kernel/types.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
+import { componentOf, hasType } from '../../kernel/types.ts';
 import { imagesOf, statusesOf } from '../narrate/statuses.ts';
 import { readinessOf } from './apps.ts';
 import type { Group } from './group.ts';

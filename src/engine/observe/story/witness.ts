@@ -1,8 +1,8 @@
 import type { EtcdEvent } from '../../components/etcd/messages.ts';
-import type { RuleChange } from '../../os/network/packet-filter.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
+import type { RuleChange } from '../../os/network/packet-filter.ts';
 import { sharersOf } from '../../packets/shared-rules.ts';
 import { classify, classifyWrite } from '../narrate/index.ts';
 import { readyIn } from '../narrate/statuses.ts';
